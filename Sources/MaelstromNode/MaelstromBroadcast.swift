@@ -78,42 +78,32 @@ struct MaelstromBroadcast: ParsableCommand {
 
     private static func serve(_ settings: NodeSettings, in folder: DataFolder?) throws {
         var process = NodeProcess(settings: settings, folder: folder)
-        do {
-            try process.run()
-        } catch let failure as StandardStream.Failure where failure.error == .brokenPipe {
-            // Nobody reads the output any more, which is a normal end.
-        }
+        try process.run()
     }
 
     private var settings: NodeSettings {
         get throws {
-            Self.settings(
-                of: try options.scenario(
-                    base: saysHowToSpread ? Scenario() : Self.standard, knowsNodeCount: false),
-                isTopologyChosen: options.topologyWasGiven || options.presetWasGiven,
-                isSeedChosen: options.seedWasGiven)
+            let base = saysHowToSpread ? Scenario() : Self.standard
+            let scenario = try options.scenario(base: base, knowsNodeCount: false)
+            return Self.settings(of: scenario, given: options.given.contains)
         }
     }
 
     /// True if an option is about the way in which values spread.
     private var saysHowToSpread: Bool {
-        let given = options.given
-        return Setting.all.contains { setting in
-            let isSpreading =
-                setting.group == .spreading || setting.group == .repair
-                || ["preset", "topology"].contains(setting.name)
-            return isSpreading && given.contains(setting.name)
+        Setting.all.filter { options.given.contains($0.name) }.contains {
+            [.spreading, .repair].contains($0.group) || ["preset", "topology"].contains($0.name)
         }
     }
 
     /// Returns what a node takes from a scenario. The topology and the seed count only if the user
     /// chose them.
     private static func settings(
-        of scenario: Scenario, isTopologyChosen: Bool = false, isSeedChosen: Bool = false
+        of scenario: Scenario, given isGiven: (String) -> Bool = { _ in false }
     ) -> NodeSettings {
         NodeSettings(
             broadcastProtocol: scenario.broadcastProtocol,
-            topology: isTopologyChosen ? scenario.topology : nil,
-            seed: isSeedChosen ? scenario.seed : .random(in: .min ... .max))
+            topology: isGiven("topology") || isGiven("preset") ? scenario.topology : nil,
+            seed: isGiven("seed") ? scenario.seed : .random(in: .min ... .max))
     }
 }

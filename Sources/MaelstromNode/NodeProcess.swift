@@ -1,8 +1,9 @@
+import ArgumentParser
 import Engine
 import Files
 import Maelstrom
 import Platform
-import Settings
+import SystemPackage
 
 /// Runs a service on the process's standard streams, in one thread, until its input ends.
 struct NodeProcess {
@@ -17,14 +18,15 @@ struct NodeProcess {
 
     /// Serves requests until the end of the input.
     ///
-    /// Throws if a stream or the disk fails; the lines read before that are still served.
+    /// Throws if a stream or the disk fails; the lines read before that are still served. If nobody
+    /// reads the output any more, that is a normal end, and it throws `ExitCode.success`.
     mutating func run() throws {
         // A write to a closed pipe then fails with EPIPE instead of ending the process.
         _ = signal(SIGPIPE, SIG_IGN)
         var buffer = [UInt8](repeating: 0, count: 256 << 10)
         while true {
-            if StandardStream.input.wait(milliseconds: millisecondsToDeadline) {
-                guard let count = try StandardStream.input.read(into: &buffer) else { continue }
+            if FileDescriptor.standardInput.wait(for: POLLIN, atMost: millisecondsToDeadline) {
+                guard let count = try read(into: &buffer) else { continue }
                 if count == 0 { return try finish() }
                 splitter.append(buffer[..<count])
                 guard serveLines() else { continue }
@@ -33,6 +35,17 @@ struct NodeProcess {
             // batch without those that waited for it.
             service.fireTimers(at: now)
             try service.flush()
+        }
+    }
+
+    /// Reads the available bytes into `buffer`. Returns their number: 0 at the end of the input,
+    /// nil if none are available yet.
+    private func read(into buffer: inout [UInt8]) throws(SystemFailure) -> Int? {
+        do {
+            return try FileDescriptor.standardInput.read(into: &buffer)
+        } catch {
+            if error == .wouldBlock || error == .interrupted { return nil }
+            throw SystemFailure("stdin: \(error)")
         }
     }
 
@@ -80,11 +93,32 @@ struct NodeProcess {
 
 /// The process's standard streams, as the output of a service.
 private struct StandardStreams: ServiceOutput {
-    func write(_ lines: [UInt8]) throws(StandardStream.Failure) {
-        try StandardStream.output.write(lines)
+    /// Writes all of `lines`, and waits for the other end as long as necessary.
+    func write(_ lines: [UInt8]) throws {
+        var written = 0
+        while written < lines.count {
+            do {
+                written += try FileDescriptor.standardOutput.write(lines, from: written)
+            } catch {
+                switch error {
+                case .wouldBlock, .interrupted: _ = FileDescriptor.standardOutput.wait(for: POLLOUT)
+                case .brokenPipe: throw ExitCode.success
+                default: throw SystemFailure("stdout: \(error)")
+                }
+            }
+        }
     }
 
     func report(_ diagnostic: String) {
         StandardError.writeLine("maelstrom-broadcast: \(diagnostic)")
+    }
+}
+
+extension FileDescriptor {
+    /// Waits for `event`. Returns false if `milliseconds` pass or a signal arrives before that; nil
+    /// means no time limit.
+    fileprivate func wait(for event: Int32, atMost milliseconds: Int32? = nil) -> Bool {
+        var descriptor = pollfd(fd: rawValue, events: Int16(event), revents: 0)
+        return unsafe poll(&descriptor, 1, milliseconds ?? -1) > 0
     }
 }

@@ -11,7 +11,7 @@ import Testing
         let options = try ScenarioOptions.parse([])
         #expect(try options.scenario() == Scenario())
         #expect(try options.scenario(base: base) == base)
-        #expect(!options.topologyWasGiven)
+        #expect(!options.given.contains("topology"))
         #expect(!options.presetWasGiven && !options.seedWasGiven)
     }
 
@@ -40,7 +40,7 @@ import Testing
             .push(every: .seconds(2), fanout: 8, relays: false)
         expected.recovery = .microseconds(750)
         #expect(try options.scenario() == expected)
-        #expect(options.topologyWasGiven && options.seedWasGiven)
+        #expect(options.given.contains("topology") && options.seedWasGiven)
     }
 
     @Test(arguments: Preset.allCases)

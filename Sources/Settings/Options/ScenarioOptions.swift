@@ -65,9 +65,6 @@ public struct ScenarioOptions: ParsableArguments {
         latencyMap = try Setting.latencyMap(text, called: name)
     }
 
-    /// True if the command line names a topology.
-    public var topologyWasGiven: Bool { topology != nil }
-
     /// True if the command line names a preset.
     public var presetWasGiven: Bool { preset != nil }
 
