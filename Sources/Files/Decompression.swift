@@ -33,11 +33,11 @@ struct Decompression: ~Copyable, Sendable {
         }
     }
 
-    /// Returns the next bytes, at most `length`; empty at the end.
+    /// Returns the next bytes; empty at the end.
     ///
     /// Throws at the end if the file is damaged or incomplete.
-    mutating func next(_ length: Int) throws(SystemFailure) -> [UInt8] {
-        let block = try output.readBlock(length)
+    mutating func next() throws(SystemFailure) -> [UInt8] {
+        let block = try output.readBlock()
         guard block.isEmpty, let process = process.take() else { return block }
         // 2 is a warning, as about zeros after the end.
         guard [0, 2].contains(Self.exitStatus(of: process)) else {

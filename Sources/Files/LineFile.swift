@@ -14,19 +14,18 @@ public struct LineFile: ~Copyable, Sendable {
         case appending
     }
 
-    private static let blockLength = 1 << 22
-    private static let lineBreak = UInt8(ascii: "\n")
+    private var reader: LineReader
 
-    private var file: LockedFile
-    private var contents: UnicodeFile
-    private let use: Use
-    /// The bytes after the last line break that has been read.
-    public private(set) var unfinishedLine: [UInt8] = []
-    /// True if the next line must begin with the line break of the last one.
-    private var lacksLineBreak = false
+    /// The number of the last line that was read, 0 before the first. Blank lines count.
+    public var number: Int { reader.number }
 
-    /// Opens the file at `path`. Throws if that is impossible or another program is using it.
+    /// Opens the file at `path`; `-` is standard input. Throws if that is impossible or another
+    /// program is using it.
     public init(path: String, for use: Use) throws(SystemFailure) {
+        guard path != "-" else {
+            reader = try LineReader(path: path)
+            return
+        }
         if let status = Stat(path: path) {
             guard status.type != .directory else {
                 throw SystemFailure("it is a directory: give the name of a file")
@@ -35,27 +34,10 @@ public struct LineFile: ~Copyable, Sendable {
                 throw SystemFailure("it is not a regular file")
             }
         }
-        file = try LockedFile(
-            path: path, use == .reading ? .readOnly : .readWrite,
-            options: use == .reading ? [] : [.create, .append])
-        self.use = use
-        contents = UnicodeFile(isExact: use == .appending)
-    }
-
-    /// Returns the lines of the program's standard input.
-    public static func standardInput() throws(SystemFailure) -> LineFile {
-        do {
-            let descriptor = try FileDescriptor.standardInput.duplicate()
-            return LineFile(LockedFile(path: "-", descriptor: descriptor))
-        } catch {
-            throw SystemFailure(error)
-        }
-    }
-
-    private init(_ file: consuming LockedFile) {
-        self.file = file
-        use = .reading
-        contents = UnicodeFile()
+        reader = LineReader(
+            use == .reading
+                ? try LockedFile(path: path, .readOnly) : try LockedFile(appendingTo: path),
+            isExact: use == .appending)
     }
 
     /// Returns true if there is a file of any kind at `path`.
@@ -63,64 +45,38 @@ public struct LineFile: ~Copyable, Sendable {
         Stat(path: path) != nil
     }
 
-    /// Returns the next lines without their line breaks, a few megabytes at a time; nil if all have
-    /// been read.
-    public mutating func readLines() throws(SystemFailure) -> [String]? {
-        var block = unfinishedLine
-        while true {
-            let start = block.count
-            block += try contents.next(from: file.descriptor, length: Self.blockLength)
-            guard use == .reading || contents.encoding == .utf8 else {
-                throw SystemFailure("it is UTF-16, and new lines would be UTF-8: save it as UTF-8")
-            }
-            guard block.count > start else {
-                unfinishedLine = block
-                return nil
-            }
-            guard let lineBreak = block[start...].lastIndex(of: Self.lineBreak) else {
-                if block.count <= LineReader.longestLine { continue }
-                throw SystemFailure(
-                    "it has a line of more than \(LineReader.longestLine >> 20) MiB")
-            }
-            unfinishedLine = Array(block[(lineBreak + 1)...])
-            return block[..<lineBreak].split(
-                separator: Self.lineBreak, omittingEmptySubsequences: false
-            ).map { String(decoding: $0, as: UTF8.self) }
+    /// Returns the next line that is not blank; nil at the end.
+    public mutating func next() throws(SystemFailure) -> LineReader.Line? {
+        let line = try reader.next()
+        guard line?.end != .tooLong else {
+            throw SystemFailure("it has a line of more than \(LineReader.longestLine >> 20) MiB")
         }
+        return line
     }
 
-    /// True if the file ends within a line. All lines must have been read.
-    public var isCutOff: Bool { !unfinishedLine.isEmpty }
-
-    /// Counts the unfinished line as a whole one, whose line break comes with the next line. All
-    /// lines must have been read.
-    public mutating func finishLine() {
-        lacksLineBreak = !unfinishedLine.isEmpty
-        unfinishedLine = []
+    /// Removes the last line, within which the file ends.
+    public mutating func remove(unfinished line: LineReader.Line) throws(SystemFailure) {
+        try reader.file.truncate(to: reader.file.length - Int64(line.bytes.count))
+        reader.lastEnd = .lineBreak
     }
 
-    /// Removes the unfinished line at the end of the file. All lines must have been read.
-    public mutating func removeUnfinishedLine() throws(SystemFailure) {
-        try file.truncate(to: file.length - Int64(unfinishedLine.count))
-        unfinishedLine = []
-    }
-
-    /// Appends `line` and a line break. If it throws, the file is as long as before.
+    /// Appends `line` and a line break, after that of the last line if it had none. All lines must
+    /// have been read.
     ///
-    /// Also throws the errors of `checkIsUntouched`.
+    /// If it throws, the file is as long as before. Also throws the errors of `checkIsUntouched`.
     public mutating func append(_ line: String) throws(SystemFailure) {
-        try file.append(Array("\(lacksLineBreak ? "\n" : "")\(line)\n".utf8))
-        lacksLineBreak = false
+        try reader.file.append(Array("\(reader.lastEnd == .endOfFile ? "\n" : "")\(line)\n".utf8))
+        reader.lastEnd = .lineBreak
     }
 
     /// Throws if another program has moved, deleted, replaced or changed the file, which must have
     /// been opened for appending.
     public func checkIsUntouched() throws(SystemFailure) {
-        try file.checkIsUntouched()
+        try reader.file.checkIsUntouched()
     }
 
     /// Waits until the whole file is on the disk. Also throws the errors of `checkIsUntouched`.
     public func synchronize() throws(SystemFailure) {
-        try file.synchronize()
+        try reader.file.synchronize()
     }
 }

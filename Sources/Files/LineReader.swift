@@ -1,7 +1,7 @@
 import SystemPackage
 
 /// Reads the lines of a file or a pipe one at a time, except for blank ones.
-public struct LineReader: ~Copyable {
+public struct LineReader: ~Copyable, Sendable {
     /// A line, or a part of a very long one.
     public struct Line: Hashable, Sendable {
         /// The reason why a line ends.
@@ -41,23 +41,30 @@ public struct LineReader: ~Copyable {
 
     /// The number of the last line that was read, 0 before the first. Blank lines count.
     public private(set) var number = 0
-    /// True if the last line was too long, and more of it follows.
-    private var isWithinLine = false
-    private let descriptor: FileDescriptor
-    private var file = UnicodeFile()
-    private var block: [UInt8]
+    /// The end of the last line that was read, which may be blank.
+    var lastEnd = Line.End.lineBreak
+    var file: LockedFile
+    private var contents: UnicodeFile
+    private var block: [UInt8] = []
     /// The index in `block` at which the next line begins.
-    private var position: Int
+    private var position = 0
 
-    /// Opens the file at `path`; `-` is standard input.
+    /// Opens the file at `path`, without locking it; `-` is standard input.
     public init(path: String) throws(SystemFailure) {
         if path != "-", Stat(path: path)?.type == .directory {
             throw SystemFailure("it is a directory")
         }
-        descriptor =
-            path == "-" ? .standardInput : try FileDescriptor.openFile(path, .readOnly)
-        block = []
-        position = 0
+        let descriptor =
+            path == "-"
+            ? try SystemFailure.check { try FileDescriptor.standardInput.duplicate() }
+            : try FileDescriptor.openFile(path, .readOnly)
+        self.init(LockedFile(path: path, descriptor: descriptor))
+    }
+
+    /// Creates the reader of an open file. For `isExact`, see `UnicodeFile`.
+    init(_ file: consuming LockedFile, isExact: Bool = false) {
+        self.file = file
+        contents = UnicodeFile(isExact: isExact)
     }
 
     /// Returns the next line that is not blank; nil at the end. If the line has more than `longest`
@@ -66,9 +73,9 @@ public struct LineReader: ~Copyable {
         longest: Int = Self.longestLine
     ) throws(SystemFailure) -> Line? {
         while let line = try nextOfAny(longest: longest) {
-            let isPart = isWithinLine || line.end == .tooLong
-            if !isWithinLine { number += 1 }
-            isWithinLine = line.end == .tooLong
+            let isPart = lastEnd == .tooLong || line.end == .tooLong
+            if lastEnd != .tooLong { number += 1 }
+            lastEnd = line.end
             if isPart || !line.isBlank { return line }
         }
         return nil
@@ -86,14 +93,11 @@ public struct LineReader: ~Copyable {
             bytes += block[position...]
             position = block.count
             if bytes.count > longest { return Line(bytes: bytes, end: .tooLong) }
-            (block, position) = (try file.next(from: descriptor), 0)
+            (block, position) = (try contents.next(from: file.descriptor), 0)
             guard !block.isEmpty else {
                 return bytes.isEmpty ? nil : Line(bytes: bytes, end: .endOfFile)
             }
         }
     }
 
-    deinit {
-        if descriptor != .standardInput { try? descriptor.close() }
-    }
 }

@@ -31,7 +31,7 @@ package struct LockedFile: ~Copyable, Sendable {
             }
             let file = LockedFile(path: path, descriptor: descriptor)
             if flock(descriptor.rawValue, (isShared ? LOCK_SH : LOCK_EX) | LOCK_NB) != 0,
-                Errno.latest == .wouldBlock
+                errno == EWOULDBLOCK
             {
                 throw SystemFailure(
                     "a program is using it: wait until that has ended, or name another file")
@@ -71,11 +71,10 @@ package struct LockedFile: ~Copyable, Sendable {
     func checkIsUntouched() throws(SystemFailure) {
         let status: Stat
         do {
-            status = try Stat(FilePath(path))
+            status = try SystemFailure.check { [path] in try Stat(FilePath(path)) }
         } catch {
-            let failure = SystemFailure(error)
-            throw failure.isMissing
-                ? SystemFailure(interference: "\(path) was deleted or moved") : failure
+            throw error.isMissing
+                ? SystemFailure(interference: "\(path) was deleted or moved") : error
         }
         guard isInPlace else {
             throw SystemFailure(interference: "another file took the place of \(path)")
@@ -88,11 +87,8 @@ package struct LockedFile: ~Copyable, Sendable {
     /// Returns the bytes that have not been read yet.
     package func readRest() throws(SystemFailure) -> [UInt8] {
         var bytes: [UInt8] = []
-        while true {
-            let block = try descriptor.readBlock()
-            if block.isEmpty { return bytes }
-            bytes += block
-        }
+        while case let block = try descriptor.readBlock(), !block.isEmpty { bytes += block }
+        return bytes
     }
 
     /// Appends `bytes`, or nothing if it throws. The file must have been opened for appending.
@@ -110,11 +106,7 @@ package struct LockedFile: ~Copyable, Sendable {
 
     /// Removes everything after the first `length` bytes.
     package mutating func truncate(to length: Int64) throws(SystemFailure) {
-        do {
-            try descriptor.resize(to: length)
-        } catch {
-            throw SystemFailure(error)
-        }
+        try SystemFailure.check { [descriptor] in try descriptor.resize(to: length) }
         self.length = length
     }
 

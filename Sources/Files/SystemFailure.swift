@@ -27,13 +27,17 @@ public struct SystemFailure: Error, CustomStringConvertible {
         isMissing = error as? Errno == .noSuchFileOrDirectory || error as? Errno == .notDirectory
     }
 
-    /// The failure of the latest system call.
-    static var latest: SystemFailure { SystemFailure(Errno.latest) }
-}
+    /// Returns the result of a system call, or throws its failure.
+    static func check<Result>(_ call: () throws -> Result) throws(SystemFailure) -> Result {
+        do {
+            return try call()
+        } catch {
+            throw SystemFailure(error)
+        }
+    }
 
-extension Errno {
-    /// The error of the latest system call that failed.
-    static var latest: Errno { Errno(rawValue: errno) }
+    /// The failure of the latest system call.
+    static var latest: SystemFailure { SystemFailure(Errno(rawValue: errno)) }
 }
 
 extension FileDescriptor {
@@ -41,23 +45,19 @@ extension FileDescriptor {
     static func openFile(
         _ path: String, _ mode: AccessMode, options: OpenOptions = []
     ) throws(SystemFailure) -> FileDescriptor {
-        do {
-            return try open(
+        try SystemFailure.check {
+            try open(
                 FilePath(path), mode, options: options.union(.closeOnExec),
                 permissions: [.ownerReadWrite, .groupReadWrite, .otherReadWrite])
-        } catch {
-            throw SystemFailure(error)
         }
     }
 
-    /// Returns the next bytes, at most `length`; empty at the end.
-    func readBlock(_ length: Int = 1 << 16) throws(SystemFailure) -> [UInt8] {
-        do {
-            return try unsafe [UInt8](unsafeUninitializedCapacity: length) { buffer, count in
+    /// Returns the next bytes, at most 64 KiB; empty at the end.
+    func readBlock() throws(SystemFailure) -> [UInt8] {
+        try SystemFailure.check {
+            try unsafe [UInt8](unsafeUninitializedCapacity: 1 << 16) { buffer, count in
                 count = try unsafe read(into: UnsafeMutableRawBufferPointer(buffer))
             }
-        } catch {
-            throw SystemFailure(error)
         }
     }
 }

@@ -6,7 +6,7 @@ import SystemPackage
 /// without one is recognized by its first character, because that is always in ASCII. Bytes that
 /// are not UTF-8 are Windows-1252, as spreadsheets write it. Compressed files are decompressed.
 struct UnicodeFile: ~Copyable {
-    enum Encoding {
+    private enum Encoding {
         case utf8
         case utf16BigEndian
         case utf16LittleEndian
@@ -15,7 +15,7 @@ struct UnicodeFile: ~Copyable {
     /// True if a byte of the text must be a byte of the file, because the file will be changed.
     private let isExact: Bool
     /// The encoding; nil before the first block.
-    private(set) var encoding: Encoding?
+    private var encoding: Encoding?
     /// The start of a character, whose end is in the next block.
     private var rest: [UInt8] = []
     private var decompression: Decompression?
@@ -24,15 +24,13 @@ struct UnicodeFile: ~Copyable {
         self.isExact = isExact
     }
 
-    /// Returns the next bytes, about `length` of them; empty at the end.
-    mutating func next(
-        from descriptor: FileDescriptor, length: Int = 1 << 16
-    ) throws(SystemFailure) -> [UInt8] {
+    /// Returns the next bytes; empty at the end.
+    mutating func next(from descriptor: FileDescriptor) throws(SystemFailure) -> [UInt8] {
         while true {
             let block =
-                if let block = try decompression?.next(length) {
-                    block
-                } else { try descriptor.readBlock(length) }
+                if let block = try decompression?.next() { block } else {
+                    try descriptor.readBlock()
+                }
             rest += block
             // A pipe may hand over single bytes.
             if encoding == nil && rest.count < 3 && !block.isEmpty { continue }
@@ -43,6 +41,9 @@ struct UnicodeFile: ~Copyable {
                 continue
             }
             if encoding == nil { encoding = try removeMark() }
+            guard encoding == .utf8 || !isExact else {
+                throw SystemFailure("it is UTF-16, and new lines would be UTF-8: save it as UTF-8")
+            }
             let text =
                 encoding == .utf8
                 ? removeWholeUTF8(isAtEnd: block.isEmpty) : removeWholeUTF16(isAtEnd: block.isEmpty)

@@ -16,12 +16,19 @@ import Testing
         try? FileManager.default.removeItem(at: folder)
     }
 
+    /// Returns the rest of the lines of `file`.
+    @discardableResult
+    private static func rest(of file: inout LineFile) throws -> [LineReader.Line] {
+        var lines: [LineReader.Line] = []
+        while let line = try file.next() { lines.append(line) }
+        return lines
+    }
+
     /// Returns all complete lines of the file at `path`, and true if an incomplete one follows.
     private static func lines(_ path: String) throws -> (lines: [String], isCutOff: Bool) {
         var file = try LineFile(path: path, for: .reading)
-        var lines: [String] = []
-        while let block = try file.readLines() { lines += block }
-        return (lines, file.isCutOff)
+        let lines = try rest(of: &file)
+        return (lines.filter { $0.end == .lineBreak }.map(\.text), lines.last?.end == .endOfFile)
     }
 
     @Test func linesAreAddedBehindThoseThatAreThere() throws {
@@ -34,22 +41,20 @@ import Testing
         }
         do {
             var file = try LineFile(path: path, for: .appending)
-            #expect(try file.readLines() == ["first"])
-            #expect(try file.readLines() == nil)
-            let isCutOff = file.isCutOff
-            #expect(!isCutOff)
+            #expect(
+                try Self.rest(of: &file) == [.init(bytes: Array("first".utf8), end: .lineBreak)])
             try file.append("")
             try file.append("third: ü")
             try file.synchronize()
         }
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "first\n\nthird: ü\n")
-        #expect(try Self.lines(path) == (["first", "", "third: ü"], false))
+        #expect(try Self.lines(path) == (["first", "third: ü"], false))
     }
 
     @Test(
         arguments: [
-            ("", [], false), ("\n", [""], false), ("a", [], true), ("a\nb", ["a"], true),
-            ("a\n\nb\n", ["a", "", "b"], false),
+            ("", [], false), ("\n", [], false), ("a", [], true), ("a\nb", ["a"], true),
+            ("a\n\nb\n", ["a", "b"], false),
         ] as [(String, [String], Bool)])
     func whatEndsInALineBreakIsALine(text: String, lines: [String], isCutOff: Bool) throws {
         let path = try Self.newPath()
@@ -64,25 +69,25 @@ import Testing
         try "a\nbcd".write(toFile: path, atomically: true, encoding: .utf8)
         do {
             var file = try LineFile(path: path, for: .appending)
-            while try file.readLines() != nil {}
-            #expect(file.unfinishedLine == Array("bcd".utf8))
-            try file.removeUnfinishedLine()
+            let last = try #require(Self.rest(of: &file).last)
+            #expect(last.text == "bcd" && last.end == .endOfFile)
+            try file.remove(unfinished: last)
             try file.append("e")
         }
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "a\ne\n")
     }
 
-    @Test func aLastLineThatCountsGetsItsLineBreakWithTheNext() throws {
+    @Test(arguments: ["a\nbcd", "a\n "])
+    func aLastLineThatCountsGetsItsLineBreakWithTheNext(text: String) throws {
         let path = try Self.newPath()
         defer { Self.remove(path) }
-        try "a\nbcd".write(toFile: path, atomically: true, encoding: .utf8)
+        try text.write(toFile: path, atomically: true, encoding: .utf8)
         var file = try LineFile(path: path, for: .appending)
-        while try file.readLines() != nil {}
-        file.finishLine()
-        #expect(try String(contentsOfFile: path, encoding: .utf8) == "a\nbcd")
+        try Self.rest(of: &file)
+        #expect(try String(contentsOfFile: path, encoding: .utf8) == text)
         try file.append("e")
         try file.append("f")
-        #expect(try String(contentsOfFile: path, encoding: .utf8) == "a\nbcd\ne\nf\n")
+        #expect(try String(contentsOfFile: path, encoding: .utf8) == text + "\ne\nf\n")
     }
 
     @Test func linesInUTF16AreReadButNoneAreAdded() throws {
@@ -91,7 +96,7 @@ import Testing
         try "a\nb\n".write(toFile: path, atomically: true, encoding: .utf16)
         #expect(try Self.lines(path) == (["a", "b"], false))
         var file = try LineFile(path: path, for: .appending)
-        let failure = #expect(throws: SystemFailure.self) { try file.readLines() }
+        let failure = #expect(throws: SystemFailure.self) { try file.next() }
         #expect(failure?.description.contains("save it as UTF-8") == true)
     }
 
@@ -102,8 +107,8 @@ import Testing
         try Data("a\n".utf8 + [0xE3]).write(to: URL(filePath: path))
         do {
             var file = try LineFile(path: path, for: .appending)
-            while try file.readLines() != nil {}
-            try file.removeUnfinishedLine()
+            let last = try #require(Self.rest(of: &file).last)
+            try file.remove(unfinished: last)
         }
         #expect(try Data(contentsOf: URL(filePath: path)) == Data("a\n".utf8))
     }
@@ -192,7 +197,7 @@ import Testing
             var reader = try LineFile(path: path, for: .reading)
             #expect(throws: SystemFailure.self) { _ = try LineFile(path: path, for: .appending) }
             #expect(try Self.lines(path).lines == [])
-            #expect(try reader.readLines() == nil)
+            #expect(try reader.next() == nil)
         }
         _ = try LineFile(path: path, for: .appending)
     }

@@ -127,12 +127,12 @@ struct RunCollection {
     mutating func read(fileAt path: String) throws {
         do {
             var lines =
-                path == "-" ? try LineFile.standardInput() : try LineFile(path: path, for: .reading)
-            let lineCount = try lines.readRuns(with: scenarios) {
+                try LineFile(path: path, for: .reading)
+            let unfinished = try lines.readRuns(with: scenarios) {
                 run, number throws(WrongLine.Flaw) in
                 try add(run, from: "line \(number) of \(path)")
             }
-            if lines.isCutOff { throw WrongLine(number: lineCount + 1, flaw: .cutOff) }
+            if unfinished != nil { throw WrongLine(number: lines.number, flaw: .cutOff) }
         } catch let line as WrongLine {
             throw line.failure(in: path)
         } catch let failure as SystemFailure {

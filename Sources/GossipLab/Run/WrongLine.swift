@@ -80,41 +80,40 @@ extension LineFile {
     /// Parses all lines as runs, on all cores, and passes each run with its line number to `take`,
     /// in order.
     ///
-    /// Returns the number of whole lines. An editor may have removed the last line break. If the
-    /// file ends within a run, the caller has to deal with that. Throws a `WrongLine` about the
-    /// first line that is not a run or for which `take` throws, and a `SystemFailure` if the file
-    /// cannot be read.
+    /// Returns the last line if the file ends within it and it is no whole run; an editor may have
+    /// removed only the line break. Throws a `WrongLine` about the first other line that is not a
+    /// run or for which `take` throws, and a `SystemFailure` if the file cannot be read.
     mutating func readRuns(
         with scenarios: ScenarioReader,
         _ take: (_ run: RunLine, _ number: Int) throws(WrongLine.Flaw) -> Void
-    ) throws -> Int {
-        var lineCount = 0
-        while let lines = try readLines() {
-            let runs = lines.concurrentMap(portion: 100) { line in
-                Result { () throws(RunLine.Failure) in try RunLine(parsing: line, with: scenarios) }
+    ) throws -> LineReader.Line? {
+        while case let lines = try nextLines(), !lines.isEmpty {
+            let runs = lines.concurrentMap(portion: 100) { line, _ in
+                Result { () throws(RunLine.Failure) in
+                    try RunLine(parsing: line.text, with: scenarios)
+                }
             }
-            for (line, run) in zip(lines, runs) {
-                lineCount += 1
-                // An editor may have added it.
-                if line.allSatisfy(\.isWhitespace) { continue }
+            for ((line, number), run) in zip(lines, runs) {
+                if line.end == .endOfFile, case .failure = run { return line }
                 do throws(WrongLine.Flaw) {
-                    try take(run.mapError(WrongLine.Flaw.unusable).get(), lineCount)
+                    try take(run.mapError(WrongLine.Flaw.unusable).get(), number)
                 } catch {
-                    throw WrongLine(number: lineCount, flaw: error)
+                    throw WrongLine(number: number, flaw: error)
                 }
             }
         }
-        guard isCutOff else { return lineCount }
-        let text = String(decoding: unfinishedLine, as: UTF8.self)
-        if !text.allSatisfy(\.isWhitespace) {
-            guard let run = try? RunLine(parsing: text, with: scenarios) else { return lineCount }
-            do throws(WrongLine.Flaw) {
-                try take(run, lineCount + 1)
-            } catch {
-                throw WrongLine(number: lineCount + 1, flaw: error)
-            }
+        return nil
+    }
+
+    /// Returns a few megabytes of lines with their numbers; none at the end.
+    private mutating func nextLines() throws -> [(line: LineReader.Line, number: Int)] {
+        var lines: [(LineReader.Line, Int)] = []
+        var byteCount = 0
+        while byteCount < 4 << 20, let line = try next() {
+            byteCount += line.bytes.count
+            // An editor may have added blanks of any kind.
+            if !line.text.allSatisfy(\.isWhitespace) { lines.append((line, number)) }
         }
-        finishLine()
-        return lineCount + 1
+        return lines
     }
 }

@@ -54,7 +54,7 @@ final class SweepFile: Sendable {
             case .ndjson:
                 outcomes = try Self.outcomes(of: plan, in: &lines, for: use)
             case .csv:
-                guard try lines.readLines() == nil, !lines.isCutOff else {
+                guard try lines.next() == nil, lines.number == 0 else {
                     throw InputFailure(
                         "'--output \(path)' exists, and a sweep only continues .ndjson files: "
                             + "delete it, or name another file.")
@@ -76,7 +76,7 @@ final class SweepFile: Sendable {
         let places = RunPlaces(plan)
         var found: [Int: (outcome: RunOutcome, line: Int)] = [:]
         var stranger: (origin: Origin, line: Int)?
-        let lineCount = try lines.readRuns(
+        let unfinished = try lines.readRuns(
             with: ScenarioReader(knowing: plan.combinations)
         ) { run, number throws(WrongLine.Flaw) in
             guard let place = places[run.scenario] else {
@@ -94,13 +94,13 @@ final class SweepFile: Sendable {
         if let stranger, next != nil {
             throw WrongLine(number: stranger.line, flaw: .otherEngine(stranger.origin))
         }
-        if lines.isCutOff {
+        if let unfinished {
             // A sweep that was killed may have written only the start of its next line.
-            let text = String(decoding: lines.unfinishedLine, as: UTF8.self)
-            guard use == .appending, let next, RunLine.isStart(text, ofRunOf: next) else {
-                throw WrongLine(number: lineCount + 1, flaw: .cutOff)
+            guard use == .appending, let next, RunLine.isStart(unfinished.text, ofRunOf: next)
+            else {
+                throw WrongLine(number: lines.number, flaw: .cutOff)
             }
-            try lines.removeUnfinishedLine()
+            try lines.remove(unfinished: unfinished)
         }
         return found.mapValues(\.outcome)
     }
