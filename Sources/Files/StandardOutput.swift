@@ -4,28 +4,22 @@ import Text
 
 /// The stream for the program's result.
 public enum StandardOutput {
-    /// An error that occurs if the result cannot be written.
-    public struct Failure: Error, CustomStringConvertible {
-        /// The error as text, such as `cannot write to standard output: No space left on device`.
-        public let description: String
-    }
-
     /// Writes `text`, which is for people, and a line break.
-    public static func writeLine(_ text: String) throws(Failure) {
+    package static func writeLine(_ text: String) throws(InputFailure) {
         try write(Array("\(text.visible)\n".utf8))
     }
 
     /// Writes `line`, which is for programs, and a line break.
-    public static func writeData(_ line: String) throws(Failure) {
+    package static func writeData(_ line: String) throws(InputFailure) {
         try write(Array("\(line)\n".utf8))
     }
 
     /// Writes all of `bytes`.
-    public static func write(_ bytes: [UInt8]) throws(Failure) {
+    package static func write(_ bytes: [UInt8]) throws(InputFailure) {
         do {
             try FileDescriptor.standardOutput.writeAll(bytes)
         } catch {
-            throw Failure(description: "cannot write to standard output: \(error)")
+            throw InputFailure("cannot write to standard output: \(error)")
         }
     }
 

@@ -53,18 +53,16 @@ struct ExplainCommand: ParsableCommand {
     }
 
     func run() throws {
-        try InputFailure.report {
-            let line = ProgressLine()
-            defer { line.clear() }
-            let answer = try answer(showing: line)
-            line.clear()
-            if case .spread(let explanation) = answer, explanation.isOfNoValue {
-                throw InputFailure(explanation.unknownValueText)
-            }
-            try StandardOutput.writeLine(answer.text)
-            if case .spread(let explanation) = answer, explanation.isPartial {
-                throw ExitCode.interrupted
-            }
+        let line = ProgressLine()
+        defer { line.clear() }
+        let answer = try answer(showing: line)
+        line.clear()
+        if case .spread(let explanation) = answer, explanation.isOfNoValue {
+            throw InputFailure(explanation.unknownValueText)
+        }
+        try StandardOutput.writeLine(answer.text)
+        if case .spread(let explanation) = answer, explanation.isPartial {
+            throw ExitCode.interrupted
         }
     }
 

@@ -42,31 +42,29 @@ struct ReportCommand: ParsableCommand {
     }
 
     func run() throws {
-        try InputFailure.report {
-            if let texts = try textsOfTests {
-                return try StandardOutput.writeLine(texts.joined(separator: "\n\n"))
-            }
-            if let svg { try SweepReport.checkChart(at: svg) }
-            var collection = RunCollection()
-            for file in files { try collection.read(fileAt: file) }
-            if collection.runs.isEmpty {
-                let names = files.map { "'\($0)'" }.joined(separator: ", ")
-                throw InputFailure(
-                    "\(names) \(files.count == 1 ? "has no runs: it is" : "have no runs: they are") "
-                        + "empty.")
-            }
-            let report = SweepReport(of: collection.runs)
-            try StandardOutput.writeLine(report.text(columns: SweepReport.columns))
-            if collection.repeatedCount > 0 {
-                let count = collection.repeatedCount
-                try StandardOutput.writeLine(
-                    count == 1
-                        ? "1 line repeats a run and is not counted"
-                        : "\(count) lines repeat a run and are not counted")
-            }
-            if let caution = collection.caution { try StandardOutput.writeLine(caution) }
-            if let svg { try report.drawChart(at: svg) }
+        if let texts = try textsOfTests {
+            return try StandardOutput.writeLine(texts.joined(separator: "\n\n"))
         }
+        if let svg { try SweepReport.checkChart(at: svg) }
+        var collection = RunCollection()
+        for file in files { try collection.read(fileAt: file) }
+        if collection.runs.isEmpty {
+            let names = files.map { "'\($0)'" }.joined(separator: ", ")
+            throw InputFailure(
+                "\(names) \(files.count == 1 ? "has no runs: it is" : "have no runs: they are") "
+                    + "empty.")
+        }
+        let report = SweepReport(of: collection.runs)
+        try StandardOutput.writeLine(report.text(columns: SweepReport.columns))
+        if collection.repeatedCount > 0 {
+            let count = collection.repeatedCount
+            try StandardOutput.writeLine(
+                count == 1
+                    ? "1 line repeats a run and is not counted"
+                    : "\(count) lines repeat a run and are not counted")
+        }
+        if let caution = collection.caution { try StandardOutput.writeLine(caution) }
+        if let svg { try report.drawChart(at: svg) }
     }
 }
 

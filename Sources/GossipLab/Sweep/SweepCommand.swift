@@ -107,10 +107,8 @@ struct SweepCommand: ParsableCommand {
     }
 
     func run() throws {
-        try InputFailure.report {
-            let plan = try plan()
-            try listJobs ? list(plan) : sweep(plan)
-        }
+        let plan = try plan()
+        try listJobs ? list(plan) : sweep(plan)
     }
 
     /// Prints a command for each run of `plan` that is not in the output file yet.

@@ -30,9 +30,7 @@ struct ReplayCommand: ParsableCommand {
     }
 
     func run() throws {
-        try InputFailure.report {
-            try StandardOutput.writeLine(replay().map(\.line).joined(separator: "\n"))
-        }
+        try StandardOutput.writeLine(replay().map(\.line).joined(separator: "\n"))
     }
 
     /// Runs everything in the file again, and returns the result.

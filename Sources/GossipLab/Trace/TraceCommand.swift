@@ -57,11 +57,9 @@ struct TraceCommand: ParsableCommand {
 
     func run() throws {
         let scenario = try options.scenario()
-        try InputFailure.report {
-            switch format {
-            case .ndjson: try write(scenario, as: TraceLines(scenario))
-            case .shiviz: try write(scenario, as: ShiVizLog(scenario))
-            }
+        switch format {
+        case .ndjson: try write(scenario, as: TraceLines(scenario))
+        case .shiviz: try write(scenario, as: ShiVizLog(scenario))
         }
     }
 

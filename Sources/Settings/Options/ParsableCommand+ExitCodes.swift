@@ -41,7 +41,7 @@ extension ParsableCommand {
             exit()
         } catch let code as ExitCode {
             exit(withError: code)
-        } catch let failure as StandardOutput.Failure {
+        } catch let failure as InputFailure {
             StandardError.writeLine("Error: \(failure)")
             exit(withError: wrongUsage)
         } catch {

@@ -1,4 +1,5 @@
 import Engine
+import Files
 import Maelstrom
 import Settings
 import TestSupport

@@ -1,4 +1,5 @@
 import Engine
+import Files
 import Settings
 import TestSupport
 import Testing

@@ -1,25 +1,9 @@
 import ArgumentParser
 import Files
-import Settings
 
-/// An error about a file or a run: a sentence that says what is wrong and how to correct it.
-struct InputFailure: Error, Equatable, CustomStringConvertible {
-    let description: String
-
-    init(_ description: String) {
-        self.description = description
-    }
-
-    /// Calls `work`. If that throws an `InputFailure`, prints it without the usage message, which
-    /// would not help, and throws the exit status.
-    static func report(_ work: () throws -> Void) throws {
-        do {
-            try work()
-        } catch let failure as InputFailure {
-            StandardError.writeLine("Error: \(failure)")
-            throw ExitCode.wrongUsage
-        }
-    }
+extension InputFailure {
+    /// Calls `work`; the program prints what it throws.
+    static func report(_ work: () throws -> Void) throws { try work() }
 }
 
 extension ParsableCommand {
@@ -41,5 +25,20 @@ extension ParsableCommand {
             }
             known.append((name, file))
         }
+    }
+}
+
+extension UInt64 {
+    /// Returns the seeds that `--seeds` stands for: `count` in a row, beginning with this one.
+    ///
+    /// Throws a `ValidationError` if the last one would be too large for a seed.
+    func seeds(_ count: Int) throws -> [UInt64] {
+        let highestStart = UInt64.max - UInt64(count - 1)
+        guard self <= highestStart else {
+            throw ValidationError(
+                "'--seeds \(count)' goes beyond the highest seed: '--seed' is at most "
+                    + "\(highestStart).")
+        }
+        return (0..<UInt64(count)).map { self + $0 }
     }
 }
