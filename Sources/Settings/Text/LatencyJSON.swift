@@ -1,4 +1,3 @@
-import ArgumentParser
 import Maelstrom
 
 /// Latencies in JSON, read as the lines of a table with two groups and a latency in each.
@@ -20,7 +19,7 @@ enum LatencyJSON {
         }
         let rows = rows(in: try JSONValue(parsing: Array(text.utf8)[...]))
         guard let head = rows.first, head.count > 2 else {
-            throw ValidationError(
+            throw LatencyFailure(
                 "this JSON has no latencies between groups, such as {\"eu\": {\"us\": 80}}")
         }
         let keys = head.map(\.key)
@@ -47,9 +46,8 @@ enum LatencyJSON {
         for sender in object.members {
             guard case .object(let latencies) = sender.value else { return nil }
             for receiver in latencies.members {
-                guard !receiver.value.isText, let text = text(of: receiver.value) else {
-                    return nil
-                }
+                if case .string = receiver.value { return nil }
+                guard let text = text(of: receiver.value) else { return nil }
                 rows.append([("from", sender.key), ("to", receiver.key), ("ms", text)])
             }
         }
@@ -79,6 +77,45 @@ enum LatencyJSON {
     }
 }
 
-extension JSONValue {
-    fileprivate var isText: Bool { if case .string = self { true } else { false } }
+/// A matrix of latencies without the names of the groups, as programs print it:
+///
+///     0   45  116
+///     45  0   78
+///     116 78  0
+enum NamelessMatrix {
+    /// Returns true if `line` has only numbers.
+    static func canBegin(with line: LatencyMapLine) -> Bool {
+        (2...1_000).contains(line.words.count) && line.words.allSatisfy(\.isLatency)
+    }
+
+    /// Returns `lines` with the names `group-1`, `group-2` … in front of them and above; nil if
+    /// they are no such matrix.
+    static func named(_ lines: [LatencyMapLine]) -> [LatencyMapLine]? {
+        let rows = lines.filter { !$0.words.isEmpty }
+            .map { (cells: $0.filledCells, number: $0.number) }
+        let isMatrix = rows.enumerated().allSatisfy { place, row in
+            row.cells.count <= rows.count && row.cells.allSatisfy { $0.isLatency || $0.isEmptyCell }
+                && isLowest(place, in: row.cells)
+        }
+        // Empty cells at the end of a row may be missing.
+        guard let first = rows.first, isMatrix,
+            rows.contains(where: { $0.cells.count == rows.count })
+        else { return nil }
+        let names = rows.indices.map { "group-\($0 + 1)" }
+        let named = zip(names, rows).map { ([$0] + $1.cells.map(String.init), $1.number) }
+        return ([(["ms"] + names, first.number - 1)] + named).map { cells, number in
+            LatencyMapLine(cells.joined(separator: ";")[...], number: number)
+        }
+    }
+
+    /// Returns true if the latency within the group is the lowest in its row. So three groups with
+    /// numbers for names, as in `1 2 80`, are no matrix.
+    private static func isLowest(_ place: Int, in cells: [Substring]) -> Bool {
+        let latencies = cells.map { try? OptionText.milliseconds($0) }
+        guard place < cells.count, let own = latencies[place] else {
+            return place >= cells.count || cells[place].isEmptyCell
+        }
+        return latencies.allSatisfy { own <= $0 ?? own }
+    }
+
 }

@@ -30,12 +30,11 @@ struct LatencyMapReader {
 
     private static let maximumGroupCount = 1_000
 
-    private let file: String
     /// The groups with nodes, and the index of each.
     private var groups: [Substring] = []
     private var indices: [Substring: Int] = [:]
     /// The lines of the table, from the first line on that is nothing else.
-    private var table: [(text: LatencyMapLine, number: Int)] = []
+    private var table: [LatencyMapLine] = []
     /// `groupOfNode[i]` holds the index in `groups` of node i's group; nil if no line has named the
     /// node yet.
     private var groupOfNode: [Entry<Int>?] = []
@@ -56,40 +55,40 @@ struct LatencyMapReader {
     /// Parses `text`, the contents of `file`. The map has no nodes if the groups share those of the
     /// cluster evenly.
     static func map(in text: String, file: String) throws -> LatencyMap {
-        var reader = LatencyMapReader(file: file)
-        let lines = try reader.lines(of: text)
-        for place in lines.indices {
-            let line = try reader.line(lines[place])
-            if reader.isEmpty, NamelessMatrix.canBegin(with: line.text),
-                let matrix = NamelessMatrix.named(try lines[place...].map(reader.line))
-            {
-                for line in matrix { try reader.read(line.text, line: line.number) }
-                break
-            }
-            try reader.read(line.text, line: line.number)
+        do {
+            var reader = LatencyMapReader()
+            try reader.read(LatencyJSON.lines(in: text)?.map { ($0[...], 0) } ?? lines(of: text))
+            return try reader.map(called: file)
+        } catch let failure as LatencyFailure {
+            let line = failure.line > 0 ? ":\(failure.line)" : ""
+            throw ValidationError("\(file)\(line): \(failure.problem)")
+        } catch {
+            throw ValidationError("\(file): \(error)")
         }
-        return try reader.map()
     }
 
-    /// Returns the lines of `text` with their numbers. Those of JSON have the number 0.
-    private func lines(of text: String) throws -> [(text: Substring, number: Int)] {
-        do {
-            return try LatencyJSON.lines(in: text)?.map { ($0[...], 0) } ?? Self.lines(of: text)
-        } catch {
-            throw self.error("\(error)")
+    private mutating func read(_ texts: [(text: Substring, number: Int)]) throws {
+        for place in texts.indices {
+            let line = try Self.line(texts[place])
+            if isEmpty, NamelessMatrix.canBegin(with: line),
+                let matrix = NamelessMatrix.named(try texts[place...].map(Self.line))
+            {
+                for line in matrix { try read(line) }
+                return
+            }
+            try read(line)
         }
     }
 
     /// Splits a line without its comment.
-    private func line(
-        _ line: (text: Substring, number: Int)
-    ) throws -> (text: LatencyMapLine, number: Int) {
+    private static func line(_ line: (text: Substring, number: Int)) throws -> LatencyMapLine {
         let end = line.text.utf8.firstIndex(of: UInt8(ascii: "#")) ?? line.text.endIndex
-        if let word = Self.spreadsheetErrors.first(where: line.text[end...].hasPrefix) {
-            throw error(
-                "'\(word)' is an error of the spreadsheet: correct the cell there", line.number)
+        if let word = spreadsheetErrors.first(where: line.text[end...].hasPrefix) {
+            throw LatencyFailure(
+                "'\(word)' is an error of the spreadsheet: correct the cell there",
+                line: line.number)
         }
-        return (LatencyMapLine(line.text[..<end]), line.number)
+        return LatencyMapLine(line.text[..<end], number: line.number)
     }
 
     /// True before the first line with a group.
@@ -123,25 +122,22 @@ struct LatencyMapReader {
         return isOpen ? Array(zip(lines, 1...)) : joined
     }
 
-    private init(file: String) {
-        self.file = file
-    }
-
     // MARK: Lines
 
-    private mutating func read(_ text: LatencyMapLine, line: Int) throws {
-        let words = text.words
+    private mutating func read(_ text: LatencyMapLine) throws {
+        let (words, line) = (text.words, text.number)
         // Spreadsheets may name their separator first, as in 'sep=;'.
         guard let first = words.first, first != "sep=" else { return }
         guard !NodeRangeText.looksLikeNodes(first) else {
-            throw error("'\(first)' needs the group's name before it, as in 'eu \(first)'", line)
+            throw LatencyFailure(
+                "'\(first)' needs the group's name before it, as in 'eu \(first)'", line: line)
         }
         if let firstNode = words.firstIndex(where: NodeRangeText.looksLikeNodes) {
             // Only a cell of its own can have a name of several words.
             let name = words[..<firstNode].joined(separator: "-")
             guard firstNode == 1 || text.cells.first.map({ $0 == name }) ?? false,
                 words[firstNode...].allSatisfy(NodeRangeText.looksLikeNodes)
-            else { throw unknownLine(line) }
+            else { throw LatencyFailure.unknown(line: line) }
             let group = try index(ofGroup: Substring(name), line: line)
             for word in words[firstNode...] { try assign(word, to: group, line: line) }
         } else if table.isEmpty,
@@ -149,13 +145,13 @@ struct LatencyMapReader {
         {
             try readLatency(Direction(from: latency[0], to: latency[1]), latency[2], line: line)
         } else {
-            guard means.isEmpty else { throw unknownLine(line) }
+            guard means.isEmpty else { throw LatencyFailure.unknown(line: line) }
             // All rows of a table that is much too wide would take long. It may have two columns
             // with names, and a title above it.
             guard table.count > 9 || text.filledCells.count <= Self.maximumGroupCount + 2 else {
                 throw tooManyGroups(line)
             }
-            table.append((text, line))
+            table.append(text)
         }
     }
 
@@ -165,78 +161,61 @@ struct LatencyMapReader {
             && words[2].contains(where: \.isNumber)
     }
 
-    private func tooManyGroups(_ line: Int?) -> ValidationError {
-        error("there may be at most \(Self.maximumGroupCount) groups", line)
-    }
-
-    private func unknownLine(_ line: Int) -> ValidationError {
-        error(
-            "a line must be a group with its nodes, such as 'eu n0-n8', or a latency in "
-                + "milliseconds, such as 'eu us 80'", line)
+    private func tooManyGroups(_ line: Int) -> LatencyFailure {
+        LatencyFailure("there may be at most \(Self.maximumGroupCount) groups", line: line)
     }
 
     /// Returns the index of a group in `groups`, adding it if it is new.
-    private mutating func index(ofGroup name: Substring, line: Int?) throws -> Int {
+    private mutating func index(ofGroup name: Substring, line: Int = 0) throws -> Int {
         if let index = indices[name] { return index }
-        guard groups.count < Self.maximumGroupCount else {
-            throw tooManyGroups(line)
-        }
+        guard groups.count < Self.maximumGroupCount else { throw tooManyGroups(line) }
         indices[name] = groups.count
         groups.append(name)
         return groups.count - 1
     }
 
     private mutating func assign(_ word: Substring, to group: Int, line: Int) throws {
-        let nodes = try nodes(word, line: line)
+        let nodes: ClosedRange<Int>
+        do {
+            nodes = try NodeRangeText(word).nodes
+        } catch {
+            throw LatencyFailure("\(error)", line: line)
+        }
         let missing = nodes.upperBound + 1 - groupOfNode.count
         if missing > 0 { groupOfNode += Array(repeating: nil, count: missing) }
         for node in nodes {
             if let other = groupOfNode[node] {
-                throw error(
+                throw LatencyFailure(
                     "n\(node) is already in group '\(groups[other.content])', see line "
-                        + "\(other.line): remove it from one of them", line)
+                        + "\(other.line): remove it from one of them", line: line)
             }
             groupOfNode[node] = Entry(content: group, line: line)
         }
     }
 
-    private func nodes(_ word: Substring, line: Int) throws -> ClosedRange<Int> {
-        do {
-            return try NodeRangeText(word).nodes
-        } catch {
-            throw self.error("\(error)", line)
-        }
-    }
-
     private mutating func readTable() throws {
         guard !table.isEmpty else { return }
-        do {
-            let table = try LatencyTable(table)
-            for entry in table.entries {
-                try readLatency(
-                    Direction(from: entry.from, to: entry.to), entry.latency, line: entry.line)
-            }
-            if groups.isEmpty {
-                for group in table.groups { _ = try index(ofGroup: group, line: nil) }
-            }
-        } catch let failure as LatencyTable.Failure {
-            throw failure.problem.map { error($0, failure.line) } ?? unknownLine(failure.line)
+        let table = try LatencyTable(table)
+        for entry in table.entries {
+            try readLatency(
+                Direction(from: entry.from, to: entry.to), entry.latency, line: entry.line)
+        }
+        if groups.isEmpty {
+            for group in table.groups { _ = try index(ofGroup: group) }
         }
     }
 
-    private mutating func readLatency(
-        _ direction: Direction, _ word: Substring, line: Int
-    ) throws {
+    private mutating func readLatency(_ direction: Direction, _ word: Substring, line: Int) throws {
         let mean: Int
         do {
             mean = try OptionText.milliseconds(word)
         } catch {
-            throw self.error("'\(word)' is no latency: \(error)", line)
+            throw LatencyFailure("'\(word)' is no latency: \(error)", line: line)
         }
         if let other = means[direction] {
-            throw error(
+            throw LatencyFailure(
                 "the latency from '\(direction.from)' to '\(direction.to)' is already in line "
-                    + "\(other.line): remove one of them", line)
+                    + "\(other.line): remove one of them", line: line)
         }
         means[direction] = Entry(content: mean, line: line)
         directions.append(direction)
@@ -244,22 +223,20 @@ struct LatencyMapReader {
 
     // MARK: Result
 
-    private mutating func map() throws -> LatencyMap {
+    private mutating func map(called file: String) throws -> LatencyMap {
         try readTable()
         if groups.isEmpty {
-            for name in directions.flatMap({ [$0.from, $0.to] }) {
-                _ = try index(ofGroup: name, line: nil)
-            }
+            for name in directions.flatMap({ [$0.from, $0.to] }) { _ = try index(ofGroup: name) }
         }
         guard !groups.isEmpty else {
-            throw error("there is no group: add one with a line such as 'eu n0-n8'")
+            throw LatencyFailure("there is no group: add one with a line such as 'eu n0-n8'")
         }
         for direction in directions {
             for name in [direction.from, direction.to] where indices[name] == nil {
                 let guess = String(name).guess(among: groups.map { String($0) })
-                throw error(
+                throw LatencyFailure(
                     "there is no group '\(name)': add it with a line such as '\(name) n0-n8'\(guess)",
-                    means[direction]?.line)
+                    line: means[direction]?.line ?? 0)
             }
         }
         if !table.isEmpty || groupOfNode.isEmpty {
@@ -270,7 +247,7 @@ struct LatencyMapReader {
         }
         let groupIndices = groupOfNode.compactMap { $0?.content }
         if let node = groupOfNode.firstIndex(where: { $0 == nil }) {
-            throw error(
+            throw LatencyFailure(
                 "n\(node) is in no group, but n\(groupOfNode.count - 1) is: add n\(node) to one")
         }
         return try LatencyMap(
@@ -279,17 +256,31 @@ struct LatencyMapReader {
     }
 
     private func mean(from: Substring, to: Substring) throws -> Int {
-        let entry =
-            means[Direction(from: from, to: to)] ?? means[Direction(from: to, to: from)]
+        let entry = means[Direction(from: from, to: to)] ?? means[Direction(from: to, to: from)]
         guard let entry else {
             let link = from == to ? "within '\(from)'" : "between '\(from)' and '\(to)'"
-            throw error("there is no latency \(link): add a line such as '\(from) \(to) 80'")
+            throw LatencyFailure(
+                "there is no latency \(link): add a line such as '\(from) \(to) 80'")
         }
         return entry.content
     }
 
-    private func error(_ problem: String, _ line: Int? = nil) -> ValidationError {
-        ValidationError(
-            line.flatMap { $0 > 0 ? "\(file):\($0): \(problem)" : nil } ?? "\(file): \(problem)")
+}
+
+/// An error about a latency map, or one of its lines.
+struct LatencyFailure: Error {
+    let problem: String
+    /// The number of the line; 0 if it is about no single one.
+    let line: Int
+
+    init(_ problem: String, line: Int = 0) {
+        (self.problem, self.line) = (problem, line)
+    }
+
+    /// Returns the error about a line that has none of the known forms.
+    static func unknown(line: Int) -> LatencyFailure {
+        LatencyFailure(
+            "a line must be a group with its nodes, such as 'eu n0-n8', or a latency in "
+                + "milliseconds, such as 'eu us 80'", line: line)
     }
 }

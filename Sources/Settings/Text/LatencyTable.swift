@@ -18,47 +18,35 @@ struct LatencyTable {
         let line: Int
     }
 
-    /// An error about a line. Without a `problem`, it is no line of a latency map at all.
-    struct Failure: Error {
-        var problem: String?
-        let line: Int
-    }
-
     /// The groups in the order of the table; empty if it only has pairs of them.
-    let groups: [Substring]
-    let entries: [Entry]
+    private(set) var groups: [Substring] = []
+    private(set) var entries: [Entry] = []
 
     /// Reads the table in `lines`, of which there is at least one.
-    init(_ lines: [(text: LatencyMapLine, number: Int)]) throws(Failure) {
+    init(_ lines: [LatencyMapLine]) throws {
         let rows = LatencyTableRow.rows(in: lines)
         // Without any latency, the second row tells at least the form.
         guard let start = rows.firstIndex(where: \.hasLatency) ?? rows.indices.dropFirst().first
-        else { throw Failure(line: lines[0].number) }
+        else { throw LatencyFailure.unknown(line: lines[0].number) }
         let heads = rows[..<start].enumerated()
             .filter { $0 == 0 || !$1.hasOnlyUnits && !$1.isWithoutLatencies }.map(\.element)
         let names = rows[start].leadingNames
         let known = Set(heads.flatMap(\.cells).map { $0.lowercased() })
         if names.count == 2, known.isDisjoint(with: names.map { $0.lowercased() }) {
-            groups = []
-            entries = try LatencyPairs(rows[start...], below: heads).entries
+            try readPairs(in: rows[start...], below: heads)
         } else {
             // A word in place of a latency is no second name.
             let nameCount = rows[start...].filter(\.hasLatency).map(\.leadingNames.count).min()
             let matrix = try LatencyMatrix(
                 rows, below: heads, nameCount: max(1, nameCount ?? names.count))
-            groups = matrix.groups
-            entries = matrix.entries
+            (groups, entries) = (matrix.groups, matrix.entries)
         }
     }
-}
 
-/// A table with two groups and a latency in each row.
-private struct LatencyPairs {
-    private(set) var entries: [LatencyTable.Entry] = []
-
-    init(
-        _ rows: ArraySlice<LatencyTableRow>, below heads: [LatencyTableRow]
-    ) throws(LatencyTable.Failure) {
+    /// Reads a table with two groups and a latency in each row.
+    private mutating func readPairs(
+        in rows: ArraySlice<LatencyTableRow>, below heads: [LatencyTableRow]
+    ) throws {
         guard let first = rows.first else { return }
         let numbers = first.cells.indices.filter { first.cells[$0].isLatency }
         let units = numbers.map { column in
@@ -68,21 +56,150 @@ private struct LatencyPairs {
         guard let (column, unit) = numbers.count == 1 ? (numbers[0], units[0]) : named.first,
             numbers.count == 1 || named.count == 1
         else {
-            throw LatencyTable.Failure(
-                problem: "there are \(numbers.count) numbers: leave only the column with latencies",
+            throw LatencyFailure(
+                "there are \(numbers.count) numbers: leave only the column with latencies",
                 line: first.line)
         }
         let names = Set(rows.flatMap(\.leadingNames))
         // A wrong line is not a title.
         if let wrong = heads.first(where: { !names.isDisjoint(with: $0.cells) }) {
-            throw LatencyTable.Failure(line: wrong.line)
+            throw LatencyFailure.unknown(line: wrong.line)
         }
         for row in rows where row.cells.count > column && !row.cells[column].isEmptyCell {
-            guard row.leadingNames.count >= 2 else { throw LatencyTable.Failure(line: row.line) }
+            guard row.leadingNames.count >= 2 else { throw LatencyFailure.unknown(line: row.line) }
             entries.append(
-                LatencyTable.Entry(
+                Entry(
                     from: row.cells[0], to: row.cells[1],
                     latency: row.cells[column].inUnit(unit), line: row.line))
         }
+    }
+}
+
+/// A matrix of latencies, with receivers in its first row and a sender at the start of each other
+/// one.
+///
+/// One half of it is enough. If groups have a name in each of the first two columns, the one that
+/// is also in the first row counts.
+private struct LatencyMatrix {
+    /// A row with the latencies from one group.
+    private struct Sender {
+        /// The place of the group in `groups`.
+        let place: Int
+        let latencies: ArraySlice<Substring>
+        let line: Int
+    }
+
+    /// The groups in the first row.
+    let groups: [Substring]
+    private(set) var entries: [LatencyTable.Entry] = []
+
+    private let head: LatencyTableRow
+    /// The number of columns with names of senders.
+    private let nameCount: Int
+    /// The place in `groups` for each name of a group.
+    private let places: [Substring: Int]
+
+    /// Reads the matrix in `rows`, of which `heads` are above the latencies.
+    init(_ rows: [LatencyTableRow], below heads: [LatencyTableRow], nameCount: Int) throws {
+        // A title is shorter than the names.
+        guard let head = heads.max(by: { $0.nameCount < $1.nameCount }) else {
+            throw LatencyFailure.unknown(line: rows[0].line)
+        }
+        let others = heads.filter { $0.line != head.line && $0.nameCount > nameCount }
+        let body = rows.filter { row in
+            row.line > head.line && !others.contains { $0.line == row.line }
+        }
+        let start = Self.firstColumn(of: head, above: body, nameCount)
+        let receivers = head.cells[..<head.cells.filledCount].dropFirst(start)
+        guard !receivers.isEmpty, receivers.allSatisfy(\.isName),
+            Set(receivers).count == receivers.count
+        else { throw LatencyFailure.unknown(line: head.line) }
+        let names =
+            [receivers] + others.map { $0.cells.dropFirst(start).prefix(receivers.count) }
+        groups = Array(receivers)
+        // Names may differ in their capitals.
+        places = Dictionary(
+            (names + names.map { $0.map { Substring($0.lowercased()) }[...] })
+                .flatMap { zip($0, 0...) }.filter { $0.0.isName },
+            uniquingKeysWith: { first, _ in first })
+        self.head = head
+        self.nameCount = nameCount
+        let unit = heads.lazy.flatMap(\.cells).filter { [places] in places[$0] == nil }
+            .compactMap(\.unit).first
+        try readLatencies(in: body, unit)
+    }
+
+    /// Returns the column of the first receiver. The first row may have no cells above the names of
+    /// senders.
+    private static func firstColumn(
+        of head: LatencyTableRow, above body: [LatencyTableRow], _ nameCount: Int
+    ) -> Int {
+        if body.contains(where: { $0.cells.prefix(nameCount).contains(head.cells[0]) }) { return 0 }
+        let width = body.filter(\.hasLatency).map(\.cells.filledCount).max() ?? 0
+        return max(0, nameCount - max(0, width - head.cells.filledCount))
+    }
+
+    private mutating func readLatencies(in body: [LatencyTableRow], _ unit: OptionText.Unit?) throws
+    {
+        let senders = try body.compactMap(sender)
+        let isUpperHalf = try isUpperHalf(senders)
+        for sender in senders {
+            let start = isUpperHalf ? groups.count - sender.latencies.count : 0
+            for (place, cell) in zip(start..., sender.latencies) where !cell.isEmptyCell {
+                entries.append(
+                    LatencyTable.Entry(
+                        from: groups[sender.place], to: groups[place], latency: cell.inUnit(unit),
+                        line: sender.line))
+            }
+        }
+        // Half a matrix without latencies within groups may lack one row, which would be empty.
+        let present = Set(senders.map(\.place))
+        let missing = groups.indices.filter { !present.contains($0) }
+        if let first = missing.first,
+            missing.count > 1 || entries.contains(where: { $0.from == $0.to })
+        {
+            throw LatencyFailure(
+                "'\(groups[first])' needs a line of its own with latencies: add it below, "
+                    + "or delete the column", line: head.line)
+        }
+    }
+
+    /// Returns the latencies in `row`; nil if it has units or a note in place of them.
+    private func sender(in row: LatencyTableRow) throws -> Sender? {
+        let names = row.cells.prefix(nameCount)
+        let known = names.lazy.compactMap { places[$0] ?? places[Substring($0.lowercased())] }
+        guard let place = known.first else {
+            guard row.hasLatency else { return nil }
+            guard let name = names.first, name.isName else { throw incomplete(row.line) }
+            throw LatencyFailure(
+                "'\(name)' is not one of the groups in line \(head.line): add it there, or "
+                    + "delete this line", line: row.line)
+        }
+        var latencies = row.cells.dropFirst(nameCount)
+        while latencies.count > groups.count, latencies.last?.isEmpty ?? false {
+            latencies.removeLast()
+        }
+        guard latencies.count <= groups.count else { throw incomplete(row.line) }
+        return Sender(place: place, latencies: latencies, line: row.line)
+    }
+
+    /// Returns true if short rows end with the last receiver, and false if they begin with the
+    /// first. Throws if they may be either.
+    private func isUpperHalf(_ senders: [Sender]) throws -> Bool {
+        let short = senders.filter { $0.latencies.count < groups.count }
+        guard let first = short.first else { return false }
+        // With or without the latency within the group.
+        let isUpper = short.allSatisfy {
+            (0...1).contains(groups.count - $0.place - $0.latencies.count)
+        }
+        let isLower = short.allSatisfy { (0...1).contains($0.latencies.count - $0.place) }
+        guard isUpper != isLower else { throw incomplete(first.line) }
+        return isUpper
+    }
+
+    private func incomplete(_ line: Int) -> LatencyFailure {
+        LatencyFailure(
+            "the line below '\(head.cells.joined(separator: " "))' must have a group and a "
+                + "latency for each of these", line: line)
     }
 }
