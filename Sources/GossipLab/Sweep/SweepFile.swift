@@ -183,9 +183,7 @@ enum RunRow {
     /// there was nothing to measure.
     static func text(of report: RunReport) -> String {
         let scenario = report.scenario
-        let figures = RunFigure.all.map { figure in
-            figure.value(in: report)?.plain ?? ""
-        }
+        let figures = RunFigure.all.map { $0.value(in: report)?.plain ?? "" }
         let options = scenario.columns
         return row(
             [Release.version] + options.first.map(\.value.text)

@@ -8,19 +8,21 @@ public import Maelstrom
 /// An option that is missing or null has its default, because a file of an earlier version lacks
 /// the options that came later. So a new option needs a default with which runs are as before.
 extension Scenario {
+    package typealias NamedValue = (name: String, value: SettingValue)
+
     private static let latencyMap = "latency-map"
     private static let latencyMapText = "latency-map-text"
 
     /// The options that every file has, those of version 0.4.0. Any other one is written only where
     /// it differs from its default. So a version that does not know it can read all other files.
-    package static let firstOptions: Set = [
+    static let firstOptions: Set = [
         "node-count", "topology", "rate", "time-limit", "latency", latencyMap, "latency-dist",
         "loss", "network", "nemesis", "nemesis-interval", "fault", "dissemination",
         "dissemination-fanout", "batch-interval", "send-empty-batches", "gossip-mode",
         "gossip-interval", "gossip-fanout", "gossip-clock", "gossip-relay", "recovery", "seed",
     ]
 
-    /// The options that came after version 0.4.0, oldest first. New ones are added at the end.
+    /// The options that came after version 0.4.0, oldest first, as far as a release had them.
     private static let laterOptions = [
         "value-size", "round-trip", "bandwidth", "link-bandwidth", "retransmit-mult", "graft-after",
         "durable", "tcp", "rest", "probe-interval", "probe-timeout", "suspicion-mult",
@@ -30,13 +32,13 @@ extension Scenario {
     /// The options for the columns of a table: those that version 0.4.0 had, and all others in the
     /// order in which they came, which stand after everything else. So programs may find a column
     /// by its place.
-    package var columns:
-        (first: [(name: String, value: SettingValue)], later: [(name: String, value: SettingValue)])
-    {
-        (
-            options.filter { Self.firstOptions.contains($0.name) },
-            Self.laterOptions.compactMap { name in options.first { $0.name == name } }
-        )
+    package var columns: (first: [NamedValue], later: [NamedValue]) {
+        let options = options
+        let later = Self.laterOptions.compactMap { name in options.first { $0.name == name } }
+        let new = options.filter {
+            !Self.firstOptions.contains($0.name) && !Self.laterOptions.contains($0.name)
+        }
+        return (options.filter { Self.firstOptions.contains($0.name) }, later + new)
     }
 
     private static let standardOptions = Scenario().options

@@ -50,6 +50,9 @@ public struct Setting: Sendable {
     /// True if the value may not exceed the number of other nodes.
     let isFanout: Bool
 
+    /// True for the only setting that may be given several times: the faults at fixed times.
+    var isFault: Bool { name == "fault" }
+
     /// Returns the value in `scenario`.
     public let value: @Sendable (Scenario) -> SettingValue
     /// Parses a value, and returns the setting with it.
