@@ -51,8 +51,6 @@ struct FaultReader {
     private let verb: Verb
     private let isImmediate: Bool
     private let groups: Groups
-    /// True after a name that was not looked up.
-    private var hasUnknownGroups = false
     /// True if the latest nodes include those of a named group.
     private var hasGroup = false
     /// The words that have not been read yet.
@@ -84,9 +82,7 @@ struct FaultReader {
         guard reader.words.isEmpty else {
             throw reader.error("remove '\(reader.words.joined(separator: " "))' at the end")
         }
-        return FaultStatement(
-            text: text, meaning: meaning, isImmediate: isImmediate,
-            hasUnknownGroups: reader.hasUnknownGroups)
+        return FaultStatement(text: text, meaning: meaning, isImmediate: isImmediate)
     }
 
     /// Splits `text` into words. The signs `|`, `>` and `,` are words of their own, with or without
@@ -162,12 +158,10 @@ struct FaultReader {
         let sources = try nodes()
         let isFromGroup = hasGroup
         // In commands typed into the dashboard, 'cut n3 n7' is accepted for 'cut n3|n7'.
-        let isMutual =
-            skip("|")
-            || isImmediate
-                && words.first.map {
-                    NodeRangeText.looksLikeNodes($0) || nodes(ofGroup: $0) != nil
-                } ?? false
+        let areNodes = words.first.map {
+            NodeRangeText.looksLikeNodes($0) || nodes(ofGroup: $0) != nil
+        }
+        let isMutual = skip("|") || isImmediate && areNodes == true
         guard isMutual || skip(">") else { throw expected("'|' (both ways) or '>' (one way)") }
         let destinations = try nodes()
         return LinkGroup(
@@ -200,7 +194,8 @@ struct FaultReader {
                 isEveryone = true
                 continue
             }
-            if let group = group() {
+            if let group = words.first.flatMap(self.nodes(ofGroup:)) {
+                words.removeFirst()
                 nodes = nodes.union(group)
                 hasGroup = true
                 continue
@@ -216,14 +211,6 @@ struct FaultReader {
             words.removeFirst()
         } while skip(",")
         return isEveryone ? .everyone : .nodes(nodes)
-    }
-
-    /// Reads the name of a group, and returns its nodes; nil if there is none.
-    private mutating func group() -> NodeSet? {
-        guard let word = words.first, let nodes = nodes(ofGroup: word) else { return nil }
-        words.removeFirst()
-        if case .unknown = groups { hasUnknownGroups = true }
-        return nodes
     }
 
     private func nodes(ofGroup name: Substring) -> NodeSet? {

@@ -1,4 +1,3 @@
-import ArgumentParser
 import Engine
 
 /// A parsed `--fault` option, with its text.
@@ -19,29 +18,11 @@ struct FaultStatement: Hashable {
     /// True if the statement is a command that takes effect at once, without a time.
     let isImmediate: Bool
 
-    /// True if the text names groups that have not been looked up in a latency map, so that the
-    /// `meaning` lacks their nodes.
-    var hasUnknownGroups = false
-
     /// The statement for error messages: as a command-line option, or as typed into the dashboard.
     var option: String { isImmediate ? text : "--fault '\(text)'" }
 }
 
 extension FaultStatement {
-    /// Returns the statement with the nodes of the groups in `map`.
-    ///
-    /// Throws a `ValidationError` with the names of the groups if it names another one.
-    func lookingUpGroups(in map: LatencyMap?) throws -> FaultStatement {
-        guard hasUnknownGroups else { return self }
-        do {
-            return try FaultReader.statement(
-                in: text, isImmediate: isImmediate, groups: .known(map?.division))
-        } catch {
-            let remedy = map == nil ? "; groups have names only with '--latency-map'" : ""
-            throw ValidationError("\(option): \(error)\(remedy)")
-        }
-    }
-
     /// Creates the statement that describes `fault`, including its end.
     init(_ fault: ScheduledFault) {
         self.init(text: "\(fault)", meaning: .fault(fault), isImmediate: false)

@@ -4,9 +4,6 @@ public import Engine
 /// A parser for faults that take effect at once in a running cluster. They are written like those
 /// of `--fault`, but without times: `cut n3|n7`, `loss 0.3 *|*`, `kill n3`, `heal`, `restart n3`.
 public enum ImmediateFault {
-    /// Returns true if the first word of `text` is that of a fault or its end.
-    public static func begins(_ text: String) -> Bool { FaultReader.begins(text) }
-
     /// Returns the commands that `text` describes, for the cluster of `scenario`.
     ///
     /// Throws a `ValidationError` if `text` is invalid or names a node outside the cluster.
@@ -21,10 +18,8 @@ public enum ImmediateFault {
         case .fault(let scheduled):
             if case .partition(let kind) = scheduled.fault { return [.partition(kind)] }
             return [.strike(scheduled.fault)]
-        case .end(.heal(nil), _):
-            return [.heal]
-        case .end(.heal(let links?), _):
-            return [.healLinks(links)]
+        case .end(.heal(let links), _):
+            return [links.map(ClusterCommand.healLinks) ?? .heal]
         case .end(.restart(let target), _):
             return try nodes(of: target, nodeCount).map(ClusterCommand.restart)
         case .end(.resume(let target), _):

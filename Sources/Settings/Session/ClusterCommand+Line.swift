@@ -56,7 +56,7 @@ extension ClusterCommand {
         let isSetting =
             words.first == "loss"
             && (words.count < 3 || Setting.named(words[2].trimmingPrefix("no-")) != nil)
-        return !isSetting && ImmediateFault.begins(words.first ?? "")
+        return !isSetting && FaultReader.begins(words.first ?? "")
     }
 
     /// Returns the commands that `line` means: `restart` is one for each node.

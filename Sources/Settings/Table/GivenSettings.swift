@@ -5,15 +5,16 @@ public import Engine
 public struct GivenSettings: Sendable {
     /// `values[i]` belongs to `Setting.all[i]`; nil if that was not given.
     private var values: [GivenSetting?]
-    private var faults: [FaultStatement] = []
+    /// The texts of the faults, which may name groups of the latency map.
+    private var faults: [String] = []
 
     /// Creates the collection. If a setting is given several times, only the last one counts,
     /// except that all faults are kept.
     public init(_ settings: [GivenSetting] = []) {
         values = Array(repeating: nil, count: Setting.all.count)
         for setting in settings {
-            if let fault = setting.fault {
-                faults.append(fault)
+            if setting.name == Setting.fault.name {
+                faults.append(setting.text)
             } else if let place = Setting.places[setting.name] {
                 values[place] = setting
             }
@@ -68,8 +69,9 @@ public struct GivenSettings: Sendable {
         if skipsIdle && scenario.nodeCount == 1 {
             scenario.nemesis.families.removeAll(where: \.needsLinks)
         }
-        if !contains("time-limit") && scenario.findsTheDead { makeTimeForFaults(in: &scenario) }
-        try placeFaults(in: &scenario, knowsNodeCount: knowsNodeCount)
+        let faults = try statements(with: scenario.network.latencyMap)
+        if !contains("time-limit") && scenario.findsTheDead { makeTime(for: faults, in: &scenario) }
+        try place(faults, in: &scenario, knowsNodeCount: knowsNodeCount)
         if knowsNodeCount { try fitFanouts(of: &scenario) }
         try checkSize(of: scenario)
         return scenario
@@ -97,9 +99,22 @@ public struct GivenSettings: Sendable {
                 + "'--dissemination direct', or take 'push-pull-digest'.")
     }
 
+    /// Returns the faults with the nodes of the groups in `map`. Throws a `ValidationError` with the
+    /// names of the groups if one names another.
+    private func statements(with map: LatencyMap?) throws -> [FaultStatement] {
+        try faults.map { text in
+            do {
+                return try FaultReader.statement(in: text, groups: .known(map?.division))
+            } catch {
+                let remedy = map == nil ? "; groups have names only with '--latency-map'" : ""
+                throw ValidationError("--fault '\(text)': \(error)\(remedy)")
+            }
+        }
+    }
+
     /// Lets clients work until the last fault is over. Nodes need longer than the usual time to
     /// find out who is alive.
-    private func makeTimeForFaults(in scenario: inout Scenario) {
+    private func makeTime(for faults: [FaultStatement], in scenario: inout Scenario) {
         guard let limit = scenario.workload.timeLimit else { return }
         let times = faults.map { statement in
             switch statement.meaning {
@@ -113,9 +128,9 @@ public struct GivenSettings: Sendable {
 
     /// Puts the faults into `scenario`. The scenario's own faults are checked again, because its
     /// cluster and its clients may have changed.
-    private func placeFaults(in scenario: inout Scenario, knowsNodeCount: Bool) throws {
-        let map = scenario.network.latencyMap
-        let faults = try faults.map { try $0.lookingUpGroups(in: map) }
+    private func place(
+        _ faults: [FaultStatement], in scenario: inout Scenario, knowsNodeCount: Bool
+    ) throws {
         if knowsNodeCount {
             if scenario.nodeCount == 1,
                 let idle = scenario.nemesis.families.first(where: \.needsLinks)

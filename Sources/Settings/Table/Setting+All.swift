@@ -101,7 +101,8 @@ extension Setting {
     ]
 
     static let fault = Setting(
-        fault: "A fault at a set time; give as many as you like. (default: none)",
+        "fault", .faults, isLive: false,
+        "A fault at a set time; give as many as you like. (default: none)",
         discussion: """
             cut LINKS | loss SHARE LINKS | duplicate SHARE LINKS
             | clog DURATION LINKS | partition KIND | kill NODES | pause NODES,
@@ -115,7 +116,13 @@ extension Setting {
             KIND: \(PartitionKind.allCases.map(\.rawValue).joined(separator: ", "))
             Examples: --fault 'cut n3|* at 2s for 4s'
             --fault 'kill one at 5s' --fault 'restart at 8s'
-            """)
+            """,
+        SettingFormat<[String]>(
+            read: { [try FaultReader.statement(in: $0, groups: .unknown).text] },
+            value: { .texts($0) }),
+        placeholder: "text", example: "cut n3|* at 2s", hasCommas: true,
+        // Faults take effect only together, in `GivenSettings`.
+        get: { $0.faults.map(\.description) }, set: { _, _ in })
 
     private static let families = Nemesis.Family.allCases.map(\.rawValue)
 

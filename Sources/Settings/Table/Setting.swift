@@ -98,26 +98,6 @@ public struct Setting: Sendable {
         self.idleness = idleness
     }
 
-    /// Creates the only setting that may be given several times: the faults at fixed times.
-    init(fault help: String, discussion: String) {
-        name = "fault"
-        group = .faults
-        isLive = false
-        self.help = help
-        self.discussion = discussion
-        placeholder = "text"
-        example = "cut n3|* at 2s"
-        (choices, steps) = ([], [])
-        (isFlag, hasCommas, isFanout) = (false, true, false)
-        value = { .texts($0.faults.map(\.description)) }
-        read = { text in
-            GivenSetting(
-                name: "fault", text: text,
-                fault: try FaultReader.statement(in: text, groups: .unknown))
-        }
-        idleness = { _ in nil }
-    }
-
     /// Returns the setting with `value`; nil for an absent one.
     func given(_ value: SettingValue) -> GivenSetting? {
         if case .flag(let isSet) = value { return try? read(isSet ? "on" : "off") }
@@ -182,9 +162,7 @@ public struct GivenSetting: Sendable {
     let text: String
     /// True if the value does nothing where the setting has no meaning.
     var isNeutral = false
-    /// The parsed text of a `--fault`, which takes effect only together with the others.
-    var fault: FaultStatement?
-    var apply: @Sendable (inout Scenario) -> Void = { _ in }
+    let apply: @Sendable (inout Scenario) -> Void
 
     /// The option on a command line without its value, such as `--no-gossip-relay`.
     var option: String {
