@@ -9,10 +9,7 @@ extension Setting {
     static let preset = Setting(
         "preset", .run, isLive: false, "A named scenario; other options override parts of it.",
         discussion: presets.map { "\($0.name): \($0.summary)" }.joined(separator: "\n"),
-        SettingFormat<NamedScenario>(
-            read: { name in
-                try OptionText.choice(name, among: presets.map { ($0.name, $0) })
-            }, value: { .text($0.name) }, choices: presets.map(\.name)),
+        .choice(among: presets) { $0.name },
         get: { scenario in presets.first { $0.scenario == scenario } },
         set: { $0 = $1.scenario })
 
@@ -21,7 +18,7 @@ extension Setting {
     static let cluster = [
         Setting(
             "node-count", .cluster, isLive: false, "The number of nodes. (default: 25)",
-            .wholeNumber(1...1_000_000), placeholder: "n", example: "25",
+            .wholeNumber(1...1_000_000), example: "25",
             steps: [
                 "1", "2", "3", "5", "9", "16", "25", "36", "49", "64", "100", "225", "400", "1000",
             ],
@@ -44,7 +41,10 @@ extension Setting {
 
     static let clients = [
         Setting(
-            "rate", .clients, "Client operations per second.", .rate, placeholder: "number",
+            "rate", .clients, "Client operations per second.",
+            .number("a number from 0.001 to 1000000, such as 100, or 0 for no clients at all") {
+                $0 == 0 || (0.001...1_000_000).contains($0)
+            },
             example: "100, operations a second",
             steps: ["0", "1", "2", "5", "10", "20", "50", "100", "200", "500", "1000"],
             get: { $0.workload.rate },
@@ -55,18 +55,17 @@ extension Setting {
             Clients send one value at a time: the next one when all nodes have had the last one \
             for this time. (default: requests at random times)
             """,
-            .duration(in: .milliseconds), placeholder: "duration", example: "250ms",
+            .duration(in: .milliseconds), example: "250ms",
             steps: ["100ms", "250ms", "500ms", "1s", "2s"],
             get: { $0.workload.rest }, set: { $0.workload.rest = $1 }),
         Setting(
             "time-limit", .clients, isLive: false,
-            "The time for which clients operate, in seconds.", .seconds,
-            placeholder: "seconds", example: "20, seconds", steps: [],
+            "The time for which clients operate, in seconds.", .seconds, example: "20, seconds",
             get: { $0.workload.timeLimit }, set: { $0.workload.timeLimit = $1 }),
         Setting(
             "value-size", .clients, isLive: false,
             "The bytes of a value, beyond its number. (default: 0)",
-            .wholeNumber(0...100_000_000), placeholder: "bytes", example: "200, bytes", steps: [],
+            .wholeNumber(0...100_000_000), placeholder: "bytes", example: "200, bytes",
             get: { $0.workload.valueSize == 0 ? nil : $0.workload.valueSize },
             set: { $0.workload.valueSize = $1 }),
     ]
@@ -87,16 +86,13 @@ extension Setting {
         Setting(
             "nemesis-interval", .faults,
             "The mean time between a fault of --nemesis and its end, in seconds. (default: 10)",
-            .seconds, placeholder: "seconds", example: "10, seconds",
+            .seconds, example: "10, seconds",
             steps: ["1", "2", "5", "10", "20"],
             get: { $0.nemesis.families.isEmpty ? nil : $0.nemesis.interval },
             set: { $0.nemesis.interval = $1 },
-            idleness: {
-                guard $0.nemesis.families.isEmpty else { return nil }
-                return Idleness(
-                    reason: "no nemesis",
-                    remedy: "needs faults that strike at random: add '--nemesis partition'.")
-            }),
+            ifAbsent: Idleness(
+                reason: "no nemesis",
+                remedy: "needs faults that strike at random: add '--nemesis partition'.")),
         fault,
     ]
 
@@ -134,38 +130,29 @@ extension Setting {
             "The receivers of a new value: "
                 + rules.map { "\($0.name) (\($0.summary))" }.joined(separator: ", ")
                 + ". (default: flood)",
-            SettingFormat<DisseminationRule>(
-                read: { name in try OptionText.choice(name, among: rules.map { ($0.name, $0) }) },
-                value: { .text($0.name) }, choices: rules.map(\.name)),
+            .choice(among: rules) { $0.name },
             get: { $0.broadcastProtocol.rule },
             set: { $0.broadcastProtocol.adopt($1) }),
         Setting(
             "dissemination-fanout", .spreading,
             "The number of random nodes that get a value at a time. (default: 5)",
-            .wholeNumber(1...999_999), placeholder: "n", example: "5", steps: fanouts,
-            isFanout: true,
+            .wholeNumber(1...999_999), example: "5", steps: fanouts, isFanout: true,
             get: { $0.broadcastProtocol.fanout }, set: { $0.broadcastProtocol.fanout = $1 },
-            idleness: {
-                guard $0.broadcastProtocol.fanout == nil else { return nil }
-                return Idleness(
-                    reason: "no random nodes",
-                    remedy: "needs random nodes to send to: add '--dissemination infect-and-die'.")
-            }),
+            ifAbsent: Idleness(
+                reason: "no random nodes",
+                remedy: "needs random nodes to send to: add '--dissemination infect-and-die'.")),
         Setting(
             "retransmit-mult", .spreading,
             """
             How often a node of memberlist sends a value: this number for each digit of the node \
             count. (default: 4)
             """,
-            .wholeNumber(1...1_000), placeholder: "n", example: "4",
+            .wholeNumber(1...1_000), example: "4",
             steps: ["1", "2", "3", "4", "5", "6", "8"],
             get: { $0.broadcastProtocol.multiplier }, set: { $0.broadcastProtocol.multiplier = $1 },
-            idleness: {
-                guard $0.broadcastProtocol.multiplier == nil else { return nil }
-                return Idleness(
-                    reason: "not memberlist",
-                    remedy: "needs a queue of news: add '--dissemination memberlist'.")
-            }),
+            ifAbsent: Idleness(
+                reason: "not memberlist",
+                remedy: "needs a queue of news: add '--dissemination memberlist'.")),
         Setting(
             "probes", .spreading,
             """
@@ -173,38 +160,28 @@ extension Setting {
             with the probes. (default: on)
             """, .flag, steps: [], neutral: false,
             get: { $0.broadcastProtocol.probes }, set: { $0.broadcastProtocol.probes = $1 },
-            idleness: {
-                guard $0.broadcastProtocol.probes == nil else { return nil }
-                return Idleness(
-                    reason: "not memberlist",
-                    remedy: "needs nodes of memberlist: add '--dissemination memberlist'.")
-            }),
+            ifAbsent: Idleness(
+                reason: "not memberlist",
+                remedy: "needs nodes of memberlist: add '--dissemination memberlist'.")),
         Setting(
             "graft-after", .spreading,
             """
             The time after which a node of plumtree asks for a value that was only announced to \
             it. (default: 1s)
             """,
-            .duration(in: .milliseconds, from: .milliseconds(1)), placeholder: "duration",
-            example: "1s", steps: ["200ms", "500ms", "1s", "2s", "5s"],
+            .interval, example: "1s", steps: ["200ms", "500ms", "1s", "2s", "5s"],
             get: {
-                if case .plumtree(let patience) = $0.broadcastProtocol.scheme {
-                    patience
-                } else {
-                    nil
-                }
+                guard case .plumtree(let patience) = $0.broadcastProtocol.scheme else { return nil }
+                return patience
             },
             set: { $0.broadcastProtocol.scheme = .plumtree(patience: $1) },
-            idleness: {
-                if case .plumtree = $0.broadcastProtocol.scheme { return nil }
-                return Idleness(
-                    reason: "not plumtree",
-                    remedy: "needs announcements: add '--dissemination plumtree'.")
-            }),
+            ifAbsent: Idleness(
+                reason: "not plumtree",
+                remedy: "needs announcements: add '--dissemination plumtree'.")),
         Setting(
             "batch-interval", .spreading,
             "Collect new values for this time; 0ms sends them at once. (default: 0ms)",
-            .duration(in: .milliseconds), placeholder: "duration", example: "50ms, 0ms for at once",
+            .duration(in: .milliseconds), example: "50ms, 0ms for at once",
             steps: ["0ms", "10ms", "20ms", "50ms", "100ms", "200ms", "500ms", "1s", "2s"],
             neutral: .zero,
             get: { $0.broadcastProtocol.batching.interval ?? .zero },
@@ -250,21 +227,21 @@ extension Setting {
             neutral: .some(nil),
             get: { .some($0.broadcastProtocol.repairMode) },
             set: { $0.broadcastProtocol.repairMode = $1 },
-            idleness: repairByHub),
+            idleness: ownRepair),
         Setting(
             "gossip-interval", .repair, "The time between a node's exchanges. (default: 5s)",
-            .duration(in: .milliseconds, from: .milliseconds(1)), placeholder: "duration",
-            example: "5s",
+            .interval, example: "5s",
             steps: ["100ms", "200ms", "500ms", "1s", "2s", "5s", "10s"],
             get: { $0.broadcastProtocol.antiEntropy?.interval },
-            set: { $0.broadcastProtocol.antiEntropy?.interval = $1 }, idleness: noRepair),
+            set: { $0.broadcastProtocol.antiEntropy?.interval = $1 }, ifAbsent: noRepair,
+            idleness: ownRepair),
         Setting(
             "gossip-fanout", .repair,
             "The number of random nodes in each exchange. (default: 5)",
-            .wholeNumber(1...999_999), placeholder: "n", example: "5", steps: fanouts,
-            isFanout: true,
+            .wholeNumber(1...999_999), example: "5", steps: fanouts, isFanout: true,
             get: { $0.broadcastProtocol.antiEntropy?.fanout },
-            set: { $0.broadcastProtocol.antiEntropy?.fanout = $1 }, idleness: noRepair),
+            set: { $0.broadcastProtocol.antiEntropy?.fanout = $1 }, ifAbsent: noRepair,
+            idleness: ownRepair),
         Setting(
             "gossip-clock", .repair,
             """
@@ -273,22 +250,21 @@ extension Setting {
             """,
             SettingFormat<AntiEntropy.Clock>.choice,
             get: { $0.broadcastProtocol.antiEntropy?.clock },
-            set: { $0.broadcastProtocol.antiEntropy?.clock = $1 }, idleness: noRepair),
+            set: { $0.broadcastProtocol.antiEntropy?.clock = $1 }, ifAbsent: noRepair,
+            idleness: ownRepair),
         Setting(
             "gossip-relay", .repair, "Pass values on that an exchange brought. (default: on)",
             .flag,
             get: { $0.broadcastProtocol.antiEntropy?.relays },
-            set: { $0.broadcastProtocol.antiEntropy?.relays = $1 }, idleness: noRepair),
+            set: { $0.broadcastProtocol.antiEntropy?.relays = $1 }, ifAbsent: noRepair,
+            idleness: ownRepair),
     ]
 
-    private static let modes = SettingFormat<RepairMode?>(
-        read: { $0 == "none" ? nil : try OptionText.choice($0, among: namedModes) },
-        value: { .text($0?.name ?? "none") }, choices: namedModes.map(\.0))
+    private static let modes = SettingFormat<RepairMode?>.choice(among: [nil] + RepairMode.all) {
+        $0?.name ?? "none"
+    }
 
-    private static let namedModes: [(String, RepairMode?)] =
-        [("none", nil)] + RepairMode.all.map { ($0.name, $0) }
-
-    @Sendable private static func repairByHub(_ scenario: Scenario) -> Idleness? {
+    @Sendable private static func ownRepair(_ scenario: Scenario) -> Idleness? {
         let traits = scenario.broadcastProtocol.traits
         guard traits.ownRepair != nil else { return nil }
         return Idleness(
@@ -297,12 +273,8 @@ extension Setting {
                 + "leave one out.")
     }
 
-    @Sendable private static func noRepair(_ scenario: Scenario) -> Idleness? {
-        if let idleness = repairByHub(scenario) { return idleness }
-        guard scenario.broadcastProtocol.antiEntropy == nil else { return nil }
-        return Idleness(
-            reason: "no repair", remedy: "needs gossip: add '--gossip-mode push'.")
-    }
+    private static let noRepair = Idleness(
+        reason: "no repair", remedy: "needs gossip: add '--gossip-mode push'.")
 
     // MARK: Run
 
@@ -317,12 +289,12 @@ extension Setting {
         Setting(
             "recovery", .run, isLive: false,
             "The quiet time before the final reads. (default: 10s)",
-            .duration(in: .seconds), placeholder: "duration", example: "10s", steps: [],
+            .duration(in: .seconds), example: "10s",
             get: { $0.recovery }, set: { $0.recovery = $1 }),
         Setting(
             "seed", .run, isLive: false, "The seed of all random numbers.",
             SettingFormat<UInt64>(read: OptionText.seed, value: { .integer($0) }),
-            placeholder: "number", example: "42", steps: [],
+            placeholder: "number", example: "42",
             get: { $0.seed }, set: { $0.seed = $1 }),
     ]
 }

@@ -6,35 +6,30 @@ extension Setting {
         Setting(
             "probe-interval", .run, isLive: false,
             "The time between two probes of a node. (default: 1s)",
-            .duration(in: .milliseconds, from: .milliseconds(1)), placeholder: "duration",
-            example: "1s", steps: [],
+            .interval, example: "1s",
             get: { $0.watched?.probeInterval }, set: { $0.membership.probeInterval = $1 },
-            idleness: noProbes),
+            ifAbsent: noProbes),
         Setting(
             "probe-timeout", .run, isLive: false,
             """
             The time after which others are asked to probe a node that does not answer. (default: \
             500ms)
             """,
-            .duration(in: .milliseconds, from: .milliseconds(1)), placeholder: "duration",
-            example: "500ms", steps: [],
+            .interval, example: "500ms",
             get: { $0.watched?.probeTimeout }, set: { $0.membership.probeTimeout = $1 },
-            idleness: noProbes),
+            ifAbsent: noProbes),
         Setting(
             "suspicion-mult", .run, isLive: false,
-            """
-            The factor of the time after which a suspected node is declared dead. (default: 4)
-            """,
-            .wholeNumber(1...100), placeholder: "n", example: "4",
-            steps: [],
+            "The factor of the time after which a suspected node is declared dead. (default: 4)",
+            .wholeNumber(1...100), example: "4",
             get: { $0.watched?.suspicionMultiplier },
-            set: { $0.membership.suspicionMultiplier = $1 }, idleness: noProbes),
+            set: { $0.membership.suspicionMultiplier = $1 }, ifAbsent: noProbes),
         Setting(
             "indirect-checks", .run, isLive: false,
             "The number of nodes that are asked to help with a probe. (default: 3)",
-            .wholeNumber(0...100), placeholder: "n", example: "3", steps: [],
+            .wholeNumber(0...100), example: "3",
             get: { $0.watched?.helperCount }, set: { $0.membership.helperCount = $1 },
-            idleness: noProbes),
+            ifAbsent: noProbes),
         Setting(
             "lifeguard", .run, isLive: false,
             """
@@ -49,10 +44,8 @@ extension Setting {
                 read: { text in
                     if text == "none" { return [] }
                     if text == "all" { return LifeguardPart.allCases }
-                    return try text.split(separator: ",").map {
-                        try OptionText.choice(
-                            String($0), among: LifeguardPart.allCases.map { ($0.rawValue, $0) })
-                    }
+                    let part = SettingFormat<LifeguardPart>.choice
+                    return try text.split(separator: ",").map { try part.read(String($0)) }
                 },
                 value: { parts in
                     let names = parts.map(\.rawValue).joined(separator: ",")
@@ -67,7 +60,7 @@ extension Setting {
                 for part in LifeguardPart.allCases {
                     scenario.membership.set(part, isOn: parts.contains(part))
                 }
-            }, idleness: noProbes),
+            }, ifAbsent: noProbes),
         Setting(
             "stall", .run, isLive: false,
             """
@@ -75,15 +68,12 @@ extension Setting {
             machine. It matters for probes only. (default: off)
             """, .flag, steps: [], neutral: false,
             get: { $0.watched?.timersRunOn }, set: { $0.membership.timersRunOn = $1 },
-            idleness: noProbes),
+            ifAbsent: noProbes),
     ]
 
-    @Sendable private static func noProbes(_ scenario: Scenario) -> Idleness? {
-        guard scenario.watched == nil else { return nil }
-        return Idleness(
-            reason: "no probes",
-            remedy: "needs nodes that probe each other: add '--dissemination memberlist'.")
-    }
+    private static let noProbes = Idleness(
+        reason: "no probes",
+        remedy: "needs nodes that probe each other: add '--dissemination memberlist'.")
 }
 
 /// A part of Lifeguard that can be switched off.

@@ -1,3 +1,4 @@
+import ArgumentParser
 import Engine
 
 /// The settings of the network between nodes.
@@ -13,11 +14,7 @@ extension Setting {
                 $0.network.latency.meanMilliseconds = $1
                 $0.network.latencyMap = nil
             },
-            idleness: {
-                $0.network.latencyMap.map { _ in
-                    Idleness(reason: "the run has a latency map", remedy: nil)
-                }
-            }),
+            ifAbsent: Idleness(reason: "the run has a latency map", remedy: nil)),
         latencyMap,
         Setting(
             "latency-dist", .network, "constant, uniform or exponential. (default: constant)",
@@ -26,7 +23,8 @@ extension Setting {
             set: { $0.network.latency.distribution = $1 }),
         Setting(
             "loss", .network,
-            "The share of messages between nodes that get lost. (default: 0)", .share,
+            "The share of messages between nodes that get lost. (default: 0)",
+            .number("a share from 0 to 1, such as 0.05 for 5 %") { (0...1).contains($0) },
             placeholder: "0...1", example: "0.05 of all messages, or 0.3 n0>n1",
             steps: ["0", "0.01", "0.05", "0.1", "0.2", "0.5"],
             get: { $0.network.loss }, set: { $0.network.loss = $1 }),
@@ -52,7 +50,7 @@ extension Setting {
             """,
         SettingFormat<LatencyMap>(
             read: LatencyMapReader.map(inFileAt:), value: { .text($0.name) }),
-        placeholder: "file", example: "the name of a file with groups and latencies", steps: [],
+        placeholder: "file", example: "the name of a file with groups and latencies",
         hasCommas: true,
         get: { $0.network.latencyMap }, set: { use($1, in: &$0) })
 
@@ -92,5 +90,63 @@ extension Setting {
         scenario.network.latencyMap =
             map.nodeCount > 0 ? map : map.divided(among: scenario.nodeCount)
         scenario.network.latency.meanMilliseconds = NetworkModel().latency.meanMilliseconds
+    }
+}
+
+/// The settings for how fast nodes and links carry bytes.
+extension Setting {
+    static let bandwidth = [
+        limit(
+            "bandwidth", "to all others together", get: { $0.network.nodeBandwidth },
+            set: { $0.network.nodeBandwidth = $1 }),
+        limit(
+            "link-bandwidth", "to each other one", get: { $0.network.linkBandwidth },
+            set: { $0.network.linkBandwidth = $1 }),
+    ]
+
+    /// Returns a setting in bits per second, such as `10Mbit`; `none` for no limit.
+    private static func limit(
+        _ name: String, _ receivers: String, get: @escaping @Sendable (Scenario) -> Int?,
+        set: @escaping @Sendable (inout Scenario, Int?) -> Void
+    ) -> Setting {
+        Setting(
+            name, .network,
+            "What a node can send in a second \(receivers). (default: none, no limit)",
+            SettingFormat(read: BandwidthText.parse, value: { .text(BandwidthText.text(of: $0)) }),
+            placeholder: "bits", example: "10Mbit, or none for no limit",
+            steps: ["100kbit", "1Mbit", "10Mbit", "100Mbit", "1Gbit", "none"],
+            get: { get($0).map { .some($0) } }, set: set)
+    }
+}
+
+/// A number of bits per second as people write it.
+enum BandwidthText {
+    /// The units, the largest first.
+    private static let units: [(name: String, size: Int64)] = [
+        ("Gbit", 1_000_000_000), ("Mbit", 1_000_000), ("kbit", 1_000), ("bit", 1),
+    ]
+    /// A message of a gigabyte still takes less than the longest time.
+    private static let range = 1_000...1_000_000_000_000
+
+    /// Parses a number with its unit: `10Mbit`, `1.5Gbit/s`. Throws a `ValidationError`.
+    static func parse(_ text: String) throws -> Int? {
+        if text == "none" { return nil }
+        let word = text.lowercased()
+        let rate = word.hasSuffix("/s") ? word.dropLast(2) : word[...]
+        for unit in units where rate.hasSuffix(unit.name.lowercased()) {
+            let number = rate.dropLast(unit.name.count)
+            guard let bits = OptionText.scaled(number, by: unit.size), range.contains(Int(bits))
+            else { break }
+            return Int(bits)
+        }
+        throw ValidationError(
+            "it must be a number of kbit, Mbit or Gbit, such as 10Mbit, from 1kbit to 1000Gbit, or "
+                + "none for no limit")
+    }
+
+    static func text(of bitsPerSecond: Int?) -> String {
+        guard let bitsPerSecond else { return "none" }
+        let unit = units.first { bitsPerSecond % Int($0.size) == 0 } ?? units[units.count - 1]
+        return "\(bitsPerSecond / Int(unit.size))\(unit.name)"
     }
 }

@@ -67,14 +67,17 @@ public struct Setting: Sendable {
     ///   - set: Puts a value into a scenario in which the setting has a meaning.
     ///   - neutral: A value that may be given even if the setting has no meaning. It then does
     ///     nothing.
+    ///   - ifAbsent: The reason why the setting has no meaning where `get` returns nil.
+    ///   - idleness: Returns any other reason, which comes first.
     init<Value: Equatable>(
         _ name: String, _ group: Group, isLive: Bool = true, _ help: String,
         discussion: String = "",
-        _ format: SettingFormat<Value>, placeholder: String = "name", example: String = "",
+        _ format: SettingFormat<Value>, placeholder: String? = nil, example: String = "",
         steps: [String]? = nil, hasCommas: Bool = false, isFanout: Bool = false,
         neutral: Value? = nil,
         get: @escaping @Sendable (Scenario) -> Value?,
         set: @escaping @Sendable (inout Scenario, Value) -> Void,
+        ifAbsent: Idleness? = nil,
         idleness: @escaping @Sendable (Scenario) -> Idleness? = { _ in nil }
     ) {
         self.name = name
@@ -82,7 +85,7 @@ public struct Setting: Sendable {
         self.isLive = isLive
         self.help = help
         self.discussion = discussion
-        self.placeholder = placeholder
+        self.placeholder = placeholder ?? format.placeholder
         self.example = example
         choices = format.choices
         self.steps = steps ?? format.choices
@@ -95,7 +98,7 @@ public struct Setting: Sendable {
             return GivenSetting(
                 name: name, text: text, isNeutral: value == neutral, apply: { set(&$0, value) })
         }
-        self.idleness = idleness
+        self.idleness = { idleness($0) ?? (get($0) == nil ? ifAbsent : nil) }
     }
 
     /// Returns the setting with `value`; nil for an absent one.
@@ -109,9 +112,9 @@ public struct Setting: Sendable {
     public func reasonForIdleness(in scenario: Scenario) -> String? { idleness(scenario)?.reason }
 
     /// Returns the function that parses a value of the setting called `name`.
-    package static func reader(
-        of name: String
-    ) -> @Sendable (String) throws -> GivenSetting { declared(name).read }
+    package static func reader(of name: String) -> @Sendable (String) throws -> GivenSetting {
+        declared(name).read
+    }
 
     /// Returns the setting called `name`, which must be in the table.
     static func declared(_ name: String) -> Setting {

@@ -1,3 +1,4 @@
+import ArgumentParser
 public import Engine
 import Text
 
@@ -41,22 +42,30 @@ struct SettingFormat<Value: Sendable>: Sendable {
     /// The names of all values; empty for numbers.
     var choices: [String] = []
     var isFlag = false
+    /// The word that stands for a value in the help.
+    var placeholder = "name"
+
+    /// Returns the format of the names of `values`.
+    static func choice(among values: [Value], name: @escaping @Sendable (Value) -> String)
+        -> SettingFormat
+    {
+        SettingFormat(
+            read: { try OptionText.choice($0, among: values.map { (name($0), $0) }) },
+            value: { .text(name($0)) }, choices: values.map(name))
+    }
 }
 
 extension SettingFormat where Value: CaseIterable & RawRepresentable<String> {
     /// The name of a case of an enumeration.
-    static var choice: SettingFormat {
-        SettingFormat(
-            read: { try OptionText.choice($0) }, value: { .text($0.rawValue) },
-            choices: Value.allCases.map(\.rawValue))
-    }
+    static var choice: SettingFormat { choice(among: Array(Value.allCases)) { $0.rawValue } }
 }
 
 extension SettingFormat where Value == Int {
     /// Returns the format of whole numbers within `range`.
     static func wholeNumber(_ range: ClosedRange<Int>) -> SettingFormat {
         SettingFormat(
-            read: { try OptionText.wholeNumber($0, in: range) }, value: { .integer(UInt64($0)) })
+            read: { try OptionText.wholeNumber($0, in: range) }, value: { .integer(UInt64($0)) },
+            placeholder: "n")
     }
 
     /// A latency that is written as a number of milliseconds.
@@ -67,12 +76,15 @@ extension SettingFormat where Value == Int {
 }
 
 extension SettingFormat where Value == Double {
-    static var rate: SettingFormat {
-        SettingFormat(read: OptionText.rate, value: { .number($0) })
-    }
-
-    static var share: SettingFormat {
-        SettingFormat(read: OptionText.share, value: { .number($0) })
+    /// Returns the format of numbers that are `isAllowed`, which `expectation` describes.
+    static func number(_ expectation: String, isAllowed: @escaping @Sendable (Double) -> Bool)
+        -> SettingFormat
+    {
+        SettingFormat(
+            read: { text in
+                if let number = Double(text), isAllowed(number) { return number }
+                throw ValidationError("it must be \(expectation)")
+            }, value: { .number($0) }, placeholder: "number")
     }
 }
 
@@ -81,7 +93,7 @@ extension SettingFormat where Value == TimeSpan {
     static var seconds: SettingFormat {
         SettingFormat(
             read: { try OptionText.duration($0, in: .seconds, from: .milliseconds(1)) },
-            value: { .number($0.inSeconds) })
+            value: { .number($0.inSeconds) }, placeholder: "seconds")
     }
 
     /// Returns the format of times that are written with a unit, and are `shortest` or longer. A
@@ -91,8 +103,11 @@ extension SettingFormat where Value == TimeSpan {
     ) -> SettingFormat {
         SettingFormat(
             read: { try OptionText.duration($0, in: unit, from: shortest) },
-            value: { .duration($0) })
+            value: { .duration($0) }, placeholder: "duration")
     }
+
+    /// The time between two things that happen again and again.
+    static var interval: SettingFormat { duration(in: .milliseconds, from: .milliseconds(1)) }
 }
 
 extension SettingFormat where Value == Bool {

@@ -26,24 +26,6 @@ public enum OptionText {
         return seed
     }
 
-    /// Parses a number of operations per second: 0, or 0.001 to 1,000,000.
-    static func rate(_ text: String) throws -> Double {
-        guard let rate = Double(text), rate == 0 || (0.001...1_000_000).contains(rate) else {
-            throw ValidationError(
-                "it must be a number from 0.001 to 1000000, such as 100, or 0 for no clients at all"
-            )
-        }
-        return rate
-    }
-
-    /// Parses a share from 0 to 1.
-    static func share(_ text: String) throws -> Double {
-        guard let share = Double(text), (0...1).contains(share) else {
-            throw ValidationError("it must be a share from 0 to 1, such as 0.05 for 5 %")
-        }
-        return share
-    }
-
     /// A unit of time. The raw value follows the number.
     package enum Unit: String, CaseIterable, Sendable {
         case microseconds = "us"
@@ -122,12 +104,6 @@ public enum OptionText {
                     + names.joined(separator: ", ") + text.guess(among: names))
         }
         return choice
-    }
-
-    /// Returns the case whose raw value is `text`.
-    static func choice<Choice>(_ text: String) throws -> Choice
-    where Choice: CaseIterable & RawRepresentable<String> {
-        try choice(text, among: Choice.allCases.map { ($0.rawValue, $0) })
     }
 
     /// Parses `none`, or families of faults separated by commas, without duplicates.
