@@ -29,6 +29,15 @@ extension ParsableCommand {
         throw ValidationError("there is no command '\(word)'\(word.guess(among: names))")
     }
 
+    /// The help of the command that the first word names, or of the whole program.
+    private static func help(for arguments: [String]) -> String {
+        let command = configuration.subcommands.first {
+            $0.configuration.commandName == arguments.first
+        }
+        return command.map { helpMessage(for: $0, includeHidden: true) }
+            ?? helpMessage(includeHidden: true)
+    }
+
     /// Does `work` as the whole of the program, and ends it as `runAndExit` does.
     public static func exit(
         after work: () throws -> Void, wrongUsage: ExitCode = .wrongUsage

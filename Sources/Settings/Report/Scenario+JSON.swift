@@ -15,7 +15,7 @@ extension Scenario {
 
     /// The options that every file has, those of version 0.4.0. Any other one is written only where
     /// it differs from its default. So a version that does not know it can read all other files.
-    static let firstOptions: Set = [
+    fileprivate static let firstOptions: Set = [
         "node-count", "topology", "rate", "time-limit", "latency", latencyMap, "latency-dist",
         "loss", "network", "nemesis", "nemesis-interval", "fault", "dissemination",
         "dissemination-fanout", "batch-interval", "send-empty-batches", "gossip-mode",
@@ -110,30 +110,33 @@ extension Scenario {
     /// number of faults.
     private static func settings(in member: JSONObject.Member) throws -> [GivenSetting] {
         guard let setting = Setting.named(member.key), member.value != .null else { return [] }
-        if case .array(let elements) = member.value, setting.name == "fault" {
-            return try elements.map { try Self.setting(setting, $0) }
+        if case .array(let elements) = member.value, setting.isFault {
+            return try elements.map(setting.read(json:))
         }
-        return [try Self.setting(setting, member.value)]
+        return [try setting.read(json: member.value)]
     }
 
-    private static func setting(_ setting: Setting, _ value: JSONValue) throws -> GivenSetting {
+}
+
+extension Setting {
+    /// Parses a single value in a file. Throws a `ValidationError` that says what is expected.
+    fileprivate func read(json value: JSONValue) throws -> GivenSetting {
         let text: String
         switch value {
-        case .bool(let isSet) where setting.isFlag: text = isSet ? "on" : "off"
-        case .number(let number) where !setting.isFlag: text = number.text
-        case .string(let string) where !setting.isFlag: text = string
+        case .bool(let isSet) where isFlag: text = isSet ? "on" : "off"
+        case .number(let number) where !isFlag: text = number.text
+        case .string(let string) where !isFlag: text = string
         case .array, .object:
-            throw ValidationError("the scenario: '\(setting.name)' must be a single value")
+            throw ValidationError("the scenario: '\(name)' must be a single value")
         default:
             throw ValidationError(
-                "the scenario: '\(setting.name)' must \(setting.isFlag ? "" : "not ")be true or false"
-            )
+                "the scenario: '\(name)' must \(isFlag ? "" : "not ")be true or false")
         }
         do {
-            return try setting.read(text)
+            return try read(text)
         } catch {
             throw ValidationError(
-                "the scenario: '\(text)' is invalid for '\(setting.name)': \(error)")
+                "the scenario: '\(text)' is invalid for '\(name)': \(error)")
         }
     }
 }
@@ -175,5 +178,30 @@ extension JSONValue {
         guard value(at: "scenario") != nil else {
             throw ValidationError("it has no scenario: \(remedy)")
         }
+    }
+}
+
+extension ScenarioChange {
+    /// Creates the change from its settings, as a trace lists them; nil if there are none. The
+    /// other settings stay as in `scenario`.
+    package init?(_ settings: JSONObject, in scenario: Scenario) {
+        var changed = scenario
+        var group: Setting.Group?
+        for member in settings.members {
+            guard let setting = Setting.named(member.key), member.value != .null else { continue }
+            (try? setting.read(json: member.value))?.apply(&changed)
+            group = group ?? setting.group
+        }
+        guard let change = group?.change(to: changed) else { return nil }
+        self = change
+    }
+
+    /// The settings as a trace lists them. Those that version 0.4.0 did not have are left out if
+    /// they have no meaning.
+    package var json: JSONValue {
+        let written = settings.filter {
+            Scenario.firstOptions.contains($0.setting.name) || $0.value != .absent
+        }
+        return JSONValue(members: written.map { ($0.setting.name, $0.value.json) })
     }
 }
