@@ -7,24 +7,15 @@ extension RaceReport {
     /// milliseconds. Unmeasured figures are null, and so is the winner if there is none.
     var json: JSONValue {
         let figures = RunFigure.all.map { ($0.name, json(of: comparison(of: $0))) }
-        var members = Origin.current.members
-        members += [
-            ("names", both { .string(self[$0].name) }),
-            ("scenarios", both { self[$0].scenario.json }),
-            ("seeds", .array(heats.map { JSONValue($0.seed) })),
-            (
-                "digests",
-                both { side in .array(heats.map { .string($0[side].digest.digestText) }) }
-            ),
-            ("figures", JSONValue(members: figures)),
-            (
-                "invalid-seeds",
-                both { .array(invalidSeeds(of: $0).map { JSONValue($0) }) }
-            ),
-            ("winner", Self.json(of: verdict.winner)),
+        let results: JSONObject = [
+            "names": both { .string(self[$0].name) }, "scenarios": both { self[$0].scenario.json },
+            "seeds": .array(heats.map { JSONValue($0.seed) }),
+            "digests": both { side in .array(heats.map { .string($0[side].digest.digestText) }) },
+            "figures": JSONValue(members: figures),
+            "invalid-seeds": both { .array(invalidSeeds(of: $0).map { JSONValue($0) }) },
+            "winner": Self.json(of: verdict.winner),
         ]
-        if isPartial { members.append(("partial", true)) }
-        return JSONValue(members: members)
+        return .report(by: Origin.current.members, results, isPartial: isPartial)
     }
 
     private func json(of comparison: Comparison) -> JSONValue {

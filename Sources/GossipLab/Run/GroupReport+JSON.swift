@@ -28,13 +28,9 @@ extension GroupReport {
 extension RunReport {
     /// Returns the report as JSON with other results on the run, if there are any.
     func json(with groups: GroupReport?, _ membership: MembershipReport? = nil) -> JSONValue {
-        guard case .object(var object) = json else { return json }
-        if let groups { object.append("groups", groups.json) }
-        if let membership {
-            object.append("probes", Experiment(scenario).probeTraffic.json)
-            object.append("membership", membership.json)
-        }
-        return .object(object)
+        json.with("groups", groups?.json)
+            .with("probes", membership.map { _ in Experiment(scenario).probeTraffic.json })
+            .with("membership", membership?.json)
     }
 }
 

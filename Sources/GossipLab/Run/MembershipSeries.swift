@@ -83,12 +83,3 @@ struct MembershipSeries {
         return JSONValue(members: members + times)
     }
 }
-
-extension SeriesReport {
-    /// Returns the report as JSON with the results of `membership`, if there are any.
-    func json(with membership: MembershipSeries?) -> JSONValue {
-        guard let membership, case .object(var object) = json else { return json }
-        object.append("membership", membership.json)
-        return .object(object)
-    }
-}

@@ -85,7 +85,7 @@ struct RunCommand: ParsableCommand {
             try end(
                 (membership.map { $0.lines + ["", ""] } ?? []).joined(separator: "\n")
                     + report.text,
-                report.json(with: membership), isPartial: report.isPartial,
+                report.json.with("membership", membership?.json), isPartial: report.isPartial,
                 isValid: report.isValid)
         } else {
             let (report, groups) = Experiment(scenario).runByGroups { progress in

@@ -77,20 +77,15 @@ extension SeriesReport {
     /// The report as a JSON object; the mean and the interval of an unmeasured figure are null.
     var json: JSONValue {
         let means = means.map { ($0.figure.name, $0.estimate.json) }
-        var members = EngineVersion.current.members
-        members += [
-            ("scenario", scenario.json),
-            (
-                "seeds",
-                ["first": JSONValue(scenario.seed), "count": JSONValue(outcomes.count)]
-            ),
-            ("digests", .array(outcomes.map { .string($0.digest.digestText) })),
-            ("means", JSONValue(members: means + [("valid-share", validShare.json)])),
-            ("invalid-seeds", .array(invalidSeeds.map { JSONValue($0) })),
-            ("valid?", isPartial && isValid ? "unknown" : .bool(isValid)),
+        let results: JSONObject = [
+            "scenario": scenario.json,
+            "seeds": ["first": JSONValue(scenario.seed), "count": JSONValue(outcomes.count)],
+            "digests": .array(outcomes.map { .string($0.digest.digestText) }),
+            "means": JSONValue(members: means + [("valid-share", validShare.json)]),
+            "invalid-seeds": .array(invalidSeeds.map { JSONValue($0) }),
+            "valid?": isPartial && isValid ? "unknown" : .bool(isValid),
         ]
-        if isPartial { members.append(("partial", true)) }
-        return JSONValue(members: members)
+        return .report(by: EngineVersion.current.members, results, isPartial: isPartial)
     }
 }
 

@@ -33,10 +33,8 @@ struct TraceLines: TraceNotation {
     }
 
     var start: String {
-        var members = [("trace", JSONValue(Self.format))]
-        members += Origin.current.members
-        members.append(("scenario", scenario.json))
-        return "\(JSONValue(members: members))\n"
+        let head = [("trace", JSONValue(Self.format))] + Origin.current.members
+        return "\(JSONValue.report(by: head, ["scenario": scenario.json]))\n"
     }
 
     func append(_ entry: RecordedTrace.Entry, to bytes: inout [UInt8]) {

@@ -5,17 +5,31 @@ extension RunReport {
     /// The report as JSON, with Maelstrom's names. Latencies are in milliseconds, and unmeasured
     /// figures are null.
     package var json: JSONValue {
-        var members = Origin.current.members
-        members += [
-            ("scenario", scenario.json),
-            ("digest", .string(digest.digestText)),
-            ("net", traffic.json(messagesPerSecond: messagesPerSecond)),
-            ("workload", workload.json(isPartial: isPartial)),
-            ("propagation", propagation.json),
-            ("valid?", isPartial ? "unknown" : .bool(isValid)),
+        let results: JSONObject = [
+            "scenario": scenario.json, "digest": .string(digest.digestText),
+            "net": traffic.json(messagesPerSecond: messagesPerSecond),
+            "workload": workload.json(isPartial: isPartial), "propagation": propagation.json,
+            "valid?": isPartial ? "unknown" : .bool(isValid),
         ]
-        if isPartial { members.append(("partial", true)) }
-        return JSONValue(members: members)
+        return .report(by: Origin.current.members, results, isPartial: isPartial)
+    }
+}
+
+extension JSONValue {
+    /// Returns a report: the members that name its `origin`, its `results`, and a mark if it was
+    /// ended early.
+    package static func report(
+        by origin: [(String, JSONValue)], _ results: JSONObject, isPartial: Bool = false
+    ) -> JSONValue {
+        JSONValue(members: origin + results.members.map { ($0.key, $0.value) })
+            .with("partial", isPartial ? .bool(true) : .none)
+    }
+
+    /// Returns the object with one more member at its end, unless there is no `value`.
+    package func with(_ key: String, _ value: JSONValue?) -> JSONValue {
+        guard let value, case .object(var object) = self else { return self }
+        object.append(key, value)
+        return .object(object)
     }
 }
 
@@ -28,8 +42,7 @@ extension TrafficCounts {
         let clientSendCount = clientSendCount + forwardCount
         let allSendCount = clientSendCount + serverSendCount
         let allPerOperation =
-            operationCount == 0
-            ? nil : Double(allSendCount) / Double(operationCount)
+            operationCount == 0 ? nil : Double(allSendCount) / Double(operationCount)
         return [
             "all": [
                 "send-count": JSONValue(allSendCount),
@@ -69,7 +82,7 @@ extension SetFullResults {
     /// way, so its validity is unknown.
     fileprivate func json(isPartial: Bool) -> JSONValue {
         [
-            "valid?": isPartial ? "unknown" : validity.json,
+            "valid?": isPartial || validity == .unknown ? "unknown" : .bool(validity == .valid),
             "attempt-count": JSONValue(attemptCount),
             "stable-count": JSONValue(stableCount),
             "lost-count": JSONValue(lostCount),
@@ -79,16 +92,6 @@ extension SetFullResults {
             "duplicated-count": 0,
             "stable-latencies": Quantiles(sorted: stableLatencies).json { JSONValue($0) },
         ]
-    }
-}
-
-extension SetFullResults.Validity {
-    fileprivate var json: JSONValue {
-        switch self {
-        case .valid: true
-        case .invalid: false
-        case .unknown: "unknown"
-        }
     }
 }
 

@@ -53,22 +53,12 @@ public struct Session: Hashable {
 extension Session {
     /// Returns the session as JSON, including the report on its run.
     public func json(with report: RunReport) -> JSONValue {
-        guard case .object(var object) = report.json else { return .null }
-        object.append(
-            "commands",
-            .array(
-                zip(entries, lines).map { entry, line in
-                    JSONValue(members: Self.members(of: entry.moment) + [("do", .string(line))])
-                }))
-        if let end { object.append("end", JSONValue(members: Self.members(of: end))) }
-        return .object(object)
+        let commands = zip(entries, lines).map { Self.json(of: $0.moment).with("do", .string($1)) }
+        return report.json.with("commands", .array(commands)).with("end", end.map(Self.json))
     }
 
-    private static func members(of moment: WatchedRun.Moment) -> [(String, JSONValue)] {
-        [
-            ("us", JSONValue(moment.instant.microseconds)),
-            ("events", JSONValue(moment.eventCount)),
-        ]
+    private static func json(of moment: WatchedRun.Moment) -> JSONValue {
+        ["us": JSONValue(moment.instant.microseconds), "events": JSONValue(moment.eventCount)]
     }
 
     /// Creates a session from its JSON. If that has no `commands`, as in the report of an ordinary
@@ -130,8 +120,8 @@ extension Session {
     private static func moment(
         in json: JSONValue, of name: String, _ engine: EngineVersion
     ) throws -> WatchedRun.Moment {
-        guard case .number(let time)? = json.value(at: "us"), let microseconds = time.integer,
-            case .number(let count)? = json.value(at: "events"), let events = count.integer,
+        guard let microseconds = json.value(at: "us")?.integer,
+            let events = json.value(at: "events")?.integer,
             (0...longest).contains(microseconds), events >= 0
         else {
             throw ValidationError(
@@ -144,9 +134,7 @@ extension Session {
 
     /// Thirty years in microseconds, a limit that keeps times from overflowing.
     private static let longest = 1_000_000_000_000_000
-}
 
-extension Session {
     /// Reads a session, or the report of a run, from the file at `path`.
     ///
     /// Throws a `ValidationError` that names the file and says what is wrong.
