@@ -12,14 +12,10 @@ struct SettingSearchTests {
         given: [Tuning.Axis] = []
     ) -> SettingSearch {
         let tuning = Tuning(for: scenario, given: given)
-        let present = ([tuning.pace] + tuning.others).map {
-            Tuning.Axis(name: $0.name, values: [$0.values[0]])
-        }
+        let present = tuning.axes.map { $0.at($0.values[0]) }
         return SettingSearch(tuning, present: present, goals: goals, cost: cost, seedCount: 4) {
             settings in
-            let chosen = settings.compactMap { axis in
-                try? Setting.reader(of: axis.name)(axis.values[0])
-            }
+            let chosen = settings.compactMap { try? Setting.reader(of: $0.name)($0.text) }
             return (try? GivenSettings(chosen).scenario(base: scenario)).map { [$0] }
         }
     }
@@ -60,27 +56,29 @@ struct SettingSearchTests {
             Tuning.Axis(name: "topology", values: ["grid", "heap", "tree4", "star"]),
         ]
         let search = Self.search(Self.flood, [Self.goal], given: given)
-        let advice = try #require(search.advice { _ in true })
-        let best = try #require(advice.best.map { advice.rows[$0] })
-        #expect(best.strain(against: [Self.goal]) <= 1)
+        let advice = try search.advice(with: KnownRuns { _ in true })
+        let best = try #require(advice.answer)
+        #expect(best.strain <= 1)
         let cheapest = try Self.cheapest(of: search, Tuning(for: Self.flood, given: given))
-        #expect(best.cost(.messagesPerOperation) <= cheapest * 1.001)
+        #expect(best.cost <= cheapest * 1.001)
     }
 
     @Test func `a goal that nothing meets has a nearest answer`() throws {
         let goal = Goal(.everywhere(share: 1), atMost: 50)
-        let advice = try #require(Self.search(Self.flood, [goal]).advice { _ in true })
+        let advice = try Self.search(Self.flood, [goal]).advice(with: KnownRuns { _ in true })
         #expect(advice.best == nil)
-        #expect(advice.rows.allSatisfy { $0.strain(against: [goal]) > 1 })
+        #expect(advice.rows.allSatisfy { $0.strain > 1 })
     }
 
     @Test func `it ends when it is no longer wanted`() {
         let count = Mutex(0)
-        let advice = Self.search(Self.flood, [Self.goal]).advice { runCount in
+        let runs = KnownRuns { runCount in
             count.withLock { $0 = max($0, runCount) }
             return runCount < 10
         }
-        #expect(advice == nil)
+        #expect(throws: CancellationError.self) {
+            try Self.search(Self.flood, [Self.goal]).advice(with: runs)
+        }
         #expect(count.withLock(\.self) < 20)
     }
 }

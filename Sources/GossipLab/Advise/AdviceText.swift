@@ -14,37 +14,21 @@ struct AdviceText {
     /// The answers for the programs about which the question may be.
     let programs: [ProgramAdvice]
 
-    /// Answers the question, or stops early when `isWanted` returns false, and returns nil.
-    /// `isWanted` is called with the number of runs so far, on several threads.
-    init?(to question: Question, while isWanted: @escaping @Sendable (_ runCount: Int) -> Bool) {
-        var known = KnownRuns()
-        guard let advice = question.search.advice(adding: &known, while: isWanted) else {
-            return nil
+    /// Answers the question; throws if `runs` are no longer wanted.
+    init(to question: Question, with runs: KnownRuns) throws {
+        let advice = try question.search.advice(with: runs)
+        (self.advice, self.question) = (advice, question)
+        programs = try question.programs.map {
+            try ProgramAdvice($0, in: question, best: advice.answer?.settings ?? [], with: runs)
         }
-        var programs: [ProgramAdvice] = []
-        for program in question.programs {
-            let own = ProgramAdvice(
-                program, in: question, best: advice.best.map { advice.rows[$0] }, adding: &known,
-                while: isWanted)
-            guard let own else { return nil }
-            programs.append(own)
-        }
-        (self.advice, self.question, self.programs) = (advice, question, programs)
     }
 
-    /// True if some settings of the protocol meet all goals.
-    var meetsGoals: Bool { advice.best != nil }
-
-    private var search: SettingSearch { advice.search }
+    private var search: SettingSearch { question.search }
     private var usual: Scenario { question.scenarios[0] }
 
     /// The answer if there is one, and otherwise what comes nearest.
     private var shown: Trial {
-        advice.best.map { advice.rows[$0] }
-            ?? advice.rows.min {
-                $0.strain(against: search.goals) < $1.strain(against: search.goals)
-            }
-            ?? advice.rows[0]
+        advice.answer ?? advice.rows.min { $0.strain < $1.strain } ?? advice.rows[0]
     }
 
     func text(isUTF8: Bool = CharacterEncoding.isUTF8) -> String {
@@ -55,8 +39,8 @@ struct AdviceText {
         lines += todayFact.flatMap { $0.lines() }
         if !advice.others.isEmpty {
             let others = advice.others.prefix(3).map { settings, cost in
-                Self.text(of: different(settings), for: usual)
-                    + " (\(cost.fixed(cost < 10 ? 1 : 0)) \(costName))"
+                text(of: different(settings))
+                    + " (\(cost.fixed(cost < 10 ? 1 : 0)) \(name(of: search.cost)))"
             }
             lines += Fact("also", others.joined(separator: "; ")).lines()
         }
@@ -67,7 +51,9 @@ struct AdviceText {
                 "a longer pause may still bury a living node: try --fault 'pause n0-n3 at 10s for 10s'"
             ).lines()
         }
-        lines.append(Fact(question.isAboutDeaths ? "one crash" : "repeat", command).line)
+        let hardest = shown.scenarios[shown.hardestCondition(for: search.goals[0])]
+        let title = question.isAboutDeaths ? "one crash" : "repeat"
+        lines.append(Fact(title, command(for: hardest, shown)).line)
         return lines.joined(separator: "\n")
     }
 
@@ -77,8 +63,8 @@ struct AdviceText {
         search.goals.map(\.figure).filter { $0 != search.cost } + [search.cost]
     }
 
-    private var costName: String {
-        question.isAboutDeaths ? "packets/s" : GoalText.name(of: search.cost)
+    private func name(of figure: GoalFigure) -> String {
+        figure == search.cost && question.isAboutDeaths ? "packets/s" : GoalText.name(of: figure)
     }
 
     private var clusterText: String {
@@ -91,12 +77,9 @@ struct AdviceText {
                 $0.hasSuffix("requests/s") && question.isRateAssumed
                     ? "\($0) (assumed: --rate)" : $0
             }
-        let faults = question.scenarios.compactMap { scenario in
-            scenario.nemesis.families.isEmpty
-                ? nil : scenario.nemesis.families.map(\.rawValue).joined(separator: ",")
-        }
-        return (["\(size) nodes"] + words + (faults.first.map { ["also with \($0)"] } ?? []))
-            .joined(separator: ", ")
+        let families = question.scenarios.map(\.nemesis.families).first { !$0.isEmpty }
+        let faults = families.map { ["also with " + $0.map(\.rawValue).joined(separator: ",")] }
+        return (["\(size) nodes"] + words + (faults ?? [])).joined(separator: ", ")
     }
 
     private var protocolText: String {
@@ -110,21 +93,15 @@ struct AdviceText {
     // MARK: Answer
 
     private var answer: [Fact] {
-        let settings = Self.text(of: shown.settings, for: usual)
+        let settings = text(of: shown.settings)
         let measured = Fact(
             "",
-            figures.map { figureText($0, of: shown) }.joined(separator: ", ")
-                + (question.isAboutDeaths ? "" : ", slowest value \(slowest)")
+            figuresText(of: shown) + (question.isAboutDeaths ? "" : ", slowest value \(slowest)")
                 + ", from \(shown.runs[0].count) runs")
         if advice.best != nil { return [Fact("ANSWER", settings), measured] }
-        let repairs = usual.broadcastProtocol.repairsLosses
-        return [
-            Fact("NONE", "no settings meet \(goalWords). Nearest: \(settings)"),
-            measured,
-        ]
-            + (repairs
-                ? []
-                : [Fact("", "Nothing repairs losses here: add --gossip-mode push-pull-digest.")])
+        let hint = Fact("", "Nothing repairs losses here: add --gossip-mode push-pull-digest.")
+        return [Fact("NONE", "no settings meet \(goalWords). Nearest: \(settings)"), measured]
+            + (usual.broadcastProtocol.repairsLosses ? [] : [hint])
     }
 
     /// The longest wait of a value in all runs, such as `1.2 s`.
@@ -137,30 +114,26 @@ struct AdviceText {
 
     /// The figures with the settings before the search; empty if they are the answer.
     private var todayFact: [Fact] {
-        guard let today = advice.today, today.settings.map(\.values) != shown.settings.map(\.values)
-        else { return [] }
+        guard let today = advice.today, today.settings != shown.settings else { return [] }
         let verdict =
-            today.strain(against: search.goals) <= 1
-            ? "enough" : today.isUndecided(about: search.goals) ? "not surely enough" : "not enough"
-        return [
-            Fact(
-                "usual",
-                Self.text(of: different(today.settings), for: usual) + ": \(verdict), "
-                    + figures.map { figureText($0, of: today) }.joined(separator: ", "))
-        ]
+            today.meetsGoals ? "enough" : today.isUndecided ? "not surely enough" : "not enough"
+        let settings = text(of: different(today.settings))
+        return [Fact("usual", "\(settings): \(verdict), \(figuresText(of: today))")]
     }
 
     /// Returns the settings that differ from those of the answer.
-    private func different(_ settings: [Tuning.Axis]) -> [Tuning.Axis] {
+    private func different(_ settings: [Tuning.Value]) -> [Tuning.Value] {
         settings.filter { !shown.settings.contains($0) }
     }
 
+    private func figuresText(of trial: Trial) -> String {
+        figures.map { figureText($0, of: trial) }.joined(separator: ", ")
+    }
+
     private func figureText(_ figure: GoalFigure, of trial: Trial) -> String {
-        if figure == search.cost {
-            return "\(Self.number(trial.cost(figure), figure)) \(costName)"
-        }
+        let name = name(of: figure)
+        if figure == search.cost { return "\(Self.number(trial.cost, figure)) \(name)" }
         let (condition, estimate) = estimate(of: figure, in: trial)
-        let name = GoalText.name(of: figure)
         guard let mean = estimate.mean else { return "\(name): not all arrive" }
         guard figure.isTime else { return "\(Self.number(mean, figure)) \(name)" }
         let range = estimate.interval.map {
@@ -181,7 +154,8 @@ struct AdviceText {
         return (condition, trial.estimate(of: figure, under: condition))
     }
 
-    private static func number(_ value: Double, _ figure: GoalFigure) -> String {
+    private static func number(_ value: Double?, _ figure: GoalFigure) -> String {
+        guard let value else { return "not all" }
         guard value.isFinite else { return "never" }
         let isSmall = figure == .messagesPerOperation || figure == .falseDeaths && value > 0
         return value.fixed(isSmall ? 2 : 0)
@@ -195,40 +169,31 @@ struct AdviceText {
         let goal = search.goals.first(where: \.figure.isTime) ?? search.goals[0]
         let highest = goal.limit * 1.25
         let others = figures.filter { $0 != goal.figure }
-        let names = others.map { $0 == search.cost ? costName : GoalText.name(of: $0) }
+        let names = others.map(self.name)
         let widths = names.map { max(9, $0.count + 2) }
         let barWidth = max(10, Self.barWidth + 9 - widths.reduce(0, +))
         let bar = Bar(upTo: highest, width: barWidth, limit: goal.limit, isUTF8: isUTF8)
-        let name = Tuning.name(of: advice.rows[0].settings[0].name, for: usual)
+        let pace = Tuning.name(of: advice.rows[0].settings[0].name, for: usual)
         let figure = GoalText.name(of: goal.figure) + (goal.figure.isTime ? ", ms" : "")
         let row = { (mark: String, cells: [String], bar: String, others: [String]) in
             mark + cells[0].padded(to: 16) + cells[1].rightAligned(to: 12) + "  "
                 + bar.padded(to: barWidth)
                 + zip(others, widths).map { $0.rightAligned(to: $1) }.joined()
         }
-        return [row("  ", [name, figure], "", names) + "  meets"]
+        return [row("  ", [pace, figure], "", names) + "  meets"]
             + advice.rows.enumerated().map { place, trial in
                 let mean = estimate(of: goal.figure, in: trial).estimate.mean
-                let cells = [
-                    trial.settings[0].values[0],
-                    mean.map { Self.number($0, goal.figure) } ?? "not all",
-                ]
-                let numbers = others.map { figure in
-                    let mean =
-                        figure == search.cost
-                        ? trial.cost(figure) : estimate(of: figure, in: trial).estimate.mean
-                    return mean.map { Self.number($0, figure) } ?? "not all"
+                let cells = [trial.settings[0].text, Self.number(mean, goal.figure)]
+                let numbers = others.map {
+                    Self.number(
+                        $0 == search.cost ? trial.cost : estimate(of: $0, in: trial).estimate.mean,
+                        $0)
                 }
                 let mark = place == advice.best ? isUTF8 ? "▶ " : "> " : "  "
-                return row(mark, cells, bar.text(mean ?? highest), numbers)
-                    + "  \(Self.verdict(on: trial, search.goals))"
+                // With other seeds, a close verdict might be another one.
+                let verdict = trial.meetsGoals ? "yes" : trial.isUndecided ? "close" : "no"
+                return row(mark, cells, bar.text(mean ?? highest), numbers) + "  \(verdict)"
             }
-    }
-
-    /// The verdict in a word: `close` if other seeds might lead to another one.
-    private static func verdict(on trial: Trial, _ goals: [Goal]) -> String {
-        if trial.strain(against: goals) <= 1 { return "yes" }
-        return trial.isUndecided(about: goals) ? "close" : "no"
     }
 
     // MARK: Programs
@@ -262,17 +227,13 @@ struct AdviceText {
             ? "does not meet \(goalWords)\(figure), and has no settings for that"
             : "none of its settings meet \(goalWords)"
         if own.defaultsWould { return "\(failure) with what you gave, but its defaults do" }
-        let best = advice.best.map { advice.rows[$0].settings } ?? []
+        let best = advice.answer?.settings ?? []
         let missing = own.missing(from: best.filter { question.changeable.contains($0.name) })
         return missing.isEmpty
-            ? failure : "\(failure), which takes \(Self.text(of: missing, for: usual))"
+            ? failure : "\(failure), which takes \(text(of: missing))"
     }
 
     private var goalWords: String { search.goals.count == 1 ? "the goal" : "all goals" }
-
-    private var command: String {
-        command(for: shown.scenarios[shown.hardestCondition(for: search.goals[0])], shown)
-    }
 
     /// Returns the command that repeats the runs of a scenario or, because another node crashes in
     /// each of them, only the first.
@@ -281,8 +242,8 @@ struct AdviceText {
             beside: question.isAboutDeaths ? [] : ["--seeds", "\(trial.runs[0].count)"])
     }
 
-    private static func text(of settings: [Tuning.Axis], for scenario: Scenario) -> String {
-        settings.map { "\(Tuning.name(of: $0.name, for: scenario))\(Fact.tie)\($0.values[0])" }
+    private func text(of settings: [Tuning.Value]) -> String {
+        settings.map { "\(Tuning.name(of: $0.name, for: usual))\(Fact.tie)\($0.text)" }
             .joined(separator: ", ")
     }
 
@@ -290,16 +251,11 @@ struct AdviceText {
 
     var json: JSONValue {
         let rows = advice.rows.enumerated().map { place, trial -> JSONValue in
-            let settings = trial.settings.map { ($0.name, JSONValue.string($0.values[0])) }
-            let figures = figures.map { figure in
-                (
-                    figure == search.cost ? costName : GoalText.name(of: figure),
-                    estimate(of: figure, in: trial).estimate.json
-                )
-            }
+            let settings = trial.settings.map { ($0.name, JSONValue.string($0.text)) }
+            let figures = figures.map { (name(of: $0), estimate(of: $0, in: trial).estimate.json) }
             return [
                 "settings": JSONValue(members: settings), "figures": JSONValue(members: figures),
-                "meets-goals": .bool(trial.strain(against: search.goals) <= 1),
+                "meets-goals": .bool(trial.meetsGoals),
                 "is-answer": .bool(place == advice.best),
                 "command": .string(command(for: trial.scenarios[0], trial)),
             ]
@@ -310,12 +266,11 @@ struct AdviceText {
                 "line": own.line.map { .string($0) } ?? .null,
             ]
         }
-        return JSONValue(
-            members: EngineVersion.current.members + [
-                ("goals", .array(search.goals.map { .string(GoalText.words(for: $0)) })),
-                ("scenario", usual.json), ("run-count", JSONValue(advice.runCount)),
-                ("rows", .array(rows)), ("keeps-settings", .bool(advice.keepsPresent)),
-                ("programs", .array(programs)),
-            ])
+        let results: JSONObject = [
+            "goals": .array(search.goals.map { .string(GoalText.words(for: $0)) }),
+            "scenario": usual.json, "run-count": JSONValue(advice.runCount), "rows": .array(rows),
+            "keeps-settings": .bool(advice.keepsPresent), "programs": .array(programs),
+        ]
+        return .report(by: EngineVersion.current.members, results)
     }
 }

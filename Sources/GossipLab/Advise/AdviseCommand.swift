@@ -1,6 +1,7 @@
 import ArgumentParser
 import Engine
 import Files
+import Runs
 import Settings
 
 /// `gossip-lab advise`: finds the cheapest settings with which a cluster meets some goals.
@@ -106,15 +107,14 @@ struct AdviseCommand: ParsableCommand {
     func run() throws {
         guard let question else { throw ExitCode.internalError }
         let line = ProgressLine()
-        let answer = AdviceText(to: question) { count in
-            line.goesOn { "searching: \(count) runs" }
-        }
+        let runs = KnownRuns { count in line.goesOn { "searching: \(count) runs" } }
+        let answer = try? AdviceText(to: question, with: runs)
         line.clear()
         guard let answer else {
             StandardError.writeLine("gossip-lab: ended before there was an answer")
             throw ExitCode.interrupted
         }
         try format.write(answer.text(), answer.json)
-        if !answer.meetsGoals { throw ExitCode.invalidRun }
+        if answer.advice.best == nil { throw ExitCode.invalidRun }
     }
 }

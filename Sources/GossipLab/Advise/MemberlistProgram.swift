@@ -23,10 +23,8 @@ struct MemberlistProgram: Sendable {
     /// Returns the text that changes the defaults to those of `scenario`; empty if nothing changes.
     func line(for scenario: Scenario) -> String {
         let usual = Self.fitting(defaults(scenario.nodeCount), nodeCount: scenario.nodeCount)
-        var changed = settings.compactMap { name, own -> (own: String, value: String)? in
-            let value = Setting.named(name)?.value(scenario).text
-            return value.flatMap { $0 == usual[name] ? nil : (own, $0) }
-        }
+        var changed = settings.filter { scenario.text(of: $0.name) != usual[$0.name] }
+            .map { (own: $0.own, value: scenario.text(of: $0.name)) }
         if scenario.network.opensConnections, has("dissemination-fanout"),
             case let count = Self.writerCount(in: scenario),
             count > Self.usualWriterCount
@@ -62,7 +60,7 @@ struct MemberlistProgram: Sendable {
         if isAboutDeaths { return watching(in: scenario) }
         // Only these open connections.
         if scenario.network.opensConnections { return [grafana] }
-        return [isWide(scenario) ? consulWAN : consulLAN, grafana, alertmanager, nomad]
+        return [consul(isWide: isWide(scenario)), grafana, alertmanager, nomad]
     }
 
     /// True if the nodes are too far apart for a single data centre of Consul, in which a round
@@ -77,17 +75,12 @@ struct MemberlistProgram: Sendable {
 
     // MARK: Programs
 
-    /// Consul takes the numbers of its WAN pool from the defaults for a LAN.
-    private static let consulLAN = consul(
-        "Consul", "gossip_lan", interval: "200ms", exchange: "30s")
-    private static let consulWAN = consul(
-        "Consul WAN", "gossip_wan", interval: "500ms", exchange: "60s")
-
-    private static func consul(
-        _ name: String, _ pool: String, interval: String, exchange: String
-    ) -> MemberlistProgram {
+    /// Returns Consul with its pool for a LAN or a WAN, which takes its numbers from the former.
+    private static func consul(isWide: Bool) -> MemberlistProgram {
         consul(
-            name, pool, values(interval, nodes: 3, factor: 4, exchange: exchange),
+            isWide ? "Consul WAN" : "Consul", isWide: isWide,
+            values(
+                isWide ? "500ms" : "200ms", nodes: 3, factor: 4, exchange: isWide ? "60s" : "30s"),
             [
                 ("batch-interval", "gossip_interval"), ("dissemination-fanout", "gossip_nodes"),
                 ("retransmit-mult", "retransmit_mult"),
@@ -95,7 +88,7 @@ struct MemberlistProgram: Sendable {
     }
 
     private static func consul(
-        _ name: String, _ pool: String, _ defaults: Values, _ settings: [(String, String)]
+        _ name: String, isWide: Bool, _ defaults: Values, _ settings: [(String, String)]
     ) -> MemberlistProgram {
         MemberlistProgram(
             name: name, defaults: { _ in defaults }, settings: settings,
@@ -103,7 +96,7 @@ struct MemberlistProgram: Sendable {
                 let members = settings.map { own, value in
                     "\(own) = \(value.allSatisfy(\.isNumber) ? value : "\"\(value)\"")"
                 }
-                return "\(pool) = { \(members.joined(separator: ", ")) }"
+                return "gossip_\(isWide ? "wan" : "lan") = { \(members.joined(separator: ", ")) }"
             })
     }
 
@@ -111,8 +104,7 @@ struct MemberlistProgram: Sendable {
     private static let grafana = MemberlistProgram(
         name: "Mimir, Loki",
         defaults: { _ in
-            values("200ms", nodes: 3, factor: 4, exchange: "30s")
-                .merging(["tcp": "on"]) { $1 }
+            values("200ms", nodes: 3, factor: 4, exchange: "30s").merging(["tcp": "on"]) { $1 }
         },
         settings: [
             ("batch-interval", "gossip-interval"), ("dissemination-fanout", "gossip-nodes"),
@@ -136,11 +128,10 @@ struct MemberlistProgram: Sendable {
     /// the settings of `scenario`.
     private static func watching(in scenario: Scenario) -> [MemberlistProgram] {
         let names = ["probe-interval", "probe-timeout", "suspicion-mult"]
-        let values = names.map { ($0, Setting.named($0)?.value(scenario).text ?? "") }
-        let defaults = Values(uniqueKeysWithValues: values)
+        let defaults = Values(uniqueKeysWithValues: zip(names, names.map(scenario.text)))
         return [
             consul(
-                "Consul", isWide(scenario) ? "gossip_wan" : "gossip_lan", defaults,
+                "Consul", isWide: isWide(scenario), defaults,
                 names.map { ($0, $0.replacing("-", with: "_")) }),
             MemberlistProgram(
                 name: "Alertmanager",

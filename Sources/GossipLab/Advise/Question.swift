@@ -7,7 +7,7 @@ import Settings
 /// settings that may change.
 struct Question {
     /// The search among all settings of the protocol.
-    private(set) var search: SettingSearch
+    let search: SettingSearch
     /// The scenario under each condition, with its usual settings.
     let scenarios: [Scenario]
     /// True if nobody said how many requests there are.
@@ -20,7 +20,7 @@ struct Question {
     private let conditions: [GivenSettings]
     /// The scenario to which the settings are applied.
     private let base: Scenario
-    private let tuning: Tuning
+    private var tuning: Tuning { search.tuning }
     /// The settings that the user has restricted to some values.
     private let restricted: [Tuning.Axis]
 
@@ -42,10 +42,8 @@ struct Question {
         let isAboutDeaths = goals.contains(where: \.figure.isAboutDeaths)
         let axes = try SweepAxis.axes(of: arguments)
         let given = try Self.settings(axes.filter { $0.choices.count == 1 }.flatMap(\.choices))
-        let chosen = axes.filter { axis in
-            Self.protocolOptions.contains { "--\($0)" == axis.option }
-        }
-        var base = chosen.isEmpty ? NamedScenario.named("memberlist-lan") ?? Scenario() : Scenario()
+        let isChosen = axes.contains { Self.protocolOptions.contains($0.name) }
+        var base = isChosen ? Scenario() : NamedScenario.named("memberlist-lan") ?? Scenario()
         let rate = try given.scenario(base: base).workload.rate
         if rate > 0 && !isAboutDeaths {
             // Half of the requests are broadcasts.
@@ -58,38 +56,33 @@ struct Question {
                 "without '--rate' and '--time-limit' there is nothing to measure.")
         }
         let isTunable = { (axis: SweepAxis) in
-            Tuning.includes(
-                String(axis.option.dropFirst(2)), for: usual, isAboutDeaths: isAboutDeaths)
+            Tuning.includes(axis.name, for: usual, isAboutDeaths: isAboutDeaths)
         }
         restricted = try axes.filter(isTunable).map { try Self.restriction($0, of: usual) }
-        let defaults = try Self.settings(
-            axes.filter { !isTunable($0) && $0.choices.count == 1 }.flatMap(\.choices)
-        ).scenario(base: base, skipsIdle: true)
+        let others = axes.filter { !isTunable($0) }
+        let defaults = try Self.settings(others.filter { $0.choices.count == 1 }.flatMap(\.choices))
+            .scenario(base: base, skipsIdle: true)
         beginsWithDefaults =
             usual.broadcastProtocol == defaults.broadcastProtocol
             && usual.membership == defaults.membership
-        let others = axes.filter { !isTunable($0) }
         conditions =
             isAboutDeaths
             ? try Self.conditions(others, given).map { [base] in
                 try $0.watching(for: goals, under: under, base: base)
             } : try Self.conditions(others, given, under: under)
         scenarios = try conditions.map { try $0.scenario(base: base) }
-        isRateAssumed = !axes.contains { $0.option == "--rate" }
-        tuning = Tuning(
+        isRateAssumed = !axes.contains { $0.name == "rate" }
+        let tuning = Tuning(
             for: usual, given: restricted, hasFaults: scenarios.contains(where: \.hasFaults),
             isAboutDeaths: isAboutDeaths)
-        let present = ([tuning.pace] + tuning.others).map { axis in
-            Tuning.Axis(
-                name: axis.name, values: [Setting.named(axis.name)?.value(usual).text ?? ""])
-        }
+        let present = tuning.axes.map { $0.at(usual.text(of: $0.name)) }
         (self.base, self.isAboutDeaths) = (base, isAboutDeaths)
         search = SettingSearch(
             tuning, present: present, keepsPresent: usual.broadcastProtocol.traits.library != nil,
             goals: goals, cost: cost, seedCount: seedCount ?? (isAboutDeaths ? 60 : 10)
         ) { [conditions, scenarios, base] settings in
             try? zip(conditions, scenarios).map { condition, scenario in
-                try condition.adding(settings.map { ($0.name, $0.values[0]) }, to: scenario, base)
+                try condition.adding(settings.map { ($0.name, $0.text) }, to: scenario, base)
             }
         }
     }
@@ -98,12 +91,9 @@ struct Question {
     private static func restriction(
         _ axis: SweepAxis, of scenario: Scenario
     ) throws -> Tuning.Axis {
-        let name = String(axis.option.dropFirst(2))
-        let values = try axis.choices.filter { $0.count == 2 }.map { choice in
-            let changed = try settings([choice]).scenario(base: scenario)
-            return Setting.named(name)?.value(changed).text ?? choice[1]
-        }
-        return Tuning.Axis(name: name, values: values)
+        let values = try axis.choices.filter { $0.count == 2 }
+            .map { try settings([$0]).scenario(base: scenario).text(of: axis.name) }
+        return Tuning.Axis(name: axis.name, values: values)
     }
 
     /// Returns all combinations of the values in lists, each together with what was `given` once,
@@ -111,11 +101,8 @@ struct Question {
     private static func conditions(
         _ axes: [SweepAxis], _ given: GivenSettings, under: String? = nil
     ) throws -> [GivenSettings] {
-        let conditions = try axes.filter { $0.choices.count > 1 }.reduce([given]) { all, axis in
-            try all.flatMap { condition in
-                try axis.choices.map { condition.adding(try settings([$0])) }
-            }
-        }
+        let conditions = try axes.map(\.choices).filter { $0.count > 1 }.combinations()
+            .map { given.adding(try settings($0)) }
         guard let under else { return conditions }
         let faults = try settings([["--nemesis", under]])
         return conditions + conditions.map { $0.adding(faults) }
@@ -137,19 +124,17 @@ extension Question {
 
     /// The names of the settings that the answer may change.
     var changeable: Set<String> {
-        Set(([tuning.pace] + tuning.others).filter { $0.values.count > 1 }.map(\.name))
-            .union(restricted.map(\.name))
+        Set((tuning.axes.filter { $0.values.count > 1 } + restricted).map(\.name))
     }
 
     /// Returns the search among the settings that `program` has, in which all others have its
     /// defaults. Where it differs from memberlist, only the settings of `answer` are tried.
-    func search(for program: MemberlistProgram, near answer: [Tuning.Axis]) -> SettingSearch {
+    func search(for program: MemberlistProgram, near answer: [Tuning.Value]) -> SettingSearch {
         let defaults = program.defaults(scenarios[0].nodeCount)
         // The runs for memberlist itself have then answered nearly everything.
         let isWhole =
             program.has("dissemination-fanout") && !program.has("gossip-interval")
-            && Setting.named("gossip-interval")?.value(scenarios[0]).text
-                == defaults["gossip-interval"]
+            && scenarios[0].text(of: "gossip-interval") == defaults["gossip-interval"]
         let own = tuning.with { axis in
             let usual = defaults[axis.name].map { [$0] } ?? []
             guard program.has(axis.name) else {
@@ -158,13 +143,11 @@ extension Question {
             if restricted.contains(where: { $0.name == axis.name }) { return axis.values }
             if axis.name == tuning.pace.name || isWhole { return axis.values }
             if axis.values.count == 1 { return usual }
-            let nearby = answer.first { $0.name == axis.name }?.values ?? []
-            return usual + nearby.filter { !usual.contains($0) }
+            return usual
+                + answer.filter { $0.name == axis.name && !usual.contains($0.text) }.map(\.text)
         }
-        let present = ([own.pace] + own.others).map { axis in
-            let usual = defaults[axis.name] ?? axis.values[0]
-            return Tuning.Axis(
-                name: axis.name, values: [axis.values.contains(usual) ? usual : axis.values[0]])
+        let present = own.axes.map { axis in
+            axis.at(axis.values.first { $0 == defaults[axis.name] } ?? axis.values[0])
         }
         return SettingSearch(
             own, present: present, keepsPresent: true, goals: search.goals, cost: search.cost,
@@ -173,7 +156,7 @@ extension Question {
             try? zip(conditions, scenarios).map { condition, scenario in
                 let nodeCount = scenario.nodeCount
                 var values = program.defaults(nodeCount)
-                for axis in settings { values[axis.name] = axis.values[0] }
+                for setting in settings { values[setting.name] = setting.text }
                 values = MemberlistProgram.fitting(values, nodeCount: nodeCount)
                 return try condition.adding(values.map { ($0, $1) }, to: scenario, base)
                     .limitingPackets

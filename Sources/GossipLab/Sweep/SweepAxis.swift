@@ -9,6 +9,9 @@ struct SweepAxis: Equatable {
     /// The command-line arguments for each value; empty for a fault that is left out.
     let choices: [[String]]
 
+    /// The name of the setting, such as `topology`.
+    var name: String { String(option.dropFirst(2)) }
+
     /// Returns the axes of a sweep with `arguments`: options of a scenario whose values may be
     /// lists (`grid,heap`) and ranges with a step (`0ms..500ms/50ms`).
     ///

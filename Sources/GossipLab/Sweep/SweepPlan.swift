@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import Runs
 import Settings
 
 /// The runs of a sweep: every combination of the values of its options, each with every seed.
@@ -66,9 +67,7 @@ struct SweepPlan {
         let settings = try axes.map { axis in
             try axis.choices.map { try ScenarioOptions.parse(reading: $0).given }
         }
-        let places = axes.reduce([[]] as [[Int]]) { lists, axis in
-            lists.flatMap { list in axis.choices.indices.map { list + [$0] } }
-        }
+        let places = axes.map { Array($0.choices.indices) }.combinations()
         var found: [Scenario: (places: [Int], isReduced: Bool)] = [:]
         var refusal: (any Error)?
         let combinations = try places.compactMap { places -> Scenario? in

@@ -1,5 +1,25 @@
 package import Engine
 
+/// The answer of a search.
+package struct Advice: Sendable {
+    /// The best settings with several times between messages, the fastest first. If nothing meets
+    /// the goals, those that come nearest.
+    package let rows: [Trial]
+    /// The place in `rows` of the cheapest that meets all goals; nil if there is none.
+    package let best: Int?
+    /// The runs with the settings before the search; nil if they do not fit together.
+    package let today: Trial?
+    /// True if the answer is the settings before the search, whether or not others are cheaper.
+    package var keepsPresent = false
+    /// The number of runs that were made.
+    package let runCount: Int
+    /// Other settings that meet the goals with what they cost, the cheapest first.
+    package var others: [(settings: [Tuning.Value], cost: Double)] = []
+
+    /// The runs of the cheapest settings that meet all goals; nil if there are none.
+    package var answer: Trial? { best.map { rows[$0] } }
+}
+
 /// A search for the cheapest settings with which a cluster meets all goals.
 ///
 /// A longer time between messages makes every protocol slower and cheaper. So for each choice of
@@ -15,7 +35,7 @@ package struct SettingSearch: Sendable {
     package let seedCount: Int
     package let tuning: Tuning
     /// The settings before the search.
-    package let present: [Tuning.Axis]
+    package let present: [Tuning.Value]
     /// True if the settings before the search are the answer if they meet the goals, even if others
     /// are cheaper.
     private let keepsPresent: Bool
@@ -24,7 +44,7 @@ package struct SettingSearch: Sendable {
     /// The numbers of neighbours of the answer in the time between messages.
     private let neighborCounts: (faster: Int, slower: Int)
     /// Returns the scenario with some settings under each condition; nil if they do not fit.
-    private let scenarios: @Sendable ([Tuning.Axis]) -> [Scenario]?
+    private let scenarios: @Sendable ([Tuning.Value]) -> [Scenario]?
 
     /// The number of choices that are run in full.
     private static let finalistCount = 4
@@ -42,23 +62,22 @@ package struct SettingSearch: Sendable {
     /// Creates a search. `scenarios` returns the scenario with some settings under each condition,
     /// or nil if they do not fit. If it `isBrief`, the answer has hardly any neighbours.
     package init(
-        _ tuning: Tuning, present: [Tuning.Axis], keepsPresent: Bool = false, goals: [Goal],
+        _ tuning: Tuning, present: [Tuning.Value], keepsPresent: Bool = false, goals: [Goal],
         cost: GoalFigure, seedCount: Int, isBrief: Bool = false,
-        scenarios: @escaping @Sendable ([Tuning.Axis]) -> [Scenario]?
+        scenarios: @escaping @Sendable ([Tuning.Value]) -> [Scenario]?
     ) {
         (self.tuning, self.goals, self.cost) = (tuning, goals, cost)
         (self.seedCount, self.scenarios) = (seedCount, scenarios)
         (self.present, self.keepsPresent) = (present, keepsPresent)
-        let isAboutDeaths = goals.contains(where: \.figure.isAboutDeaths)
+        isAboutDeaths = goals.contains(where: \.figure.isAboutDeaths)
         neighborCounts =
             isBrief ? (faster: 1, slower: 0) : isAboutDeaths ? (1, 1) : (faster: 2, slower: 2)
-        self.isAboutDeaths = isAboutDeaths
     }
 
     /// One choice of the other settings, and what is known about its pace.
     private struct Path {
         /// The values of the other settings.
-        let others: [Tuning.Axis]
+        let others: [Tuning.Value]
         /// The slowest pace that met the goals; -1 if there is none yet.
         var good = -1
         /// The fastest pace that missed them, or one beyond the slowest.
@@ -84,87 +103,58 @@ package struct SettingSearch: Sendable {
             others != other.others
                 && zip(others, other.others).allSatisfy { own, other in
                     if own == other { return true }
-                    guard !risky.contains(own.name), let own = Int(own.values[0]),
-                        let other = Int(other.values[0])
+                    guard !risky.contains(own.name), let own = Int(own.text),
+                        let other = Int(other.text)
                     else { return false }
                     return own > other
                 }
         }
     }
 
-    /// Runs the search, or stops early when `isWanted` returns false, and returns nil.
-    ///
-    /// `isWanted` is called with the number of runs so far, on several threads.
-    package func advice(
-        while isWanted: @escaping @Sendable (_ runCount: Int) -> Bool
-    ) -> Advice? {
-        var known = KnownRuns()
-        return advice(adding: &known, while: isWanted)
-    }
-
-    /// Runs the search as `advice(while:)` does, without the runs that are `known`, and adds its
-    /// own to them.
-    package func advice(
-        adding known: inout KnownRuns, while isWanted: @escaping @Sendable (_ runCount: Int) -> Bool
-    ) -> Advice? {
-        var runs = Runs(isWanted: isWanted, known: known)
-        known = KnownRuns()
-        defer { known = runs.known }
-        let first =
-            keepsPresent
-            ? decide(present, &runs)
-            : measure([present], seedCount: seedCount, isQuick: false, &runs)
-        guard let today = first else { return nil }
-        if let answer = keeping(today[0], &runs) { return answer }
-        var paths = tuning.combinations.map { Path(others: $0, bad: tuning.pace.values.count) }
+    /// Runs the search, without the `runs` that are known, and adds its own to them.
+    package func advice(with runs: KnownRuns) throws -> Advice {
+        let today =
+            keepsPresent ? try decide(present, runs) : try measure([present], seedCount, runs)[0]
+        if let answer = try keeping(today, runs) { return answer }
+        var paths = tuning.others.map { $0.values.map($0.at) }.combinations()
+            .map { Path(others: $0, bad: tuning.pace.values.count) }
         while case let open = openPlaces(in: paths), !open.isEmpty {
             let choices = open.map { settings(of: paths[$0], pace: paths[$0].next) }
-            guard let trials = measureQuickly(choices, &runs) else { return nil }
-            for (place, trial) in zip(open, trials) { take(trial, at: place, into: &paths) }
+            for (place, trial) in zip(open, try measureQuickly(choices, runs)) {
+                take(trial, at: place, into: &paths)
+            }
         }
         let finalists = paths.filter { $0.good >= 0 }.sorted { $0.goodCost < $1.goodCost }
-            .prefix(Self.finalistCount)
-        guard let ranked = rank(Array(finalists), &runs) else { return nil }
-        var answer: (path: Path, rows: [Trial], best: Int, cost: Double)?
+        let ranked = try rank(Array(finalists.prefix(Self.finalistCount)), runs)
+        var answer: (path: Path, rows: [Trial], cost: Double)?
         for path in ranked {
             // With more runs, the answer may have become dearer than another one.
             if let answer, answer.cost <= path.goodCost * Self.noticeable { break }
-            guard let rows = neighbors(of: path.good, in: path, &runs) else { return nil }
-            guard let best = rows.lastIndex(where: { $0.strain(against: goals) <= 1 }) else {
-                continue
-            }
-            let cost = rows[best].cost(cost)
+            let rows = try neighbors(of: path.good, in: path, runs)
+            guard let cost = rows.last(where: \.meetsGoals)?.cost else { continue }
             if answer.map({ cost * Self.noticeable < $0.cost }) ?? true {
-                answer = (path, rows, best, cost)
+                answer = (path, rows, cost)
             }
         }
-        if let answer {
-            let others = ranked.filter { $0.others != answer.path.others }
-            return Advice(
-                search: self, rows: answer.rows, best: answer.best, today: today[0],
-                runCount: runs.known.count,
-                others: others.map { (settings(of: $0, pace: $0.good), $0.goodCost) })
-        }
-        guard let nearest = paths.min(by: { $0.nearest.strain < $1.nearest.strain }),
-            let rows = neighbors(of: nearest.nearest.pace, in: nearest, &runs)
-        else { return nil }
+        let nearest = paths.min { $0.nearest.strain < $1.nearest.strain }
+        let rows =
+            try answer?.rows ?? nearest.map { try neighbors(of: $0.nearest.pace, in: $0, runs) }
+        // Without any choice, there is nothing to search.
+        guard let rows else { throw CancellationError() }
+        let others = ranked.filter { answer != nil && $0.others != answer?.path.others }
         return Advice(
-            search: self, rows: rows, best: rows.lastIndex { $0.strain(against: goals) <= 1 },
-            today: today[0], runCount: runs.known.count, others: [])
+            rows: rows, best: rows.lastIndex(where: \.meetsGoals), today: today,
+            runCount: runs.count,
+            others: others.map { (settings(of: $0, pace: $0.good), $0.goodCost) })
     }
 
     /// Runs each choice once. One crash says little about the others, so that a question about
     /// deaths takes some more runs, and all where the verdict is close.
-    private func measureQuickly(
-        _ choices: [[Tuning.Axis]], _ runs: inout Runs
-    ) -> [Trial?]? {
-        let count = isAboutDeaths ? max(2, seedCount / 3) : 1
-        let first = measure(choices, seedCount: count, isQuick: true, &runs)
-        guard var trials = first, isAboutDeaths else { return first }
-        let close = trials.indices.filter { !(trials[$0]?.isClear(about: goals) ?? true) }
-        let exact = measure(
-            close.map { choices[$0] }, seedCount: seedCount, isQuick: true, &runs)
-        guard let exact else { return nil }
+    private func measureQuickly(_ choices: [[Tuning.Value]], _ runs: KnownRuns) throws -> [Trial?] {
+        guard isAboutDeaths else { return try measure(choices, 1, runs, isQuick: true) }
+        var trials = try measure(choices, max(2, seedCount / 3), runs)
+        let close = trials.indices.filter { trials[$0]?.isClear == false }
+        let exact = try measure(close.map { choices[$0] }, seedCount, runs)
         for (place, trial) in zip(close, exact) { trials[place] = trial }
         return trials
     }
@@ -187,7 +177,7 @@ package struct SettingSearch: Sendable {
             (paths[place].good, paths[place].bad) = (-1, 0)
             return
         }
-        let (strain, cost) = (trial.strain(against: goals), trial.cost(cost))
+        let (strain, cost) = (trial.strain, trial.cost)
         if strain < paths[place].nearest.strain { paths[place].nearest = (strain, pace) }
         if strain <= 1 {
             (paths[place].good, paths[place].goodCost) = (pace, cost)
@@ -204,19 +194,15 @@ package struct SettingSearch: Sendable {
 
     /// Runs the paths with several seeds, makes them faster where they miss a goal, and returns
     /// those that meet all, the cheapest first.
-    private func rank(_ paths: [Path], _ runs: inout Runs) -> [Path]? {
+    private func rank(_ paths: [Path], _ runs: KnownRuns) throws -> [Path] {
         var (open, ranked) = (paths, [Path]())
         while !open.isEmpty {
             let choices = open.map { settings(of: $0, pace: $0.good) }
-            let count = max(2, seedCount / 2)
-            guard let trials = measure(choices, seedCount: count, isQuick: true, &runs) else {
-                return nil
-            }
+            let trials = try measure(choices, max(2, seedCount / 2), runs, isQuick: true)
             var next: [Path] = []
-            for (path, trial) in zip(open, trials) {
-                var path = path
-                if let trial, trial.strain(against: goals) <= 1 {
-                    (path.goodCost, path.tail) = (trial.cost(cost), trial.tail)
+            for (var path, trial) in zip(open, trials) {
+                if let trial, trial.meetsGoals {
+                    (path.goodCost, path.tail) = (trial.cost, trial.tail)
                     ranked.append(path)
                 } else if path.good > 0 {
                     path.good -= 1
@@ -233,84 +219,63 @@ package struct SettingSearch: Sendable {
     }
 
     /// Runs the settings of `path` with several paces around this one.
-    private func neighbors(of pace: Int, in path: Path, _ runs: inout Runs) -> [Trial]? {
+    private func neighbors(of pace: Int, in path: Path, _ runs: KnownRuns) throws -> [Trial] {
         let paces = tuning.pace.values.indices.clamped(
             to: (pace - neighborCounts.faster)..<(pace + neighborCounts.slower + 1))
-        return measure(
-            paces.map { settings(of: path, pace: $0) }, seedCount: seedCount, isQuick: false, &runs
-        )?.compactMap(\.self)
+        return try measure(paces.map { settings(of: path, pace: $0) }, seedCount, runs).compactMap(
+            \.self)
     }
 
     // MARK: Present settings
 
     /// Runs some settings, more often if a few seeds would decide about the goals, and only a few
-    /// times if they are far from the limits. Returns nil if the search was stopped, and an empty
-    /// list for settings that do not fit together.
-    package func trial(
-        of settings: [Tuning.Axis], adding known: inout KnownRuns,
-        while isWanted: @escaping @Sendable (_ runCount: Int) -> Bool
-    ) -> [Trial]? {
-        var runs = Runs(isWanted: isWanted, known: known)
-        known = KnownRuns()
-        defer { known = runs.known }
+    /// times if they are far from the limits. Returns nil if they do not fit together.
+    package func trial(of settings: [Tuning.Value], with runs: KnownRuns) throws -> Trial? {
         let few = isAboutDeaths ? seedCount : min(Self.fewSeeds, seedCount)
-        guard let first = measure([settings], seedCount: few, isQuick: false, &runs) else {
-            return nil
-        }
-        if let trial = first[0], trial.isClear(about: goals) { return [trial] }
-        return decide(settings, &runs)?.compactMap(\.self)
+        if let trial = try measure([settings], few, runs)[0], trial.isClear { return trial }
+        return try decide(settings, runs)
     }
 
-    private func decide(_ settings: [Tuning.Axis], _ runs: inout Runs) -> [Trial?]? {
+    private func decide(_ settings: [Tuning.Value], _ runs: KnownRuns) throws -> Trial? {
         var count = seedCount
-        while true {
-            guard let trials = measure([settings], seedCount: count, isQuick: false, &runs) else {
-                return nil
-            }
-            let work = (trials[0]?.scenarios ?? []).reduce(0) { work, scenario in
+        while let trial = try measure([settings], count, runs)[0] {
+            let work = trial.scenarios.reduce(0) { work, scenario in
                 let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
                 return work + scenario.workload.rate * seconds * Double(scenario.nodeCount)
             }
-            guard trials[0]?.isUndecided(about: goals) ?? false,
-                count < Self.mostPatience * seedCount, Double(2 * count) * work <= Self.mostWork
-            else { return trials }
+            guard trial.isUndecided, count < Self.mostPatience * seedCount,
+                Double(2 * count) * work <= Self.mostWork
+            else { return trial }
             count *= 2
         }
+        return nil
     }
 
     /// Returns the answer that the settings before the search may stay; nil if they may not.
-    private func keeping(_ today: Trial?, _ runs: inout Runs) -> Advice? {
-        guard keepsPresent, let today, today.strain(against: goals) <= 1,
-            zip([tuning.pace] + tuning.others, present).allSatisfy({ axis, own in
-                axis.values.contains(own.values[0])
-            }), let pace = tuning.pace.values.firstIndex(of: present[0].values[0]),
-            case let path = Path(others: Array(present.dropFirst()), bad: pace + 1),
-            var rows = neighbors(of: pace, in: path, &runs),
-            let place = rows.firstIndex(where: { $0.settings == present })
+    private func keeping(_ today: Trial?, _ runs: KnownRuns) throws -> Advice? {
+        guard keepsPresent, let today, today.meetsGoals,
+            zip(tuning.axes, present).allSatisfy({ $0.values.contains($1.text) }),
+            let pace = tuning.pace.values.firstIndex(of: present[0].text)
         else { return nil }
+        let path = Path(others: Array(present.dropFirst()), bad: pace + 1)
+        var rows = try neighbors(of: pace, in: path, runs)
+        guard let place = rows.firstIndex(where: { $0.settings == present }) else { return nil }
         rows[place] = today
         return Advice(
-            search: self, rows: rows, best: place, today: today, keepsPresent: true,
-            runCount: runs.known.count, others: [])
+            rows: rows, best: place, today: today, keepsPresent: true, runCount: runs.count)
     }
 
-    private func settings(of path: Path, pace: Int) -> [Tuning.Axis] {
-        [Tuning.Axis(name: tuning.pace.name, values: [tuning.pace.values[pace]])] + path.others
+    private func settings(of path: Path, pace: Int) -> [Tuning.Value] {
+        [tuning.pace.at(tuning.pace.values[pace])] + path.others
     }
 
     // MARK: Runs
 
-    /// The runs that the search has made, and whether it goes on.
-    private struct Runs {
-        let isWanted: @Sendable (Int) -> Bool
-        var known: KnownRuns
-    }
-
     /// Runs each choice of settings under each condition. Nil stands for settings that do not fit
-    /// together. Returns nil if the search was stopped.
+    /// together.
     private func measure(
-        _ choices: [[Tuning.Axis]], seedCount: Int, isQuick: Bool, _ runs: inout Runs
-    ) -> [Trial?]? {
+        _ choices: [[Tuning.Value]], _ seedCount: Int, _ runs: KnownRuns, isQuick: Bool = false
+    ) throws -> [Trial?] {
         let clusters = choices.map(conditions)
         let all = clusters.flatMap { conditions in
             (conditions ?? []).flatMap { scenario in
@@ -319,8 +284,7 @@ package struct SettingSearch: Sendable {
                 }
             }
         }
-        let made = runs.known.runs(of: all, isAboutDeaths: isAboutDeaths, while: runs.isWanted)
-        guard var made = made?[...] else { return nil }
+        var made = try runs.runs(of: all, isAboutDeaths: isAboutDeaths)[...]
         return zip(choices, clusters).map { choice, conditions in
             guard let conditions else { return nil }
             let own = conditions.map { scenario in
@@ -331,13 +295,14 @@ package struct SettingSearch: Sendable {
             return Trial(
                 settings: choice, scenarios: conditions, runs: own,
                 packetsPerSecond: isAboutDeaths
-                    ? Experiment(conditions[0]).probeTraffic.packetsPerSecond : nil)
+                    ? Experiment(conditions[0]).probeTraffic.packetsPerSecond : nil,
+                goals: goals, costFigure: cost)
         }
     }
 
     /// Returns the scenario with some settings under each condition; nil if they do not fit. Nodes
     /// must also notice deaths without other faults.
-    private func conditions(with settings: [Tuning.Axis]) -> [Scenario]? {
+    private func conditions(with settings: [Tuning.Value]) -> [Scenario]? {
         let given = scenarios(settings)
         return isAboutDeaths ? given?.flatMap { $0.hasFaults ? [$0.calm, $0] : [$0] } : given
     }
@@ -350,8 +315,12 @@ package struct SettingSearch: Sendable {
     /// Returns the run with this number of a scenario. In a question about deaths, a node crashes
     /// if there is no other fault: another one each time, and at another moment.
     package func run(_ number: Int, of scenario: Scenario) -> Scenario {
-        let run = scenario.seeded(scenario.seed &+ UInt64(number))
-        return isAboutDeaths && !scenario.hasFaults ? run.crashing(number) : run
+        var run = scenario.seeded(scenario.seed &+ UInt64(number))
+        guard isAboutDeaths, !scenario.hasFaults else { return run }
+        let victim = NodeID(run.nodeCount - 1 - number % (run.nodeCount / 2))
+        let time = TimeSpan.seconds(10) + .milliseconds(Int64(number) * 217)
+        run.faults = [ScheduledFault(.kill(.nodes(.nodes(NodeSet([victim])))), from: time)]
+        return run
     }
 
     /// Returns a scenario with fewer values, and without the time in which late ones would not meet
@@ -372,13 +341,14 @@ package struct SettingSearch: Sendable {
     }
 }
 
-extension Tuning {
-    /// Every combination of the settings other than the pace.
-    fileprivate var combinations: [[Axis]] {
-        others.reduce([[]]) { lists, axis in
-            lists.flatMap { list in
-                axis.values.map { list + [Axis(name: axis.name, values: [$0])] }
-            }
-        }
+extension Scenario {
+    /// True if there are faults of any kind.
+    package var hasFaults: Bool { !faults.isEmpty || !nemesis.families.isEmpty }
+
+    /// The same without faults.
+    var calm: Scenario {
+        var calm = self
+        (calm.nemesis.families, calm.faults) = ([], [])
+        return calm
     }
 }

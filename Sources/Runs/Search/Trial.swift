@@ -1,4 +1,5 @@
 package import Engine
+import Synchronization
 
 /// A finished run.
 package enum TrialRun: Sendable {
@@ -10,8 +11,8 @@ package enum TrialRun: Sendable {
 
 /// A choice of settings with the runs that it made.
 package struct Trial: Sendable {
-    /// The names and values of the settings, the pace first.
-    package let settings: [Tuning.Axis]
+    /// The settings, the pace first.
+    package let settings: [Tuning.Value]
     /// The scenario under each condition.
     package let scenarios: [Scenario]
     /// The runs under each condition.
@@ -19,44 +20,50 @@ package struct Trial: Sendable {
     /// The packets of a node in a second while nothing happens; nil unless the question is about
     /// deaths. It is what an answer to such a question costs.
     let packetsPerSecond: Double?
+    let goals: [Goal]
+    /// The figure to keep low.
+    let costFigure: GoalFigure
 
-    /// Returns the ratio of the worst figure to its goal: all goals are met up to 1.
-    package func strain(against goals: [Goal]) -> Double {
-        goals.reduce(0) { worst, goal in
-            runs.indices.reduce(worst) { max($0, strain(against: goal, under: $1)) }
-        }
-    }
-
+    /// The ratio of the worst figure to its goal.
+    ///
     /// The upper end of the 95 % interval counts, so that luck with the seeds does not.
-    private func strain(against goal: Goal, under condition: Int) -> Double {
-        let estimate = estimate(of: goal.figure, under: condition)
-        return goal.ratio(to: estimate.interval?.upperBound ?? estimate.mean)
-    }
+    package var strain: Double { strain(of: goals, under: runs.indices) }
 
-    /// Returns true if other seeds may lead to another verdict about `goals`.
-    package func isUndecided(about goals: [Goal]) -> Bool {
-        strain(against: goals) > 1 && lowestStrain(against: goals) <= 1
-    }
+    /// The same ratio with the lower ends of the intervals.
+    private var lowestStrain: Double { strain(of: goals, under: runs.indices, at: \.lowerBound) }
 
-    /// Returns true if a few runs show the verdict about `goals`, because it is not close.
-    func isClear(about goals: [Goal]) -> Bool {
-        strain(against: goals) < 0.7 || lowestStrain(against: goals) > 1.4
-    }
+    /// True if all goals are met under each condition.
+    package var meetsGoals: Bool { strain <= 1 }
 
-    /// The same ratio as `strain`, but with the lower ends of the 95 % intervals.
-    private func lowestStrain(against goals: [Goal]) -> Double {
-        goals.reduce(0) { worst, goal in
-            runs.indices.reduce(worst) { worst, condition in
-                let estimate = estimate(of: goal.figure, under: condition)
-                return max(worst, goal.ratio(to: estimate.interval?.lowerBound ?? estimate.mean))
-            }
-        }
+    /// True if other seeds may lead to another verdict.
+    package var isUndecided: Bool { !meetsGoals && lowestStrain <= 1 }
+
+    /// True if a few runs show the verdict, because it is not close.
+    var isClear: Bool { strain < 0.7 || lowestStrain > 1.4 }
+
+    /// The highest mean cost under any condition; infinity if nothing was measured.
+    package var cost: Double {
+        runs.indices.reduce(0) { max($0, estimate(of: costFigure, under: $1).mean ?? .infinity) }
     }
 
     /// Returns the condition under which `goal` is hardest to meet.
     package func hardestCondition(for goal: Goal) -> Int {
-        runs.indices.max { strain(against: goal, under: $0) < strain(against: goal, under: $1) }
-            ?? 0
+        runs.indices.max { strain(of: [goal], under: [$0]) < strain(of: [goal], under: [$1]) } ?? 0
+    }
+
+    private func strain(
+        of goals: [Goal], under conditions: some Collection<Int>,
+        at end: (ClosedRange<Double>) -> Double = \.upperBound
+    ) -> Double {
+        var worst = 0.0
+        for goal in goals {
+            for condition in conditions {
+                let estimate = estimate(of: goal.figure, under: condition)
+                let figure = estimate.interval.map(end) ?? estimate.mean ?? .infinity
+                worst = max(worst, figure > 0 ? figure / goal.limit : 0)
+            }
+        }
+        return worst
     }
 
     /// Returns the typical value of a figure; without a mean if there is none.
@@ -82,13 +89,6 @@ package struct Trial: Sendable {
         runs[condition].compactMap { if case .values(let outcome) = $0 { outcome } else { nil } }
     }
 
-    /// Returns the highest mean of `figure` under any condition; infinity if nothing was measured.
-    package func cost(_ figure: GoalFigure) -> Double {
-        runs.indices.reduce(0) { highest, condition in
-            max(highest, estimate(of: figure, under: condition).mean ?? .infinity)
-        }
-    }
-
     /// The longest wait for a value in each run, or for the news of a death, in milliseconds. One
     /// that never ended is infinite.
     package var longestWaits: [Double] {
@@ -108,17 +108,40 @@ package struct Trial: Sendable {
     private static let hour = 3_600_000.0
 }
 
-extension Goal {
-    /// Returns the ratio of a figure to the limit; infinity for one that was not measured.
-    fileprivate func ratio(to figure: Double?) -> Double {
-        guard let figure else { return .infinity }
-        return limit > 0 ? figure / limit : figure > 0 ? .infinity : 0
-    }
-}
+/// The runs of one search or several, so that none is made twice.
+package final class KnownRuns {
+    private var runs: [Scenario: TrialRun] = [:]
+    private let isWanted: @Sendable (Int) -> Bool
 
-extension Array where Element: Comparable {
-    /// Returns the lowest element that this share of all does not exceed; nil if there is none.
-    package func quantile(_ share: Double) -> Element? {
-        isEmpty ? nil : sorted()[Int(Double(count - 1) * share)]
+    /// Creates a collection without runs. `isWanted` is called with the number of runs so far, on
+    /// several threads. If it returns false, the search throws a `CancellationError`.
+    package init(while isWanted: @escaping @Sendable (_ runCount: Int) -> Bool) {
+        self.isWanted = isWanted
+    }
+
+    /// The number of runs.
+    var count: Int { runs.count }
+
+    /// Returns the run of each scenario, and makes those that are new. In a question about deaths,
+    /// nodes only find out who is alive.
+    func runs(of scenarios: [Scenario], isAboutDeaths: Bool) throws -> [TrialRun] {
+        var seen: Set<Scenario> = []
+        let new = scenarios.filter { runs[$0] == nil && seen.insert($0).inserted }
+        let (countBefore, isWanted) = (count, isWanted)
+        let found: [TrialRun]
+        if isAboutDeaths {
+            let startedCount = Atomic(countBefore)
+            found = new.concurrentMap(portion: 4) { scenario -> TrialRun? in
+                guard isWanted(startedCount.add(1, ordering: .relaxed).newValue) else { return nil }
+                return .deaths(Experiment(scenario).membership())
+            }.compactMap(\.self)
+        } else {
+            found = RunPool(scenarios: new).outcomes { progress in
+                isWanted(countBefore + progress().finishedCount)
+            }.map(TrialRun.values)
+        }
+        guard found.count == new.count else { throw CancellationError() }
+        for (scenario, run) in zip(new, found) { runs[scenario] = run }
+        return scenarios.compactMap { runs[$0] }
     }
 }

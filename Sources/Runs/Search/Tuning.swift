@@ -10,14 +10,26 @@ package struct Tuning: Hashable, Sendable {
         package init(name: String, values: [String]) {
             (self.name, self.values) = (name, values)
         }
+
+        /// Returns the setting with the value `text`.
+        package func at(_ text: String) -> Value { Value(name: name, text: text) }
+    }
+
+    /// A setting with one of its values.
+    package struct Value: Hashable, Sendable {
+        package let name: String
+        package let text: String
     }
 
     /// The time between two messages of a node, ascending: more is slower and cheaper.
-    package let pace: Axis
+    package private(set) var pace: Axis
     /// All others.
-    package let others: [Axis]
+    package private(set) var others: [Axis]
     /// The names of those of which more may make values slower, because bytes are scarce.
     let risky: Set<String>
+
+    /// All settings, the pace first.
+    package var axes: [Axis] { [pace] + others }
 
     /// Creates the axes for the protocol of `scenario`. `given` are the settings that the user has
     /// restricted to some values, or to one. If the cluster `hasFaults`, the repair matters, too.
@@ -31,19 +43,13 @@ package struct Tuning: Hashable, Sendable {
         self.pace = restricted(pace)
         self.others = others.map(restricted)
         let network = scenario.network
-        if isAboutDeaths {
-            // More patience finds the dead later, and fewer living ones among them.
-            risky = Set(others.map(\.name))
-        } else if network.nodeBandwidth != nil || network.linkBandwidth != nil {
+        // With deaths, more patience finds the dead later, and fewer living ones among them.
+        if isAboutDeaths || network.nodeBandwidth != nil || network.linkBandwidth != nil {
             risky = Set(others.map(\.name))
         } else {
             // The packets of memberlist may be full.
             risky = scenario.workload.valueSize > 0 ? ["retransmit-mult"] : []
         }
-    }
-
-    private init(pace: Axis, others: [Axis], risky: Set<String>) {
-        (self.pace, self.others, self.risky) = (pace, others, risky)
     }
 
     /// Returns the axes with other values; those for which `values` returns nil are left out, but
@@ -52,7 +58,9 @@ package struct Tuning: Hashable, Sendable {
         func changed(_ axis: Axis) -> Axis? {
             values(axis).map { Axis(name: axis.name, values: $0) }
         }
-        return Tuning(pace: changed(pace) ?? pace, others: others.compactMap(changed), risky: risky)
+        var tuning = self
+        (tuning.pace, tuning.others) = (changed(pace) ?? pace, others.compactMap(changed))
+        return tuning
     }
 
     /// Returns true if a search may change the setting called `name` in `scenario`.
@@ -80,12 +88,13 @@ package struct Tuning: Hashable, Sendable {
     ) -> (pace: Axis, others: [Axis]) {
         let spreading = scenario.broadcastProtocol
         let traits = spreading.traits
-        var others = traits.tuned.map { setting in
-            axis(
-                setting.name,
-                hasFaults ? setting.valuesUnderFaults ?? setting.values : setting.values)
+        var others = traits.tuned.map {
+            axis($0.name, hasFaults ? $0.valuesUnderFaults ?? $0.values : $0.values)
         }
-        if traits.ways == .given { others.append(topologies(for: scenario)) }
+        if traits.ways == .given {
+            let shapes = Shape.all.filter { $0.nodeCounts.contains(scenario.nodeCount) }
+            others.append(Axis(name: "topology", values: shapes.map(\.name)))
+        }
         if traits.missesNodes, let exchange = spreading.antiEntropy {
             // After a cut, only the exchange brings what the packets missed.
             let intervals = hasFaults ? ["30s", "10s", "5s", "2s", "1s"] : ["\(exchange.interval)"]
@@ -99,18 +108,12 @@ package struct Tuning: Hashable, Sendable {
         Axis(name: name, values: values.map(String.init))
     }
 
-    /// The topologies that a cluster of this size can have.
-    private static func topologies(for scenario: Scenario) -> Axis {
-        let possible = Shape.all.filter { $0.nodeCounts.contains(scenario.nodeCount) }
-        return Axis(name: "topology", values: possible.map(\.name))
-    }
-
     /// Round numbers from 10 ms to a minute, about a fifth apart.
     private static let intervals: [String] = {
         let steps = [10, 12, 15, 20, 25, 30, 40, 50, 60, 80]
         let milliseconds = [1, 10, 100, 1_000].flatMap { scale in steps.map { $0 * scale } }
         return milliseconds.filter { $0 <= 60_000 }.map {
-            $0 < 1_000 || $0 % 1_000 > 0 ? "\($0)ms" : "\($0 / 1_000)s"
+            $0 % 1_000 > 0 ? "\($0)ms" : "\($0 / 1_000)s"
         }
     }()
 }

@@ -247,6 +247,9 @@ extension Scenario {
         Setting.all.dropFirst().map { ($0.name, $0.value(self)) }
     }
 
+    /// Returns the value of the setting called `name`, which must be in the table, as text.
+    package func text(of name: String) -> String { Setting.declared(name).value(self).text }
+
     /// The command-line arguments for all settings that differ from the defaults, and for the seed.
     public var arguments: [String] {
         var standard = Scenario()

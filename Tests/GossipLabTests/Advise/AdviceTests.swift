@@ -1,4 +1,5 @@
 import Engine
+import Runs
 import Settings
 import Testing
 
@@ -19,7 +20,7 @@ struct AdviceTests {
         _ arguments: [String], _ goals: [String], under: String? = nil
     ) throws -> String {
         let question = try question(arguments, goals, under: under)
-        return try #require(AdviceText(to: question) { _ in true }).text(isUTF8: false)
+        return try AdviceText(to: question, with: KnownRuns { _ in true }).text(isUTF8: false)
     }
 
     @Test func `the answer has the names of the user's system, and fits on a screen`() throws {

@@ -16,3 +16,15 @@ extension Array where Element: Sendable {
         return portions.withLock { portions in starts.indices.flatMap { portions[$0] ?? [] } }
     }
 }
+
+extension Array {
+    /// Returns all ways to take one element of each list; that of the last list changes fastest.
+    package func combinations<Choice>() -> [[Choice]] where Element == [Choice] {
+        reduce([[]]) { starts, list in starts.flatMap { start in list.map { start + [$0] } } }
+    }
+
+    /// Returns the lowest element that this share of all does not exceed; nil if there is none.
+    package func quantile(_ share: Double) -> Element? where Element: Comparable {
+        isEmpty ? nil : sorted()[Int(Double(count - 1) * share)]
+    }
+}
