@@ -13,25 +13,40 @@ package struct RunPool: Sendable {
         /// The time since the pool started.
         package var elapsed = Duration.zero
 
-        package init(
-            finishedCount: Int = 0, shares: [Int: Double] = [:], elapsed: Duration = .zero
-        ) {
-            (self.finishedCount, self.shares, self.elapsed) = (finishedCount, shares, elapsed)
-        }
     }
 
     /// The state that the threads share.
-    fileprivate final class Board<Failure: Error>: Sendable {
-        struct Entries {
-            var nextStart = 0
-            var nextHandedOver = 0
-            /// The reports that cannot be handed over before an earlier run has finished.
-            var waiting: [Int: RunReport] = [:]
-            var progress = Progress()
-            var failure: Failure?
+    private struct Board<Failure: Error> {
+        var nextStart = 0
+        var nextHandedOver = 0
+        /// The reports that cannot be handed over before an earlier run has finished.
+        var waiting: [Int: RunReport] = [:]
+        var progress = Progress()
+        var failure: Failure?
+
+        /// Returns the place of the next run; nil if all have started.
+        mutating func takeNext(of count: Int) -> Int? {
+            guard nextStart < count else { return nil }
+            nextStart += 1
+            return nextStart - 1
         }
 
-        let entries = Mutex(Entries())
+        mutating func finish(
+            _ report: RunReport, at place: Int, handOver: (Int, RunReport) throws(Failure) -> Void
+        ) {
+            progress.shares[place] = nil
+            guard !report.isPartial else { return }
+            progress.finishedCount += 1
+            waiting[place] = report
+            while failure == nil, let report = waiting.removeValue(forKey: nextHandedOver) {
+                do throws(Failure) {
+                    try handOver(nextHandedOver, report)
+                    nextHandedOver += 1
+                } catch {
+                    failure = error
+                }
+            }
+        }
     }
 
     /// The scenarios to run; each must have a time limit.
@@ -55,27 +70,27 @@ package struct RunPool: Sendable {
         while isWanted: @escaping @Sendable (_ progress: () -> Progress) -> Bool,
         handOver: @escaping @Sendable (_ place: Int, _ report: RunReport) throws(Failure) -> Void
     ) throws(Failure) {
-        let board = Board<Failure>()
+        let board = Mutex(Board<Failure>())
         let start = ContinuousClock.now
         let goesOn = { @Sendable in
-            board.entries.withLock { $0.failure == nil }
+            board.withLock { $0.failure == nil }
                 && isWanted {
-                    var progress = board.entries.withLock(\.progress)
+                    var progress = board.withLock(\.progress)
                     progress.elapsed = .now - start
                     return progress
                 }
         }
         let workerCount = min(workerCount ?? .max, scenarios.count, 1_024)
         DispatchQueue.concurrentPerform(iterations: workerCount) { _ in
-            while goesOn(), let place = board.takeNext(of: scenarios.count) {
+            while goesOn(), let place = board.withLock({ $0.takeNext(of: scenarios.count) }) {
                 let report = Experiment(scenarios[place]).run { progress in
-                    board.entries.withLock { $0.progress.shares[place] = progress.share }
+                    board.withLock { $0.progress.shares[place] = progress.share }
                     return goesOn()
                 }
-                board.finish(report, at: place, handOver: handOver)
+                board.withLock { $0.finish(report, at: place, handOver: handOver) }
             }
         }
-        if let failure = board.entries.withLock(\.failure) { throw failure }
+        if let failure = board.withLock(\.failure) { throw failure }
     }
 
     /// Runs all scenarios, or stops early when `isWanted` returns false. Returns the outcomes of
@@ -89,37 +104,5 @@ package struct RunPool: Sendable {
             outcomes.withLock { $0.append(outcome) }
         }
         return outcomes.withLock(\.self)
-    }
-}
-
-extension RunPool.Board {
-    /// Returns the place of the next run; nil if all have started.
-    fileprivate func takeNext(of count: Int) -> Int? {
-        entries.withLock { entries in
-            guard entries.nextStart < count else { return nil }
-            entries.nextStart += 1
-            return entries.nextStart - 1
-        }
-    }
-
-    fileprivate func finish(
-        _ report: RunReport, at place: Int, handOver: (Int, RunReport) throws(Failure) -> Void
-    ) {
-        entries.withLock { entries in
-            entries.progress.shares[place] = nil
-            guard !report.isPartial else { return }
-            entries.progress.finishedCount += 1
-            entries.waiting[place] = report
-            while entries.failure == nil,
-                let report = entries.waiting.removeValue(forKey: entries.nextHandedOver)
-            {
-                do throws(Failure) {
-                    try handOver(entries.nextHandedOver, report)
-                    entries.nextHandedOver += 1
-                } catch {
-                    entries.failure = error
-                }
-            }
-        }
     }
 }

@@ -1,8 +1,8 @@
-import Runs
 import Testing
 
 @testable import Files
 @testable import GossipLab
+@testable import Runs
 
 @Suite struct RunPoolTextTests {
     private static func text(
