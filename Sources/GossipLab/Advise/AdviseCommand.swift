@@ -65,11 +65,7 @@ struct AdviseCommand: ParsableCommand {
     var cost = Cost.messages
 
     @Option(
-        parsing: .unconditional,
-        help: ArgumentHelp(
-            "The number of runs behind each figure. (default: 10, or 60 about deaths)",
-            valueName: "n"),
-        transform: { try OptionText.wholeNumber($0, in: 2...10_000) })
+        "The number of runs behind each figure. (default: 10, or 60 about deaths)", in: 2...10_000)
     var seeds: Int?
 
     @Option(help: ReportFormat.help)

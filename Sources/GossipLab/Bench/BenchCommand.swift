@@ -35,18 +35,11 @@ struct BenchCommand: ParsableCommand {
     @Flag(help: "Flood a million nodes as well.")
     var large = false
 
-    @Option(
-        parsing: .unconditional,
-        help: ArgumentHelp(
-            "Flood only one grid, once. The number of its nodes; 2 to 1000000.", valueName: "n"),
-        transform: { try OptionText.wholeNumber($0, in: 2...1_000_000) })
+    @Option("Flood only one grid, once. The number of its nodes; 2 to 1000000.", in: 2...1_000_000)
     var nodeCount: Int?
 
     @Option(
-        parsing: .unconditional,
-        help: ArgumentHelp(
-            "The number of values that flood that grid; 1 to 1000000. (default: 1)", valueName: "n"),
-        transform: { try OptionText.wholeNumber($0, in: 1...1_000_000) })
+        "The number of values that flood that grid; 1 to 1000000. (default: 1)", in: 1...1_000_000)
     var valueCount: Int?
 
     func validate() throws {

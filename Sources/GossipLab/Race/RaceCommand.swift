@@ -37,12 +37,8 @@ struct RaceCommand: ParsableCommand {
     var format = ReportFormat.text
 
     @Option(
-        parsing: .unconditional,
-        help: ArgumentHelp(
-            "The number of seeds for each contender, from --seed on. (default: 20)",
-            valueName: "n"),
-        transform: { try OptionText.wholeNumber($0, in: 1...100_000) })
-    var seeds = 20
+        "The number of seeds for each contender, from --seed on. (default: 20)", in: 1...100_000)
+    var seeds: Int?
 
     @Argument(
         parsing: .allUnrecognized,
@@ -56,7 +52,7 @@ struct RaceCommand: ParsableCommand {
     private var race: Race?
 
     mutating func validate() throws {
-        race = try Race(arguments: arguments, seedCount: seeds)
+        race = try Race(arguments: arguments, seedCount: seeds ?? 20)
     }
 
     func run() throws {

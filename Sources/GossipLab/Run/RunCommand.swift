@@ -30,11 +30,7 @@ struct RunCommand: ParsableCommand {
     var format = ReportFormat.text
 
     @Option(
-        parsing: .unconditional,
-        help: ArgumentHelp(
-            "The number of runs, with seeds from --seed on. Their means are reported.",
-            valueName: "n"),
-        transform: { try OptionText.wholeNumber($0, in: 1...100_000) })
+        "The number of runs, with seeds from --seed on. Their means are reported.", in: 1...100_000)
     var seeds: Int?
 
     @OptionGroup(title: "A session of the dashboard")

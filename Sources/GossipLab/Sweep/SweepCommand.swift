@@ -18,11 +18,7 @@ struct SweepCommand: ParsableCommand {
     }
 
     @Option(
-        parsing: .unconditional,
-        help: ArgumentHelp(
-            "The number of seeds for each combination, from --seed on. (default: 10)",
-            valueName: "n"),
-        transform: { try OptionText.wholeNumber($0, in: 1...100_000) })
+        "The number of seeds for each combination, from --seed on. (default: 10)", in: 1...100_000)
     var seeds: Int?
 
     @Option(
@@ -34,11 +30,8 @@ struct SweepCommand: ParsableCommand {
     var output: String?
 
     @Option(
-        parsing: .unconditional,
-        help: ArgumentHelp(
-            "The number of runs at a time, at most one per core. (default: one per core)",
-            valueName: "n"),
-        transform: { try OptionText.wholeNumber($0, in: 1...1_024) })
+        "The number of runs at a time, at most one per core. (default: one per core)", in: 1...1_024
+    )
     var parallel: Int?
 
     @Option(help: ArgumentHelp("Draw the chart into this file.", valueName: "file"))
@@ -69,7 +62,7 @@ struct SweepCommand: ParsableCommand {
     var arguments: [String] = []
 
     /// The runs that the scenario options describe; nil before they are validated.
-    private var validatedPlan: SweepPlan?
+    private var plan: SweepPlan?
 
     private enum CodingKeys: String, CodingKey {
         case seeds, output, parallel, svg, goals, format, listJobs, arguments
@@ -83,10 +76,10 @@ struct SweepCommand: ParsableCommand {
                     "'--list-jobs' prints commands whose lines belong into an .ndjson file, not "
                         + "into '\(output)'.")
             }
-            let others =
-                [("svg", svg), ("parallel", parallel.map(String.init))]
-                + [("format", format?.rawValue)]
-            if let other = others.first(where: { $0.1 != nil }) {
+            let others = [
+                ("svg", svg != nil), ("parallel", parallel != nil), ("format", format != nil),
+            ]
+            if let other = others.first(where: { $0.1 }) {
                 throw ValidationError("'--list-jobs' runs nothing: leave '--\(other.0)' out.")
             }
         }
@@ -95,19 +88,15 @@ struct SweepCommand: ParsableCommand {
                 "'--format ndjson' prints the lines that '--output \(output)' keeps: leave one out."
             )
         }
-        let plan = try plan()
+        let plan = try SweepPlan(arguments: arguments, seedCount: seeds)
         try checkFilesDiffer(
             outputs: ["--output": output, "--svg": svg],
             inputs: Set(plan.combinations.compactMap(\.network.latencyMap?.name)).sorted())
-        validatedPlan = plan
-    }
-
-    private func plan() throws -> SweepPlan {
-        try validatedPlan ?? SweepPlan(arguments: arguments, seedCount: seeds)
+        self.plan = plan
     }
 
     func run() throws {
-        let plan = try plan()
+        guard let plan else { throw ExitCode.internalError }
         try listJobs ? list(plan) : sweep(plan)
     }
 

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Files
+import Settings
 
 extension InputFailure {
     /// Calls `work`; the program prints what it throws.
@@ -40,5 +41,14 @@ extension UInt64 {
                     + "\(highestStart).")
         }
         return (0..<UInt64(count)).map { self + $0 }
+    }
+}
+
+extension Option where Value == Int? {
+    /// Creates an option for a whole number within `range`.
+    init(_ help: String, in range: ClosedRange<Int>) {
+        self.init(
+            parsing: .unconditional, help: ArgumentHelp(help, valueName: "n"),
+            transform: { try OptionText.wholeNumber($0, in: range) })
     }
 }
