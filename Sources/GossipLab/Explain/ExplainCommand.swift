@@ -53,41 +53,22 @@ struct ExplainCommand: ParsableCommand {
     }
 
     func run() throws {
-        let line = ProgressLine()
-        defer { line.clear() }
-        let answer = try answer(showing: line)
-        line.clear()
-        if case .spread(let explanation) = answer, explanation.isOfNoValue {
-            throw InputFailure(explanation.unknownValueText)
-        }
+        let answer = try answer(showing: ProgressLine())
         try StandardOutput.writeLine(answer.text)
-        if case .spread(let explanation) = answer, explanation.isPartial {
-            throw ExitCode.interrupted
-        }
+        if answer.isPartial { throw ExitCode.interrupted }
     }
 
-    /// The answer to the question for a value.
-    enum Answer {
-        /// The way in which a broadcast value spread.
-        case spread(Explanation)
-        /// Everything that happened to a key, for workloads with keys.
-        case life(String)
-
-        var text: String {
-            switch self {
-            case .spread(let explanation): explanation.text
-            case .life(let text): text
-            }
-        }
-    }
+    /// An explanation, and true if its run was ended early.
+    typealias Answer = (text: String, isPartial: Bool)
 
     func answer(showing line: ProgressLine) throws -> Answer {
+        defer { line.clear() }
         guard let trace else {
             let scenario = try options.scenario()
             let journey = Experiment(scenario).journey(of: value) { progress in
                 line.goesOn { progress.text }
             }
-            return .spread(Explanation(scenario: scenario, journey: journey))
+            return try Self.answer(Explanation(scenario: scenario, journey: journey))
         }
         var lines = try NumberedLines(path: RunStore.log(in: trace))
         let first = try lines.first()
@@ -95,8 +76,8 @@ struct ExplainCommand: ParsableCommand {
             let log = try TestLog(json, followedBy: lines)
             line.endsProgramOnInterrupt()
             return log.record.head.workload.hasKeys
-                ? .life(try life(in: log, showing: line))
-                : .spread(try explanation(in: log, showing: line))
+                ? (try life(in: log, showing: line), false)
+                : try Self.answer(explanation(in: log, showing: line))
         }
         var file = try TraceFile(first, followedBy: lines)
         var journey = ValueJourney(of: value, nodeCount: file.scenario.nodeCount)
@@ -112,7 +93,12 @@ struct ExplainCommand: ParsableCommand {
             // The same Ctrl-C may have ended the program that writes into a pipe.
             guard ProgressLine.isInterrupted else { throw error }
         }
-        return .spread(Explanation(scenario: file.scenario, journey: journey))
+        return try Self.answer(Explanation(scenario: file.scenario, journey: journey))
+    }
+
+    private static func answer(_ explanation: Explanation) throws -> Answer {
+        guard !explanation.isOfNoValue else { throw InputFailure(explanation.unknownValueText) }
+        return (explanation.text, explanation.isPartial)
     }
 
     /// Returns everything that happened to a key of real nodes.

@@ -46,27 +46,18 @@ extension Explanation {
         return reasons.compactMap { reason, name, verb in
             let mishaps = delaying.filter { $0.reason == reason }
             guard !mishaps.isEmpty else { return nil }
-            let list = mishaps.prefix(Self.mostMishaps).map { mishap in
-                "\(Self.link(of: mishap)) at \(mishap.at.text)".replacing(" ", with: Fact.tie)
+            let list = mishaps.map {
+                "\($0.carrier.link) at \($0.at.text)".replacing(" ", with: Fact.tie)
             }
-            let more = mishaps.count > Self.mostMishaps ? " …" : ""
-            let count = mishaps.count.of("message")
+            .listed(atMost: Self.mostMishaps, separator: ", ")
             return Fact(
-                name,
-                "\(count) to nodes that \(verb) it later: \(list.joined(separator: ", "))\(more)")
+                name, "\(mishaps.count.of("message")) to nodes that \(verb) it later: \(list)")
         }
-    }
-
-    /// Returns the link of the message, such as `n3>n8`.
-    private static func link(of mishap: ValueJourney.Mishap) -> String {
-        "\(mishap.carrier.source)>\(mishap.carrier.destination)"
     }
 
     /// The nodes that learned the value by random gossip, although it was also disseminated.
     private var repairFacts: [Fact] {
-        let repaired = journey.learnings.filter {
-            $0.carrier.map { $0.kind != .dissemination } ?? false
-        }
+        let repaired = journey.learnings.filter { $0.carrier?.isOfExchange == true }
         guard scenario.broadcastProtocol.dissemination != .none, let first = repaired.first,
             let source = first.carrier?.source
         else { return [] }
@@ -107,16 +98,11 @@ extension Explanation {
         let crash = learning.forgottenAt.map { " when it crashed at \($0.text)" } ?? ""
         let unsent = learning.sentCount == 0 ? ", before it had sent it to anyone" : ""
         let again = journey.learnings[(place + 1)...].first { $0.node == learning.node }
-        let back = again.map { next in
-            ", and learned it again at \(next.at.text)"
-                + (next.carrier.map { " from \($0.source)" } ?? "")
-        }
+        let back = again.map { ", and learned it again \($0.text)" }
         return "\(learning.node) forgot it\(crash)\(unsent)\(back ?? "")"
     }
 
     // MARK: Nodes that lack the value
-
-    private typealias ReasonGroup = (reason: String, absences: [ValueJourney.Absence])
 
     var absenceFacts: [Fact] {
         let absences = journey.absences
@@ -139,12 +125,13 @@ extension Explanation {
     /// reasons, only a few are given in full, preferably those with lost messages.
     private func reasonFacts(for absences: [ValueJourney.Absence]) -> [Fact] {
         let causes = AbsenceCauses(scenario: scenario, journey: journey)
-        var groups = Self.groups(of: absences) { reason(for: $0, causes) }
+        var groups = absences.grouped { reason(for: $0, causes) }
         if groups.count > Self.mostReasons {
-            let isTelling = { (group: ReasonGroup) in !group.absences[0].mishaps.isEmpty }
-            let ranked = groups.filter(isTelling) + groups.filter { !isTelling($0) }
-            let told = Set(ranked.prefix(Self.mostReasons - 1).map(\.reason))
-            groups = Self.groups(of: ranked.flatMap(\.absences)) { absence in
+            let ranked =
+                groups.filter { !$0.elements[0].mishaps.isEmpty }
+                + groups.filter { $0.elements[0].mishaps.isEmpty }
+            let told = Set(ranked.prefix(Self.mostReasons - 1).map(\.key))
+            groups = ranked.flatMap(\.elements).grouped { absence in
                 let reason = reason(for: absence, causes)
                 return told.contains(reason) ? reason : briefReason(for: absence)
             }
@@ -157,34 +144,13 @@ extension Explanation {
         }
     }
 
-    /// Returns the absences, grouped by reason, in the order of each group's first node.
-    private static func groups(
-        of absences: [ValueJourney.Absence], by reason: (ValueJourney.Absence) -> String
-    ) -> [ReasonGroup] {
-        var places: [String: Int] = [:]
-        return absences.reduce(into: []) { groups, absence in
-            let reason = reason(absence)
-            if let place = places[reason] {
-                groups[place].absences.append(absence)
-            } else {
-                places[reason] = groups.count
-                groups.append((reason, [absence]))
-            }
-        }
-    }
-
     private func reason(for absence: ValueJourney.Absence, _ causes: AbsenceCauses) -> String {
         let brief = briefReason(for: absence)
         if absence.underWayCount > 0 { return brief }
         if absence.mishaps.isEmpty { return Self.list(brief, causes.cause(of: absence)) }
         let shown = absence.mishaps.prefix(3).map { mishap in
-            let fate =
-                switch mishap.reason {
-                case .cut: "cut"
-                case .lost: "lost"
-                case .down: "came while it was down"
-                }
-            return "\(Self.link(of: mishap)) \(fate) at \(mishap.at.text)"
+            let fate = mishap.reason == .down ? "came while it was down" : mishap.reason.rawValue
+            return "\(mishap.carrier.link) \(fate) at \(mishap.at.text)"
         }
         let more = absence.mishaps.count - shown.count
         return "\(brief): \(shown.joined(separator: ", "))" + (more > 0 ? " and \(more) more" : "")

@@ -14,7 +14,7 @@ extension Explanation {
         var wait: TimeSpan { carrier.sentAt - knownAt }
         var journey: TimeSpan { end.at - carrier.sentAt }
         var span: TimeSpan { end.at - knownAt }
-        var isOfExchange: Bool { carrier.kind != .dissemination }
+        var isOfExchange: Bool { carrier.isOfExchange }
     }
 
     /// The path to the live node that learned the value last. It takes one line if its legs are
@@ -42,15 +42,14 @@ extension Explanation {
         if isEven && remarks.allSatisfy(\.isEmpty) {
             let between = path.dropFirst().dropLast().map(\.node)
             let route = between.isEmpty ? "from \(path[0].node)" : "by way of \(between.names())"
-            let hops = "\(Self.count(of: legs)) of \(shortest.brief(to: longest))"
+            let hops = "\(legs.count.of("hop")) of \(shortest.brief(to: longest))"
             return [Fact(name, "\(node), \(route): \(hops)\(detour)")]
         }
         let shown = Self.slowest(of: legs)
         let lead = shown.count < legs.count ? ". The \(shown.count) that took longest:" : ":"
-        let rows = shown.map { index in
+        let rows = shown.map {
             Fact(
-                "\(legs[index].carrier.source)>\(legs[index].carrier.destination)",
-                ([text(of: legs[index])] + remarks[index]).joined(separator: "; "))
+                legs[$0].carrier.link, ([text(of: legs[$0])] + remarks[$0]).joined(separator: "; "))
         }
         return [Fact(name, "\(node), in \(Self.summary(of: legs))\(detour)\(lead)")] + rows
     }
@@ -63,14 +62,10 @@ extension Explanation {
             .prefix(mostLegLines / 2).sorted()
     }
 
-    private static func count(of legs: [Leg]) -> String {
-        legs.count.of("hop")
-    }
-
     private static func summary(of legs: [Leg]) -> String {
         let underWay = legs.reduce(TimeSpan.zero) { $0 + $1.journey }
         let waiting = legs.reduce(TimeSpan.zero) { $0 + $1.wait }
-        return count(of: legs)
+        return legs.count.of("hop")
             + (waiting > .zero
                 ? ": \(underWay.brief) under way, \(waiting.brief) waiting to be sent"
                 : " of \(underWay.brief) in all")
@@ -89,22 +84,16 @@ extension Explanation {
     /// Returns the number of hops from `origin` to `destination` over the scenario's links; nil if
     /// no links connect the two.
     private func distance(from origin: NodeID, to destination: NodeID) -> Int? {
-        var seen = NodeSet([origin])
+        var seen: Set = [origin]
         var frontier = [origin]
         var distance = 0
         while !frontier.isEmpty {
             if frontier.contains(destination) { return distance }
             distance += 1
-            var next: [NodeID] = []
-            for node in frontier {
-                let neighbors = scenario.shape.neighbors(
-                    of: node.index, nodeCount: scenario.nodeCount)
-                for neighbor in neighbors where !seen.contains(neighbor) {
-                    seen.insert(neighbor)
-                    next.append(neighbor)
-                }
+            frontier = frontier.flatMap {
+                scenario.shape.neighbors(of: $0.index, nodeCount: scenario.nodeCount)
             }
-            frontier = next
+            .filter { seen.insert($0).inserted }
         }
         return nil
     }
@@ -156,4 +145,17 @@ extension Explanation {
         return "behind a message from \(forerunner.source)"
             + (delay > .zero ? " over a link clogged by \(delay.brief)" : "")
     }
+}
+
+extension Carrier {
+    /// The link of the message, such as `n3>n8`.
+    var link: String { "\(source)>\(destination)" }
+
+    /// True if the message is one of random gossip.
+    var isOfExchange: Bool { kind != .dissemination }
+}
+
+extension ValueJourney.Learning {
+    /// The time and the sender: `at 8.176 s from n3`.
+    var text: String { "at \(at.text)" + (carrier.map { " from \($0.source)" } ?? "") }
 }

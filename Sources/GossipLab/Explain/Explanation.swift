@@ -56,12 +56,11 @@ struct Explanation {
         if isPartial {
             let unit = lastReads == nil ? "simulated seconds" : "s"
             let end = "ended after \(journey.now.sinceStart.inSeconds.fixed(3)) \(unit)"
-            facts.append(
-                Fact(
-                    "PARTIAL",
-                    journey.broadcast == nil
-                        ? "\(end), before any client broadcast value \(journey.value)"
-                        : "\(end): missing values may still have been on their way"))
+            let text =
+                journey.broadcast == nil
+                ? "\(end), before any client broadcast value \(journey.value)"
+                : "\(end): missing values may still have been on their way"
+            facts.append(Fact("PARTIAL", text))
         }
         return facts
     }
@@ -238,10 +237,8 @@ extension Explanation {
     private func reasonText(for read: ValueReads.Read) -> String {
         let learnings = journey.learnings.filter { $0.node == read.node }
         if let next = learnings.first(where: { $0.at >= read.completedAt }) {
-            let source = next.carrier.map { " from \($0.source)" } ?? ""
-            let isOfExchange = next.carrier.map { $0.kind != .dissemination } ?? false
-            return "\(read.node), which learned it at \(next.at.text)\(source)"
-                + (isOfExchange ? " by random gossip" : ", hop \(next.hop)")
+            return "\(read.node), which learned it \(next.text)"
+                + (next.carrier?.isOfExchange == true ? " by random gossip" : ", hop \(next.hop)")
         }
         if let forgottenAt = learnings.last?.forgottenAt {
             return "\(read.node), which had forgotten it in its crash at \(forgottenAt.text)"

@@ -45,9 +45,7 @@ struct Race: Equatable {
     /// Returns the names for the reports: those `given`, or else the options in which the scenarios
     /// differ. A and B stand for names that are equal, empty or too long.
     private static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
-        let combinations = scenarios.map {
-            SweepReport.Combination(scenario: $0, outcomes: [])
-        }
+        let combinations = scenarios.map { SweepReport.Combination(scenario: $0, outcomes: []) }
         let sweepNames = SweepNames(SweepReport(combinations))
         // A comma would split the name when it is part of a sentence.
         let names = zip(given, combinations).map { name, combination in

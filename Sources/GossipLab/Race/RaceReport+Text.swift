@@ -1,5 +1,6 @@
 import Charts
 import Engine
+import Maelstrom
 import Settings
 
 extension RaceReport {
@@ -15,7 +16,7 @@ extension RaceReport {
         lines += challengeLines
         for (letter, contender) in [("A", a), ("B", b)] {
             let command = contender.scenario.command(beside: ["--seeds", "\(requestedCount)"])
-            lines.append("\("repeat \(letter)".padded(to: 12)) \(command)")
+            lines.append(Fact("repeat \(letter)", command).line)
         }
         if isPartial {
             lines += Fact("PARTIAL", "ended after \(heats.count) of \(requestedCount) seeds")
@@ -73,9 +74,7 @@ extension RaceReport {
         let names = Side.allCases.map { self[$0].name }
         let heads = names.allSatisfy { $0.count <= 9 } ? names : ["A", "B"]
         let name = { (side: Side?) in side.map { heads[$0 == .a ? 0 : 1] } ?? "-" }
-        var figures: [RunFigure] = [
-            .messagesPerOperation, .messagesPerBroadcast, .bytesPerOperation,
-        ]
+        var figures = [RunFigure.messagesPerOperation, .messagesPerBroadcast, .bytesPerOperation]
         figures += [0.5, 0.95, 0.99, 1].map { .propagation(share: $0) }
         // Maelstrom's estimates are there for the challenges, which limit them.
         if Side.allCases.contains(where: { ChallengeLimits.areMeant(for: self[$0].scenario) }) {
@@ -107,18 +106,18 @@ extension RaceReport {
         guard !heats.isEmpty else { return "none: no seed was finished by both." }
         let verdict = verdict
         let areValid = verdict.complete.count == 2
+        let (cost, speed) = (
+            comparison(of: .messagesPerOperation), comparison(of: .propagation(share: 1))
+        )
         let figures = verdict.text(
             names: [a.name, b.name], verb: areValid && verdict.areLatenciesKnown ? "wins" : nil,
             cost: (
-                comparison(of: .messagesPerOperation).advantage { low, high in
-                    "needs \((100 * (1 - low / high)).brief) % fewer msgs/op"
-                }, "no difference is shown in msgs/op"
+                cost.advantage { "needs \((100 * (1 - $0 / $1)).brief) % fewer msgs/op" },
+                "no difference is shown in msgs/op"
             ),
             speed: (
-                comparison(of: .propagation(share: 1)).advantage { low, high in
-                    "is faster, by \((high - low).brief) ms in the largest latency"
-                },
-                comparison(of: .propagation(share: 1)).difference.mean == nil
+                speed.advantage { "is faster, by \(($1 - $0).brief) ms in the largest latency" },
+                speed.difference.mean == nil
                     ? "no run of both has a latency to compare"
                     : "no difference is shown in the largest latency"
             ))
@@ -168,10 +167,9 @@ extension RaceReport.Comparison {
         let means = [a.mean, b.mean]
         let largest = means.compactMap { $0?.magnitude }.max() ?? 0
         let digits = largest < 100 ? 2 : largest < 10_000 ? 1 : 0
-        let reach = difference.interval.map { ($0.upperBound - $0.lowerBound) / 2 }
         let ratio = a.mean.flatMap { a in b.mean.flatMap { b in b == 0 ? nil : a / b } }
         return (means + [difference.mean]).map { $0?.fixed(digits) ?? "-" }
-            + [reach.map { "± " + $0.fixed(digits) } ?? "-", ratio?.fixed(2) ?? "-"]
+            + [difference.reach.map { "± " + $0.fixed(digits) } ?? "-", ratio?.fixed(2) ?? "-"]
     }
 
     /// Returns `text` for the lower and the higher mean; empty if no difference is shown.
@@ -187,5 +185,38 @@ extension Double {
     /// The positive number with at least two significant digits, but at most four decimals.
     fileprivate var brief: String {
         fixed(self >= 10 ? 0 : self >= 1 ? 1 : self >= 0.1 ? 2 : 4)
+    }
+}
+
+extension RaceReport {
+    /// The report as a JSON object. The contenders are always `a` and `b`, and latencies are in
+    /// milliseconds. Unmeasured figures are null, and so is the winner if there is none.
+    var json: JSONValue {
+        let figures = RunFigure.all.map { ($0.name, json(of: comparison(of: $0))) }
+        let results: JSONObject = [
+            "names": both { .string(self[$0].name) }, "scenarios": both { self[$0].scenario.json },
+            "seeds": .array(heats.map { JSONValue($0.seed) }),
+            "digests": both { side in .array(heats.map { .string($0[side].digest.digestText) }) },
+            "figures": JSONValue(members: figures),
+            "invalid-seeds": both { .array(invalidSeeds(of: $0).map { JSONValue($0) }) },
+            "winner": Self.json(of: verdict.winner),
+        ]
+        return .report(by: Origin.current.members, results, isPartial: isPartial)
+    }
+
+    private func json(of comparison: Comparison) -> JSONValue {
+        [
+            "a": comparison.a.json, "b": comparison.b.json,
+            "difference": comparison.difference.json,
+            "winner": Self.json(of: comparison.lower),
+        ]
+    }
+
+    private func both(_ value: (Side) -> JSONValue) -> JSONValue {
+        JSONValue(members: Side.allCases.map { ($0.rawValue, value($0)) })
+    }
+
+    private static func json(of side: Side?) -> JSONValue {
+        side.map { .string($0.rawValue) } ?? .null
     }
 }

@@ -1,4 +1,6 @@
 import Engine
+import Maelstrom
+import Settings
 
 extension GroupReport {
     /// The number of groups with a line of their own. Of more, only the slowest are shown.
@@ -67,32 +69,22 @@ extension GroupReport {
         let titles = titles
         return [Fact("traffic", head).line, row("", titles)]
             + groups.indices.map { source in
-                row(
-                    titles[source],
-                    groups.indices.map { traffic(from: source, to: $0).text })
+                row(titles[source], groups.indices.map { traffic(from: source, to: $0).text })
             }
     }
 
     /// The largest amounts between two different groups.
     private var heaviestLines: [String] {
+        let titles = titles
         let pairs = groups.indices.flatMap { source in
-            groups.indices.filter { $0 != source }.map { (source: source, destination: $0) }
+            groups.indices.filter { $0 != source }.map {
+                (name: "\(titles[source]) to \(titles[$0])", amount: traffic(from: source, to: $0))
+            }
         }
         // The sort is stable.
-        let heaviest = pairs.sorted { left, right in
-            traffic(from: left.source, to: left.destination).byteCount
-                > traffic(from: right.source, to: right.destination).byteCount
-        }.prefix(3)
-        let titles = titles
+        let heaviest = pairs.sorted { $0.amount.byteCount > $1.amount.byteCount }.prefix(3)
         return [Fact("traffic", "bytes (messages) between groups, the largest amounts").line]
-            + heaviest.map { source, destination in
-                let amount = traffic(from: source, to: destination)
-                return Fact(
-                    "",
-                    "\(amount.text.padded(to: 16)) \(titles[source]) to "
-                        + titles[destination]
-                ).line
-            }
+            + heaviest.map { Fact("", "\($1.text.padded(to: 16)) \($0)").line }
     }
 }
 
@@ -123,6 +115,10 @@ extension GroupReport.Group {
 }
 
 extension GroupReport.Traffic {
+    fileprivate var json: JSONValue {
+        ["msg-count": JSONValue(messageCount), "byte-count": JSONValue(byteCount)]
+    }
+
     /// The bytes and the messages: `399 kB (5936)`.
     fileprivate var text: String { "\(Self.short(byteCount, "B")) (\(Self.short(messageCount)))" }
 
@@ -135,5 +131,48 @@ extension GroupReport.Traffic {
         else { return "\(number)\(gap)\(unit)" }
         let scaled = Double(number) / Double(scale)
         return "\(scaled.fixed(scaled < 100 ? 1 : 0))\(gap)\(prefix)\(unit)"
+    }
+}
+
+extension GroupReport {
+    /// The results of each group, with latencies in milliseconds. Unmeasured figures are null.
+    var json: JSONValue {
+        .array(
+            groups.indices.map { place in
+                let group = groups[place]
+                let sent = groups.indices.map {
+                    (groups[$0].name, traffic(from: place, to: $0).json)
+                }
+                return [
+                    "name": .string(group.name),
+                    "node-count": JSONValue(group.nodeCount),
+                    "latency-count": JSONValue(group.latencies.count),
+                    "latencies": group.latencies.json,
+                    "missed-count": JSONValue(group.missedCount),
+                    "longest-wait": JSONValue(group.longestWait?.inMilliseconds),
+                    "incomplete-count": JSONValue(group.incompleteCount),
+                    "sent": JSONValue(members: sent),
+                ]
+            })
+    }
+}
+
+extension RunReport {
+    /// Returns the report as JSON with other results on the run, if there are any.
+    func json(with groups: GroupReport?, _ membership: MembershipReport? = nil) -> JSONValue {
+        json.with("groups", groups?.json)
+            .with("probes", membership.map { _ in Experiment(scenario).probeTraffic.json })
+            .with("membership", membership?.json)
+    }
+}
+
+extension LatencyHistogram {
+    /// The latencies by their shares, as in the other parts of a report; null if there are none.
+    fileprivate var json: JSONValue {
+        guard count > 0 else { return .null }
+        return JSONValue(
+            members: Quantiles<Int>.shares.map { share in
+                (share.plain, JSONValue(quantile(share)?.inMilliseconds))
+            })
     }
 }

@@ -3,24 +3,109 @@ import Maelstrom
 import Runs
 import Settings
 
+extension MembershipReport {
+    private static let mostLines = 5
+
+    /// The results, a line for each crash and for each node that was declared dead by mistake.
+    var facts: [Fact] {
+        Self.shortened(crashes.map(Self.fact), "crashes")
+            + Self.shortened(falseAlarms.map(Self.fact), "nodes that were declared dead by mistake")
+            + (falseAlarms.isEmpty && !crashes.isEmpty
+                ? [Fact("mistakes", "no other node was declared dead")] : [])
+    }
+
+    private static func shortened(_ facts: [Fact], _ name: String) -> [Fact] {
+        let rest = facts.count - mostLines
+        return Array(facts.prefix(mostLines)) + (rest > 0 ? [Fact("", "\(rest) more \(name)")] : [])
+    }
+
+    private static func fact(on crash: Crash) -> Fact {
+        let name = "\(crash.node) crashed"
+        guard let declared = crash.declared, let suspected = crash.suspected else {
+            let suspicion = crash.suspected.map {
+                "suspected after \($0.inTenths), never declared dead"
+            }
+            return Fact(name, suspicion ?? "nobody noticed")
+        }
+        let known = [("half", crash.half), ("99 %", crash.nearly), ("all", crash.all)].map {
+            "\($0) \($1.map { "after \($0.inTenths)" } ?? "never")"
+        }
+        return Fact(
+            name,
+            "suspected after \(suspected.inTenths), declared dead after \(declared.inTenths); it "
+                + "was known to \(known.joined(separator: ", "))")
+    }
+
+    private static func fact(on alarm: FalseAlarm) -> Fact {
+        let back = alarm.duration.map { "alive again for all after \($0.inTenths)" }
+        let others = alarm.believerCount - 1
+        let believers = others == 0 ? "" : " and \(others.of("other"))"
+        return Fact(
+            "\(alarm.node) lived",
+            "\(alarm.wasPaused ? "paused, and " : "")declared dead at "
+                + "\(alarm.at.sinceStart.inTenths) by \(alarm.source)\(believers); "
+                + (back ?? "some think so to the end"))
+    }
+
+    /// The results as JSON. Times are in milliseconds, null for what did not happen.
+    var json: JSONValue {
+        let time = { (span: TimeSpan?) in JSONValue(span?.inMilliseconds) }
+        return [
+            "crashes": .array(
+                crashes.map { crash in
+                    [
+                        "node": .string("\(crash.node)"), "at": time(crash.at.sinceStart),
+                        "suspected": time(crash.suspected), "declared": time(crash.declared),
+                        "half": time(crash.half), "99-percent": time(crash.nearly),
+                        "all": time(crash.all),
+                    ]
+                }),
+            "false-alarms": .array(
+                falseAlarms.map { alarm in
+                    [
+                        "node": .string("\(alarm.node)"), "at": time(alarm.at.sinceStart),
+                        "by": .string("\(alarm.source)"), "was-paused": .bool(alarm.wasPaused),
+                        "believer-count": JSONValue(alarm.believerCount),
+                        "duration": time(alarm.duration),
+                    ]
+                }),
+        ]
+    }
+}
+
+extension ProbeTraffic {
+    var fact: Fact {
+        Fact(
+            "probes",
+            "\(packetsPerSecond.fixed(1)) packets and \(bytesPerSecond.fixed(0)) bytes a second for "
+                + "each node at rest")
+    }
+
+    var json: JSONValue {
+        [
+            "packets-per-second": JSONValue(packetsPerSecond),
+            "bytes-per-second": JSONValue(bytesPerSecond),
+        ]
+    }
+}
+
 /// The times that a cluster takes to find out who is alive, over many seeds.
 struct MembershipSeries {
-    private let reports: [MembershipReport]
+    private var reports: [MembershipReport] = []
     private let traffic: ProbeTraffic
 
     /// Runs `scenario` with `seedCount` consecutive seeds, starting with its own. Stops early if
     /// `isWanted` returns false.
     init(of scenario: Scenario, seedCount: Int, while isWanted: (_ finishedCount: Int) -> Bool) {
-        var reports: [MembershipReport] = []
+        traffic = Experiment(scenario).probeTraffic
         for number in 0..<UInt64(seedCount) {
             guard isWanted(reports.count) else { break }
             reports.append(Experiment(scenario.seeded(scenario.seed + number)).membership())
         }
-        self.reports = reports
-        traffic = Experiment(scenario).probeTraffic
     }
 
     private var crashes: [MembershipReport.Crash] { reports.flatMap(\.crashes) }
+    private var alarms: [MembershipReport.FalseAlarm] { reports.flatMap(\.falseAlarms) }
 
     private static let columns = [0.5, 0.95, 1]
 
@@ -46,17 +131,13 @@ struct MembershipSeries {
             lines.append(SeriesReport.row("after a crash", ["half within", "95 %", "all"]))
             lines += rows.map { title, _, times in
                 SeriesReport.row(
-                    title,
-                    Self.columns.map { share in
-                        Self.time(share, of: times).map { "\($0.inSeconds.fixed(1)) s" } ?? "never"
-                    })
+                    title, Self.columns.map { Self.time($0, of: times)?.inTenths ?? "never" })
             }
         }
         return lines + [mistakes.line]
     }
 
     private var mistakes: Fact {
-        let alarms = reports.flatMap(\.falseAlarms)
         let (paused, healthy) = (alarms.count(where: \.wasPaused), alarms.count { !$0.wasPaused })
         let lasting = alarms.count { $0.duration == nil }
         return Fact(
@@ -67,7 +148,6 @@ struct MembershipSeries {
 
     /// The results as JSON, with times in milliseconds; null for what fewer crashes reached.
     var json: JSONValue {
-        let alarms = reports.flatMap(\.falseAlarms)
         let times = rows.map { _, key, times in
             let quantiles = Self.columns.map { share in
                 (share.plain, JSONValue(Self.time(share, of: times)?.inMilliseconds))

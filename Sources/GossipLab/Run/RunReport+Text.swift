@@ -8,29 +8,23 @@ extension RunReport {
     /// Returns the report, with `command` as the one that repeats the run, and with the results of
     /// the groups of a latency map, and those of nodes that find out who is alive.
     func text(
-        repeatedBy command: String, groups: GroupReport? = nil,
-        membership: MembershipReport? = nil
+        repeatedBy command: String, groups: GroupReport? = nil, membership: MembershipReport? = nil
     ) -> String {
         var facts = [
-            Fact("scenario", scenario.summary),
-            Fact("messages", ratiosText),
-            Fact("counts", countsText),
-            Fact("payload", payloadText),
+            Fact("scenario", scenario.summary), Fact("messages", ratiosText),
+            Fact("counts", countsText), Fact("payload", payloadText),
         ]
         if let faultsText { facts.append(Fact("faults", faultsText)) }
         facts += [Fact("propagation", propagationText), Fact("stable", stableText)]
-        var results: [Fact] = []
+        var results = membership.map { [Experiment(scenario).probeTraffic.fact] + $0.facts } ?? []
         if ChallengeLimits.areMeant(for: scenario) && !isPartial {
             results += ChallengeLimits.all.compactMap { limits in
                 verdict(on: limits).map { Fact(limits.name, $0) }
             }
         }
         results += [Fact("digest", digest.digestText), Fact("repeat", command), verdict]
-        let deaths = membership.map { [Experiment(scenario).probeTraffic.fact] + $0.facts } ?? []
-        let lines =
-            facts.map(\.line) + (groups?.lines ?? []) + deaths.map(\.line)
-            + results.map(\.line)
-        return lines.joined(separator: "\n")
+        return (facts.map(\.line) + (groups?.lines ?? []) + results.map(\.line)).joined(
+            separator: "\n")
     }
 
     private var ratiosText: String {
@@ -83,9 +77,9 @@ extension RunReport {
         return "\(latencies)\(measured), \(reached)"
     }
 
-    private var stableLatencies: Quantiles<Int> { Quantiles(sorted: workload.stableLatencies) }
-
-    private var stableText: String { stableLatencies.text { "\($0)" } ?? "nothing to measure" }
+    private var stableText: String {
+        Quantiles(sorted: workload.stableLatencies).text { "\($0)" } ?? "nothing to measure"
+    }
 
     // MARK: Verdicts
 
@@ -102,18 +96,9 @@ extension RunReport {
                 workload.validity == .valid
                     ? "every value is at every node in the end" : "there was no value to lose")
         }
-        let losses = [
-            Self.list(workload.lost, "lost"),
-            Self.list(propagation.incomplete, "missing at some node"),
-        ]
-        return Fact("INVALID", losses.compactMap { $0 }.joined(separator: "; "))
-    }
-
-    /// Returns the number of `values` and the first few of them; nil if there are none.
-    private static func list(_ values: [ValueID], _ state: String) -> String? {
-        guard !values.isEmpty else { return nil }
-        let names = values.prefix(5).map { "\($0)" }.joined(separator: " ")
-        return "\(values.count) \(state): \(names)\(values.count > 5 ? " …" : "")"
+        let losses = [(workload.lost, "lost"), (propagation.incomplete, "missing at some node")]
+            .filter { !$0.0.isEmpty }.map { "\($0.count) \($1): \($0.listed(atMost: 5))" }
+        return Fact("INVALID", losses.joined(separator: "; "))
     }
 
     /// Returns the result in one of the challenges, with the reasons if the run fails; nil if no
@@ -149,5 +134,16 @@ extension Quantiles {
         guard !entries.isEmpty else { return nil }
         return entries.map { "\($0.share.shareTitle) \(element($0.value))" }
             .joined(separator: "  ") + " ms"
+    }
+}
+
+extension Scenario {
+    /// The shell command that runs the scenario once.
+    var command: String { command(beside: []) }
+
+    /// Returns the shell command `gossip-lab name` with `options`, followed by those of the
+    /// scenario.
+    func command(_ name: String = "run", beside options: [String]) -> String {
+        (["gossip-lab", name] + options + arguments).map(\.shellWord).joined(separator: " ")
     }
 }

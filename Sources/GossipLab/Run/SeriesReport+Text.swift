@@ -44,12 +44,9 @@ extension SeriesReport {
     private var verdict: [Fact] {
         var facts: [Fact] = []
         if let first = invalidSeeds.first {
-            let seeds = invalidSeeds.prefix(5).map { "\($0)" }.joined(separator: " ")
-            let more = invalidSeeds.count > 5 ? " …" : ""
+            let seeds = invalidSeeds.listed(atMost: 5)
             facts = [
-                Fact(
-                    "INVALID",
-                    "\(invalidSeeds.count) of \(outcomes.count) runs: seeds \(seeds)\(more)"),
+                Fact("INVALID", "\(invalidSeeds.count) of \(outcomes.count) runs: seeds \(seeds)"),
                 Fact("look at one", scenario.seeded(first).command),
             ]
         }

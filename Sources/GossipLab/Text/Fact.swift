@@ -35,9 +35,23 @@ extension String {
 
 extension [NodeID] {
     /// Returns the names of the first `limit` nodes, for instance `n3 n4 n8 …`.
-    func names(limit: Int = 8) -> String {
-        (prefix(limit).map(\.description) + (count > limit ? ["…"] : [])).joined(separator: " ")
+    func names(limit: Int = 8) -> String { listed(atMost: limit) }
+}
+
+extension Array {
+    /// Returns the elements by their keys, in the order of each key's first element.
+    func grouped(by key: (Element) -> String) -> [(key: String, elements: [Element])] {
+        let keys = map(key)
+        var groups = Dictionary(grouping: indices) { keys[$0] }
+        return keys.compactMap { key in
+            groups.removeValue(forKey: key).map { (key, $0.map { self[$0] }) }
+        }
     }
+}
+
+extension MeanEstimate {
+    /// Half the width of the interval; nil if there is none.
+    var reach: Double? { interval.map { ($0.upperBound - $0.lowerBound) / 2 } }
 }
 
 extension TimeSpan {
@@ -47,6 +61,9 @@ extension TimeSpan {
         let hasDigit = microseconds < 10_000 && microseconds % 1_000 > 0
         return inMilliseconds.fixed(hasDigit ? 1 : 0) + Fact.tie + "ms"
     }
+
+    /// The span in seconds with one decimal: `0.3 s`.
+    var inTenths: String { "\(inSeconds.fixed(1)) s" }
 
     /// Returns the range up to `last`: `251 to 259 ms`, `100 ms to 12.3 s`, or one span if both
     /// look the same.

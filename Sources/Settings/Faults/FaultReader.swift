@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import Text
 
 /// A parser for the text of a `--fault` option:
 ///
@@ -229,8 +230,7 @@ struct FaultReader {
     /// The names of groups as an addition to the expected nodes; empty if there are none.
     private var groupNames: String {
         guard case .known(let groups?) = groups else { return "" }
-        let names = groups.names.prefix(12).joined(separator: ", ")
-        return " or a group (\(names)\(groups.names.count > 12 ? " …" : ""))"
+        return " or a group (\(groups.names.listed(atMost: 12, separator: ", ")))"
     }
 
     private mutating func kind() throws -> PartitionKind {

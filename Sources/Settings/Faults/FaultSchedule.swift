@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import Text
 
 /// The faults that several `--fault` options describe together, each with its end.
 struct FaultSchedule {
@@ -41,8 +42,7 @@ struct FaultSchedule {
                     + "is in force at \(time); leave it out, or begin such a fault earlier, "
                     + "without 'for' or 'until'.")
         }
-        let shown =
-            suggestions.prefix(3).joined(separator: " or ") + (suggestions.count > 3 ? " …" : "")
+        let shown = suggestions.listed(atMost: 3, separator: " or ")
         return ValidationError(
             "\(statement.option) ends nothing: end the faults in force at \(time) by \(shown).")
     }
