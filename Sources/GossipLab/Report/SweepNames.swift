@@ -60,23 +60,15 @@ struct SweepNames {
     /// The common options, for instance `node-count 25, rate 100`.
     var commonText: String { common.map { "\($0.name) \($0.value)" }.joined(separator: ", ") }
 
-    /// The common options in words, for instance `25 nodes, 100 op/s`.
-    var commonWords: String {
-        common.map { name, value in
-            switch name {
-            case "node-count": "\(value) nodes"
-            case "latency": "\(value) ms apart"
-            case "rate": "\(value) op/s"
-            case "time-limit": "\(value) s"
-            case "topology": value
-            default: "\(name) \(value)"
-            }
-        }.joined(separator: ", ")
-    }
-
-    /// As many of these words as fit into the subtitle of a chart.
+    /// As many of the common options as fit into the subtitle of a chart: `25 nodes, 100 op/s`.
     var subtitle: String {
-        let lines = commonWords.wrapped(to: 110, apart: ", ")
+        let units = [
+            "node-count": " nodes", "latency": " ms apart", "rate": " op/s", "time-limit": " s",
+            "topology": "",
+        ]
+        let words = common.map { name, value in units[name].map { value + $0 } ?? "\(name) \(value)"
+        }
+        let lines = words.joined(separator: ", ").wrapped(to: 110, apart: ", ")
         return (lines.first ?? "") + (lines.count > 1 ? ", …" : "")
     }
 
@@ -96,13 +88,10 @@ struct SweepNames {
     }
 
     /// Returns the clusters of each series by ascending size, the series in the order of `report`.
-    func clusters(
-        of report: SweepReport
-    ) -> [(series: String, clusters: [SweepReport.Combination])] {
-        let clusters = Dictionary(grouping: report.combinations, by: seriesName)
-        var seen: Set<String> = []
-        return report.combinations.map(seriesName).filter { seen.insert($0).inserted }.map { name in
-            (name, (clusters[name] ?? []).sorted { $0.scenario.nodeCount < $1.scenario.nodeCount })
+    func clusters(of report: SweepReport) -> [(series: String, clusters: [SweepReport.Combination])]
+    {
+        report.combinations.grouped(by: seriesName).map { name, clusters in
+            (name, clusters.sorted { $0.scenario.nodeCount < $1.scenario.nodeCount })
         }
     }
 

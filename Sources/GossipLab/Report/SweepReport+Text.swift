@@ -144,37 +144,3 @@ extension SweepReport {
         return combination.scenario.command(beside: ["--seeds", "\(seeds.count)"])
     }
 }
-
-// MARK: The chart in a file
-
-extension SweepReport {
-    /// Throws an `InputFailure` if no chart can be written to the file at `path`.
-    static func checkChart(at path: String) throws {
-        _ = try newChart(at: path)
-    }
-
-    /// Draws the chart into the file at `path`. If it throws an `InputFailure`, the file is
-    /// unchanged.
-    func drawChart(at path: String) throws {
-        var file = try Self.newChart(at: path)
-        do {
-            let names = SweepNames(self)
-            try file.write(GrowthChart(self, names)?.svg ?? TradeOffChart(self, names).svg)
-            try file.finish()
-        } catch {
-            throw Self.failure(error, at: path)
-        }
-    }
-
-    private static func newChart(at path: String) throws -> NewFile {
-        do {
-            return try NewFile(path: path, inPlaceOf: [TradeOffChart.svgStart])
-        } catch {
-            throw failure(error, at: path)
-        }
-    }
-
-    private static func failure(_ failure: SystemFailure, at path: String) -> InputFailure {
-        InputFailure("'--svg \(path)' cannot be written: \(failure).")
-    }
-}

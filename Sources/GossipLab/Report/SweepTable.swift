@@ -1,5 +1,4 @@
 import Engine
-import Files
 import Settings
 
 /// The table of a sweep, with a row for each combination, and as many columns as fit.
@@ -11,9 +10,7 @@ struct SweepTable {
         /// True if the column may be left out of a table that is too wide.
         var isOptional = false
 
-        var width: Int {
-            ([head.0, head.1] + cells).reduce(0) { max($0, $1.columns) }
-        }
+        var width: Int { ([head.0, head.1] + cells).reduce(0) { max($0, $1.columns) } }
     }
 
     /// The maximum number of rows. A longer table shows only the front, or its first rows if there
@@ -140,9 +137,7 @@ struct SweepTable {
         }
         if report.isChallenge {
             columns += ChallengeLimits.all.map { limits in
-                column(("within", limits.shortName)) {
-                    share($0.count(within: limits), of: $0)
-                }
+                column(("within", limits.shortName)) { share($0.count(within: limits), of: $0) }
             }
         }
         return columns
@@ -164,8 +159,7 @@ struct SweepTable {
         guard estimate.count == combination.outcomes.count else {
             return "\(figure.text(mean)) (\(estimate.count))"
         }
-        guard let interval = estimate.interval else { return figure.text(mean) }
-        let reach = (interval.upperBound - interval.lowerBound) / 2
+        guard let reach = estimate.reach else { return figure.text(mean) }
         return "\(figure.text(mean)) \(plusMinus) \(figure.text(reach))"
     }
 

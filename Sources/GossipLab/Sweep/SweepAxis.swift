@@ -7,7 +7,7 @@ struct SweepAxis: Equatable {
     /// The option, such as `--topology`.
     let option: String
     /// The command-line arguments for each value; empty for a fault that is left out.
-    let choices: [[String]]
+    private(set) var choices: [[String]]
 
     /// The name of the setting, such as `topology`.
     var name: String { String(option.dropFirst(2)) }
@@ -26,8 +26,12 @@ struct SweepAxis: Equatable {
                     "'\(word)' belongs to no option: values of a list are separated by commas "
                         + "without blanks, as in '--topology grid,heap'.")
             }
-            if let flag = flag(word) {
-                add(flag, saying: word, to: &axes)
+            if let flag = Setting(option: word), flag.isFlag {
+                let place = axes.firstIndex { $0.name == flag.name } ?? axes.count
+                if place == axes.count {
+                    axes.append(SweepAxis(option: "--\(flag.name)", choices: []))
+                }
+                if !axes[place].choices.contains([word]) { axes[place].choices.append([word]) }
                 continue
             }
             let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
@@ -42,20 +46,6 @@ struct SweepAxis: Equatable {
             axes.append(SweepAxis(option: option, choices: try choices(of: option, in: text)))
         }
         return axes
-    }
-
-    private static func flag(_ word: String) -> String? {
-        Setting.all.first { $0.isFlag && ["--\($0.name)", "--no-\($0.name)"].contains(word) }
-            .map { "--\($0.name)" }
-    }
-
-    private static func add(_ flag: String, saying word: String, to axes: inout [SweepAxis]) {
-        guard let place = axes.firstIndex(where: { $0.option == flag }) else {
-            return axes.append(SweepAxis(option: flag, choices: [[word]]))
-        }
-        if !axes[place].choices.contains([word]) {
-            axes[place] = SweepAxis(option: flag, choices: axes[place].choices + [[word]])
-        }
     }
 
     private static func choices(of option: String, in text: String) throws -> [[String]] {

@@ -73,15 +73,17 @@ final class SweepFile: Sendable {
     private static func outcomes(
         of plan: SweepPlan, in lines: inout LineFile, for use: LineFile.Use
     ) throws -> [Int: RunOutcome] {
-        let places = RunPlaces(plan)
+        let combinations = Dictionary(uniqueKeysWithValues: zip(plan.combinations, 0...))
+        let seeds = Dictionary(uniqueKeysWithValues: zip(plan.seeds, 0...))
         var found: [Int: (outcome: RunOutcome, line: Int)] = [:]
         var stranger: (origin: Origin, line: Int)?
         let unfinished = try lines.readRuns(
             with: ScenarioReader(knowing: plan.combinations)
         ) { run, number throws(WrongLine.Flaw) in
-            guard let place = places[run.scenario] else {
-                throw .otherSweep(option: plan.unknownOption(of: run.scenario))
-            }
+            guard let seed = seeds[run.scenario.seed],
+                let combination = combinations[run.scenario.seeded(plan.seeds[0])]
+            else { throw .otherSweep(option: plan.unknownOption(of: run.scenario)) }
+            let place = seed * combinations.count + combination
             if let other = found[place] { throw .repeated(line: other.line) }
             found[place] = (run.outcome, number)
             if !run.origin.engine.hasSameEvents(as: .current) {
@@ -131,27 +133,6 @@ final class SweepFile: Sendable {
     func synchronize() throws(SystemFailure) {
         if let failure = watch.withLock(\.failure) { throw failure }
         try lines.withLock { lines throws(SystemFailure) in try lines.synchronize() }
-    }
-}
-
-/// The places of a plan's runs, by their scenarios.
-private struct RunPlaces {
-    private let combinations: [Scenario: Int]
-    private let seeds: [UInt64: Int]
-    private let firstSeed: UInt64
-
-    init(_ plan: SweepPlan) {
-        combinations = Dictionary(uniqueKeysWithValues: zip(plan.combinations, 0...))
-        seeds = Dictionary(uniqueKeysWithValues: zip(plan.seeds, 0...))
-        firstSeed = plan.seeds[0]
-    }
-
-    /// The place of `scenario` in the plan's runs; nil if it is none of them.
-    subscript(scenario: Scenario) -> Int? {
-        guard let seed = seeds[scenario.seed],
-            let combination = combinations[scenario.seeded(firstSeed)]
-        else { return nil }
-        return seed * combinations.count + combination
     }
 }
 

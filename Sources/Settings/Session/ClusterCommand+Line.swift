@@ -81,7 +81,7 @@ extension ClusterCommand {
             )
         }
         let arguments = Setting.arguments(for: words)
-        let settings = arguments.compactMap(Setting.init(argument:))
+        let settings = arguments.compactMap(Setting.init(option:))
         if let fixed = settings.first(where: { !$0.isLive }) {
             throw ValidationError(
                 "'\(fixed.name)' cannot change while the cluster runs: give it as the option "
@@ -96,11 +96,10 @@ extension ClusterCommand {
 }
 
 extension Setting {
-    /// Creates the setting of an option such as `--no-gossip-relay`; nil if `argument` is not an
-    /// option.
-    fileprivate init?(argument: String) {
-        guard argument.hasPrefix("--"),
-            let setting = Self.named(argument.dropFirst(2).trimmingPrefix("no-"))
+    /// Creates the setting of an option such as `--no-gossip-relay`; nil if there is none.
+    package init?(option: String) {
+        guard option.hasPrefix("--"),
+            let setting = Self.named(option.dropFirst(2).trimmingPrefix("no-"))
         else { return nil }
         self = setting
     }
@@ -109,15 +108,9 @@ extension Setting {
     public static func arguments(for words: [String]) -> [String] {
         var isValue = false
         return words.map { word in
-            if isValue {
-                isValue = false
-                return word
-            }
-            guard let setting = named(word.hasPrefix("no-") ? word.dropFirst(3) : word[...]) else {
-                return word
-            }
-            isValue = !setting.isFlag
-            return "--\(word)"
+            let setting = isValue ? nil : Setting(option: "--\(word)")
+            isValue = setting?.isFlag == false
+            return setting == nil ? word : "--\(word)"
         }
     }
 }

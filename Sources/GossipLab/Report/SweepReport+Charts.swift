@@ -1,5 +1,29 @@
 import Charts
 import Engine
+import Files
+
+extension SweepReport {
+    /// Throws an `InputFailure` if no chart can be written to the file at `path`.
+    static func checkChart(at path: String) throws { try write(nil, to: path) }
+
+    /// Draws the chart into the file at `path`. If it throws an `InputFailure`, the file is
+    /// unchanged.
+    func drawChart(at path: String) throws {
+        let names = SweepNames(self)
+        try Self.write(GrowthChart(self, names)?.svg ?? TradeOffChart(self, names).svg, to: path)
+    }
+
+    private static func write(_ svg: String?, to path: String) throws {
+        do {
+            var file = try NewFile(path: path, inPlaceOf: [TradeOffChart.svgStart])
+            guard let svg else { return }
+            try file.write(svg)
+            try file.finish()
+        } catch {
+            throw InputFailure("'--svg \(path)' cannot be written: \(error).")
+        }
+    }
+}
 
 extension TradeOffChart {
     /// Creates the chart of `report`. `names` are those of its combinations, if they are there
@@ -20,17 +44,13 @@ extension TradeOffChart {
             point.bestFor = best.filter { $0.1 == combination.scenario }.map(\.0)
             points.append((names.seriesName(of: combination), point))
         }
-        let pointsOfSeries = Dictionary(grouping: points, by: \.series)
-        var seen: Set<String> = []
-        let series = points.map(\.series).filter { seen.insert($0).inserted }
+        let series = points.grouped(by: \.series)
         let counts = report.combinations.map(\.outcomes.count)
         let (fewest, most) = (counts.min() ?? 0, counts.max() ?? 0)
         let seeds = fewest == most ? "\(most)" : "\(fewest) to \(most)"
         self.init(
-            zip(series, Self.letters(for: series)).map { name, letter in
-                Series(
-                    name: name, sign: letter,
-                    points: (pointsOfSeries[name] ?? []).map(\.point))
+            zip(series, Self.letters(for: series.map(\.key))).map {
+                Series(name: $0.key, sign: $1, points: $0.elements.map(\.point))
             },
             isChallenge: report.isChallenge, hasLines: names.along != nil,
             subtitle: [names.subtitle, most > 1 ? "means of \(seeds) seeds" : ""]
@@ -78,5 +98,53 @@ extension TradeOffChart {
             entries.append("\(sign) reference: a well-run hub, by true latency")
         }
         return entries
+    }
+}
+
+extension GrowthChart {
+    private static let barWidth = 20
+
+    /// Creates the chart of a sweep over the number of nodes; nil for any other sweep.
+    init?(_ report: SweepReport, _ names: SweepNames) {
+        guard names.showsGrowth else { return nil }
+        let series = names.clusters(of: report).map { name, clusters in
+            let points = clusters.compactMap { cluster -> Point? in
+                guard let latency = cluster.mean(of: report.latency).mean,
+                    let messages = cluster.mean(of: .messagesPerBroadcast).mean
+                else { return nil }
+                return Point(
+                    nodeCount: cluster.scenario.nodeCount, latency: latency,
+                    messagesPerBroadcast: messages)
+            }
+            return Series(name: name, points: points)
+        }
+        self.init(series.filter { !$0.points.isEmpty }, subtitle: names.subtitle)
+    }
+
+    /// The chart as text: for each cluster a bar for its latency, and one for its cost.
+    func text(isUTF8: Bool) -> String {
+        let points = series.flatMap(\.points)
+        let latency = Bar(
+            upTo: points.map(\.latency).max() ?? 0, width: Self.barWidth, isUTF8: isUTF8)
+        let cost = Bar(
+            upTo: points.map(\.messagesPerBroadcast).max() ?? 0, width: Self.barWidth,
+            isUTF8: isUTF8)
+        var lines = [
+            "nodes".rightAligned(to: 9) + "max, ms".rightAligned(to: 10) + "".padded(to: 23)
+                + "msgs/value".rightAligned(to: 10)
+        ]
+        for series in series {
+            if !series.name.isEmpty { lines.append(series.name) }
+            for point in series.points {
+                let row =
+                    "\(point.nodeCount)".rightAligned(to: 9)
+                    + point.latency.fixed(0).rightAligned(to: 10) + " "
+                    + latency.text(point.latency)
+                    + "  " + point.messagesPerBroadcast.fixed(2).rightAligned(to: 10) + " "
+                    + cost.text(point.messagesPerBroadcast)
+                lines.append(row.trimmingTrailingBlanks)
+            }
+        }
+        return lines.joined(separator: "\n")
     }
 }
