@@ -81,7 +81,7 @@ struct NumberedLines: ~Copyable {
             throw failure("it is cut off", remedy: remedy)
         }
         throw difference(
-            line.bytes, expected.dropLast(), line: number, cause: cause, remedy: remedy)
+            line.bytes[...], expected.dropLast(), line: number, cause: cause, remedy: remedy)
     }
 
     /// Compares `text`, which begins in line `start` of the file, with `expected`. Throws an error
@@ -90,8 +90,7 @@ struct NumberedLines: ~Copyable {
         _ text: String, from start: Int, is expected: String, cause: String? = nil, remedy: String
     ) throws(InputFailure) {
         let lines = [text, expected].map {
-            $0.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-                .map { Array($0) }
+            Array($0.utf8).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
         }
         guard lines[0] != lines[1] else { return }
         let place = zip(lines[0], lines[1]).prefix { $0 == $1 }.count
@@ -103,11 +102,10 @@ struct NumberedLines: ~Copyable {
     /// Returns the error with both versions of a line, shortened to the part around their first
     /// difference.
     private func difference(
-        _ found: [UInt8], _ expected: some Collection<UInt8>, line: Int, cause: String?,
+        _ found: ArraySlice<UInt8>, _ expected: ArraySlice<UInt8>, line: Int, cause: String?,
         remedy: String
     ) -> InputFailure {
         let cause = cause ?? "it was edited or belongs to another scenario"
-        let expected = Array(expected)
         let place = zip(found, expected).prefix { $0 == $1 }.count
         return InputFailure(
             "'\(path)', line \(line): \(cause): \(remedy).\n"
@@ -115,12 +113,12 @@ struct NumberedLines: ~Copyable {
                 + "  in the run:  \(Self.excerpt(of: expected, around: place))")
     }
 
-    private static func excerpt(of line: [UInt8], around place: Int) -> String {
+    private static func excerpt(of line: ArraySlice<UInt8>, around place: Int) -> String {
         let reach = 60
         let start = place <= 2 * reach ? 0 : place - reach
         let end = min(line.count, place + reach)
         // A character that is cut in two becomes U+FFFD.
-        let text = String(decoding: line[min(start, end)..<end], as: UTF8.self)
+        let text = String(decoding: line.prefix(end).dropFirst(start), as: UTF8.self)
         return (start > 0 ? "… " : "") + text + (end < line.count ? " …" : "")
     }
 }

@@ -1,4 +1,5 @@
 import Engine
+import Files
 import Maelstrom
 import Settings
 
@@ -11,6 +12,17 @@ extension Origin {
             return new
         }
         return stored.updated(with: new, except: incomparable)
+    }
+
+    /// Returns the same for `new`, a line of a trace with its line break.
+    func form(of new: [UInt8], like stored: LineReader.Line, except exceptions: Set<String>)
+        -> [UInt8]
+    {
+        guard self != .current, !new.dropLast().elementsEqual(stored.bytes),
+            let storedJSON = try? JSONValue(parsing: stored.bytes[...]),
+            let newJSON = try? JSONValue(parsing: new[...])
+        else { return new }
+        return Array("\(storedJSON.updated(with: newJSON, except: exceptions))\n".utf8)
     }
 
     /// The members that may differ even if a run is the same: another engine may compute digests in

@@ -78,9 +78,7 @@ struct RunFile: ~Copyable {
     }
 
     private mutating func next() throws(InputFailure) -> Entry? {
-        var next = first.take()
-        if next == nil { next = try lines.next() }
-        guard let line = next else { return nil }
+        guard let line = try first == nil ? lines.next() : first.take() else { return nil }
         let text = line.text
         let isPretty = line.bytes.contains(UInt8(ascii: "\n"))
         let number = isPretty ? 1 : lines.number
@@ -91,11 +89,7 @@ struct RunFile: ~Copyable {
             if line.end == .endOfFile || text == "{" {
                 throw lines.failure("it is cut off", remedy: NumberedLines.remedy)
             }
-            let remedy =
-                switch error {
-                case .partial: "give a file with whole runs"
-                case .notJSON, .missing, .scenario, .trace, .pretty: NumberedLines.remedy
-                }
+            let remedy = error == .partial ? "give a file with whole runs" : NumberedLines.remedy
             throw lines.failure("\(error)", line: number, remedy: remedy)
         }
     }
@@ -107,16 +101,15 @@ struct RunFile: ~Copyable {
         while isWanted: @escaping @Sendable (_ runCount: Int, _ share: Double) -> Bool
     ) -> [String]? {
         let texts = Mutex<[String]>([])
-        let forms = entries.map { (isPretty: $0.isPretty, run: $0.run) }
         RunPool(scenarios: entries.map(\.run.scenario)).run { progress in
             let progress = progress()
             return isWanted(
                 countBefore + progress.finishedCount, progress.shares.values.max() ?? 0)
         } handOver: { place, report in
-            let (isPretty, run) = forms[place]
+            let run = entries[place].run
             let groups = run.hasGroups ? Experiment(report.scenario).runByGroups().groups : nil
             let json = run.origin.form(of: report.json(with: groups), like: run.text)
-            let text = isPretty ? json.prettyDescription : json.description
+            let text = entries[place].isPretty ? json.prettyDescription : json.description
             texts.withLock { $0.append(text) }
         }
         return texts.withLock { $0.count < entries.count ? nil : $0 }

@@ -174,16 +174,10 @@ struct VectorClocks {
     /// events it cannot know.
     func write(_ node: NodeID, into bytes: inout [UInt8]) {
         let clock = clocks[node.index]
-        bytes.append(UInt8(ascii: "{"))
-        Self.write(clock[node.index], of: node, into: &bytes)
+        bytes += "{\"\(node)\":\(clock[node.index])".utf8
         for (other, count) in clock.enumerated() where other != node.index && count > 0 {
-            bytes.append(UInt8(ascii: ","))
-            Self.write(count, of: NodeID(other), into: &bytes)
+            bytes += ",\"\(NodeID(other))\":\(count)".utf8
         }
         bytes.append(UInt8(ascii: "}"))
-    }
-
-    private static func write(_ count: Int, of node: NodeID, into bytes: inout [UInt8]) {
-        bytes += "\"\(node)\":\(count)".utf8
     }
 }

@@ -63,83 +63,51 @@ struct TraceCommand: ParsableCommand {
         }
     }
 
+    /// Writes the trace to standard output, or to a file that appears under its name only when it
+    /// is complete, and may replace only another trace.
     private func write(_ scenario: Scenario, as notation: some TraceNotation) throws {
-        var notation = notation
-        var output = try TraceOutput(path: output)
-        var run = TracedRun(scenario)
-        let line = ProgressLine(isVisible: self.output != nil || !StandardOutput.isTerminal)
+        var file: NewFile?
+        do {
+            if let output {
+                file = try NewFile(path: output, inPlaceOf: [TraceLines.start, ShiVizLog.start])
+            }
+        } catch {
+            throw InputFailure("'--output \(output ?? "")' cannot be made: \(error).")
+        }
+        do {
+            try trace(scenario, as: notation) { block in
+                if file == nil { try StandardOutput.write(block) } else { try file?.write(block) }
+            }
+            try file.take()?.finish()
+        } catch let failure as SystemFailure {
+            let remedy =
+                failure.isInterference
+                ? "repeat the command" : "make room, or name a file elsewhere"
+            throw InputFailure(
+                "'--output \(output ?? "")' cannot be written: \(failure): \(remedy).")
+        }
+    }
+
+    /// Runs `scenario`, and passes its trace to `write` in blocks of whole lines.
+    private func trace(
+        _ scenario: Scenario, as notation: some TraceNotation, _ write: ([UInt8]) throws -> Void
+    ) throws {
+        var (notation, run) = (notation, TracedRun(scenario))
+        let line = ProgressLine(isVisible: output != nil || !StandardOutput.isTerminal)
         defer { line.clear() }
-        try output.add { $0 += notation.start.utf8 }
+        var block = Array(notation.start.utf8)
         while let entries = run.next() {
             for entry in entries {
-                try output.add { notation.append(entry, to: &$0) }
+                notation.append(entry, to: &block)
+                guard block.count >= 1 << 16 else { continue }
+                try write(block)
+                block.removeAll(keepingCapacity: true)
             }
             guard line.goesOn(showing: { run.progress.text }) else {
-                try output.flush()
+                try write(block)
                 throw ExitCode.interrupted
             }
         }
-        try output.add { $0 += notation.end(of: run).utf8 }
-        try output.finish()
-    }
-}
-
-/// Standard output, or a file that appears under its name only when it is complete.
-private struct TraceOutput: ~Copyable {
-    private static let blockLength = 1 << 16
-
-    private let path: String?
-    private var file: NewFile?
-    /// Bytes that have not been written yet.
-    private var block: [UInt8] = []
-
-    /// Creates the file at `path`, which may replace only another trace; nil stands for standard
-    /// output.
-    init(path: String?) throws {
-        self.path = path
-        do {
-            if let path {
-                file = try NewFile(path: path, inPlaceOf: [TraceLines.start, ShiVizLog.start])
-            }
-        } catch {
-            throw InputFailure("'--output \(path ?? "")' cannot be made: \(error).")
-        }
-    }
-
-    /// Adds the bytes that `append` appends.
-    mutating func add(_ append: (inout [UInt8]) -> Void) throws {
-        append(&block)
-        if block.count >= Self.blockLength { try flush() }
-    }
-
-    /// Writes all bytes that have been added.
-    mutating func flush() throws {
-        guard !block.isEmpty else { return }
-        if file == nil {
-            try StandardOutput.write(block)
-        } else {
-            do {
-                try file?.write(block)
-            } catch {
-                throw failure(error)
-            }
-        }
-        block.removeAll(keepingCapacity: true)
-    }
-
-    /// Writes the rest, and gives the file its name.
-    consuming func finish() throws {
-        try flush()
-        do {
-            try file.take()?.finish()
-        } catch {
-            throw failure(error)
-        }
-    }
-
-    private func failure(_ failure: SystemFailure) -> InputFailure {
-        let remedy =
-            failure.isInterference ? "repeat the command" : "make room, or name a file elsewhere"
-        return InputFailure("'--output \(path ?? "")' cannot be written: \(failure): \(remedy).")
+        try write(block + notation.end(of: run).utf8)
     }
 }

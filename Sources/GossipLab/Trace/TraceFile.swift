@@ -18,13 +18,6 @@ struct TraceFile: ~Copyable {
     private let remedy: String
     private var lines: NumberedLines
 
-    /// Opens the file at `path`, `-` for standard input, and reads its head.
-    init(path: String) throws(InputFailure) {
-        var lines = try NumberedLines(path: path)
-        let first = try lines.first()
-        try self.init(first, followedBy: lines)
-    }
-
     /// Reads the head of a trace, `first`; the other lines are read by `verify` or `read`.
     init(
         _ first: LineReader.Line, followedBy lines: consuming NumberedLines
@@ -35,9 +28,7 @@ struct TraceFile: ~Copyable {
         let remedy = "write the trace again with '\(command)'"
         let start = Array(TraceLines(scenario).start.utf8)
         try lines.check(
-            first,
-            is: origin == .current
-                ? start : Self.form(of: start, like: first, except: origin.incomparable),
+            first, is: origin.form(of: start, like: first, except: origin.incomparable),
             remedy: remedy)
         self.scenario = scenario
         self.origin = origin
@@ -111,20 +102,8 @@ struct TraceFile: ~Copyable {
         guard let line = try isOurs ? lines.next(longest: expected.count) : lines.next() else {
             throw missingEnd(remedy)
         }
-        let form = isOurs ? expected : Self.form(of: expected, like: line, except: exceptions)
+        let form = isOurs ? expected : origin.form(of: expected, like: line, except: exceptions)
         try lines.check(line, is: form, cause: origin.difference?.cause, remedy: remedy)
-    }
-
-    /// Returns `new`, a line of this program with its line break, in the form of `stored`, which is
-    /// from another one.
-    private static func form(
-        of new: [UInt8], like stored: LineReader.Line, except exceptions: Set<String>
-    ) -> [UInt8] {
-        guard !new.dropLast().elementsEqual(stored.bytes),
-            let storedJSON = try? JSONValue(parsing: stored.bytes[...]),
-            let newJSON = try? JSONValue(parsing: new[...])
-        else { return new }
-        return Array("\(storedJSON.updated(with: newJSON, except: exceptions))\n".utf8)
     }
 
     private func missingEnd(_ remedy: String) -> InputFailure {

@@ -5,9 +5,6 @@ import Traces
 
 /// A format in which the events of a run are written.
 protocol TraceNotation {
-    /// Creates the notation for a run of `scenario`.
-    init(_ scenario: Scenario)
-
     /// The text before the first event.
     var start: String { get }
 

@@ -25,6 +25,12 @@ import Testing
         return String(decoding: bytes, as: UTF8.self).split(separator: "\n").map { "\($0)\n" }
     }
 
+    private static func open(_ path: String) throws -> TraceFile {
+        var lines = try NumberedLines(path: path)
+        let first = try lines.first()
+        return try TraceFile(first, followedBy: lines)
+    }
+
     /// Verifies a file that contains `text`. Returns the result, and the events that were handed
     /// over.
     private static func verify(
@@ -32,7 +38,7 @@ import Testing
     ) throws -> (verified: (eventCount: Int, digest: UInt64)?, entries: [RecordedTrace.Entry]) {
         let file = try TemporaryFile(text)
         defer { file.remove() }
-        var trace = try TraceFile(path: file.path)
+        var trace = try Self.open(file.path)
         var entries: [RecordedTrace.Entry] = []
         let verified = try trace.verify(while: isWanted) { entries.append($0) }
         return (verified, entries)
@@ -65,7 +71,7 @@ import Testing
         let scenario = try options.scenario()
         let file = try TemporaryFile(Self.lines(scenario).joined())
         defer { file.remove() }
-        var trace = try TraceFile(path: file.path)
+        var trace = try Self.open(file.path)
         #expect(trace.scenario == scenario)
         #expect(try trace.verify() != nil)
     }
