@@ -108,9 +108,7 @@ extension BenchCommand {
         }
 
         /// True if every value reached every node, with exactly the expected number of messages.
-        var isExact: Bool {
-            deliveryCount == expectedDeliveryCount && completeCount == valueCount
-        }
+        var isExact: Bool { deliveryCount == expectedDeliveryCount && completeCount == valueCount }
 
         var deliveriesPerSecond: Double { Double(deliveryCount) / seconds }
 

@@ -34,8 +34,9 @@ extension Session {
         var last = Instant.zero
         var words: [Substring] = []
         let text = text.replacing(/\s+at\s+|\s*@\s*/, with: "@")
-        let (engine, items) = try EngineVersion.split(text)
-        for word in items {
+        let items = text.split(whereSeparator: \.isWhitespace)
+        let engine = try items.first.flatMap(EngineVersion.init(word:))
+        for word in items.dropFirst(engine == nil ? 0 : 1) {
             guard let mark = word.firstIndex(of: "@") else {
                 words.append(word)
                 continue
@@ -81,17 +82,13 @@ extension EngineVersion {
         hasSameEvents(as: .unnamed) ? [] : members.map { "\($0)=\($1)" }
     }
 
-    /// Returns the engine that `text` names at its start, nil if there is none, and the words
-    /// after it.
-    fileprivate static func split(
-        _ text: String
-    ) throws -> (engine: EngineVersion?, words: ArraySlice<Substring>) {
-        let words = text.split(whereSeparator: \.isWhitespace)
-        guard let first = words.first, first.hasPrefix("engine=") else { return (nil, words[...]) }
-        guard let number = Int(digits: first.dropFirst("engine=".count)), number > 0 else {
-            throw ValidationError("'\(first)' must have a whole number from 1, such as engine=2")
+    /// Creates the engine that `word` names; nil if it is about something else.
+    fileprivate init?(word: Substring) throws {
+        guard word.hasPrefix("engine=") else { return nil }
+        guard let number = Int(digits: word.dropFirst("engine=".count)), number > 0 else {
+            throw ValidationError("'\(word)' must have a whole number from 1, such as engine=2")
         }
-        return (EngineVersion(number), words.dropFirst())
+        self.init(number)
     }
 }
 

@@ -3,37 +3,34 @@ public import Engine
 
 /// The settings given on a command line or in a file.
 public struct GivenSettings: Sendable {
-    /// `values[i]` belongs to `Setting.all[i]`; nil if that was not given.
-    private var values: [GivenSetting?]
+    /// The settings by their names, except for the faults.
+    private var values: [String: GivenSetting] = [:]
     /// The texts of the faults, which may name groups of the latency map.
     private var faults: [String] = []
 
     /// Creates the collection. If a setting is given several times, only the last one counts,
     /// except that all faults are kept.
     public init(_ settings: [GivenSetting] = []) {
-        values = Array(repeating: nil, count: Setting.all.count)
         for setting in settings {
             if setting.name == Setting.fault.name {
                 faults.append(setting.text)
-            } else if let place = Setting.places[setting.name] {
-                values[place] = setting
+            } else {
+                values[setting.name] = setting
             }
         }
     }
 
     /// True if nothing was given.
-    public var isEmpty: Bool { faults.isEmpty && values.allSatisfy { $0 == nil } }
+    public var isEmpty: Bool { faults.isEmpty && values.isEmpty }
 
     /// Returns true if the setting called `name` was given.
-    public func contains(_ name: String) -> Bool { values.contains { $0?.name == name } }
+    public func contains(_ name: String) -> Bool { values[name] != nil }
 
     /// Returns these settings together with `others`, which override them. The faults of both are
     /// kept.
     public func adding(_ others: GivenSettings) -> GivenSettings {
         var sum = self
-        for (place, value) in others.values.enumerated() where value != nil {
-            sum.values[place] = value
-        }
+        sum.values.merge(others.values) { $1 }
         sum.faults += others.faults
         return sum
     }
@@ -53,8 +50,8 @@ public struct GivenSettings: Sendable {
                 "'--latency' and '--latency-map' both set the latency of messages: leave one out.")
         }
         var scenario = base
-        for (setting, value) in zip(Setting.all, values) {
-            guard let value else { continue }
+        for setting in Setting.all {
+            guard let value = values[setting.name] else { continue }
             if !value.isNeutral, let remedy = setting.idleness(scenario)?.remedy {
                 if skipsIdle { continue }
                 throw ValidationError("'\(value.option)' \(remedy)")
@@ -99,8 +96,8 @@ public struct GivenSettings: Sendable {
                 + "'--dissemination direct', or take 'push-pull-digest'.")
     }
 
-    /// Returns the faults with the nodes of the groups in `map`. Throws a `ValidationError` with the
-    /// names of the groups if one names another.
+    /// Returns the faults with the nodes of the groups in `map`. Throws a `ValidationError` with
+    /// the names of the groups if one names another.
     private func statements(with map: LatencyMap?) throws -> [FaultStatement] {
         try faults.map { text in
             do {
@@ -156,11 +153,11 @@ public struct GivenSettings: Sendable {
     /// the others.
     private func fitFanouts(of scenario: inout Scenario) throws {
         let highest = max(1, scenario.nodeCount - 1)
-        for (setting, value) in zip(Setting.all, values) where setting.isFanout {
+        for setting in Setting.all where setting.isFanout {
             guard case .integer(let fanout) = setting.value(scenario), fanout > highest else {
                 continue
             }
-            guard value == nil else {
+            guard !contains(setting.name) else {
                 throw ValidationError(
                     "'--\(setting.name) \(fanout)' is more than there are other nodes: "
                         + "with '--node-count \(scenario.nodeCount)' it is at most \(highest).")

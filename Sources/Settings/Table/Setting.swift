@@ -125,12 +125,10 @@ public struct Setting: Sendable {
     }
 
     /// Returns the setting called `name`.
-    public static func named(_ name: some StringProtocol) -> Setting? {
-        places[String(name)].map { all[$0] }
-    }
+    public static func named(_ name: some StringProtocol) -> Setting? { byName[String(name)] }
 
-    /// The indices in `all` by name. Reports read thousands of scenarios.
-    static let places = Dictionary(uniqueKeysWithValues: zip(all.map(\.name), 0...))
+    /// Reports read thousands of scenarios.
+    private static let byName = Dictionary(uniqueKeysWithValues: zip(all.map(\.name), all))
 }
 
 extension Setting.Group {
