@@ -100,6 +100,12 @@ extension Stat {
         self = status
     }
 
+    /// Throws unless it is the record of a regular file.
+    func checkIsRegular() throws(SystemFailure) {
+        if type == .directory { throw SystemFailure("it is a directory: give the name of a file") }
+        if type != .regular { throw SystemFailure("it is not a regular file") }
+    }
+
     var identity: FileIdentity {
         .existing(
             device: UInt64(truncatingIfNeeded: deviceID.rawValue), number: UInt64(inode.rawValue))

@@ -9,10 +9,8 @@ public enum Folder {
         if let slash = path.lastIndex(of: "/"), slash > path.startIndex {
             try create(String(path[..<slash]))
         }
-        if unsafe mkdir(path, 0o777) == 0 { return }
-        guard errno == EEXIST else { throw SystemFailure.latest }
         // Another program may just have created it.
-        guard Stat(path: path)?.type == .directory else {
+        guard try createNew(path) || Stat(path: path)?.type == .directory else {
             throw SystemFailure("a file is in its place")
         }
     }

@@ -26,13 +26,8 @@ public struct LineFile: ~Copyable, Sendable {
             reader = try LineReader(path: path)
             return
         }
-        if let status = Stat(path: path) {
-            guard status.type != .directory else {
-                throw SystemFailure("it is a directory: give the name of a file")
-            }
-            guard status.type == .regular || use == .reading else {
-                throw SystemFailure("it is not a regular file")
-            }
+        if let status = Stat(path: path), use == .appending || status.type == .directory {
+            try status.checkIsRegular()
         }
         reader = LineReader(
             use == .reading

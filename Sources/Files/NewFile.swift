@@ -41,10 +41,7 @@ public struct NewFile: ~Copyable {
         _ path: String, for starts: [String], isUnfinished: Bool = false
     ) throws(SystemFailure) {
         guard let status = Stat(path: path) else { return }
-        guard status.type != .directory else {
-            throw SystemFailure("it is a directory: give the name of a file")
-        }
-        guard status.type == .regular else { throw SystemFailure("it is not a regular file") }
+        try status.checkIsRegular()
         if status.size == 0 { return }
         guard let file = try? TextFile(path: path, isCut: true),
             starts.contains(where: {

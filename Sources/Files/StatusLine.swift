@@ -1,3 +1,5 @@
+import Text
+
 /// A line on standard error that shows what takes so long.
 ///
 /// Hidden for half a second, and if standard error is not a terminal.
@@ -16,7 +18,7 @@ public struct StatusLine: Sendable {
         guard isVisible, case let now = ContinuousClock.now, now >= next else { return }
         next = now + .milliseconds(200)
         let text = text()
-        StandardError.write("\r" + text + Self.blanks(width - text.count))
+        StandardError.write("\r" + text.padded(to: width))
         width = text.count
     }
 
@@ -24,11 +26,8 @@ public struct StatusLine: Sendable {
     public mutating func clear() {
         guard width > 0 else { return }
         // Two more columns, for the `^C` that the terminal may have shown.
-        StandardError.write("\r" + Self.blanks(width + 2) + "\r")
+        StandardError.write("\r" + "".padded(to: width + 2) + "\r")
         width = 0
     }
 
-    private static func blanks(_ count: Int) -> String {
-        String(repeating: " ", count: max(0, count))
-    }
 }

@@ -130,7 +130,7 @@ private struct Members {
         return text
     }
 
-    private func list(_ key: String, in line: JSONValue) throws -> [JSONValue] {
+    private func list(_ key: String) throws -> [JSONValue] {
         guard case .array(let elements) = line.value(at: key) else {
             throw ValidationError("'\(key)' must be a list")
         }
@@ -146,15 +146,11 @@ private struct Members {
 
     func node(_ key: String) throws -> NodeID { try node(line.value(at: key)) }
 
-    func nodes(_ key: String) throws -> NodeSet { try nodes(key, in: line) }
-
-    private func nodes(_ key: String, in line: JSONValue) throws -> NodeSet {
-        NodeSet(try list(key, in: line).map { try node($0) })
-    }
+    func nodes(_ key: String) throws -> NodeSet { NodeSet(try list(key).map { try node($0) }) }
 
     func values() throws -> [ValueID] {
         guard line.value(at: "values") != nil else { return [] }
-        return try list("values", in: line).map(valueID)
+        return try list("values").map(valueID)
     }
 
     var valueID: ValueID { get throws { try valueID(line.value(at: "value") ?? .null) } }
@@ -181,16 +177,17 @@ private struct Members {
     }
 
     func blockedLinks(nodeCount: Int) throws -> BlockedLinks {
-        let pairs = try list("links", in: line).map { pair in
-            LinkGroup(
-                from: .nodes(try nodes("from", in: pair)), to: .nodes(try nodes("to", in: pair)),
+        let links = try list("links").map { line in
+            let pair = Members(line: line, numbers: numbers, valueCount: valueCount)
+            return LinkGroup(
+                from: .nodes(try pair.nodes("from")), to: .nodes(try pair.nodes("to")),
                 isMutual: false)
         }
-        return .union(of: pairs.map { BlockedLinks($0, nodeCount: nodeCount) })
+        return .union(of: links.map { BlockedLinks($0, nodeCount: nodeCount) })
     }
 
     func faults() throws -> [Fault] {
-        try list("faults", in: line).compactMap { element in
+        try list("faults").compactMap { element in
             guard case .string(let text) = element else { return nil }
             return try ImmediateFault.fault(in: text)
         }

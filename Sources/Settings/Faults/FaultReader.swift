@@ -89,20 +89,8 @@ struct FaultReader {
     /// Splits `text` into words. The signs `|`, `>` and `,` are words of their own, with or without
     /// spaces around them.
     private static func words(of text: String) -> [Substring] {
-        var words: [Substring] = []
-        var start: String.Index?
-        for index in text.indices {
-            let isSign = "|>,".contains(text[index])
-            if isSign || text[index].isWhitespace {
-                if let start { words.append(text[start..<index]) }
-                if isSign { words.append(text[index...index]) }
-                start = nil
-            } else if start == nil {
-                start = index
-            }
-        }
-        if let start { words.append(text[start...]) }
-        return words
+        text.map { "|>,".contains($0) ? " \($0) " : String($0) }.joined().split(
+            whereSeparator: \.isWhitespace)
     }
 
     // MARK: Statements

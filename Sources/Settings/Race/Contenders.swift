@@ -126,9 +126,7 @@ private struct ContenderReader {
         do {
             return try JSONValue(scenarioFileAt: path)
         } catch let failure as SystemFailure {
-            let (presets, topologies) = (
-                NamedScenario.all.map(\.name), Shape.all.map(\.name)
-            )
+            let (presets, topologies) = (NamedScenario.all.map(\.name), Shape.all.map(\.name))
             throw ValidationError(
                 """
                 '\(path)' is not a contender\(path.guess(among: presets + topologies, or: ".")) \

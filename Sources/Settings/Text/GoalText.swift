@@ -24,14 +24,9 @@ package enum GoalText {
         crashes by then) and 'false-deaths <= 0' (living nodes that are declared dead in a run).
         """
 
-    /// Parses a goal about values. Throws a `ValidationError` that says what is expected.
-    package static func parse(_ text: String) throws -> Goal {
-        try parse(text, knowsDeaths: false)
-    }
-
     /// Parses a goal. Those about who is alive need runs of their own, so only one command has
-    /// `knowsDeaths`.
-    package static func parse(_ text: String, knowsDeaths: Bool) throws -> Goal {
+    /// `knowsDeaths`. Throws a `ValidationError` that says what is expected.
+    package static func parse(_ text: String, knowsDeaths: Bool = false) throws -> Goal {
         let parts = text.split(separator: "<", maxSplits: 1, omittingEmptySubsequences: false)
         let name = parts[0].filter { !$0.isWhitespace }
         let names = figures.map(\.name)
