@@ -99,5 +99,4 @@ public struct LineReader: ~Copyable, Sendable {
             }
         }
     }
-
 }

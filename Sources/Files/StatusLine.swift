@@ -29,5 +29,4 @@ public struct StatusLine: Sendable {
         StandardError.write("\r" + "".padded(to: width + 2) + "\r")
         width = 0
     }
-
 }

@@ -12,7 +12,6 @@ package struct RunPool: Sendable {
         package var shares: [Int: Double] = [:]
         /// The time since the pool started.
         package var elapsed = Duration.zero
-
     }
 
     /// The state that the threads share.

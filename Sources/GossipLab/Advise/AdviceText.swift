@@ -184,10 +184,9 @@ struct AdviceText {
             + advice.rows.enumerated().map { place, trial in
                 let mean = estimate(of: goal.figure, in: trial).estimate.mean
                 let cells = [trial.settings[0].text, Self.number(mean, goal.figure)]
-                let numbers = others.map {
-                    Self.number(
-                        $0 == search.cost ? trial.cost : estimate(of: $0, in: trial).estimate.mean,
-                        $0)
+                let numbers = others.map { figure in
+                    let mean = estimate(of: figure, in: trial).estimate.mean
+                    return Self.number(figure == search.cost ? trial.cost : mean, figure)
                 }
                 let mark = place == advice.best ? isUTF8 ? "▶ " : "> " : "  "
                 // With other seeds, a close verdict might be another one.
@@ -229,8 +228,7 @@ struct AdviceText {
         if own.defaultsWould { return "\(failure) with what you gave, but its defaults do" }
         let best = advice.answer?.settings ?? []
         let missing = own.missing(from: best.filter { question.changeable.contains($0.name) })
-        return missing.isEmpty
-            ? failure : "\(failure), which takes \(text(of: missing))"
+        return missing.isEmpty ? failure : "\(failure), which takes \(text(of: missing))"
     }
 
     private var goalWords: String { search.goals.count == 1 ? "the goal" : "all goals" }

@@ -104,6 +104,7 @@ struct AdviseCommand: ParsableCommand {
         guard let question else { throw ExitCode.internalError }
         let line = ProgressLine()
         let runs = KnownRuns { count in line.goesOn { "searching: \(count) runs" } }
+        // It throws only when it is stopped.
         let answer = try? AdviceText(to: question, with: runs)
         line.clear()
         guard let answer else {

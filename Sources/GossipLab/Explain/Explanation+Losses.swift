@@ -46,10 +46,10 @@ extension Explanation {
         return reasons.compactMap { reason, name, verb in
             let mishaps = delaying.filter { $0.reason == reason }
             guard !mishaps.isEmpty else { return nil }
-            let list = mishaps.map {
+            let texts = mishaps.lazy.map {
                 "\($0.carrier.link) at \($0.at.text)".replacing(" ", with: Fact.tie)
             }
-            .listed(atMost: Self.mostMishaps, separator: ", ")
+            let list = texts.listed(atMost: Self.mostMishaps, separator: ", ")
             return Fact(
                 name, "\(mishaps.count.of("message")) to nodes that \(verb) it later: \(list)")
         }

@@ -90,10 +90,10 @@ extension Explanation {
         while !frontier.isEmpty {
             if frontier.contains(destination) { return distance }
             distance += 1
-            frontier = frontier.flatMap {
+            let next = frontier.flatMap {
                 scenario.shape.neighbors(of: $0.index, nodeCount: scenario.nodeCount)
             }
-            .filter { seen.insert($0).inserted }
+            frontier = next.filter { seen.insert($0).inserted }
         }
         return nil
     }

@@ -62,19 +62,26 @@ struct LastReads {
         let (showing, lacking) = (nodes(whereShown: true), nodes(whereShown: false))
         let late = lacking.filter { isLate(at: $0, journey) }
         let forgetful = lacking.filter { journey.isHeld(by: $0) && !late.contains($0) }
+        var facts: [Fact] = []
+        if !forgetful.isEmpty {
+            facts.append(
+                Fact(
+                    "not kept",
+                    "\(forgetful.names()) got it, but did not show it in the last read: the program "
+                        + "did not store it, or removed it"))
+        }
+        if !late.isEmpty {
+            facts.append(
+                Fact(
+                    "too late",
+                    "it came to \(late.names()) after the last read was asked\(cause(of: late))"))
+        }
         let texts = [("showed it", showing), ("did not", lacking)].filter { !$0.1.isEmpty }
             .map { "\($0.1.names()) \($0.0)" }
-        let loss =
-            "\(forgetful.names()) got it, but did not show it in the last read: the program did not "
-            + "store it, or removed it"
-        let delay = "it came to \(late.names()) after the last read was asked\(cause(of: late))"
-        return (forgetful.isEmpty ? [] : [Fact("not kept", loss)])
-            + (late.isEmpty ? [] : [Fact("too late", delay)])
-            + [
-                Fact(
-                    "last reads",
-                    texts.isEmpty ? "no read succeeded" : texts.joined(separator: ", "))
-            ]
+        facts.append(
+            Fact(
+                "last reads", texts.isEmpty ? "no read succeeded" : texts.joined(separator: ", ")))
+        return facts
     }
 
     /// Returns true if a message brought the value to `node` after its last read was asked, or was

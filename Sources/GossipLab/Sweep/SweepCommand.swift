@@ -30,8 +30,8 @@ struct SweepCommand: ParsableCommand {
     var output: String?
 
     @Option(
-        "The number of runs at a time, at most one per core. (default: one per core)", in: 1...1_024
-    )
+        "The number of runs at a time, at most one per core. (default: one per core)",
+        in: 1...1_024)
     var parallel: Int?
 
     @Option(help: ArgumentHelp("Draw the chart into this file.", valueName: "file"))

@@ -38,12 +38,11 @@ public struct ScenarioOptions: ParsableArguments, CustomReflectable {
             if setting.isFault {
                 return try values.decode(Option<[GivenSetting]>.self, forKey: label).wrappedValue
             }
-            let value =
-                setting.isFlag
-                ? try values.decode(Flag<Bool?>.self, forKey: label).wrappedValue.flatMap {
-                    setting.given(.flag($0))
-                }
-                : try values.decode(Option<GivenSetting?>.self, forKey: label).wrappedValue
+            if setting.isFlag {
+                let isSet = try values.decode(Flag<Bool?>.self, forKey: label).wrappedValue
+                return try isSet.map { [try setting.read($0 ? "on" : "off")] } ?? []
+            }
+            let value = try values.decode(Option<GivenSetting?>.self, forKey: label).wrappedValue
             return value.map { [$0] } ?? []
         }
         given = GivenSettings(settings)

@@ -115,7 +115,6 @@ extension Scenario {
         }
         return [try setting.read(json: member.value)]
     }
-
 }
 
 extension Setting {

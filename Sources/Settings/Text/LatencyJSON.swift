@@ -117,5 +117,4 @@ enum NamelessMatrix {
         }
         return latencies.allSatisfy { own <= $0 ?? own }
     }
-
 }

@@ -264,7 +264,6 @@ struct LatencyMapReader {
         }
         return entry.content
     }
-
 }
 
 /// An error about a latency map, or one of its lines.

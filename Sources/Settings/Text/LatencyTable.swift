@@ -126,7 +126,7 @@ private struct LatencyMatrix {
         self.nameCount = nameCount
         let unit = heads.lazy.flatMap(\.cells).filter { [places] in places[$0] == nil }
             .compactMap(\.unit).first
-        try readLatencies(in: body, unit)
+        try read(body, in: unit)
     }
 
     /// Returns the column of the first receiver. The first row may have no cells above the names of
@@ -139,8 +139,7 @@ private struct LatencyMatrix {
         return max(0, nameCount - max(0, width - head.cells.filledCount))
     }
 
-    private mutating func readLatencies(in body: [LatencyTableRow], _ unit: OptionText.Unit?) throws
-    {
+    private mutating func read(_ body: [LatencyTableRow], in unit: OptionText.Unit?) throws {
         let senders = try body.compactMap(sender)
         let isUpperHalf = try isUpperHalf(senders)
         for sender in senders {
