@@ -44,9 +44,7 @@ extension ClusterRun {
         let path = "\(folder)/\(digest).json"
         do {
             try Folder.create(folder)
-            var file = try NewFile(path: path, inPlaceOf: Exports.Kind.json.starts)
-            try file.write(session.json(with: report).prettyDescription + "\n")
-            try file.finish()
+            try Exports.Kind.json.write(session.json(with: report).prettyDescription, to: path)
         } catch {
             throw SystemFailure("'\(path)' cannot be written: \(error)")
         }

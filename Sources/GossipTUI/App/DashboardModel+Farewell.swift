@@ -55,8 +55,6 @@ extension DashboardModel {
         var last = state
         (last.notice, last.mode) = (nil, .watching)
         let picture = ScreenSVG(render(last), in: last.shownTheme, command: command)
-        var file = try NewFile(path: path, inPlaceOf: [ScreenSVG.start])
-        try file.write(picture.text + "\n")
-        try file.finish()
+        try Exports.Kind.svg.write(picture.text, to: path)
     }
 }

@@ -290,16 +290,17 @@ extension DashboardModel {
     private mutating func export(to path: String?) {
         let screen = render(state)
         lastMinute.recordLast(screen, in: state.shownTheme)
+        let run = clusters.first
+        var table = StretchTable(run.stretches)
+        if let rival = clusters.second, let race = state.race {
+            table = StretchTable(run.stretches, against: rival.stretches, names: race.names)
+        }
         let exports = Exports(
-            screen: screen, session: clusters.first.session, report: clusters.first.report,
-            stretches: clusters.first.stretches,
-            rivals: clusters.second.flatMap { rival in
-                state.race.map { Exports.Rivals(names: $0.names, stretches: rival.stretches) }
-            },
-            store: clusters.first.store, theme: state.shownTheme, cast: lastMinute.cast,
-            ownFiles: exportedFiles)
-        let outcome = path.map(exports.write) ?? exports.writeAll()
-        exportedFiles.formUnion(outcome.files)
-        state.notice = outcome.notice
+            screen: screen, session: run.session, report: run.report, table: table,
+            contender: state.race?.names[0], store: run.store, theme: state.shownTheme,
+            cast: lastMinute.cast, ownFiles: exportedFiles)
+        let receipt = path.map(exports.write) ?? exports.writeAll()
+        exportedFiles.formUnion(receipt.files)
+        state.notice = receipt.notice
     }
 }

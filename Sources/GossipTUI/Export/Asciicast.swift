@@ -53,6 +53,12 @@ struct Asciicast {
         let output = canvas.output(since: kept, in: theme)
         return events + [Event(time: time, kind: "o", data: start + output)]
     }
+
+    /// Returns the same as lines without line breaks; for the first screen, after the header.
+    mutating func lines(showing canvas: Canvas, in theme: Theme, at time: Double) -> [String] {
+        let header = shown == nil ? [Self.header(columns: canvas.columns, rows: canvas.rows)] : []
+        return header + events(showing: canvas, in: theme, at: time).map { $0.line() }
+    }
 }
 
 /// The screens of the last minute, for a recording.
@@ -112,10 +118,8 @@ struct LastMinute {
     var cast: String? {
         guard let first = parts.first else { return nil }
         var opening = Asciicast()
-        let events =
-            opening.events(showing: first.first, in: first.theme, at: first.start)
-            + first.events.dropFirst(first.firstCount) + parts.dropFirst().flatMap(\.events)
-        let header = Asciicast.header(columns: first.first.columns, rows: first.first.rows)
-        return ([header] + events.map { $0.line(since: first.start) }).joined(separator: "\n")
+        let start = opening.lines(showing: first.first, in: first.theme, at: 0)
+        let events = parts.flatMap(\.events).dropFirst(first.firstCount)
+        return (start + events.map { $0.line(since: first.start) }).joined(separator: "\n")
     }
 }

@@ -9,10 +9,9 @@ struct Exports {
     /// The session and the report of the cluster; in a race, of the first one.
     let session: Session
     let report: RunReport
-    /// The figures of that cluster, oldest first.
-    let stretches: [WatchedRun.Stretch]
-    /// The rest of a race; nil if there is none.
-    var rivals: Rivals?
+    let table: StretchTable
+    /// The name of the first cluster of a race; nil if there is no race.
+    var contender: String?
     /// The folder of a run of real nodes, which has no session; nil for a simulated cluster.
     var store: String?
     let theme: Theme
@@ -21,16 +20,8 @@ struct Exports {
     /// Files written earlier, which may be overwritten with any content.
     var ownFiles: Set<String> = []
 
-    /// The clusters of a race.
-    struct Rivals {
-        /// The names of both.
-        let names: [String]
-        /// The figures of the second one, oldest first.
-        let stretches: [WatchedRun.Stretch]
-    }
-
     /// The notice for the user, and the written files.
-    struct Outcome: Equatable {
+    struct Receipt: Equatable {
         let notice: String
         var files: [String] = []
     }
@@ -57,56 +48,62 @@ struct Exports {
             case .cast: [Asciicast.start]
             }
         }
+
+        /// Writes `text` and a line break to `path`, in place of a file of this kind or, if it
+        /// `replacesAny`, of any kind.
+        func write(_ text: String, to path: String, replacesAny: Bool = false) throws(SystemFailure)
+        {
+            var file = try NewFile(path: path, inPlaceOf: replacesAny ? [""] : starts)
+            try file.write(text + "\n")
+            try file.finish()
+        }
     }
 
     /// Writes one file; its name decides the kind.
-    func write(to path: String) -> Outcome {
+    func write(to path: String) -> Receipt {
         guard let kind = Kind.allCases.first(where: { path.hasSuffix(".\($0.rawValue)") }) else {
             let kinds = Kind.allCases.map { ".\($0.rawValue)" }.joined(separator: ", ")
-            return Outcome(notice: "'\(path)' must end in \(kinds)")
+            return Receipt(notice: "'\(path)' must end in \(kinds)")
         }
         if kind == .json, let store {
-            return Outcome(notice: "real nodes have no session, but a log: \(store)/log.ndjson")
+            return Receipt(notice: "real nodes have no session, but a log: \(store)/log.ndjson")
         }
         do throws(SystemFailure) {
             try write(kind, to: path)
         } catch {
-            return Outcome(notice: "'\(path)' cannot be written: \(error)")
+            return Receipt(notice: "'\(path)' cannot be written: \(error)")
         }
-        let part = kind == .json ? rivals.map { " with \($0.names[0]) only" } : nil
-        return Outcome(notice: "wrote \(path)" + (part ?? ""), files: [path])
+        let part = kind == .json ? contender.map { " with \($0) only" } : nil
+        return Receipt(notice: "wrote \(path)" + (part ?? ""), files: [path])
     }
 
     /// Writes all kinds, to the first free names.
-    func writeAll() -> Outcome {
+    func writeAll() -> Receipt {
         let mostFiles = 999
         let isFree = { (number: Int) in
             !Kind.allCases.contains { LineFile.exists(at: "gossip-\(number).\($0.rawValue)") }
         }
         guard let number = (1...mostFiles).first(where: isFree) else {
-            return Outcome(
-                notice:
-                    "gossip-1 to gossip-\(mostFiles) exist already: use :export with a name")
+            return Receipt(
+                notice: "gossip-1 to gossip-\(mostFiles) exist already: use :export with a name")
         }
         let kinds = Kind.allCases.filter { $0 != .json || store == nil }
         let files = kinds.map { "gossip-\(number).\($0.rawValue)" }
         do throws(SystemFailure) {
             for (kind, file) in zip(kinds, files) { try write(kind, to: file) }
         } catch {
-            return Outcome(notice: "gossip-\(number) cannot be written here: \(error)")
+            return Receipt(notice: "gossip-\(number) cannot be written here: \(error)")
         }
         let endings = kinds.map { ".\($0.rawValue)" }.joined(separator: " ")
         let use =
-            if let rivals { "the session has \(rivals.names[0]) only" } else if let store {
+            if let contender { "the session has \(contender) only" } else if let store {
                 "--replay \(store) shows the run again"
             } else { "--scenario gossip-\(number).json opens it again" }
-        return Outcome(notice: "wrote gossip-\(number) \(endings); \(use)", files: files)
+        return Receipt(notice: "wrote gossip-\(number) \(endings); \(use)", files: files)
     }
 
     private func write(_ kind: Kind, to path: String) throws(SystemFailure) {
-        var file = try NewFile(path: path, inPlaceOf: ownFiles.contains(path) ? [""] : kind.starts)
-        try file.write(text(of: kind) + "\n")
-        try file.finish()
+        try kind.write(text(of: kind), to: path, replacesAny: ownFiles.contains(path))
     }
 
     /// Returns the content of a file, without its last line break.
@@ -118,10 +115,5 @@ struct Exports {
         case .svg: ScreenSVG(screen, in: theme).text
         case .cast: cast ?? ""
         }
-    }
-
-    private var table: StretchTable {
-        guard let rivals else { return StretchTable(stretches) }
-        return StretchTable(stretches, against: rivals.stretches, names: rivals.names)
     }
 }

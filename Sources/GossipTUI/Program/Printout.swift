@@ -104,10 +104,9 @@ struct Printout {
             return picture?.text ?? ""
         case .cast:
             var encoder = Asciicast()
-            var lines = [Asciicast.header(columns: state.columns, rows: state.rows)]
+            var lines: [String] = []
             forEachScreen(from: start, to: run, rate: Self.castRate) { screen, time in
-                lines += encoder.events(showing: screen, in: state.theme, at: time)
-                    .map { $0.line() }
+                lines += encoder.lines(showing: screen, in: state.theme, at: time)
             }
             return lines.joined(separator: "\n")
         }

@@ -150,17 +150,8 @@ struct ScreenOptions: ParsableArguments {
         // The user gets the terminal back at once. What is left may take time in a large cluster.
         terminal.leave()
         let results = Result { () throws(SystemFailure) in try dashboard.stop() }
-        var failure: Recorder.Failure?
-        do throws(Recorder.Failure) {
-            try dashboard.recorder.take()?.finish()
-        } catch {
-            failure = error
-        }
-        if let failure {
-            let outcome = failure.isLost ? "was not written" : "has only the start of the session"
-            StandardError.writeLine(
-                "gossip-tui: '--record \(record ?? "")' \(outcome): \(failure.reason)")
-        }
+        let flaw = dashboard.recorder.take()?.finish()
+        if let flaw { StandardError.writeLine("gossip-tui: '--record \(record ?? "")' \(flaw)") }
         // From here on, Ctrl-C ends the program.
         terminal.close()
         let session =
@@ -174,7 +165,7 @@ struct ScreenOptions: ParsableArguments {
             }
         }
         if let signal { Terminal.die(of: signal) }
-        if failure != nil { throw ExitCode.internalError }
+        if flaw != nil { throw ExitCode.internalError }
     }
 }
 

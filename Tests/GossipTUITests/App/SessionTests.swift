@@ -157,7 +157,8 @@ import Testing
         let run = run()
         return Exports(
             screen: render(Scene.state(run.snapshot(columns: 80), columns: 80, rows: 24)),
-            session: run.session, report: run.report, stretches: run.stretches, theme: .terminal,
+            session: run.session, report: run.report, table: StretchTable(run.stretches),
+            theme: .terminal,
             cast: Asciicast.header(columns: 80, rows: 24))
     }
 
@@ -169,10 +170,10 @@ import Testing
         for kind in Exports.Kind.allCases {
             let path = folder.appending(path: "a.\(kind.rawValue)").path()
             #expect(
-                exports.write(to: path) == Exports.Outcome(notice: "wrote \(path)", files: [path]))
+                exports.write(to: path) == Exports.Receipt(notice: "wrote \(path)", files: [path]))
             // A second time, in place of the first file.
             #expect(
-                exports.write(to: path) == Exports.Outcome(notice: "wrote \(path)", files: [path]))
+                exports.write(to: path) == Exports.Receipt(notice: "wrote \(path)", files: [path]))
             let text = try String(contentsOfFile: path, encoding: .utf8)
             #expect(text == exports.text(of: kind) + "\n")
         }
