@@ -127,8 +127,7 @@ import Testing
     }
 
     @Test func theConfigurationIsRead() throws {
-        let configuration = try ConfigurationFile.named(StoredFile.path("0.4.0/config.toml"))
-            .configuration()
+        let configuration = try Configuration(path: StoredFile.path("0.4.0/config.toml"))
         #expect(configuration.theme == .highContrast && !configuration.hasOpening)
         #expect(configuration.speed == .real)
         let scenario = try configuration.scenario?.scenario(with: .parse([]))

@@ -1,3 +1,4 @@
+import ArgumentParser
 import Drawing
 import Engine
 import Files
@@ -28,41 +29,112 @@ struct ConfigurationError: Error, Hashable, CustomStringConvertible {
     var description: String { "\(file)\(line.map { ":\($0)" } ?? ""): \(message)" }
 }
 
-/// The choice of the configuration file.
-enum ConfigurationFile: Hashable {
-    /// No file, even if there is one.
-    case none
-    /// The user's own file, if there is one.
-    case usual
-    /// The file at this path.
-    case named(String)
+/// Reading a file. All errors are of type `ConfigurationError`, and about the first mistake.
+extension Configuration {
+    private static let names = ["theme", "glyphs", "speed", "fps", "intro", "scenario"]
+    /// The keys that the terminal handles itself: they stop the program or its output.
+    private static let terminalKeys: [Key] = [.control("q"), .control("s"), .control("z")]
 
     /// Returns the path of the user's own file; nil if the environment does not determine it.
-    static func usualPath(in value: (String) -> String?) -> String? {
+    static func usualPath(in value: (String) -> String? = Environment.value(of:)) -> String? {
         UserFolder.configuration.path(in: value).map { "\($0)/config.toml" }
     }
 
-    /// Returns the contents of the file, or an empty configuration if there is none. Throws if a
-    /// file that was named is missing.
-    func configuration(
-        in value: (String) -> String? = Environment.value(of:)
-    ) throws(ConfigurationError) -> Configuration {
-        let path: String?
-        var mayBeMissing = false
-        switch self {
-        case .none: path = nil
-        case .usual: (path, mayBeMissing) = (Self.usualPath(in: value), true)
-        case .named(let name): path = name
-        }
-        guard let path else { return Configuration() }
-        let text: String
+    /// Reads the file at `path`. If it `mayBeMissing`, it counts as empty then.
+    init(path: String, mayBeMissing: Bool = false) throws {
+        var text = ""
         do throws(SystemFailure) {
             text = try TextFile(path: path).text
         } catch {
-            if error.isMissing && mayBeMissing { return Configuration() }
-            throw ConfigurationError(
-                file: path.isEmpty ? "''" : path, message: "it cannot be read: \(error)")
+            guard error.isMissing && mayBeMissing else {
+                throw ConfigurationError(
+                    file: path.isEmpty ? "''" : path, message: "it cannot be read: \(error)")
+            }
         }
-        return try ConfigurationReader(text, file: path).configuration()
+        try self.init(ConfigurationLine.lines(of: text, file: path))
+    }
+
+    init(_ lines: [ConfigurationLine]) throws {
+        self.init()
+        for line in lines { try read(line) }
+        // At least one of the two is in the file, because the usual keys are all different.
+        guard let (key, owners) = keys.clash,
+            let line = lines.last(where: { owners.contains($0.action) })
+        else { return }
+        throw line.error(
+            "the key \(key.name) has two actions, '\(owners[0])' and '\(owners[1])': "
+                + "give one of them another key")
+    }
+
+    private mutating func read(_ line: ConfigurationLine) throws {
+        switch line.name {
+        case "theme": theme = try line.value(Self.choice)
+        case "glyphs": glyphs = try line.value(Self.choice)
+        case "speed": speed = try line.value(Speed.init(text:))
+        case "fps": framesPerSecond = try line.value { try OptionText.wholeNumber($0, in: 1...60) }
+        case "intro": hasOpening = try line.value(Self.truth)
+        case "scenario": scenario = try line.value(OpeningScenario.init(line:))
+        case let name where name.hasPrefix("keys."): try bind(line)
+        case let name:
+            let right =
+                name.nearest(among: Self.names).map { "did you mean '\($0)'?" }
+                ?? "there are \(Self.names.joined(separator: ", ")) and the table [keys]"
+            throw line.error("there is no '\(name.brief)' in a configuration: \(right)")
+        }
+    }
+
+    private static func truth(_ text: String) throws -> Bool {
+        guard let truth = Bool(text) else { throw ValidationError("it must be true or false") }
+        return truth
+    }
+
+    private static func choice<Choice>(_ text: String) throws -> Choice
+    where Choice: CaseIterable & RawRepresentable<String> {
+        if let choice = Choice(rawValue: text) { return choice }
+        let all = Choice.allCases.map(\.rawValue)
+        let guess = text.nearest(among: all).map { "; did you mean \"\($0)\"?" } ?? ""
+        throw ValidationError(
+            "it must be one of \(all.map { "\"\($0)\"" }.joined(separator: ", "))\(guess)")
+    }
+
+    // MARK: Keys
+
+    /// Replaces the keys of an action by those of `line`.
+    private mutating func bind(_ line: ConfigurationLine) throws {
+        let name = line.action
+        guard let wish = keys.watching.first(where: { $0.name == name })?.wish else {
+            let all = keys.watching.compactMap(\.name)
+            let right =
+                name.nearest(among: all).map { "did you mean '\($0)'?" }
+                ?? "there are \(all.joined(separator: ", "))"
+            throw line.error("there is no action '\(name.brief)': \(right)")
+        }
+        guard !line.values.isEmpty else {
+            throw line.error(
+                "'\(name)' has no key: it must be the name of a key, such as \"p\", or a list")
+        }
+        keys.bind(name, to: try line.values.map { try Self.key($0, for: wish, in: line) })
+    }
+
+    private static func key(_ text: String, for wish: Wish, in line: ConfigurationLine) throws
+        -> Key
+    {
+        let name = line.action
+        guard let key = Key(name: text) else {
+            let names = Key.named.map(\.name)
+            let right =
+                text.nearest(among: names).map { "did you mean \"\($0)\"?" }
+                ?? "it must be a single character, \(names.joined(separator: ", ")), or Ctrl- and "
+                + "a letter"
+            throw line.error("there is no key \"\(text.brief)\" for '\(name)': \(right)")
+        }
+        if let fixed = KeyTable.fixed.first(where: { $0.key == key }), fixed.wish != wish {
+            let use = fixed.wish == .quit ? "quits" : "closes what is open"
+            throw line.error("\(key.name) always \(use): give '\(name)' another key")
+        }
+        guard !terminalKeys.contains(key) else {
+            throw line.error("the terminal itself uses \(key.name): give '\(name)' another key")
+        }
+        return key
     }
 }

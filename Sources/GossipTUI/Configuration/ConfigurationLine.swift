@@ -3,6 +3,7 @@
 /// The syntax is the part of TOML that such a file needs. A value is a string in quotes, a word or
 /// number without quotes, or a list of these in brackets, over any number of lines.
 struct ConfigurationLine: Hashable {
+    let file: String
     /// The number of the line, counted from 1.
     let number: Int
     /// The name, after that of its table: `theme`, `keys.pause`.
@@ -12,17 +13,14 @@ struct ConfigurationLine: Hashable {
     /// True if the value is a list.
     let isList: Bool
 
-    /// A mistake in a line, as the end of a sentence.
-    struct Mistake: Error {
-        let line: Int
-        let message: String
-    }
+    /// The name without that of the table of keys.
+    var action: String { String(name.trimmingPrefix("keys.")) }
 
-    /// Returns the lines of `text` that have a name and a value.
-    static func lines(of text: String) throws(Mistake) -> [ConfigurationLine] {
+    /// Returns the lines that have a name and a value in `text`, the contents of `file`.
+    static func lines(of text: String, file: String) throws -> [ConfigurationLine] {
         var table = ""
         var lines: [ConfigurationLine] = []
-        var reader = Reader(text)
+        var reader = Reader(text, file: file)
         while reader.beginLine() {
             let number = reader.line
             switch try reader.next() {
@@ -30,31 +28,43 @@ struct ConfigurationLine: Hashable {
             case .sign("["):
                 let name = try reader.word("the name of a table, such as [keys]")
                 try reader.skip("]")
-                guard name == "keys", table.isEmpty else {
-                    throw reader.mistake(
-                        "[\(name)] \(name == "keys" ? "is there already" : "is not a table of the configuration: use [keys]")"
-                    )
+                guard name == "keys" else {
+                    throw reader.error("[\(name)] is not a table of the configuration: use [keys]")
                 }
+                guard table.isEmpty else { throw reader.error("[keys] is there already") }
                 table = name + "."
             case .word(let name):
                 try reader.skip("=")
                 let (values, isList) = try reader.values()
                 let line = ConfigurationLine(
-                    number: number, name: table + name, values: values, isList: isList)
+                    file: file, number: number, name: table + name, values: values, isList: isList)
                 if let former = lines.first(where: { $0.name == line.name }) {
-                    throw Mistake(
-                        line: number,
-                        message: "'\(name)' is in line \(former.number) already: leave one out")
+                    throw line.error("'\(name)' is in line \(former.number) already: leave one out")
                 }
                 lines.append(line)
-            case .sign(let sign): throw reader.mistake("a line begins with a name, not '\(sign)'")
+            case .sign(let sign): throw reader.error("a line begins with a name, not '\(sign)'")
             }
             if let next = try reader.next() {
-                throw reader.mistake(
+                throw reader.error(
                     "'\(next)' is too much: a line has one value, or a list such as [\"p\", \"P\"]")
             }
         }
         return lines
+    }
+
+    func error(_ message: String) -> ConfigurationError {
+        ConfigurationError(file: file, line: number, message: message)
+    }
+
+    /// Returns the single value of the line, parsed by `reading`.
+    func value<Value>(_ reading: (String) throws -> Value) throws -> Value {
+        guard !isList else { throw error("'\(name)' is a list: it must be a single value") }
+        do {
+            return try reading(values[0])
+        } catch let wrong {
+            let reason = "\(wrong)".replacing("\n", with: " ")
+            throw error("'\(name)' is \"\(values[0].brief)\": \(reason)")
+        }
     }
 
     /// A reader for the words and signs of one line after the other.
@@ -72,6 +82,7 @@ struct ConfigurationLine: Hashable {
             }
         }
 
+        private let file: String
         /// The number of the line, counted from 1.
         private(set) var line = 0
         /// The rest of the line.
@@ -80,7 +91,8 @@ struct ConfigurationLine: Hashable {
         /// The latest word or sign of a list.
         private var last: Token?
 
-        init(_ text: String) {
+        init(_ text: String, file: String) {
+            self.file = file
             lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)[...]
         }
 
@@ -92,10 +104,12 @@ struct ConfigurationLine: Hashable {
             return true
         }
 
-        func mistake(_ message: String) -> Mistake { Mistake(line: line, message: message) }
+        func error(_ message: String) -> ConfigurationError {
+            ConfigurationError(file: file, line: line, message: message)
+        }
 
         /// Returns the next word or sign; nil at the end and before a comment.
-        mutating func next() throws(Mistake) -> Token? {
+        mutating func next() throws -> Token? {
             rest = rest.drop(while: \.isWhitespace)
             guard let first = rest.first, first != "#" else { return nil }
             if "=[],".contains(first) {
@@ -113,27 +127,27 @@ struct ConfigurationLine: Hashable {
                 if character == first { return .word(text) }
                 if character == "\\" && first == "\"" {
                     guard let next = rest.popFirst(), next == "\"" || next == "\\" else {
-                        throw mistake("a backslash must come before a quote or another backslash")
+                        throw error("a backslash must come before a quote or another backslash")
                     }
                     text.append(next)
                 } else {
                     text.append(character)
                 }
             }
-            throw mistake("a quote is not closed: add \(first)")
+            throw error("a quote is not closed: add \(first)")
         }
 
-        mutating func word(_ wanted: String) throws(Mistake) -> String {
-            guard case .word(let word)? = try next() else { throw mistake("it lacks \(wanted)") }
+        mutating func word(_ wanted: String) throws -> String {
+            guard case .word(let word)? = try next() else { throw error("it lacks \(wanted)") }
             return word
         }
 
-        mutating func skip(_ sign: Character) throws(Mistake) {
-            guard try next() == .sign(sign) else { throw mistake("it lacks a '\(sign)'") }
+        mutating func skip(_ sign: Character) throws {
+            guard try next() == .sign(sign) else { throw error("it lacks a '\(sign)'") }
         }
 
         /// Returns a value, or the elements of a list.
-        mutating func values() throws(Mistake) -> (values: [String], isList: Bool) {
+        mutating func values() throws -> (values: [String], isList: Bool) {
             let start = rest
             guard try next() == .sign("[") else {
                 rest = start
@@ -146,15 +160,15 @@ struct ConfigurationLine: Hashable {
                 guard try nextInList() == .sign(",") else { break }
             }
             guard last == .sign("]") else {
-                throw Mistake(
-                    line: first,
+                throw ConfigurationError(
+                    file: file, line: first,
                     message: "the list must be such as [\"p\", \"P\"], with a ']' at its end")
             }
             return (values, true)
         }
 
         /// Returns the next word or sign in this line or a later one; nil at the end of the file.
-        private mutating func nextInList() throws(Mistake) -> Token? {
+        private mutating func nextInList() throws -> Token? {
             repeat {
                 last = try next()
             } while last == nil && beginLine()

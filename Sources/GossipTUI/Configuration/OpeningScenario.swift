@@ -12,12 +12,9 @@ struct OpeningScenario: Hashable {
     /// The program's own opening scenario: one value after the other, slow enough to follow, and
     /// without end.
     static let standard = OpeningScenario(scenario: .playground, speed: .opening)
+}
 
-    private init(scenario: Scenario, speed: Speed) {
-        self.scenario = scenario
-        self.speed = speed
-    }
-
+extension OpeningScenario {
     /// Creates a scenario from a line of options, which is split as by a shell. The options change
     /// the program's own opening scenario.
     ///

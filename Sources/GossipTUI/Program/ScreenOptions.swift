@@ -72,9 +72,12 @@ struct ScreenOptions: ParsableArguments {
     ///
     /// Prints a message and exits if the file is invalid.
     func configuration(readsUsual: Bool) throws -> Configuration {
-        let file = config.map(ConfigurationFile.named) ?? (noConfig || !readsUsual ? .none : .usual)
         do {
-            return try file.configuration()
+            if let config { return try Configuration(path: config) }
+            guard readsUsual, !noConfig, let path = Configuration.usualPath() else {
+                return Configuration()
+            }
+            return try Configuration(path: path, mayBeMissing: true)
         } catch {
             StandardError.writeLine("gossip-tui: \(error)")
             throw ExitCode.wrongUsage

@@ -44,12 +44,13 @@ struct KeyTable: Hashable {
         }
     }
 
-    /// A key with two wishes, and these in the order of the table; nil if there is none.
-    var clash: (key: Key, first: KeyBinding, second: KeyBinding)? {
+    /// A key with two wishes, and the names of these in the order of the table; nil if there is
+    /// none.
+    var clash: (key: Key, names: [String])? {
         var owners: [Key: KeyBinding] = [:]
         for binding in watching {
             for key in binding.allKeys {
-                if let owner = owners[key] { return (key, owner, binding) }
+                if let owner = owners[key] { return (key, [owner, binding].compactMap(\.name)) }
                 owners[key] = binding
             }
         }

@@ -32,7 +32,7 @@ enum ConfigurationExample {
 
 /// Returns the configuration in a file with this text.
 func configuration(_ text: String) throws -> Configuration {
-    try ConfigurationReader(text, file: "config.toml").configuration()
+    try Configuration(ConfigurationLine.lines(of: text, file: "config.toml"))
 }
 
 /// Returns the error for a file with this text; nil if there is none.

@@ -16,7 +16,7 @@ struct ConfigurationFileTests {
     func `The usual file is where the environment says`(
         environment: [String: String], path: String?
     ) {
-        #expect(ConfigurationFile.usualPath { environment[$0] } == path)
+        #expect(Configuration.usualPath { environment[$0] } == path)
     }
 
     @Test(arguments: [
@@ -41,9 +41,10 @@ struct ConfigurationFileTests {
     }
 
     private func usual(in folder: URL) throws -> Configuration {
-        try ConfigurationFile.usual.configuration { name in
+        let path = Configuration.usualPath { name in
             name == "XDG_CONFIG_HOME" ? folder.path(percentEncoded: false) : nil
         }
+        return try Configuration(path: #require(path), mayBeMissing: true)
     }
 
     @Test func `The usual file is read if it is there`() throws {
@@ -52,9 +53,7 @@ struct ConfigurationFileTests {
             let file = folder.appending(path: "gossip-tui/config.toml")
             try "fps = 7".write(to: file, atomically: false, encoding: .utf8)
             #expect(try usual(in: folder).framesPerSecond == 7)
-            let named = ConfigurationFile.named(file.path(percentEncoded: false))
-            #expect(try named.configuration().framesPerSecond == 7)
-            #expect(try ConfigurationFile.none.configuration() == Configuration())
+            #expect(try Configuration(path: file.path(percentEncoded: false)).framesPerSecond == 7)
             #expect(try usual(in: file) == Configuration())
         }
     }
@@ -67,7 +66,7 @@ struct ConfigurationFileTests {
                 ("/", "/", "Is a directory"), ("", "''", "No such file or directory"),
             ] {
                 let error = #expect(throws: ConfigurationError.self) {
-                    try ConfigurationFile.named(path).configuration()
+                    try Configuration(path: path)
                 }
                 #expect(error?.description == "\(shown): it cannot be read: \(reason)")
             }
