@@ -109,30 +109,28 @@ struct Dashboard: ~Copyable {
 
     private mutating func show() {
         isShown = true
-        terminal.usesMouse = state.usesMouse
-        terminal.theme = state.theme
         let time = (clock.now - start) / .seconds(1)
         let canvas = painter.picture(of: state, at: time)
-        terminal.present(canvas)
+        terminal.present(canvas, in: state.theme, usesMouse: state.usesMouse)
         lastMinute.record(canvas, in: state.shownTheme, at: time)
         guard recorder?.failure == nil else { return }
         recorder?.record(canvas, in: state.shownTheme, at: time)
         if let failure = recorder?.failure { input.remark = "recording stopped: \(failure)" }
     }
 
-    /// Ends real nodes, and waits for their results. Returns the lines about these that the
-    /// terminal keeps.
-    func stop() throws(SystemFailure) -> [String] {
-        try model.finish { model in Result { () throws(SystemFailure) in try model.stop() } }.get()
+    /// Returns the lines of `body` that the terminal keeps, or one about its error. Waits for the
+    /// model.
+    func lastLines(_ body: (inout DashboardModel) throws -> [String]) -> [String] {
+        do {
+            return try model.finish(body)
+        } catch {
+            return ["gossip-tui: the session cannot be kept: \(error)"]
+        }
     }
 
-    /// Returns the lines about a simulated run that the terminal keeps, with all keys up to the
-    /// last one.
-    func farewell() throws(SystemFailure) -> [String] {
-        let keys = input.keys
-        return try model.finish { model in
-            Result { () throws(SystemFailure) in try model.farewell(after: keys) }
-        }.get()
+    /// Returns the lines about a simulated run, with all keys up to the last one.
+    func farewell() -> [String] {
+        lastLines { [keys = input.keys] in try $0.farewell(after: keys) }
     }
 }
 
@@ -182,7 +180,7 @@ final class ModelThread: Sendable {
     }
 
     /// Returns the result of `body` when the turn is over.
-    func finish<Result: Sendable>(_ body: (inout DashboardModel) -> Result) -> Result {
-        queue.sync { model.withLock { body(&$0) } }
+    func finish(_ body: (inout DashboardModel) throws -> [String]) throws -> [String] {
+        try queue.sync { try model.withLock { try body(&$0) } }
     }
 }

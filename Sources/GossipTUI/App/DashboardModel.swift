@@ -71,9 +71,10 @@ struct DashboardModel: Sendable {
         self.state = state
     }
 
-    /// Starts with the run of `wish` instead.
-    mutating func begin(with wish: Wish) {
+    /// Starts with the run of `wish` instead, at `speed` or, if it is nil, at its own.
+    mutating func begin(with wish: Wish, speed: Speed? = nil) {
         carryOut(wish)
+        state.speed = speed ?? state.speed
         places = []
         if let notice = state.notice { tell(notice) }
     }

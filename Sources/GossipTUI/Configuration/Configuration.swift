@@ -16,6 +16,8 @@ struct Configuration: Hashable {
     /// The scenario that replaces the opening scenario.
     var scenario: OpeningScenario?
     var keys = KeyTable.standard
+    /// The panes at the start, which only an option sets.
+    var arrangement = Arrangement.everything
 }
 
 /// A mistake in a configuration file, with its place and a remedy.

@@ -10,6 +10,8 @@ protocol FirstWordCommand: ParsableCommand {
 }
 
 extension FirstWordCommand {
+    static var configuration: CommandConfiguration { command(called: FirstWords.name(of: word)) }
+
     fileprivate static var misplaced: any ParsableCommand.Type { MisplacedCommand<Self>.self }
 }
 

@@ -64,38 +64,29 @@ struct GossipTUI: ParsableCommand {
     func run() throws {
         // `--print` prints the same for everybody, unless a file is named.
         let configuration = try screen.configuration(readsUsual: output.print == nil)
-        let opening = configuration.scenario ?? .standard
         if let session { return try open(session, configuration) }
-        if let replay { return try open(RealRun(recordedIn: replay), configuration) }
-        let scenario = try opening.scenario(with: options)
+        if let replay {
+            let run = ClusterRun(try RealRun(recordedIn: replay))
+            if try output.write(run, at: .distantFuture, speed: .real, configuration) { return }
+            return try screen.openDashboard(on: run, speed: .real, configuration)
+        }
+        let opening = configuration.scenario ?? .standard
+        let run = ClusterRun(try opening.scenario(with: options))
         // A preset runs at normal speed, the opening scenario slowly.
-        let usual = options.presetWasGiven ? .real : opening.speed
-        let speed = screen.speed ?? configuration.speed ?? usual
+        let speed = options.presetWasGiven ? .real : opening.speed
         let hasStory =
             !noIntro && configuration.hasOpening && configuration.scenario == nil
-            && options.given.isEmpty && screen.speed == nil && configuration.speed == nil
-        let run = ClusterRun(scenario)
-        let isWritten =
-            hasStory
-            ? try output.write(ClusterRun(Opening.scene), speed: .real, screen, configuration) {
-                $0.isOpening = true
-            } : try output.write(run, speed: speed, screen, configuration)
+            && options.given.isEmpty && configuration.speed == nil
+        let isWritten = try output.write(
+            hasStory ? ClusterRun(Opening.scene) : run, speed: hasStory ? .real : speed,
+            configuration
+        ) { $0.isOpening = hasStory }
         if isWritten { return }
         try screen.openDashboard(on: run, speed: speed, configuration) {
             guard hasStory else { return }
-            $0.begin(with: .start([Opening.scene]))
-            ($0.state.isOpening, $0.state.speed) = (true, .real)
+            $0.begin(with: .start([Opening.scene]), speed: .real)
+            $0.state.isOpening = true
         }
-    }
-
-    /// Shows a recorded run of real nodes from its start.
-    private func open(_ nodes: RealRun, _ configuration: Configuration) throws {
-        let run = ClusterRun(nodes)
-        let speed = screen.speed ?? configuration.speed ?? .real
-        guard try !output.write(run, at: .distantFuture, speed: speed, screen, configuration) else {
-            return
-        }
-        try screen.openDashboard(on: run, speed: speed, configuration)
     }
 
     /// Opens an exported session at its end. Any other one plays from its start.
@@ -106,10 +97,8 @@ struct GossipTUI: ParsableCommand {
             isExported ? session : Session(scenario: session.scenario, entries: session.entries)
         var run = session.isRecorded ? ClusterRun(known) : ClusterRun(session.scenario)
         if isExported { try repetition.check(session, against: run.session.digest) }
-        let usual: Speed =
-            isExported || !session.isRecorded || options.presetWasGiven
-            ? .real : .opening
-        let speed = screen.speed ?? configuration.speed ?? usual
+        let speed: Speed =
+            isExported || !session.isRecorded || options.presetWasGiven ? .real : .opening
         if output.print != nil, let remark = session.remark {
             StandardError.writeLine("gossip-tui: \(remark)")
         }
@@ -117,10 +106,11 @@ struct GossipTUI: ParsableCommand {
         let moment =
             (isExported ? nil : session.end?.instant)
             ?? (session.isRecorded ? nil : PrintOptions.usualMoment)
-        if try output.write(run, at: moment, speed: speed, screen, configuration) { return }
+        if try output.write(run, at: moment, speed: speed, configuration) { return }
         if !isExported { run.seek(to: .zero) }
-        try screen.openDashboard(on: run, isPaused: isExported, speed: speed, configuration) {
-            if !isExported { $0.state.sessionEnd = session.end?.instant }
+        try screen.openDashboard(on: run, speed: speed, configuration) {
+            $0.state.playback = isExported ? .paused : .playing
+            $0.state.sessionEnd = isExported ? nil : session.end?.instant
             $0.hint([session.remark].compactMap(\.self))
         }
     }
@@ -137,5 +127,3 @@ struct GossipTUI: ParsableCommand {
         runAndExit()
     }
 }
-
-extension Printout.Format: ExpressibleByArgument {}

@@ -6,8 +6,6 @@ import Settings
 struct LessonCommand: FirstWordCommand {
     static let word = "lesson"
 
-    static let configuration = command(called: FirstWords.name(of: word))
-
     static func command(called name: String) -> CommandConfiguration {
         CommandConfiguration(
             commandName: name,

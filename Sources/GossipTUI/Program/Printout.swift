@@ -9,8 +9,7 @@ struct PrintOptions: ParsableArguments {
     @Option(
         parsing: .unconditional,
         help: ArgumentHelp(
-            "Write one frame of this size, without a terminal.",
-            valueName: "columnsxrows"),
+            "Write one frame of this size, without a terminal.", valueName: "columnsxrows"),
         transform: FrameSize.init(text:))
     var print: FrameSize?
 
@@ -40,16 +39,14 @@ struct PrintOptions: ParsableArguments {
                 "'--format \(format.rawValue)' needs '--print', such as '--print 120x40'.")
         }
     }
-}
 
-extension PrintOptions {
     /// The default of `--at`, unless a run has an end.
     static let usualMoment = Instant.zero + .seconds(5)
 
     /// Writes the screen with `run` at the moment of `--at` or, without it, at `usual`; nil leaves
     /// the run as it is. Returns false if nobody asked for that.
     func write(
-        _ run: ClusterRun, at usual: Instant? = usualMoment, speed: Speed, _ screen: ScreenOptions,
+        _ run: ClusterRun, at usual: Instant? = usualMoment, speed: Speed,
         _ configuration: Configuration, prepare: (inout DashboardState) -> Void = { _ in }
     ) throws -> Bool {
         guard let size = print else { return false }
@@ -60,9 +57,9 @@ extension PrintOptions {
         }
         var start = run
         start.seek(to: .zero)
-        var state = screen.state(
-            showing: start, columns: size.columns, rows: size.rows,
-            glyphs: screen.glyphs(or: configuration) ?? .braille, speed: speed, configuration)
+        var state = configuration.state(
+            showing: start, size: (size.columns, size.rows),
+            glyphs: configuration.glyphs ?? .braille, speed: speed)
         prepare(&state)
         let printout = Printout(format: format ?? .text, state: state)
         try StandardOutput.writeData(printout.text(of: run, since: start))
@@ -72,7 +69,7 @@ extension PrintOptions {
 
 /// The output of `--print`: the screen at one moment, or a recording up to it.
 struct Printout {
-    enum Format: String, CaseIterable {
+    enum Format: String, CaseIterable, ExpressibleByArgument {
         case text
         case svg
         /// A moving SVG from the start.

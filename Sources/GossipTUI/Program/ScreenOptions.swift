@@ -68,107 +68,94 @@ struct ScreenOptions: ParsableArguments {
         }
     }
 
-    /// Returns the configuration. The usual file is read only if `readsUsual`.
-    ///
-    /// Prints a message and exits if the file is invalid.
+    /// Returns the configuration, with these options in place of its own. The usual file is read
+    /// only if `readsUsual`.
     func configuration(readsUsual: Bool) throws -> Configuration {
-        do {
-            if let config { return try Configuration(path: config) }
-            guard readsUsual, !noConfig, let path = Configuration.usualPath() else {
-                return Configuration()
+        var configuration = Configuration()
+        if let path = config ?? (readsUsual && !noConfig ? Configuration.usualPath() : nil) {
+            configuration = try orExit {
+                try Configuration(path: path, mayBeMissing: config == nil)
             }
-            return try Configuration(path: path, mayBeMissing: true)
+        }
+        configuration.glyphs = ascii ? .ascii : glyphs ?? configuration.glyphs
+        configuration.theme = theme ?? configuration.theme
+        configuration.speed = speed ?? configuration.speed
+        configuration.framesPerSecond = fps ?? configuration.framesPerSecond
+        if projector { configuration.arrangement = .projector }
+        return configuration
+    }
+
+    /// Returns the result of `body`. Prints its error after `start`, without the usage, and lets
+    /// the program end.
+    private func orExit<Value: ~Copyable>(
+        _ start: String = "", _ body: () throws -> Value
+    ) throws -> Value {
+        do {
+            return try body()
         } catch {
-            StandardError.writeLine("gossip-tui: \(error)")
+            StandardError.writeLine("gossip-tui: \(start)\(error)")
             throw ExitCode.wrongUsage
         }
     }
 
-    /// Returns the recorder for the session; nil if none was asked for.
-    private func recorder() throws -> Recorder? {
-        guard let record else { return nil }
-        do throws(SystemFailure) {
-            return try Recorder(path: record)
-        } catch {
-            StandardError.writeLine(
-                "gossip-tui: '--record \(record)' cannot be written: \(error)")
-            throw ExitCode.wrongUsage
-        }
-    }
-
-    /// The characters to draw with; nil to use the terminal's.
-    func glyphs(or configuration: Configuration) -> GlyphSet? {
-        ascii ? .ascii : glyphs ?? configuration.glyphs
-    }
-
-    /// Returns the screen on which `run` begins.
-    func state(
-        showing run: ClusterRun, columns: Int, rows: Int, glyphs: GlyphSet, speed: Speed,
-        _ configuration: Configuration
-    ) -> DashboardState {
-        var state = DashboardState(
-            snapshot: run.snapshot(columns: columns), speed: speed, glyphs: glyphs,
-            columns: columns, rows: rows)
-        state.theme = theme ?? configuration.theme ?? .terminal
-        state.keys = configuration.keys
-        state.arrangement = projector ? .projector : .everything
-        return state
-    }
-
-    /// Opens the dashboard and runs it until the user quits.
+    /// Opens the dashboard and runs it until the user quits, at `speed` unless the user has chosen
+    /// another.
     ///
     /// `prepare` may start a race or a lesson instead of the run.
     func openDashboard(
-        on run: ClusterRun, isPaused: Bool = false, speed: Speed, _ configuration: Configuration,
+        on run: ClusterRun, speed: Speed, _ configuration: Configuration,
         prepare: (inout DashboardModel) -> Void = { _ in }
     ) throws {
-        var recorder = try recorder()
-        let terminal: Terminal
-        do {
-            terminal = try Terminal.open(
-                glyphs: glyphs(or: configuration),
-                theme: theme ?? configuration.theme ?? .terminal, wantsColor: theme != nil)
-        } catch {
-            StandardError.writeLine("gossip-tui: \(error)")
-            throw ExitCode.wrongUsage
+        var recorder: Recorder?
+        if let record {
+            recorder = try orExit("'--record \(record)' cannot be written: ") {
+                try Recorder(path: record)
+            }
         }
-        var state = state(
-            showing: run, columns: terminal.columns, rows: terminal.rows, glyphs: terminal.glyphs,
-            speed: speed, configuration)
-        (state.hasColor, state.hasFewColors) =
-            (terminal.screen.hasColor, terminal.screen.hasFewColors)
+        let terminal = try orExit {
+            try Terminal(
+                glyphs: configuration.glyphs, theme: configuration.theme ?? .terminal,
+                wantsColor: theme != nil)
+        }
+        var state = configuration.state(
+            showing: run, size: terminal.size, glyphs: terminal.glyphs, speed: speed)
+        state.hasColor = terminal.screen.hasColor
+        state.hasFewColors = terminal.screen.hasFewColors
         // Nodes that collect no values have no paths to show.
         if state.snapshot.answers != nil { state.detail = .log }
         // A judged run has its limits among the other panes.
         let isJudged =
             run.canBeRebuilt || run.store != nil || ChallengeLimits.areMeant(for: run.scenario)
         if !isJudged { state.arrangement = .projector }
-        if isPaused { state.playback = .paused }
-        var model = DashboardModel(
-            run, state, framesPerSecond: fps ?? configuration.framesPerSecond ?? 30)
+        var model = DashboardModel(run, state, framesPerSecond: configuration.framesPerSecond ?? 30)
         prepare(&model)
         var dashboard = Dashboard(terminal: terminal, model)
         dashboard.recorder = recorder.take()
         let signal = dashboard.runUntilQuit()
         // The user gets the terminal back at once. What is left may take time in a large cluster.
         terminal.leave()
-        let results = Result { () throws(SystemFailure) in try dashboard.stop() }
+        let results = dashboard.lastLines { try $0.stop() }
         let flaw = dashboard.recorder.take()?.finish()
         if let flaw { StandardError.writeLine("gossip-tui: '--record \(record ?? "")' \(flaw)") }
         // From here on, Ctrl-C ends the program.
         terminal.close()
-        let session =
-            signal == nil
-            ? Result { () throws(SystemFailure) in try dashboard.farewell() } : .success([])
-        for lines in [results, session] {
-            switch lines {
-            case .success(let lines): for line in lines { StandardError.writeLine(line) }
-            case .failure(let error):
-                StandardError.writeLine("gossip-tui: the session cannot be kept: \(error)")
-            }
-        }
+        let session = signal == nil ? dashboard.farewell() : []
+        for line in results + session { StandardError.writeLine(line) }
         if let signal { Terminal.die(of: signal) }
         if flaw != nil { throw ExitCode.internalError }
+    }
+}
+
+extension Configuration {
+    /// Returns the screen on which `run` begins, at `speed` unless the user has chosen another.
+    func state(
+        showing run: ClusterRun, size: (columns: Int, rows: Int), glyphs: GlyphSet, speed: Speed
+    ) -> DashboardState {
+        var state = DashboardState(
+            snapshot: run.snapshot(columns: size.columns), speed: self.speed ?? speed,
+            glyphs: glyphs, columns: size.columns, rows: size.rows)
+        (state.theme, state.keys, state.arrangement) = (theme ?? .terminal, keys, arrangement)
+        return state
     }
 }
 

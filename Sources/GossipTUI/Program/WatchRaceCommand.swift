@@ -6,8 +6,6 @@ import Settings
 struct WatchRaceCommand: FirstWordCommand {
     static let word = "race"
 
-    static let configuration = command(called: FirstWords.name(of: word))
-
     static func command(called name: String) -> CommandConfiguration {
         CommandConfiguration(
             commandName: name,
@@ -51,13 +49,10 @@ struct WatchRaceCommand: FirstWordCommand {
         let configuration = try screen.configuration(readsUsual: true)
         let scenarios = contenders.scenarios
         let names = Race.names(of: scenarios, given: contenders.names)
-        let speed = screen.speed ?? configuration.speed
-        try screen.openDashboard(
-            on: ClusterRun(scenarios[0].forRace), speed: speed ?? .real, configuration
-        ) {
-            $0.begin(with: .race(scenarios, names: names))
+        let run = ClusterRun(scenarios[0].forRace)
+        try screen.openDashboard(on: run, speed: .real, configuration) {
+            $0.begin(with: .race(scenarios, names: names), speed: configuration.speed)
             if let remark = contenders.omission { $0.tell(remark) }
-            if let speed { $0.state.speed = speed }
         }
     }
 }

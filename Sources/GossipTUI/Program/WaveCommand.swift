@@ -5,8 +5,6 @@ import Engine
 struct WaveCommand: FirstWordCommand {
     static let word = "wave"
 
-    static let configuration = command(called: FirstWords.name(of: word))
-
     static func command(called name: String) -> CommandConfiguration {
         CommandConfiguration(
             commandName: name, abstract: "Watch values run through a thousand nodes.",
@@ -20,16 +18,12 @@ struct WaveCommand: FirstWordCommand {
     @OptionGroup(title: "Output without a terminal") var output: PrintOptions
 
     func run() throws {
-        let configuration = try screen.configuration(readsUsual: output.print == nil)
+        var configuration = try screen.configuration(readsUsual: output.print == nil)
+        configuration.arrangement = .projector
         let run = ClusterRun(Opening.wave)
-        let speed = screen.speed ?? configuration.speed ?? .real
-        let isWritten = try output.write(run, speed: speed, screen, configuration) {
-            $0.arrangement = .projector
-        }
-        if isWritten { return }
-        try screen.openDashboard(on: run, speed: speed, configuration) {
-            $0.begin(with: .wave)
-            $0.state.speed = speed
+        if try output.write(run, speed: .real, configuration) { return }
+        try screen.openDashboard(on: run, speed: .real, configuration) {
+            $0.begin(with: .wave, speed: configuration.speed)
         }
     }
 }

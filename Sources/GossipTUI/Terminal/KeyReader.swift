@@ -16,9 +16,7 @@ struct KeyReader {
     ///
     /// Unknown keys are dropped with their whole escape sequence: read as Esc and letters, they
     /// would trigger actions.
-    mutating func keys(
-        in inputs: [CursesScreen.Input], at now: ContinuousClock.Instant
-    ) -> [Key] {
+    mutating func keys(in inputs: [CursesScreen.Input], at now: ContinuousClock.Instant) -> [Key] {
         guard !inputs.isEmpty else { return [] }
         let gap = unfinished.count <= 2 ? Self.longestGap.typed : Self.longestGap.usual
         if let arrival, now - arrival > gap { unfinished = [] }
@@ -36,7 +34,7 @@ struct KeyReader {
                 keys += endPaste()
             } else if pasted != nil {
                 pasted?.append(contentsOf: first.compactMap(\.scalar))
-            } else if let key = Key(first) {
+            } else if let key = Key.key(for: first) {
                 keys.append(key)
             }
         }
@@ -93,6 +91,9 @@ struct KeyReader {
 }
 
 extension CursesScreen.Input {
+    /// The character; nil for a named key.
+    var scalar: Unicode.Scalar? { if case .character(let scalar) = self { scalar } else { nil } }
+
     fileprivate var isPartOfReport: Bool {
         if case .character("0"..."9") = self { true } else { self == .character(";") }
     }
@@ -107,21 +108,15 @@ extension CursesScreen.Input {
 }
 
 extension Key {
-    /// Creates the key for `inputs`, which belong together; nil if it is unknown.
-    init?(_ inputs: ArraySlice<CursesScreen.Input>) {
+    /// Returns the key for `inputs`, which belong together; nil if it is unknown.
+    fileprivate static func key(for inputs: ArraySlice<CursesScreen.Input>) -> Key? {
         let rest = inputs.dropFirst()
-        let key: Key? =
-            if rest.isEmpty {
-                inputs.first.flatMap(Self.key)
-            } else if inputs.first == .mouse {
-                Mouse(report: rest).map(Key.mouse)
-            } else if rest.starts(with: Mouse.start) {
-                Mouse(report: rest.dropFirst(Mouse.start.count)).map(Key.mouse)
-            } else {
-                Self.sequences[String(String.UnicodeScalarView(rest.compactMap(\.scalar)))]
-            }
-        guard let key else { return nil }
-        self = key
+        if rest.isEmpty { return inputs.first.flatMap(key) }
+        if inputs.first == .mouse { return Mouse(report: rest).map(Key.mouse) }
+        if rest.starts(with: Mouse.start) {
+            return Mouse(report: rest.dropFirst(Mouse.start.count)).map(Key.mouse)
+        }
+        return sequences[String(String.UnicodeScalarView(rest.compactMap(\.scalar)))]
     }
 
     private static func key(for input: CursesScreen.Input) -> Key? {
@@ -203,12 +198,5 @@ enum Paste {
 
     private static func inputs(_ text: String) -> [CursesScreen.Input] {
         text.unicodeScalars.map(CursesScreen.Input.character)
-    }
-}
-
-extension CursesScreen.Input {
-    /// The character; nil for a named key.
-    var scalar: Unicode.Scalar? {
-        if case .character(let scalar) = self { scalar } else { nil }
     }
 }

@@ -7,84 +7,58 @@ import Platform
 /// There is one per process. Until it is closed, standard error is held back, and a crash restores
 /// the terminal too. Only `kill -9` leaves it as it is.
 final class Terminal {
-    private(set) var columns: Int
-    private(set) var rows: Int
+    private(set) var size: (columns: Int, rows: Int)
     /// The characters that it can show; others appear as question marks.
     let glyphs: GlyphSet
     private(set) var screen: CursesScreen
     /// The descriptor that delivers signals, one byte each.
-    let signals: Int32
+    private let signals: Int32
     /// The picture on the screen; nil if unknown.
     private var shown: Canvas?
     private var isOpen = true
-    var keyReader = KeyReader()
+    private var keyReader = KeyReader()
 
     /// Opens the terminal.
     ///
     /// - Parameters: `glyphs` is nil to use the environment's; `theme` needs colours, which the
     ///   variable `NO_COLOR` turns off unless `wantsColor`.
-    static func open(
-        glyphs: GlyphSet? = nil, theme: Theme = .terminal, wantsColor: Bool = false
-    ) throws(TerminalError) -> Terminal {
+    init(glyphs: GlyphSet?, theme: Theme, wantsColor: Bool) throws(TerminalError) {
         guard isatty(STDIN_FILENO) == 1 else { throw .notATerminal(stream: "standard input") }
         guard isatty(STDOUT_FILENO) == 1 else { throw .notATerminal(stream: "standard output") }
         guard let typeName = Environment.value(of: "TERM") else { throw .typeNotSet }
         // Always needed, because it sets the encoding for curses.
         let usual = GlyphSet.adoptingEnvironment()
+        self.glyphs = glyphs ?? usual
         let undo = try CursesScreen.undoing(typeName: typeName)
         // Both before curses starts, which would otherwise install its own signal handlers.
         guard unsafe terminal_guard_arm(STDOUT_FILENO, undo, undo.count) == 0 else {
             throw .refused
         }
         let output = terminal_screen_open(STDOUT_FILENO)
-        let signals = terminal_signals_open()
+        signals = terminal_signals_open()
         guard output >= 0, signals >= 0 else { throw .refused }
-        return try Terminal(
-            glyphs: glyphs ?? usual, theme: theme,
-            usesColor: wantsColor || Environment.value(of: "NO_COLOR") == nil, output: output,
-            signals: signals)
-    }
-
-    private init(
-        glyphs: GlyphSet, theme: Theme, usesColor: Bool, output: Int32, signals: Int32
-    ) throws(TerminalError) {
         terminal_guard_enter()
         do throws(TerminalError) {
             screen = try CursesScreen(
-                output: output, sendsUnicode: glyphs != .ascii,
-                usesColor: usesColor, theme: theme)
+                output: output, sendsUnicode: self.glyphs != .ascii,
+                usesColor: wantsColor || Environment.value(of: "NO_COLOR") == nil, theme: theme)
         } catch {
             terminal_guard_leave()
             terminal_signals_close()
             throw error
         }
-        self.glyphs = glyphs
-        self.signals = signals
-        (columns, rows) = screen.size
+        size = screen.size
         adoptSize()
-    }
-
-    /// True if the program gets mouse events, and not the terminal.
-    var usesMouse: Bool {
-        get { screen.reportsMouse }
-        set { screen.reportsMouse = newValue }
-    }
-
-    /// The theme; without colours it looks monochrome.
-    var theme: Theme {
-        get { screen.theme }
-        set {
-            guard newValue != screen.theme else { return }
-            screen.theme = newValue
-            shown = nil
-        }
     }
 
     deinit { close() }
 
-    /// Shows the canvas, clipped to the screen.
-    func present(_ canvas: Canvas) {
+    /// Shows the canvas, clipped to the screen; without colours, any theme looks monochrome. If
+    /// it `usesMouse`, the program gets mouse events, and not the terminal.
+    func present(_ canvas: Canvas, in theme: Theme, usesMouse: Bool) {
         guard isOpen else { return }
+        screen.reportsMouse = usesMouse
+        if theme != screen.theme { (screen.theme, shown) = (theme, nil) }
         if !screen.isRaised { terminal_guard_enter() }
         let isSameSize = shown?.columns == canvas.columns && shown?.rows == canvas.rows
         if !isSameSize {
@@ -111,9 +85,9 @@ final class Terminal {
         guard unsafe ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &window) == 0 else { return false }
         // A serial line reports no size.
         guard window.ws_col > 0, window.ws_row > 0 else { return false }
-        guard (Int(window.ws_col), Int(window.ws_row)) != (columns, rows) else { return false }
+        guard (Int(window.ws_col), Int(window.ws_row)) != size else { return false }
         screen.resize(columns: Int(window.ws_col), rows: Int(window.ws_row))
-        (columns, rows) = screen.size
+        size = screen.size
         shown = nil
         return true
     }
@@ -135,9 +109,7 @@ final class Terminal {
 
     /// Ends the process by a signal, so that the parent process sees the signal.
     static func die(of signal: Int32) -> Never { terminal_signals_die_of(signal) }
-}
 
-extension Terminal {
     /// Returns new events, oldest first, signals before keys. Waits at most `limit`; without end if
     /// nil.
     ///
@@ -147,15 +119,17 @@ extension Terminal {
             pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0),
             pollfd(fd: signals, events: Int16(POLLIN), revents: 0),
         ]
+        // Rounded up, because after a shorter wait the caller would only wait again.
+        let milliseconds = limit.map { Int(max(0, $0 / .milliseconds(1)).rounded(.up)) }
         // A signal interrupts the call, but its byte is in the pipe by then.
-        unsafe poll(&sources, nfds_t(sources.count), limit?.milliseconds ?? -1)
-        var events = takeSignals()
+        unsafe poll(&sources, nfds_t(sources.count), Int32(clamping: milliseconds ?? -1))
+        let events = takeSignals()
         if sources[0].revents & Int16(POLLHUP | POLLERR | POLLNVAL) != 0 {
-            events.append(.terminated(signal: SIGHUP))
-            return events
+            return events + [.terminated(signal: SIGHUP)]
         }
-        if screen.isRaised { events += takeKeys().map(TerminalEvent.key) }
-        return events
+        var inputs: [CursesScreen.Input] = []
+        while screen.isRaised, let input = screen.read() { inputs.append(input) }
+        return events + keyReader.keys(in: inputs, at: .now).map(TerminalEvent.key)
     }
 
     private func takeSignals() -> [TerminalEvent] {
@@ -186,24 +160,10 @@ extension Terminal {
             }
         }
         if hasResumed { events.append(.resumed) }
-        if adoptSize() || hasNewSize { events.append(.resized(columns: columns, rows: rows)) }
+        if adoptSize() || hasNewSize {
+            events.append(.resized(columns: size.columns, rows: size.rows))
+        }
         return events
-    }
-
-    private func takeKeys() -> [Key] {
-        var inputs: [CursesScreen.Input] = []
-        while let input = screen.read() { inputs.append(input) }
-        return keyReader.keys(in: inputs, at: .now)
-    }
-}
-
-extension Duration {
-    /// Whole milliseconds, rounded up, because after a shorter wait the caller would only wait
-    /// again.
-    fileprivate var milliseconds: Int32 {
-        let (seconds, attoseconds) = components
-        let rest = Double(seconds) * 1e3 + Double(attoseconds) / 1e15
-        return Int32(min(max(0, rest.rounded(.up)), Double(Int32.max)))
     }
 }
 
