@@ -47,12 +47,10 @@ extension DashboardState {
     mutating func toggleValue() {
         guard selectedValue == nil else {
             selectedValue = nil
-            notice = "no longer following a value"
-            return
+            return say("no longer following a value")
         }
         guard let value = focus ?? snapshot.recentValues.last?.value else {
-            notice = "no value yet"
-            return
+            return say("no value yet")
         }
         follow(value)
         isValuePinned = false
@@ -62,8 +60,8 @@ extension DashboardState {
     mutating func follow(_ value: ValueID) {
         let newest = snapshot.recentValues.last?.value
         guard value.index <= newest?.index ?? -1 else {
-            notice = newest.map { "no value \(value) yet: the newest is \($0)" } ?? "no value yet"
-            return
+            return say(
+                newest.map { "no value \(value) yet: the newest is \($0)" } ?? "no value yet")
         }
         selectedValue = value
         isValuePinned = true
@@ -73,18 +71,14 @@ extension DashboardState {
 
     mutating func followSlowestValue() {
         guard let slowest = snapshot.figures.slowestValue else {
-            notice = "no value has reached every node yet"
-            return
+            return say("no value has reached every node yet")
         }
         follow(slowest)
     }
 
     /// Follows the value `step` after the current one, or the newest.
     mutating func moveValue(by step: Int) {
-        guard let newest = snapshot.recentValues.last?.value else {
-            notice = "no value yet"
-            return
-        }
+        guard let newest = snapshot.recentValues.last?.value else { return say("no value yet") }
         let wanted = (shownValue?.index).map { $0 + step } ?? newest.index
         follow(ValueID(min(max(0, wanted), newest.index)))
     }

@@ -7,13 +7,9 @@ extension DashboardState {
     mutating func toggleSearch() {
         if front.isSearching {
             front.stop()
-            notice = "the search has stopped; \(keys.label(for: .searchFront)) goes on with it"
-            return
+            return say("the search has stopped; \(keys.label(for: .searchFront)) goes on with it")
         }
-        if let obstacle = FrontPlan.obstacle(for: snapshot.scenario) {
-            notice = obstacle
-            return
-        }
+        if let obstacle = FrontPlan.obstacle(for: snapshot.scenario) { return say(obstacle) }
         front.search(for: snapshot.scenario)
         detail = .tradeOff
         if !ScreenLayout(self).showsDetails { arrangement = .everything }
@@ -59,9 +55,7 @@ extension FrontSearch.Combination {
         wanted.workload.rate = scenario.workload.rate
         wanted.workload.valueSize = scenario.workload.valueSize
         wanted.broadcastProtocol = scenario.broadcastProtocol
-        if Tuning.includes("topology", for: scenario) {
-            wanted.shape = scenario.shape
-        }
+        if Tuning.includes("topology", for: scenario) { wanted.shape = scenario.shape }
         return wanted
     }
 }

@@ -3,7 +3,7 @@ import Engine
 import Files
 import Settings
 
-/// Typed lines.
+/// Typed lines, and the menu, which makes such lines.
 extension DashboardState {
     /// Applies a line of the command line to the screen. Returns the wish that remains for the
     /// clusters; nil if there is none. An error becomes the notice.
@@ -59,46 +59,24 @@ extension DashboardState {
         }
     }
 
-    /// Returns the reason why `commands` would change nothing; nil if they would change something.
-    func futility(of commands: [ClusterCommand]) -> String? {
-        let idle = commands.compactMap(idleNode)
-        if let first = idle.first, idle.count == commands.count {
-            return idle.count == 1
-                ? "\(snapshot.names[first.node]) is not \(first.word)"
-                : "none of these nodes is \(first.word)"
-        }
-        if case .healLinks(let links)? = commands.first,
-            !snapshot.faults.contains(where: { $0.links.map(links.isSame) ?? false })
-        {
-            return snapshot.names.naming("\(links)")
-                + " has no fault to heal; :heal alone ends the faults of all links"
-        }
-        if commands == [.heal], !snapshot.isHealable, race?.rival.isHealable != true {
-            let remedies = [
-                snapshot.faults.contains(where: \.isOfLinks)
-                    ? "faults of the scenario end by themselves" : nil,
-                snapshot.nodeStates.contains(.down) ? ":restart starts nodes that are down" : nil,
-                snapshot.nodeStates.contains(.paused) ? ":resume continues paused nodes" : nil,
-            ]
-            return (["there is nothing to heal"] + remedies.compactMap(\.self))
-                .joined(separator: "; ")
-        }
-        return nil
+    mutating func chooseParameter(_ step: Int) {
+        let all = usefulParameters
+        let place = all.firstIndex(of: parameter) ?? 0
+        parameter = all[min(max(0, place + step), all.count - 1)]
     }
 
-    /// Returns the node that `command` would leave as it is, with the state that it should be in;
-    /// nil if there is none.
-    func idleNode(of command: ClusterCommand) -> (node: NodeID, word: String)? {
-        switch command {
-        case .restart(let node) where !hasNode(node, .down): (node, "down")
-        case .resume(let node) where !hasNode(node, .paused): (node, "paused")
-        default: nil
+    /// Changes the selected parameter to its next or previous value.
+    mutating func changeParameter(_ step: Int) -> Wish? {
+        if let idleness = idleness(of: parameter) {
+            return refuse("\(parameter.label) has no effect now: \(idleness)")
         }
-    }
-
-    /// Returns true if `node` is in this state, in either cluster of a race.
-    private func hasNode(_ node: NodeID, _ state: NodeState) -> Bool {
-        [snapshot, race?.rival].compactMap(\.self).contains { $0.nodeStates[node.index] == state }
+        guard let value = parameter.value(step, after: value(of: parameter)) else {
+            return refuse("\(parameter.label) has no \(step > 0 ? "next" : "previous") value")
+        }
+        let line = parameter.line(setting: value)
+        let effect = run(line)
+        if notice == line { notice = "\(parameter.label): \(parameter.phrase(for: value))" }
+        return effect
     }
 
     /// Returns a note about the fan-outs that are reduced in a smaller cluster; empty if there are
@@ -110,5 +88,41 @@ extension DashboardState {
             return value == setting.value(snapshot.scenario) || value == .absent
                 ? "" : "; \(setting.name) is reduced to \(value.text)"
         }.joined()
+    }
+}
+
+extension NodeNames {
+    /// Returns `line`, in which nodes have their own names, with the names `n0`, `n1` ….
+    ///
+    /// Throws a `ValidationError` if it names a node that does not exist.
+    func numbering(_ line: String) throws -> String {
+        // Names of files are no names of nodes.
+        if list == list.indices.map({ "n\($0)" }) || line.hasPrefix("export") { return line }
+        var unknown: String?
+        let numbered = line.replacing(#/[^ |>,]+/#) { match in
+            let word = String(match.output)
+            if let number = number(word) ?? range(word) { return number }
+            if word.wholeMatch(of: #/n\d+(-n\d+)?/#) != nil { unknown = unknown ?? word }
+            return word
+        }
+        guard let unknown else { return numbered }
+        throw ValidationError(
+            "there is no node '\(unknown)': nodes are called \(list.joined(separator: ", "))")
+    }
+
+    private func number(_ name: some StringProtocol) -> String? {
+        list.firstIndex { $0 == name }.map { "n\($0)" }
+    }
+
+    /// Returns a range such as `a-c`; names may have hyphens themselves.
+    private func range(_ word: String) -> String? {
+        for hyphen in word.indices where word[hyphen] == "-" {
+            if let first = number(word[..<hyphen]),
+                let last = number(word[word.index(after: hyphen)...])
+            {
+                return "\(first)-\(last)"
+            }
+        }
+        return nil
     }
 }

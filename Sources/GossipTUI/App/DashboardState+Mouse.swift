@@ -8,29 +8,47 @@ extension DashboardState {
     /// Returns the wish of the key in the last line that is clicked; nil if there is none.
     func footerWish(at mouse: Mouse) -> Wish? {
         guard mouse.action == .press, [.watching, .menu].contains(mode), notice == nil,
-            lesson == nil,
-            mouse.row == ScreenLayout(self).footerRow
+            lesson == nil, mouse.row == ScreenLayout(self).footerRow
         else { return nil }
         return Footer(bindings: footerBindings, notice: nil)
             .wish(atColumn: mouse.column, of: columns)
     }
 
     /// Handles a mouse event. A click on a node starts a value there, in a race in both clusters. A
-    /// drag from one node to
-    /// another cuts the link between them; a drag across links cuts these.
+    /// drag from one node to another cuts the link between them; a drag across links cuts these.
     mutating func point(_ mouse: Mouse) -> Wish? {
-        switch mode {
-        case .menu: return pointInMenu(mouse)
-        case .partitionMenu: return pointInPartitionMenu(mouse)
-        case .watching, .help, .commandLine: break
+        if mode == .menu {
+            pointInMenu(mouse)
+            return nil
         }
+        if mode == .partitionMenu { return pointInPartitionMenu(mouse) }
         switch mouse.action {
         case .press: return press(mouse)
         case .release: return release(mouse)
-        case .wheelUp, .wheelDown:
-            wheel(mouse, by: mouse.action == .wheelUp ? -3 : 3)
-            return nil
+        case .wheelUp: wheel(mouse, by: -3)
+        case .wheelDown: wheel(mouse, by: 3)
         }
+        return nil
+    }
+
+    /// A click selects a line, or closes the menu if it is outside. The wheel moves the selection.
+    private mutating func pointInMenu(_ mouse: Mouse) {
+        let box = ParameterMenuBox(state: self, in: menuArea)
+        switch mouse.action {
+        case .wheelUp: chooseParameter(-1)
+        case .wheelDown: chooseParameter(1)
+        case .release: break
+        case .press where !box.area.contains(mouse.point): mode = .watching
+        case .press: parameter = box.parameter(at: mouse.point) ?? parameter
+        }
+    }
+
+    /// A click chooses an entry, or closes the menu if it is outside.
+    private mutating func pointInPartitionMenu(_ mouse: Mouse) -> Wish? {
+        guard mouse.action == .press else { return nil }
+        let menu = PartitionMenu(bindings: keys.partitionMenu, in: menuArea)
+        guard menu.area.contains(mouse.point) else { return apply(.close) }
+        return menu.wish(at: mouse.point).flatMap { apply($0) }
     }
 
     private mutating func press(_ mouse: Mouse) -> Wish? {
@@ -42,9 +60,8 @@ extension DashboardState {
         guard node == nil else { return nil }
         if let moment = moment(at: mouse.point) { return seek(to: moment) }
         guard race == nil else { return nil }
-        if let tab = slot(.details).flatMap({
-            TabStrip(frame: $0, state: self).detail(at: mouse.point)
-        }) {
+        let strip = slot(.details).map { TabStrip(frame: $0, state: self) }
+        if let tab = strip?.detail(at: mouse.point) {
             detail = tab
         } else if let value = value(at: mouse.point) {
             follow(value)
@@ -99,9 +116,7 @@ extension DashboardState {
     /// Returns the node whose symbol or name is at this cell or near it; nil if there is none.
     private func node(at point: Point) -> NodeID? {
         pictures.lazy.compactMap { area, layout in
-            layout.node(
-                near: Point(column: point.column - area.column, row: point.row - area.row),
-                reach: Self.reach)
+            layout.node(near: point.relative(to: area), reach: Self.reach)
         }.first
     }
 
@@ -109,15 +124,13 @@ extension DashboardState {
     private var pictures: [(area: Rect, layout: ClusterLayout)] {
         guard let race else { return clusterArea.map { [($0, clusterLayout)] } ?? [] }
         let areas = RaceScreen(state: self, race: race).pictures(in: ScreenLayout(self).body)
-        return zip(areas, [snapshot, race.rival]).map { area, cluster in
+        return zip(areas, snapshots).map { area, cluster in
             (area, ClusterLayout(cluster, columns: area.columns, rows: area.rows))
         }
     }
 
     /// The area of the cluster's picture; nil if there is none.
-    var clusterArea: Rect? {
-        slot(.cluster).map { ClusterPane.pictureArea(in: $0.inner) }
-    }
+    var clusterArea: Rect? { slot(.cluster).map { ClusterPane.pictureArea(in: $0.inner) } }
 
     /// The frame of a pane; nil if it is not on the screen.
     private func slot(_ pane: PaneKind) -> Rect? {
@@ -127,8 +140,7 @@ extension DashboardState {
     /// The places of the nodes in that area.
     var clusterLayout: ClusterLayout {
         let area = clusterArea
-        return ClusterLayout(
-            snapshot, columns: area?.columns ?? columns, rows: area?.rows ?? rows)
+        return ClusterLayout(snapshot, columns: area?.columns ?? columns, rows: area?.rows ?? rows)
     }
 }
 
@@ -142,9 +154,8 @@ extension DashboardState {
             snapshot.neighbors[source.index].contains(destination)
             || snapshot.neighbors[destination.index].contains(source)
         guard isLink else {
-            return refuse(
-                "there is no link between \(snapshot.names[source]) and "
-                    + snapshot.names[destination])
+            let names = snapshot.names
+            return refuse("there is no link between \(names[source]) and \(names[destination])")
         }
         return cutOrHeal([Self.link(source, destination)])
     }
@@ -169,17 +180,13 @@ extension DashboardState {
     func linksCrossed(from start: Point, to end: Point) -> [LinkGroup] {
         guard let area = clusterArea else { return [] }
         let layout = clusterLayout
+        let (start, end) = (start.relative(to: area), end.relative(to: area))
         guard !layout.isGrouped else {
-            let ends = [start, end].map {
-                Point(column: $0.column - area.column, row: $0.row - area.row)
-            }
-            return layout.groupsCrossed(from: ends[0], to: ends[1]).map { one, other in
+            return layout.groupsCrossed(from: start, to: end).map { one, other in
                 LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)
             }
         }
-        let places = layout.positions.map {
-            Point(column: area.column + $0.column, row: area.row + $0.row)
-        }
+        let places = layout.positions
         var links: [LinkGroup] = []
         for (index, destinations) in snapshot.neighbors.enumerated() {
             for destination in destinations where destination.index != index {
@@ -188,9 +195,7 @@ extension DashboardState {
                     && snapshot.neighbors[destination.index].contains(NodeID(index))
                 let link = (places[index], places[destination.index])
                 let isTouched = [start, end].contains { $0 == link.0 || $0 == link.1 }
-                guard !isSecond, !isTouched,
-                    Self.cross((start, end), link)
-                else { continue }
+                guard !isSecond, !isTouched, Self.cross((start, end), link) else { continue }
                 links.append(Self.link(NodeID(index), destination))
             }
         }
@@ -198,18 +203,14 @@ extension DashboardState {
     }
 
     private static func link(_ one: NodeID, _ other: NodeID) -> LinkGroup {
-        LinkGroup(
-            from: .nodes(NodeSet([one])), to: .nodes(NodeSet([other])), isMutual: true)
+        LinkGroup(from: .nodes(NodeSet([one])), to: .nodes(NodeSet([other])), isMutual: true)
     }
 
     /// True if two straight lines cross. Lines on top of each other do not.
     private static func cross(_ one: (Point, Point), _ other: (Point, Point)) -> Bool {
-        let sides = (
-            side(of: other.0, to: one), side(of: other.1, to: one), side(of: one.0, to: other),
-            side(of: one.1, to: other)
-        )
-        return sides.0 * sides.1 <= 0 && sides.2 * sides.3 <= 0
-            && (sides.0 != 0 || sides.1 != 0)
+        let sides = (side(of: other.0, to: one), side(of: other.1, to: one))
+        return sides != (0, 0) && sides.0 * sides.1 <= 0
+            && side(of: one.0, to: other) * side(of: one.1, to: other) <= 0
     }
 
     /// The side of a line on which a point lies: -1, 0 or 1.
@@ -217,5 +218,12 @@ extension DashboardState {
         let across = (way.1.column - way.0.column) * (point.row - way.0.row)
         let down = (way.1.row - way.0.row) * (point.column - way.0.column)
         return (across - down).signum()
+    }
+}
+
+extension Point {
+    /// Returns the same place, counted from the top left corner of `area`.
+    fileprivate func relative(to area: Rect) -> Point {
+        Point(column: column - area.column, row: row - area.row)
     }
 }

@@ -28,14 +28,6 @@ extension DashboardState {
         return .start(scenarios.map { Chapter.Scene(name: "", scenario: $0.forRace) })
     }
 
-    /// Starts the next value of a race at once.
-    mutating func startNextValue() -> Wish? {
-        guard let node = race?.course?.nextOrigin(in: snapshot) else { return nil }
-        return change(
-            by: [.broadcast(at: node)],
-            notice: "the next value starts at \(snapshot.names[node])")
-    }
-
     /// Starts the next value of a race if it is time.
     mutating func startHeat(in clusters: inout Clusters) {
         guard let next = nextHeat, clusters.now >= next, let course = race?.course else { return }

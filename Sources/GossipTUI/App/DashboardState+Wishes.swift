@@ -1,6 +1,108 @@
 import Drawing
 import Engine
 
+/// The meaning of keys, which depends on the part of the screen that receives them.
+extension DashboardState {
+    private static let menuWishes: [Key: Wish] = [
+        .up: .chooseParameter(-1), "k": .chooseParameter(-1), .pageUp: .chooseParameter(-8),
+        .down: .chooseParameter(1), "j": .chooseParameter(1), .pageDown: .chooseParameter(8),
+        .left: .changeParameter(-1), "h": .changeParameter(-1),
+        .right: .changeParameter(1), "l": .changeParameter(1),
+        .enter: .typeParameter, ":": .typeParameter, .escape: .close,
+    ]
+
+    /// The choice among the best combinations, while they are on the screen.
+    private static let frontWishes: [Key: Wish] = [
+        .left: .chooseCombination(-1), .right: .chooseCombination(1), .enter: .runCombination,
+    ]
+
+    /// Returns the wish that `key` stands for at the moment; nil if there is none.
+    func wish(for key: Key) -> Wish? {
+        if case .paste = key, mode != .commandLine, mode != .help || helpSearch == nil {
+            return .refusePaste
+        }
+        if isOpening { return key == .control("c") || key == "q" ? .quit : .play }
+        if mode == .commandLine {
+            switch key {
+            case .escape: return .close
+            case .backspace where commandLine.text.isEmpty: return .close
+            case .enter: return .runLine
+            case .control("c"): return .quit
+            case .mouse: return nil
+            default: return .edit(key)
+            }
+        }
+        if case .mouse(let mouse) = key { return wish(for: mouse) }
+        if let lesson, mode == .watching { return wish(for: key, in: lesson) }
+        let usual = KeyTable.wish(for: key, in: keys.watching)
+        // Only Ctrl-C ends the program while something is open.
+        if mode != .watching, helpSearch == nil, usual == .quit, key != .control("c") {
+            return .close
+        }
+        switch mode {
+        case .menu: return Self.menuWishes[key] ?? usual
+        case .help: return helpWish(for: key, usually: usual)
+        case .partitionMenu: return KeyTable.wish(for: key, in: keys.partitionMenu) ?? usual
+        case .watching, .commandLine:
+            // After the key that cuts in halves, a digit chooses another cut.
+            if awaitsCut, let cut = KeyTable.wish(for: key, in: keys.partitionMenu), cut != .close {
+                return cut
+            }
+            return (isFrontOpen ? Self.frontWishes[key] : nil) ?? usual
+        }
+    }
+
+    private func wish(for mouse: Mouse) -> Wish? {
+        if let lesson, mode == .watching, mouse.action == .press {
+            return LessonScreen(state: self, progress: lesson).key(at: mouse.point)
+                .flatMap { wish(for: $0, in: lesson) }
+        }
+        return footerWish(at: mouse) ?? (mode == .help || lesson != nil ? nil : .point(mouse))
+    }
+
+    private func wish(for key: Key, in lesson: LessonProgress) -> Wish? {
+        let stage = lesson.stage(at: now)
+        switch key {
+        case .right, .enter, " ": return .lessonForward
+        case .left, .backspace: return .lesson(max(0, lesson.index - 1))
+        case .escape, "u": return .takeBack
+        case "R": return .lesson(lesson.index)
+        case "m" where stage == .answered: return .lessonMore
+        case "L": return .lesson(nil)
+        case "q", .control("c"): return .quit
+        case .character(let character) where stage == .asking:
+            let choice = (character.wholeNumberValue ?? 0) - 1
+            return lesson.chapter.choices.indices.contains(choice) ? .answer(choice) : nil
+        default: return nil
+        }
+    }
+
+    private func helpWish(for key: Key, usually usual: Wish?) -> Wish? {
+        switch (key, helpSearch) {
+        case ("/", nil): return .searchHelp("")
+        case (.character(let character), let text?): return .searchHelp("\(text)\(character)")
+        case (.paste(let pasted), let text?):
+            let words = pasted.prefix(100).split(whereSeparator: \.isWhitespace)
+            return .searchHelp(text + words.joined(separator: " "))
+        case (.backspace, let text?):
+            return .searchHelp(text.isEmpty ? nil : String(text.dropLast()))
+        case (.escape, _?): return .searchHelp(nil)
+        default: break
+        }
+        switch (key, usual) {
+        // The arrows always scroll, as the help says.
+        case (.down, _), (_, .select(.down)): return .scrollHelp(1)
+        case (.up, _), (_, .select(.up)): return .scrollHelp(-1)
+        case (.pageDown, _): return .scrollHelp(10)
+        case (.pageUp, _): return .scrollHelp(-10)
+        case (_, .quit), (_, .toggleHelp), (_, .close): return usual
+        // Other wishes would change things hidden by the help.
+        default: return nil
+        }
+    }
+}
+
+/// The effects of wishes on the screen.
 extension DashboardState {
     /// Changes the screen as `wish` asks. Returns the wish that remains for the clusters; nil if
     /// there is none.
@@ -37,8 +139,7 @@ extension DashboardState {
             marksSelection = true
             return point(mouse)
         case .refusePaste:
-            let key = keys.label(for: .type(""))
-            notice = "pasted text is ignored; press \(key) to type a command"
+            notice = "pasted text is ignored; press \(keys.label(for: .type(""))) to type a command"
         case .toggleMouse:
             usesMouse.toggle()
             notice = usesMouse ? "mouse on" : "mouse off: the terminal can select text"
@@ -52,8 +153,7 @@ extension DashboardState {
             notice = "theme: \(self.theme.rawValue)"
         case .glyphs(let glyphs):
             guard hasUnicode else {
-                notice = "this terminal shows only ASCII, or --glyphs ascii is set"
-                break
+                return refuse("this terminal shows only ASCII, or --glyphs ascii is set")
             }
             self.glyphs = glyphs ?? GlyphSet.allCases.element(1, after: self.glyphs)
             notice = "symbols: \(self.glyphs.rawValue)"
@@ -133,12 +233,6 @@ extension DashboardState {
         return nil
     }
 
-    /// Says why nothing happens.
-    mutating func refuse(_ reason: String) -> Wish? {
-        notice = reason
-        return nil
-    }
-
     /// Closes what is open, or leads back to the run before this one.
     private mutating func close() -> Wish? {
         if mode == .watching {
@@ -154,16 +248,6 @@ extension DashboardState {
         mode = .watching
         commandLine.close()
         return nil
-    }
-
-    /// Returns `wish`, or nil and a notice if the run is over.
-    mutating func whileRunning(_ wish: Wish) -> Wish? {
-        if !isOver { return wish }
-        let reason =
-            isFull ? "the limit of \(mostValues) values is reached" : "the run is over"
-        return refuse(
-            "\(reason): \(keys.label(for: .again)) runs it again, "
-                + "\(keys.label(for: .newSeed)) with a new seed")
     }
 
     /// Shows `instant`, which may still lie in the future, and pauses there.
@@ -207,156 +291,5 @@ extension DashboardState {
             "a wave through \(Scenario.wave.nodeCount.grouped) nodes; a cut comes at 6 s, and "
             + "\(keys.label(for: .takeBack)) leads back"
         return .start([Opening.wave])
-    }
-}
-
-/// Changes of the running cluster.
-extension DashboardState {
-    /// Grants a wish to change the cluster.
-    mutating func change(_ wish: Wish) -> Wish? {
-        switch wish {
-        case .nextTopology: return setTopology(offset: 1)
-        case .previousTopology: return setTopology(offset: -1)
-        case .cycleBatchInterval: return cycleBatchInterval()
-        case .toggleCut: return toggleCut()
-        case .cutInHalves:
-            mode = .watching
-            return cutInHalves()
-        case .partition(let kind):
-            mode = .watching
-            guard snapshot.scenario.nodeCount <= kind.largestNodeCount else {
-                return refuse("this cut works with at most \(kind.largestNodeCount) nodes")
-            }
-            return change(by: [.partition(kind)], notice: kind.notice)
-        case .heal:
-            mode = .watching
-            return change(by: [.heal], notice: "healed: all links work again")
-        // Once the user has chosen a node, the next value of a race starts there.
-        case .broadcast(at: nil) where race?.course != nil && !marksSelection:
-            return startNextValue()
-        case .broadcast(let node):
-            (marksSelection, selectedNode) = (true, node ?? selectedNode)
-            return broadcast()
-        case .killOrRestart, .pauseOrResume:
-            marksSelection = true
-            return changeNode(wish)
-        default: return wish
-        }
-    }
-
-    /// Returns the wish for `commands`, with a notice; nil if they are not possible or would change
-    /// nothing, with the reason.
-    mutating func change(by commands: [ClusterCommand], notice: String) -> Wish? {
-        let wish = Wish.commands(commands.filter { idleNode(of: $0) == nil })
-        if let reason = futility(of: commands) ?? objection(to: wish) {
-            self.notice = reason
-            return nil
-        }
-        self.notice = notice
-        return whileRunning(wish)
-    }
-
-    mutating func broadcast() -> Wish? {
-        let name = snapshot.names[selectedNode]
-        let state = snapshot.nodeStates[selectedNode.index]
-        if state == .down { return refuse("\(name) is down: it cannot broadcast") }
-        return change(
-            by: [.broadcast(at: selectedNode)],
-            notice: state == .paused
-                ? "\(name) is paused: the broadcast waits" : "broadcast at \(name)")
-    }
-
-    /// Kills, restarts, pauses or resumes the selected node.
-    private mutating func changeNode(_ wish: Wish) -> Wish? {
-        let node = selectedNode
-        let name = snapshot.names[node]
-        let target = NodeTarget.nodes(.nodes(NodeSet([node])))
-        switch (wish, snapshot.nodeStates[node.index]) {
-        case (.killOrRestart, .down):
-            return change(by: [.restart(node)], notice: "\(name) restarts without any values")
-        case (.killOrRestart, _):
-            return change(
-                by: [.strike(.kill(target))], notice: "\(name) is killed and loses its values")
-        case (_, .running):
-            return change(
-                by: [.strike(.pause(target))], notice: "\(name) is paused: its messages wait")
-        case (_, .paused): return change(by: [.resume(node)], notice: "\(name) resumes")
-        case (_, .down):
-            return refuse("\(name) is down: it cannot be paused")
-        }
-    }
-
-    /// Ends all cuts, or cuts the cluster in halves if there are none.
-    private mutating func toggleCut() -> Wish? {
-        let healing = healingOfPartitions
-        guard !snapshot.blockedLinks.isEmpty, !healing.isEmpty || snapshot.isHealable else {
-            return cutInHalves()
-        }
-        return change(
-            by: healing.isEmpty ? [.heal] : healing,
-            notice: "healed: \(keys.label(for: .toggleCut)) cuts again")
-    }
-
-    /// Cuts the cluster in halves. Replaces other cuts of this kind.
-    private mutating func cutInHalves() -> Wish? {
-        let (one, other) = snapshot.halves
-        guard !other.isEmpty else { return refuse("a single node has no links to cut") }
-        let words =
-            "cut in halves: \(keys.label(for: .toggleCut)) heals, "
-            + "\(keys.label(for: .openPartitionMenu)) has other cuts"
-        let links = LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)
-        if snapshot.faults.contains(.cut(links)) { return refuse(words) }
-        return change(by: healingOfPartitions + [.strike(.cut(links))], notice: words)
-    }
-
-    /// The commands that end the partitions in force.
-    private var healingOfPartitions: [ClusterCommand] {
-        // A random partition has no links by which it could be named.
-        let isRandom = snapshot.faults.contains { if case .partition = $0 { true } else { false } }
-        if isRandom { return [.heal] }
-        return snapshot.faults.compactMap { fault in
-            guard case .cut(let links) = fault, links.isMutual,
-                case (.nodes(let one), .nodes(let other)) = (links.sources, links.destinations),
-                one.complement(nodeCount: snapshot.scenario.nodeCount) == other
-            else { return nil }
-            return .healLinks(links)
-        }
-    }
-
-    /// Switches to the next or the previous topology that allows this many nodes.
-    private mutating func setTopology(offset: Int) -> Wish? {
-        let next = snapshot.scenario.topology(offset: offset)
-        var changed = snapshot
-        changed.scenario.shape = next
-        let remark = changed.ignoresLinks ? ": the nodes do not use its links" : ""
-        return change(
-            by: [.change(.links(of: changed.scenario))], notice: "topology \(next.title)\(remark)")
-    }
-
-    /// Cycles from immediate sending through longer and longer batches.
-    private mutating func cycleBatchInterval() -> Wish? {
-        if let idleness = idleness(of: .batchInterval) {
-            return refuse("batches have no effect: \(idleness)")
-        }
-        let ladder: [TimeSpan] = [20, 50, 100, 200, 500].map { .milliseconds($0) }
-        var next = snapshot.scenario.broadcastProtocol
-        let interval = ladder.first { $0 > next.batching.interval ?? .zero }
-        if case .every(_, let sendsEmpty) = next.batching { sendsEmptyBatches = sendsEmpty }
-        next.batching = interval.map { .every($0, sendsEmpty: sendsEmptyBatches) } ?? .eager
-        return change(
-            by: [.change(.broadcastProtocol(next))],
-            notice: interval.map { "a batch every \($0)" } ?? "values are sent at once")
-    }
-}
-
-extension PartitionKind {
-    /// The effect of the partition, for the notice.
-    fileprivate var notice: String {
-        switch self {
-        case .one: "one random node is cut off"
-        case .minorityThird: "fewer than a third of the nodes are cut off"
-        case .majority: "the cluster is cut in random halves"
-        case .majoritiesRing: "each node reaches a different majority"
-        }
     }
 }

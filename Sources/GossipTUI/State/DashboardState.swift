@@ -158,6 +158,9 @@ extension DashboardState {
     /// True if the run has as many values as memory allows.
     var isFull: Bool { snapshot.valueCount >= mostValues }
 
+    /// The latest snapshot of the cluster, or those of both clusters of a race.
+    var snapshots: [ClusterSnapshot] { race.map { [snapshot, $0.rival] } ?? [snapshot] }
+
     /// The phase of the run; in a race, of the cluster that is behind.
     var phase: RunPhase {
         guard let rival = race?.rival.phase, snapshot.phase == .finished else {

@@ -82,6 +82,16 @@ struct Parameter: Hashable {
 }
 
 extension DashboardState {
+    /// The parameters of these nodes. Programs decide themselves how they spread values.
+    var parameters: [Parameter] {
+        guard realNodes != nil else { return Parameter.allCases }
+        return Parameter.allCases.filter { parameter in
+            !["spreading", "repair"].contains(parameter.group)
+                && !["preset", "durable"].contains(parameter.name)
+                && (snapshot.answers == nil || parameter != .topology)
+        }
+    }
+
     /// The rows of the menu: the parameters that have a meaning now, and the chosen one.
     var usefulParameters: [Parameter] {
         parameters.filter { $0 == parameter || idleness(of: $0) == nil }

@@ -1,0 +1,307 @@
+import Drawing
+import Engine
+
+/// The wishes that become commands for the running cluster.
+extension DashboardState {
+    /// Grants a wish to change the cluster.
+    mutating func change(_ wish: Wish) -> Wish? {
+        switch wish {
+        case .nextTopology: return setTopology(offset: 1)
+        case .previousTopology: return setTopology(offset: -1)
+        case .cycleBatchInterval: return cycleBatchInterval()
+        case .toggleCut: return toggleCut()
+        case .cutInHalves:
+            mode = .watching
+            return cutInHalves()
+        case .partition(let kind):
+            mode = .watching
+            guard snapshot.scenario.nodeCount <= kind.largestNodeCount else {
+                return refuse("this cut works with at most \(kind.largestNodeCount) nodes")
+            }
+            return change(by: [.partition(kind)], notice: kind.notice)
+        case .heal:
+            mode = .watching
+            return change(by: [.heal], notice: "healed: all links work again")
+        // Once the user has chosen a node, the next value of a race starts there.
+        case .broadcast(at: nil) where race?.course != nil && !marksSelection:
+            return startNextValue()
+        case .broadcast(let node):
+            (marksSelection, selectedNode) = (true, node ?? selectedNode)
+            return broadcast()
+        case .killOrRestart, .pauseOrResume:
+            marksSelection = true
+            return changeNode(wish)
+        default: return wish
+        }
+    }
+
+    /// Returns the wish for `commands`, with a notice; nil if they are not possible or would change
+    /// nothing, with the reason.
+    mutating func change(by commands: [ClusterCommand], notice: String) -> Wish? {
+        let wish = Wish.commands(commands.filter { idleNode(of: $0) == nil })
+        if let reason = futility(of: commands) ?? objection(to: wish) { return refuse(reason) }
+        self.notice = notice
+        return whileRunning(wish)
+    }
+
+    mutating func broadcast() -> Wish? {
+        let name = snapshot.names[selectedNode]
+        let state = snapshot.nodeStates[selectedNode.index]
+        if state == .down { return refuse("\(name) is down: it cannot broadcast") }
+        return change(
+            by: [.broadcast(at: selectedNode)],
+            notice: state == .paused
+                ? "\(name) is paused: the broadcast waits" : "broadcast at \(name)")
+    }
+
+    /// Starts the next value of a race at once.
+    mutating func startNextValue() -> Wish? {
+        guard let node = race?.course?.nextOrigin(in: snapshot) else { return nil }
+        return change(
+            by: [.broadcast(at: node)],
+            notice: "the next value starts at \(snapshot.names[node])")
+    }
+
+    /// Kills, restarts, pauses or resumes the selected node.
+    private mutating func changeNode(_ wish: Wish) -> Wish? {
+        let node = selectedNode
+        let name = snapshot.names[node]
+        let target = NodeTarget.nodes(.nodes(NodeSet([node])))
+        switch (wish, snapshot.nodeStates[node.index]) {
+        case (.killOrRestart, .down):
+            return change(by: [.restart(node)], notice: "\(name) restarts without any values")
+        case (.killOrRestart, _):
+            return change(
+                by: [.strike(.kill(target))], notice: "\(name) is killed and loses its values")
+        case (_, .running):
+            return change(
+                by: [.strike(.pause(target))], notice: "\(name) is paused: its messages wait")
+        case (_, .paused): return change(by: [.resume(node)], notice: "\(name) resumes")
+        case (_, .down): return refuse("\(name) is down: it cannot be paused")
+        }
+    }
+
+    /// Ends all cuts, or cuts the cluster in halves if there are none.
+    private mutating func toggleCut() -> Wish? {
+        let healing = healingOfPartitions
+        guard !snapshot.blockedLinks.isEmpty, !healing.isEmpty || snapshot.isHealable else {
+            return cutInHalves()
+        }
+        return change(
+            by: healing.isEmpty ? [.heal] : healing,
+            notice: "healed: \(keys.label(for: .toggleCut)) cuts again")
+    }
+
+    /// Cuts the cluster in halves. Replaces other cuts of this kind.
+    private mutating func cutInHalves() -> Wish? {
+        let (one, other) = snapshot.halves
+        guard !other.isEmpty else { return refuse("a single node has no links to cut") }
+        let words =
+            "cut in halves: \(keys.label(for: .toggleCut)) heals, "
+            + "\(keys.label(for: .openPartitionMenu)) has other cuts"
+        let links = LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)
+        if snapshot.faults.contains(.cut(links)) { return refuse(words) }
+        return change(by: healingOfPartitions + [.strike(.cut(links))], notice: words)
+    }
+
+    /// The commands that end the partitions in force.
+    private var healingOfPartitions: [ClusterCommand] {
+        // A random partition has no links by which it could be named.
+        let isRandom = snapshot.faults.contains { if case .partition = $0 { true } else { false } }
+        if isRandom { return [.heal] }
+        return snapshot.faults.compactMap { fault in
+            guard case .cut(let links) = fault, links.isMutual,
+                case (.nodes(let one), .nodes(let other)) = (links.sources, links.destinations),
+                one.complement(nodeCount: snapshot.scenario.nodeCount) == other
+            else { return nil }
+            return .healLinks(links)
+        }
+    }
+
+    /// Switches to the next or the previous topology that allows this many nodes.
+    private mutating func setTopology(offset: Int) -> Wish? {
+        let next = snapshot.scenario.topology(offset: offset)
+        var changed = snapshot
+        changed.scenario.shape = next
+        let remark = changed.ignoresLinks ? ": the nodes do not use its links" : ""
+        return change(
+            by: [.change(.links(of: changed.scenario))], notice: "topology \(next.title)\(remark)")
+    }
+
+    /// Cycles from immediate sending through longer and longer batches.
+    private mutating func cycleBatchInterval() -> Wish? {
+        if let idleness = idleness(of: .batchInterval) {
+            return refuse("batches have no effect: \(idleness)")
+        }
+        let ladder: [TimeSpan] = [20, 50, 100, 200, 500].map { .milliseconds($0) }
+        var next = snapshot.scenario.broadcastProtocol
+        let interval = ladder.first { $0 > next.batching.interval ?? .zero }
+        if case .every(_, let sendsEmpty) = next.batching { sendsEmptyBatches = sendsEmpty }
+        next.batching = interval.map { .every($0, sendsEmpty: sendsEmptyBatches) } ?? .eager
+        return change(
+            by: [.change(.broadcastProtocol(next))],
+            notice: interval.map { "a batch every \($0)" } ?? "values are sent at once")
+    }
+}
+
+extension PartitionKind {
+    /// The effect of the partition, for the notice.
+    fileprivate var notice: String {
+        switch self {
+        case .one: "one random node is cut off"
+        case .minorityThird: "fewer than a third of the nodes are cut off"
+        case .majority: "the cluster is cut in random halves"
+        case .majoritiesRing: "each node reaches a different majority"
+        }
+    }
+}
+
+/// The wishes that cannot be granted, with the reasons.
+extension DashboardState {
+    /// Returns the reason why `wish` cannot be granted now; nil if it can.
+    func objection(to wish: Wish) -> String? {
+        if case .commands(let commands) = wish {
+            return commands.lazy.compactMap { objection(to: $0.similarWish) }.first
+        }
+        return obstacle(to: wish) ?? (race == nil ? nil : objectionOfRace(to: wish))
+            ?? realNodes.flatMap { objection(of: $0, to: wish) }
+    }
+
+    /// Returns the reason why `wish` never has a meaning for the nodes on the screen; nil if it has
+    /// one.
+    func obstacle(to wish: Wish) -> String? {
+        guard realNodes != nil else {
+            return wish == .stopAtMistake
+                ? "only your own program makes mistakes: 'gossip-tui test' runs it" : nil
+        }
+        let spreadsValues = snapshot.answers == nil
+        switch wish {
+        case .cycleBatchInterval, .searchFront, .runCombination:
+            return "your program decides how it sends values"
+        case .toggleRace, .race, .wave, .lesson:
+            return "this needs a simulated cluster: quit, and start 'gossip-tui'"
+        case .toggleValue, .follow, .slowestValue, .olderValue, .newerValue, .show(.value),
+            .show(.tradeOff):
+            return spreadsValues ? nil : "the nodes of this workload spread no values"
+        case .broadcast:
+            return spreadsValues ? nil : "the clients of this workload do not broadcast"
+        case .nextTopology, .previousTopology:
+            return spreadsValues
+                ? nil : "nodes are told a topology only in the workload broadcast"
+        default: return nil
+        }
+    }
+
+    private func objectionOfRace(to wish: Wish) -> String? {
+        let end = "; \(keys.label(for: .toggleRace)) ends the race"
+        return switch wish {
+        case .nextTopology, .previousTopology, .cycleBatchInterval:
+            "in a race each cluster keeps its topology and protocol\(end)"
+        case .nextDetail, .previousDetail, .show, .arrange(.details), .toggle(.details), .scroll,
+            .log, .searchFront:
+            "a race has no tabs\(end)"
+        default: nil
+        }
+    }
+
+    private func objection(of nodes: RealNodes, to wish: Wish) -> String? {
+        let needsLife =
+            switch wish {
+            case .stopAtMistake, .newSeed, .restart: true
+            default: wish.changesCluster
+            }
+        if nodes.isRecording && needsLife {
+            return "this run is over, and only its recording is shown"
+        }
+        guard wish.changesCluster else { return nil }
+        if nodes.isStarting { return "the nodes are not ready yet" }
+        return isPast
+            ? "real nodes cannot go back: \(keys.label(for: .goLive)) returns to the present" : nil
+    }
+
+    /// Returns the reason why `commands` would change nothing; nil if they would change something.
+    private func futility(of commands: [ClusterCommand]) -> String? {
+        let idle = commands.compactMap(idleNode)
+        if let first = idle.first, idle.count == commands.count {
+            return idle.count == 1
+                ? "\(snapshot.names[first.node]) is not \(first.word)"
+                : "none of these nodes is \(first.word)"
+        }
+        if case .healLinks(let links)? = commands.first,
+            !snapshot.faults.contains(where: { $0.links.map(links.isSame) ?? false })
+        {
+            return snapshot.names.naming("\(links)")
+                + " has no fault to heal; :heal alone ends the faults of all links"
+        }
+        if commands == [.heal], !snapshots.contains(where: \.isHealable) {
+            let remedies = [
+                snapshot.faults.contains(where: \.isOfLinks)
+                    ? "faults of the scenario end by themselves" : nil,
+                snapshot.nodeStates.contains(.down) ? ":restart starts nodes that are down" : nil,
+                snapshot.nodeStates.contains(.paused) ? ":resume continues paused nodes" : nil,
+            ]
+            return (["there is nothing to heal"] + remedies.compactMap(\.self))
+                .joined(separator: "; ")
+        }
+        return nil
+    }
+
+    /// Returns the node that `command` would leave as it is, with the state that it should be in;
+    /// nil if there is none.
+    private func idleNode(of command: ClusterCommand) -> (node: NodeID, word: String)? {
+        // In a race, it is enough if the command changes one of the clusters.
+        let has = { (node: NodeID, state: NodeState) in
+            snapshots.contains { $0.nodeStates[node.index] == state }
+        }
+        return switch command {
+        case .restart(let node) where !has(node, .down): (node, "down")
+        case .resume(let node) where !has(node, .paused): (node, "paused")
+        default: nil
+        }
+    }
+
+    /// Says why nothing happens.
+    mutating func refuse(_ reason: String) -> Wish? {
+        notice = reason
+        return nil
+    }
+
+    /// Shows `text` as the response to a wish.
+    mutating func say(_ text: String) { notice = text }
+
+    /// Returns `wish`, or nil and a notice if the run is over.
+    mutating func whileRunning(_ wish: Wish) -> Wish? {
+        if !isOver { return wish }
+        let reason =
+            isFull ? "the limit of \(mostValues) values is reached" : "the run is over"
+        return refuse(
+            "\(reason): \(keys.label(for: .again)) runs it again, "
+                + "\(keys.label(for: .newSeed)) with a new seed")
+    }
+
+    /// The keys that work at the moment.
+    var usefulBindings: [KeyBinding] {
+        keys.watching.filter { binding in
+            let needsTime = binding.wish == .togglePause || binding.wish.changesCluster
+            return !(isOver && needsTime) && objection(to: binding.wish) == nil
+        }
+    }
+
+    /// The wishes by key that never have a meaning for the nodes on the screen.
+    var idleWishes: [Wish] { keys.watching.map(\.wish).filter { obstacle(to: $0) != nil } }
+
+    /// The tabs that have something to show: without values, there are no paths of them.
+    var tabs: [Detail] { Detail.allCases.filter { obstacle(to: .show($0)) == nil } }
+}
+
+extension ClusterCommand {
+    /// The wish by key that changes the same part of the cluster.
+    fileprivate var similarWish: Wish {
+        switch self {
+        case .broadcast(let node): .broadcast(at: node)
+        case .change(let change) where change.shape != nil: .nextTopology
+        case .change(.broadcastProtocol): .cycleBatchInterval
+        default: .heal
+        }
+    }
+}
