@@ -1,4 +1,6 @@
+import ArgumentParser
 import Engine
+import Settings
 
 /// The panes of the main screen.
 enum PaneKind: CaseIterable, Hashable {
@@ -61,6 +63,27 @@ struct LogFilter: Hashable {
     var words: String {
         let kinds = kinds == Journal.Kind.allCases ? ["all"] : kinds.map(\.word)
         return (kinds + (node.map { ["\($0)"] } ?? [])).joined(separator: " ")
+    }
+}
+
+extension LogFilter {
+    /// Creates the filter from kinds of events and at most one node: `faults losses n3`. Without a
+    /// kind, it shows all.
+    init(words: [String], nodeCount: Int) throws {
+        self.init()
+        var wanted: [Journal.Kind] = []
+        for word in words where word != "all" {
+            if let kind = Journal.Kind.allCases.first(where: { $0.word == word }) {
+                wanted.append(kind)
+            } else if word.first == "n", word.dropFirst().allSatisfy(\.isNumber), node == nil {
+                node = try NodeID(name: word, nodeCount: nodeCount)
+            } else {
+                let names = Journal.Kind.allCases.map(\.word).joined(separator: ", ")
+                throw ValidationError(
+                    "the log has no '\(word)': use all, \(names), and one node such as n3")
+            }
+        }
+        if !wanted.isEmpty { kinds = Journal.Kind.allCases.filter(wanted.contains) }
     }
 }
 

@@ -1,31 +1,27 @@
+import ArgumentParser
 import Engine
+import Settings
 
 /// The speed of the cluster's time, as a multiple of the wall clock's.
 struct Speed: Hashable {
-    /// The index in the list of speeds.
-    private(set) var step: Int
-
-    /// Cluster seconds per thousand wall seconds.
-    private static let thousandths: [Int] = [
-        10, 20, 50, 100, 250, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000,
-        200_000, 500_000, 1_000_000,
-    ]
+    /// Cluster time per wall time, times 1,000.
+    let thousandths: Int
 
     /// All speeds, slowest first.
-    static let all = thousandths.indices.map(Speed.init(step:))
+    static let all = [
+        10, 20, 50, 100, 250, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000,
+        200_000, 500_000, 1_000_000,
+    ].map(Speed.init(thousandths:))
 
     /// Slow enough for the eye to follow one hop of 100 ms.
-    static let opening = Speed(step: 4)
+    static let opening = Speed(thousandths: 250)
     /// The wall clock's speed.
-    static let real = Speed(step: 6)
+    static let real = Speed(thousandths: 1_000)
 
     /// Returns the highest speed at which something of this length takes at least six seconds.
     static func slowMotion(of span: TimeSpan) -> Speed {
         all.last { span >= .milliseconds(6 * Int64($0.thousandths)) } ?? all[0]
     }
-
-    /// Cluster time per wall time, times 1,000.
-    var thousandths: Int { Self.thousandths[step] }
 
     /// True if time goes at least as fast as on the wall clock.
     var isReal: Bool { thousandths >= 1_000 }
@@ -49,17 +45,22 @@ struct Speed: Hashable {
         .microseconds(time.microseconds * Int64(thousandths) / 1_000)
     }
 
-    mutating func goFaster() { step = min(step + 1, Self.thousandths.count - 1) }
+    mutating func goFaster() { self = Self.all.first { $0.thousandths > thousandths } ?? self }
 
-    mutating func goSlower() { step = max(step - 1, 0) }
+    mutating func goSlower() { self = Self.all.last { $0.thousandths < thousandths } ?? self }
 
     /// The multiple as shown: `x0.25`, `x1`, `x100`.
-    var label: String {
-        switch thousandths {
-        case 1_000...: "x\(thousandths / 1_000)"
-        case let small where small % 100 == 0: "x0.\(small / 100)"
-        case let small: "x0.\(small / 10 < 10 ? "0" : "")\(small / 10)"
+    var label: String { "x" + (Double(thousandths) / 1_000).plain }
+}
+
+extension Speed {
+    /// Creates the speed from a multiple of the wall clock's, such as `0.25` or `x100`.
+    init(text: String) throws {
+        guard let speed = Self.all.first(where: { [text, "x\(text)"].contains($0.label) }) else {
+            let labels = Self.all.map(\.label).joined(separator: ", ")
+            throw ValidationError("there is no speed '\(text)': use one of \(labels)")
         }
+        self = speed
     }
 }
 
@@ -82,6 +83,19 @@ enum StepUnit: Hashable {
     /// The longest search for an event, forward or back; nodes that wait for longer most likely
     /// have nothing to send.
     static let longestSearch = TimeSpan.seconds(30)
+
+    /// Creates the unit from `wave`, `event`, `delivery`, `batch`, or a time such as `50ms` or `2`.
+    init(text: String) throws {
+        if let unit = Self.all.first(where: { $0.name == text }) {
+            self = unit
+        } else if let span = TimeSpan(typed: text[...]), span > .zero {
+            self = .time(span)
+        } else {
+            throw ValidationError(
+                "'\(text)' is not a step: write wave, event, delivery, batch, or a time such as "
+                    + "50ms")
+        }
+    }
 
     /// The word for the unit in commands: `wave`, `event`, `100ms`.
     var name: String {

@@ -12,18 +12,21 @@ struct Parameter: Hashable {
     /// The values that the menu steps through, ascending.
     let steps: [String]
     /// True if a change starts the run over.
-    let startsOver: Bool
+    var startsOver = false
 
     static let allCases: [Parameter] = {
         let settings = Setting.all.dropFirst().filter { !$0.steps.isEmpty || $0.name == "seed" }
         // The topology comes first, because most people change it.
         let sorted = settings.sorted { $0.name == "topology" && $1.name != "topology" }
-        let ofScreen = [
-            Parameter("speed", Speed.all.map(\.label), group: "run"),
-            Parameter("theme", Theme.allCases.map(\.rawValue), group: "screen"),
-            Parameter("glyphs", GlyphSet.allCases.map(\.rawValue), group: "screen"),
+        let ofScenario = (sorted + Setting.all.prefix(1)).map {
+            Parameter(
+                name: $0.name, group: $0.group.rawValue, steps: $0.steps, startsOver: !$0.isLive)
+        }
+        return ofScenario + [
+            Parameter(name: "speed", group: "run", steps: Speed.all.map(\.label)),
+            Parameter(name: "theme", group: "screen", steps: Theme.allCases.map(\.rawValue)),
+            Parameter(name: "glyphs", group: "screen", steps: GlyphSet.allCases.map(\.rawValue)),
         ]
-        return (sorted + Setting.all.prefix(1)).map { Parameter($0) } + ofScreen
     }()
 
     /// The row called `name`; the first one if there is none.
@@ -33,20 +36,6 @@ struct Parameter: Hashable {
 
     static let topology = named("topology")
     static let batchInterval = named("batch-interval")
-
-    private init(_ setting: Setting) {
-        name = setting.name
-        group = setting.group.rawValue
-        steps = setting.steps
-        startsOver = !setting.isLive
-    }
-
-    private init(_ name: String, _ steps: [String], group: String) {
-        self.name = name
-        self.group = group
-        self.steps = steps
-        startsOver = false
-    }
 
     /// True if it is either on or off.
     var isFlag: Bool { steps == ["off", "on"] }
@@ -78,6 +67,58 @@ struct Parameter: Hashable {
         if text.hasSuffix("ms") { return Double(text.dropLast(2)) }
         if text.hasSuffix("s") { return Double(text.dropLast()).map { $0 * 1_000 } }
         return Double(text)
+    }
+
+    // MARK: Plain words
+
+    /// The names of settings, where that of the command is not plain.
+    private static let labels = [
+        "node-count": "nodes", "rate": "requests", "rest": "one value at a time",
+        "value-size": "size of a value", "latency": "time over a link",
+        "latency-dist": "that time is", "loss": "lost messages", "round-trip": "round trips",
+        "bandwidth": "a node can send", "link-bandwidth": "a link can carry",
+        "nemesis": "faults at random", "nemesis-interval": "time between faults",
+        "dissemination": "a new value goes", "dissemination-fanout": "random nodes told",
+        "retransmit-mult": "times it is repeated", "graft-after": "ask after",
+        "batch-interval": "collect values for", "send-empty-batches": "send empty batches",
+        "gossip-mode": "random gossip", "gossip-interval": "gossip every",
+        "gossip-fanout": "gossip with", "gossip-clock": "times of gossip",
+        "gossip-relay": "pass gossip on", "durable": "survive a crash",
+        "network": "delivery", "preset": "named scenario", "glyphs": "symbols",
+        "theme": "colours",
+    ]
+
+    /// The name in the menu.
+    var label: String { Self.labels[name] ?? name }
+
+    /// Returns `value`, one of those in the menu, as people say it: `2 a second`, `0 %`.
+    func phrase(for value: String) -> String {
+        switch (name, value) {
+        case ("topology", _): return Shape.named(value)?.title ?? value
+        case ("rate", "0"), ("nemesis", "none"), ("gossip-mode", "none"): return "none"
+        case ("rate", _): return "\(value) a second"
+        case ("rest", "none"): return "no, at random times"
+        case ("rest", _): return "\(value.spaced) apart"
+        case ("latency", _) where Int(value) != nil: return "\(value) ms"
+        case ("loss", _):
+            return Double(value).map { (($0 * 10_000).rounded() / 100).plain + " %" } ?? value
+        case ("batch-interval", "0ms"): return "no time: sent at once"
+        case ("dissemination", "flood"): return "to all neighbours (flood)"
+        case ("dissemination", "none"): return "nowhere by itself"
+        case ("gossip-fanout", "1"), ("dissemination-fanout", "1"): return "1 node"
+        case ("gossip-fanout", _), ("dissemination-fanout", _): return "\(value) nodes"
+        case ("nemesis-interval", _): return "\(value) s"
+        case ("value-size", _) where Int(value) != nil: return "\(value) bytes"
+        case ("bandwidth", "none"), ("link-bandwidth", "none"): return "any amount"
+        default: return value.spaced
+        }
+    }
+}
+
+extension String {
+    /// The text with a blank before the unit of a duration.
+    fileprivate var spaced: String {
+        replacing(/^(\d+)(ms|s)$/) { "\($0.output.1) \($0.output.2)" }
     }
 }
 

@@ -18,11 +18,11 @@ struct TypedCommand: Sendable {
     }
 
     let name: String
-    let kind: Kind
+    var kind = Kind.command
     /// The words that may follow; empty if there is no fixed choice.
     let choices: [String]
     /// An example of the words that may follow; nil if there is none.
-    let example: String?
+    var example: String?
     /// Returns the wish of the words that follow; nil for settings and faults.
     private let wish: @Sendable (_ words: [String], _ scenario: Scenario) throws -> Wish?
 
@@ -61,10 +61,9 @@ struct TypedCommand: Sendable {
         command("value", .toggleValue, example: "124, slowest, or Enter for the newest") {
             $0 == "slowest" ? .slowestValue : .follow(try ValueID(text: $0))
         },
-        TypedCommand(
-            name: "log", kind: .command, choices: ["all"] + Journal.Kind.allCases.map(\.word),
-            example: nil
-        ) { .log(try LogFilter(words: $0, nodeCount: $1.nodeCount)) },
+        TypedCommand(name: "log", choices: ["all"] + Journal.Kind.allCases.map(\.word)) {
+            .log(try LogFilter(words: $0, nodeCount: $1.nodeCount))
+        },
         command("tab", choices: Detail.allCases.map(\.rawValue), example: "load") {
             .show(try choice($0, of: "tab"))
         },
@@ -80,10 +79,9 @@ struct TypedCommand: Sendable {
         command("glyphs", choices: GlyphSet.allCases.map(\.rawValue), example: "blocks") {
             .glyphs(try choice($0, of: "set of symbols"))
         },
-        TypedCommand(
-            name: "race", kind: .command,
-            choices: Shape.all.map(\.name) + NamedScenario.all.map(\.name), example: nil
-        ) { try race(of: $1, against: $0) },
+        TypedCommand(name: "race", choices: Shape.all.map(\.name) + NamedScenario.all.map(\.name)) {
+            try race(of: $1, against: $0)
+        },
         command(
             "broadcast", .broadcast(at: nil), example: "n3, or Enter for the selected node",
             node: Wish.broadcast),
@@ -105,7 +103,7 @@ struct TypedCommand: Sendable {
     private static func fault(
         _ name: String, _ alone: Wish? = nil, choices: [String] = [], example: String? = nil
     ) -> TypedCommand {
-        TypedCommand(name: name, kind: .command, choices: choices, example: example) { words, _ in
+        TypedCommand(name: name, choices: choices, example: example) { words, _ in
             words.isEmpty ? alone : nil
         }
     }
@@ -117,15 +115,11 @@ struct TypedCommand: Sendable {
         read: (@Sendable (String) throws -> Wish)? = nil,
         node: (@Sendable (NodeID) -> Wish)? = nil
     ) -> TypedCommand {
-        TypedCommand(
-            name: name, kind: .command, choices: choices, example: example
-        ) { words, scenario in
+        TypedCommand(name: name, choices: choices, example: example) { words, scenario in
             if words.isEmpty, let alone { return alone }
-            if words.count == 1 {
-                if let read { return try read(words[0]) }
-                if let node {
-                    return node(try NodeID(name: words[0], nodeCount: scenario.nodeCount))
-                }
+            if words.count == 1, let read { return try read(words[0]) }
+            if words.count == 1, let node {
+                return node(try NodeID(name: words[0], nodeCount: scenario.nodeCount))
             }
             let sample = (example ?? "").prefix { $0 != "," }
             throw ValidationError(
@@ -204,8 +198,7 @@ extension TypedCommand {
         try Contenders.checkFairness(
             of: [present, rival], called: ["this cluster", words.joined(separator: " ")])
         let given = isTopology ? [present.shape.name, words[0]] : [nil, isPreset ? words[0] : nil]
-        return .race(
-            [present, rival], names: Race.names(of: [present, rival], given: given))
+        return .race([present, rival], names: Race.names(of: [present, rival], given: given))
     }
 }
 
