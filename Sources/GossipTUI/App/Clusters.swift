@@ -136,12 +136,12 @@ extension DashboardState {
             if clusters.apply(command) { isFork = true }
         }
         answer(commands, after: former, on: &clusters)
-        if isFork { sessionEnd = nil }
-        guard isFork, let notice else { return }
+        guard isFork else { return }
+        sessionEnd = nil
         let outcome =
             clusters.second == nil
             ? "the earlier run stays in the charts" : "later events are gone"
-        self.notice = "\(notice); \(outcome)"
+        notice = notice.map { "\($0); \(outcome)" }
     }
 
     /// Takes the latest snapshot and details from the clusters.
@@ -163,20 +163,10 @@ extension DashboardState {
             details.rivalFormerCut = details.rivalArrivals.map(rival.cut) ?? .none
         }
         timeLine = clusters.timeLine
-        compare()
-        noteLesson()
-    }
-}
-
-extension DashboardState {
-    /// Compares the value in the picture with the same one in the former cluster.
-    private mutating func compare() {
-        guard let formerCluster, let spread = snapshot.spread(of: shownValue) else {
-            comparison = nil
-            return
+        if let origin = snapshot.spread(of: shownValue)?.origin {
+            formerCluster?.compare(with: snapshot.scenario, from: origin)
         }
-        comparison = .of(
-            [snapshot.scenario, formerCluster.scenario], from: spread.origin, known: comparison)
+        noteLesson()
     }
 
     /// Gives the picture to the answer to the latest command, and then to one value after another.

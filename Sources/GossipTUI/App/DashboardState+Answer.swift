@@ -11,8 +11,6 @@ extension DashboardState {
     private enum News {
         /// A value that clients have sent already.
         case known(ValueID)
-        /// A value that the user has just sent.
-        case begun(at: NodeID)
         /// A value that nobody has sent yet.
         case wanted(at: NodeID)
     }
@@ -26,19 +24,22 @@ extension DashboardState {
             !clusters.isOver
         else { return }
         let present = clusters.first.snapshot(columns: columns)
-        compare(present.scenario, with: former)
-        guard let news = news(after: commands, from: former, to: present, clusters) else { return }
-        let isBegun = if case .begun = news { true } else { false }
-        var answer = Answer(
-            start: present.now, formerCount: (isBegun ? former : present).valueCount)
-        switch news {
-        case .known(let value): answer.value = value
-        case .begun(let node): answer.node = node
-        // Judged runs keep their requests, and real nodes have clients of their own.
-        case .wanted where hasOutcome: break
-        case .wanted(let node):
-            _ = clusters.apply(.broadcast(at: node))
-            answer.node = node
+        if let words = present.scenario.words(forFormer: former.scenario) {
+            formerCluster = FormerCluster(words: words, scenario: former.scenario)
+        }
+        var answer = Answer(start: present.now, formerCount: present.valueCount)
+        if case .broadcast(let node)? = commands.last {
+            answer = Answer(start: present.now, formerCount: former.valueCount, node: node)
+        } else {
+            switch news(after: commands, from: former, to: present, clusters) {
+            case nil: return
+            case .known(let value)?: answer.value = value
+            // Judged runs keep their requests, and real nodes have clients of their own.
+            case .wanted? where hasOutcome: break
+            case .wanted(let node)?:
+                _ = clusters.apply(.broadcast(at: node))
+                answer.node = node
+            }
         }
         clusters.settle()
         self.answer = answer
@@ -53,7 +54,6 @@ extension DashboardState {
         after commands: [ClusterCommand], from former: ClusterSnapshot, to present: ClusterSnapshot,
         _ clusters: Clusters
     ) -> News? {
-        if case .broadcast(let node)? = commands.last { return .begun(at: node) }
         if present.blockedLinks != former.blockedLinks {
             let isCut = commands.contains {
                 switch $0 {
@@ -64,22 +64,21 @@ extension DashboardState {
             return isCut
                 ? stoppedNews(in: present) : releasedNews(from: former, to: present, clusters)
         }
-        guard
-            present.scenario.shape != former.scenario.shape
-                || present.scenario.broadcastProtocol != former.scenario.broadcastProtocol
-                || present.scenario.network != former.scenario.network
-        else { return nil }
+        guard present.scenario.words(forFormer: former.scenario) != nil else { return nil }
         let origin = former.spread(of: shownValue)?.origin ?? selectedNode
         return present.running(origin).map(News.wanted)
     }
 
+    /// Returns the value in the picture, and then all from the newest one on.
+    private func candidates(in snapshot: ClusterSnapshot) -> [ValueSpread] {
+        [snapshot.spread(of: focus)].compactMap(\.self) + snapshot.recentValues.reversed()
+    }
+
     /// Returns a value that spreads and that the cut will stop; otherwise one is wanted beside it.
     private func stoppedNews(in snapshot: ClusterSnapshot) -> News? {
-        let candidates =
-            [snapshot.spread(of: focus)].compactMap(\.self) + snapshot.recentValues.reversed()
         // What is about to arrive cannot be stopped any more.
         let soon = snapshot.now + .milliseconds(5)
-        let stopped = candidates.first { spread in
+        let stopped = candidates(in: snapshot).first { spread in
             let audience = snapshot.audience(of: spread)
             return audience.count < snapshot.liveCount && spread.holderCount < audience.count
                 && !snapshot.messages.contains {
@@ -96,40 +95,31 @@ extension DashboardState {
     private func releasedNews(
         from former: ClusterSnapshot, to present: ClusterSnapshot, _ clusters: Clusters
     ) -> News? {
-        let waiting =
-            ([present.spread(of: focus)].compactMap(\.self) + present.recentValues.reversed())
-            .first { $0.holderCount < present.liveCount }
+        let waiting = candidates(in: present).first { $0.holderCount < present.liveCount }
         if let waiting, present.scenario.broadcastProtocol.repairsLosses {
             var future = clusters
             let end = present.now + speed.clusterTime(of: .seconds(1))
             _ = future.goOn(to: Goal(limit: end)) { true }
             let spread = future.first.snapshot(columns: columns).spread(of: waiting.value)
-            if spread.map({ $0.holderCount > waiting.holderCount }) ?? false {
-                return .known(waiting.value)
-            }
+            if spread?.holderCount ?? 0 > waiting.holderCount { return .known(waiting.value) }
         }
         return former.nodeBesideCut.flatMap(present.running).map(News.wanted)
     }
+}
 
-    /// Remembers the cluster before a change that may alter the time of a value.
-    private mutating func compare(_ scenario: Scenario, with former: ClusterSnapshot) {
-        let earlier = former.scenario
-        let words: String
-        if scenario.shape != earlier.shape {
-            words =
-                earlier.shape == .total
-                ? earlier.shape.title : "with the \(earlier.shape.title)"
-        } else if scenario.broadcastProtocol.batching != earlier.broadcastProtocol.batching {
-            let interval = earlier.broadcastProtocol.batching.interval
-            words = interval.map { "with batches every \($0.spaced)" } ?? "without batches"
-        } else if scenario.broadcastProtocol != earlier.broadcastProtocol
-            || scenario.network != earlier.network
-        {
-            words = "before"
-        } else {
-            return
+extension Scenario {
+    /// Returns `earlier` in a few words if it differs in something that may alter the time of a
+    /// value; nil otherwise.
+    fileprivate func words(forFormer earlier: Scenario) -> String? {
+        if shape != earlier.shape {
+            return earlier.shape == .total ? earlier.shape.title : "with the \(earlier.shape.title)"
         }
-        formerCluster = FormerCluster(words: words, scenario: earlier)
+        let batching = earlier.broadcastProtocol.batching
+        if broadcastProtocol.batching != batching {
+            return batching.interval.map { "with batches every \($0.spaced)" } ?? "without batches"
+        }
+        let isSame = broadcastProtocol == earlier.broadcastProtocol && network == earlier.network
+        return isSame ? nil : "before"
     }
 }
 

@@ -55,8 +55,8 @@ extension DashboardState {
         guard let lesson, lesson.isAnswerWanted, lesson.finding == nil,
             snapshot.now.sinceStart >= lesson.chapter.answerTime
         else { return }
-        self.lesson?.finding = lesson.chapter.finding(
-            [snapshot] + [race?.rival].compactMap(\.self))
+        let finding = lesson.chapter.finding(snapshots)
+        self.lesson?.finding = finding
     }
 
     /// The time at which the clock stops, because the lesson asks something; nil if it may go on.

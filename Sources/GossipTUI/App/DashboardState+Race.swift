@@ -37,11 +37,12 @@ extension DashboardState {
 
     /// Takes note of the values of a race, and shows the latest one.
     mutating func followRace(in clusters: Clusters) {
-        guard let race, race.course != nil, let rival = clusters.second else { return }
-        self.race?.course?.follow([snapshot, race.rival]) { side, value in
+        guard race?.course != nil, let rival = clusters.second else { return }
+        let snapshots = snapshots
+        race?.course?.follow(snapshots) { side, value in
             (side == 0 ? clusters.first : rival).arrivals(of: value)
         }
-        if selectedValue == nil { focus = racingValue }
+        if selectedValue == nil { focus = race?.course?.heats.last?.value }
     }
 }
 

@@ -88,8 +88,6 @@ struct DashboardState: Hashable {
     var answer: Answer?
     /// The cluster before its latest change; nil if there was none.
     var formerCluster: FormerCluster?
-    /// The value in the picture in both clusters; nil if there is no former one.
-    var comparison: Comparison?
     /// The actual speed, if the machine cannot keep up with `speed`; nil if it can.
     var heldSpeed: Double?
     var speed: Speed
@@ -144,9 +142,7 @@ struct DashboardState: Hashable {
         // For a square grid this is the middle.
         selectedNode = NodeID(snapshot.scenario.nodeCount / 2)
     }
-}
 
-extension DashboardState {
     /// The memory limit for a run's measurements, in bytes.
     private static let mostBytes = 600_000_000
 
@@ -163,10 +159,7 @@ extension DashboardState {
 
     /// The phase of the run; in a race, of the cluster that is behind.
     var phase: RunPhase {
-        guard let rival = race?.rival.phase, snapshot.phase == .finished else {
-            return snapshot.phase
-        }
-        return rival
+        snapshot.phase == .finished ? race?.rival.phase ?? .finished : snapshot.phase
     }
 
     /// The cluster's time; in a race, of the cluster that is ahead.
@@ -181,10 +174,7 @@ extension DashboardState {
     /// True if no message brings anybody news, in slow motion. Ten pictures a second are enough
     /// then.
     var isCalm: Bool {
-        !speed.isReal && realNodes == nil
-            && ([snapshot] + [race?.rival].compactMap(\.self)).allSatisfy { cluster in
-                !cluster.messages.contains { $0.role != .redundant && $0.fate == .arrives }
-            }
+        !speed.isReal && realNodes == nil && !snapshots.contains { $0.bringsNews() }
     }
 
     /// True if the clusters change without a key.

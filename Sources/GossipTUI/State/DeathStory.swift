@@ -4,38 +4,21 @@ import Engine
 /// The news about a node that may be dead, as the picture shows it: like that of a value, with the
 /// time at which each node heard it. A suspicion is only a pattern, and a death a colour.
 struct DeathStory {
-    /// The latest news about the node.
-    enum Stage {
-        case unnoticed
-        case suspected
-        case dead
-        /// The node has contradicted.
-        case alive
-    }
-
     let news: DeathNews
     let snapshot: ClusterSnapshot
-    let stage: Stage
+    /// The latest news about the node, which is `alive` if it has contradicted; nil if nobody has
+    /// noticed anything.
+    let claim: MemberClaim?
 
     init(_ news: DeathNews, in snapshot: ClusterSnapshot) {
         (self.news, self.snapshot) = (news, snapshot)
         let count = { news.count($0, snapshot.nodeStates) }
         let isContradicted = snapshot.nodeStates[news.node.index] != .down && count(.alive) > 0
-        stage =
-            isContradicted
-            ? .alive : count(.dead) > 0 ? .dead : count(.suspect) > 0 ? .suspected : .unnoticed
+        claim = isContradicted ? .alive : [.dead, .suspect].first { count($0) > 0 }
     }
 
     private var name: String { snapshot.names[news.node] }
-
-    private var claim: MemberClaim? {
-        switch stage {
-        case .unnoticed: nil
-        case .suspected: .suspect
-        case .dead: .dead
-        case .alive: .alive
-        }
-    }
+    private var isDown: Bool { snapshot.nodeStates[news.node.index] == .down }
 
     /// The nodes that have heard the latest news, in the order in which they did.
     private var hearers: [ValueArrivals.Arrival] {
@@ -48,39 +31,30 @@ struct DeathStory {
     }
 
     /// The number of live nodes beside the one that the news is about.
-    private var audience: Int {
-        snapshot.liveCount - (snapshot.nodeStates[news.node.index] == .down ? 0 : 1)
-    }
+    private var audience: Int { snapshot.liveCount - (isDown ? 0 : 1) }
 
     // MARK: Picture
 
     /// The number that stands for the news in the picture, where values have theirs.
     private static let number = ValueID(Int(Int32.max))
 
-    /// Those who have heard the news, as those who hold a value.
-    private var spread: ValueSpread {
+    /// Shows the news in place of a value, without the marks that are about values: those who
+    /// have heard it are its holders.
+    func show(in pane: inout ClusterPane) {
         let hearers = hearers
         var spread = ValueSpread(
             value: Self.number, origin: hearers.first?.node ?? news.node,
             acceptedAt: hearers.first?.at ?? news.start, holders: NodeSet(hearers.map(\.node)))
-        if stage == .suspected { spread.presumedHolders = spread.holders }
-        return spread
-    }
-
-    /// The time at which each node heard the news; nil before the first one has.
-    private var map: NewsMap? {
-        let hearers = hearers
-        guard !hearers.isEmpty else { return nil }
-        return NewsMap(
-            ValueArrivals(of: Self.number, hearers), nodeCount: snapshot.neighbors.count,
-            usual: NewsMap.usualTime(in: snapshot.scenario))
-    }
-
-    /// Shows the news in place of a value, without the marks that are about values.
-    func show(in pane: inout ClusterPane) {
+        if claim == .suspect { spread.presumedHolders = spread.holders }
+        pane.focus = spread
+        pane.news =
+            hearers.isEmpty
+            ? nil
+            : NewsMap(
+                ValueArrivals(of: Self.number, hearers), nodeCount: snapshot.neighbors.count,
+                usual: NewsMap.usualTime(in: snapshot.scenario))
         pane.snapshot.outdatedNodes = NodeSet()
         pane.snapshot.waitingCounts = []
-        (pane.focus, pane.news) = (spread, map)
         (pane.arrivals, pane.followed, pane.formerCut) = (nil, nil, .none)
         if pane.caption != nil { pane.caption = caption }
     }
@@ -91,12 +65,11 @@ struct DeathStory {
     private var caption: StyledText {
         let count = hearers.count
         let share = StyledText.figure("\(count.grouped) of \(audience.grouped)")
-        let isDown = snapshot.nodeStates[news.node.index] == .down
         let isPaused = snapshot.nodeStates[news.node.index] == .paused
-        switch stage {
-        case .unnoticed:
+        switch claim {
+        case nil:
             return .figure(name) + .label(" is \(isDown ? "dead" : "paused"). Nobody has noticed.")
-        case .suspected:
+        case .suspect:
             let truth = isDown ? "" : isPaused ? " It is only paused." : " It lives."
             return share + .label(" nodes suspect ") + .figure(name) + .label(".\(truth)")
         case .dead where isDown:
@@ -116,14 +89,13 @@ struct DeathStory {
     /// The time since the node fell silent, until the latest news has reached everybody.
     func stopwatch(step: TimeSpan) -> Stopwatch {
         let hearers = hearers
-        let isEverywhere = hearers.count >= audience && stage != .suspected
+        let isEverywhere = hearers.count >= audience && claim != .suspect
         let end = isEverywhere ? hearers.last?.at ?? snapshot.now : snapshot.now
         let words =
-            switch stage {
-            case .unnoticed: "nobody misses \(name) yet"
-            case .suspected: "\(name) is suspected"
-            case .dead:
-                isEverywhere ? "all think \(name) dead after" : "\(name) is thought dead"
+            switch claim {
+            case nil: "nobody misses \(name) yet"
+            case .suspect: "\(name) is suspected"
+            case .dead: isEverywhere ? "all think \(name) dead after" : "\(name) is thought dead"
             case .alive: isEverywhere ? "all know that \(name) lives after" : "\(name) contradicts"
             }
         let suspicion = news.alarm.flatMap { $0 > news.start ? $0 : nil }.map {

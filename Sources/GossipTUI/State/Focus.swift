@@ -1,3 +1,4 @@
+import Drawing
 import Engine
 
 /// The choice of the value that the picture of the cluster is about.
@@ -25,8 +26,7 @@ struct Focus {
     /// none yet.
     func following(_ value: ValueID?) -> ValueID? {
         guard let newest = snapshot.recentValues.last else { return nil }
-        guard let value, let spread = snapshot.recentValues.first(where: { $0.value == value })
-        else { return newest.value }
+        guard let value, let spread = snapshot.spread(of: value) else { return newest.value }
         let isDone = spread.holderCount >= snapshot.liveCount
         let lastNews = max(lastArrival ?? spread.acceptedAt, asked ?? .zero)
         let hasTurns = snapshot.scenario.workload.rest != nil
@@ -34,7 +34,8 @@ struct Focus {
         let patience =
             hasTurns
             ? Self.patienceOfClients : mayBeRepaired ? Self.patienceForRepair : Self.patience
-        guard isDone || snapshot.now - lastNews >= patience && isStuck(spread) else { return value }
+        let isStuck = snapshot.now - lastNews >= patience && !snapshot.bringsNews(of: value)
+        guard isDone || isStuck else { return value }
         // The next value begins when this one has had its time, and is seen from its start.
         if hasTurns {
             return snapshot.recentValues.first { $0.value > value && $0.acceptedAt > lastNews }?
@@ -42,11 +43,53 @@ struct Focus {
         }
         return isDone && snapshot.now - lastNews < rest ? value : newest.value
     }
+}
 
-    /// True if no message brings the value to another node.
-    private func isStuck(_ spread: ValueSpread) -> Bool {
-        !snapshot.messages.contains {
-            $0.role != .redundant && $0.fate == .arrives && $0.content.carries(spread.value)
+/// The value by which the cluster answers the user's latest command. A stopwatch runs from the
+/// command until the last node has heard the value.
+struct Answer: Hashable {
+    /// The time of the command.
+    let start: Instant
+    /// The number of values that there were before.
+    let formerCount: Int
+    /// The node at which the value begins; nil for any.
+    var node: NodeID?
+    /// The value; nil until it has begun.
+    var value: ValueID?
+
+    /// The longest time for which the picture waits for the value.
+    private static let patience = TimeSpan.seconds(1)
+
+    /// True if the value is about to begin.
+    func isAwaited(at now: Instant) -> Bool { value == nil && now < start + Self.patience }
+
+    /// Finds the value if it has begun. Returns true if it has just been found.
+    mutating func find(in snapshot: ClusterSnapshot) -> Bool {
+        guard value == nil else { return false }
+        value =
+            snapshot.recentValues.first { spread in
+                spread.value.index >= formerCount && spread.acceptedAt >= start
+                    && node.map { $0 == spread.origin } ?? true
+            }?.value
+        return value != nil
+    }
+}
+
+extension DashboardState {
+    /// The value that the user has asked for while its node has not accepted it yet; nil otherwise.
+    var awaitedValue: ValueSpread? {
+        guard let answer, answer.isAwaited(at: snapshot.now) else { return nil }
+        return ValueSpread(
+            value: ValueID(snapshot.valueCount), origin: answer.node ?? selectedNode,
+            acceptedAt: snapshot.now, holders: NodeSet())
+    }
+}
+
+extension ClusterSnapshot {
+    /// Returns true if a message brings `value` to another node; any value if it is nil.
+    func bringsNews(of value: ValueID? = nil) -> Bool {
+        messages.contains {
+            $0.role != .redundant && $0.fate == .arrives && value.map($0.content.carries) ?? true
         }
     }
 }

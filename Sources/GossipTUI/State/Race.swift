@@ -173,9 +173,6 @@ extension RaceCourse.Heat {
 }
 
 extension DashboardState {
-    /// The value that a race shows, since both clusters have it.
-    var racingValue: ValueID? { race?.course?.heats.last?.value }
-
     /// True if a race shows the figures of its clusters under many requests.
     var showsRaceFigures: Bool { race?.course != nil && arrangement != .projector }
 
@@ -213,15 +210,14 @@ extension DashboardState {
         }
         let rest = min(speed.clusterTime(of: .seconds(4)), .seconds(1))
         if heat.isOver { return speed.commandTime(at: heat.latest + rest) }
-        let clusters = [snapshot, race.rival]
-        let isUnderWay = clusters.contains { cluster in
+        let isUnderWay = snapshots.contains { cluster in
             cluster.messages.contains {
                 $0.role != .redundant && $0.fate != .cut && $0.fate != .lost
                     && $0.content.carries(heat.value)
             }
         }
         return isUnderWay
-            ? nil : speed.commandTime(at: heat.latest + clusters.map(\.patience).reduce(rest, max))
+            ? nil : speed.commandTime(at: heat.latest + snapshots.map(\.patience).reduce(rest, max))
     }
 }
 

@@ -72,11 +72,9 @@ extension DashboardState {
         // In a race, the slower cluster is not late only because it is slower.
         let usual =
             realNodes == nil
-            ? zip([snapshot, race?.rival], both).compactMap { snapshot, arrivals in
-                snapshot.map { snapshot in
-                    let stepCount = arrivals.map { snapshot.stepCount(from: $0.origin) }
-                    return NewsMap.usualTime(in: snapshot.scenario, stepCount: stepCount ?? 0)
-                }
+            ? zip(snapshots, both).map { snapshot, arrivals in
+                let stepCount = arrivals.map { snapshot.stepCount(from: $0.origin) }
+                return NewsMap.usualTime(in: snapshot.scenario, stepCount: stepCount ?? 0)
             }.reduce(.zero, max)
             : NewsMap.usualTime(ofRealNodes: snapshot, both[0])
         return zip(both, both.reversed()).map { arrivals, rival in

@@ -44,8 +44,7 @@ extension DashboardState {
         let isHelped = isEverywhere && !isReleased && isFasterByGossip(time, path)
         return Stopwatch(
             words: "\(name) \(spread.value)\(isHelped ? ", helped by gossip," : "") \(fate)",
-            time: time,
-            isRunning: !isEverywhere && !isStopped,
+            time: time, isRunning: !isEverywhere && !isStopped,
             step: max(.milliseconds(1), pictureSpeed.clusterTime(of: .milliseconds(400))),
             comparison: start > spread.acceptedAt || isStopped ? nil : otherTime)
     }
@@ -58,7 +57,7 @@ extension DashboardState {
                 "slowest so far: \($0.wholeMilliseconds) ms"
             }
         }
-        return comparison?.times[1].map { "\(formerCluster.words): \($0.wholeMilliseconds) ms" }
+        return formerCluster.times[1].map { "\(formerCluster.words): \($0.wholeMilliseconds) ms" }
     }
 
     /// True if a value that took `time` would have taken clearly longer without random gossip, so
@@ -66,9 +65,33 @@ extension DashboardState {
     private func isFasterByGossip(_ time: TimeSpan, _ path: ValueArrivals) -> Bool {
         // With batches, the time also depends on the moment at which a value begins.
         let isEager = snapshot.scenario.broadcastProtocol.batching == .eager
-        guard let usual = comparison?.times[0], time * 20 < usual * (isEager ? 19 : 16) else {
+        guard let usual = formerCluster?.times[0], time * 20 < usual * (isEager ? 19 : 16) else {
             return false
         }
         return path.arrivals.contains { $0.kind.map { $0 != .dissemination } ?? false }
+    }
+}
+
+/// The cluster as it was before its latest change, to compare with.
+struct FormerCluster: Hashable {
+    /// The cluster in a few words: `with the grid`.
+    let words: String
+    let scenario: Scenario
+    /// The times that a value from the same node takes, if it is alone and nothing interferes: in
+    /// the present cluster and in this one. Nil where it does not get everywhere, or is not known.
+    private(set) var times: [TimeSpan?] = [nil, nil]
+    /// The node and the present cluster of these times.
+    private(set) var origin: NodeID?
+    private(set) var present: Scenario?
+
+    /// The largest cluster that is compared. Others would take too long.
+    private static let mostNodes = 2_000
+
+    /// Measures the times of a value from `origin`, unless they are known.
+    mutating func compare(with present: Scenario, from origin: NodeID) {
+        guard origin != self.origin || present != self.present, scenario.nodeCount <= Self.mostNodes
+        else { return }
+        (self.origin, self.present) = (origin, present)
+        times = [present, scenario].map { WatchedRun.undisturbedTime(in: $0, from: origin) }
     }
 }
