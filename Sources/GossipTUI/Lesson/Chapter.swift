@@ -17,6 +17,14 @@ struct Chapter: Sendable {
         static func kill(_ node: NodeID, after time: TimeSpan) -> Cue {
             Cue(time: time, command: .strike(.kill(.nodes(.nodes(NodeSet([node]))))))
         }
+
+        /// Returns the cut between the first `count` columns of a square grid and the others.
+        static func wall(afterColumns count: Int, of side: Int, after time: TimeSpan) -> Cue {
+            let left = NodeSet((0..<side * side).filter { $0 % side < count }.map(NodeID.init))
+            let right = left.complement(nodeCount: side * side)
+            let links = LinkGroup(from: .nodes(left), to: .nodes(right), isMutual: true)
+            return Cue(time: time, command: .strike(.cut(links)))
+        }
     }
 
     /// One cluster of a chapter.
@@ -71,6 +79,16 @@ extension Chapter.Scene {
         scenario.broadcastProtocol.batching = batching
         scenario.broadcastProtocol.antiEntropy = antiEntropy
         self.init(name: name, scenario: scenario, cues: cues)
+    }
+}
+
+extension Scenario {
+    /// Lets values spread by the rule of dissemination that is called `name`, which must exist.
+    mutating func spread(by name: String) {
+        guard let rule = DisseminationRule.all.first(where: { $0.name == name }) else {
+            preconditionFailure("there is no rule of dissemination '\(name)'")
+        }
+        broadcastProtocol.rule = rule
     }
 }
 

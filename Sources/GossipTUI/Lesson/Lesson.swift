@@ -1,3 +1,4 @@
+import ArgumentParser
 import Engine
 import Settings
 
@@ -9,16 +10,16 @@ enum Lesson {
     ]
 
     /// Returns the index of the chapter with this name or number.
-    static func index(of text: String) throws(LessonError) -> Int {
-        let place =
-            Int(text).map { $0 - 1 } ?? chapters.firstIndex { $0.name == text.lowercased() }
-        guard let place, chapters.indices.contains(place) else { throw LessonError(wanted: text) }
-        return place
-    }
-
-    /// Returns the chapter with this name or number.
-    static func chapter(_ text: String) throws(LessonError) -> Chapter {
-        chapters[try index(of: text)]
+    ///
+    /// Throws a `ValidationError` that names all chapters.
+    static func index(of text: String) throws -> Int {
+        let names = chapters.map(\.name)
+        let place = Int(text).map { $0 - 1 } ?? names.firstIndex(of: text.lowercased())
+        if let place, chapters.indices.contains(place) { return place }
+        let guess = text.lowercased().nearest(among: names).map { "; perhaps '\($0)'?" } ?? ":"
+        throw ValidationError(
+            "there is no chapter '\(text.brief)'\(guess) chapters are 1 to \(names.count), or "
+                + names.joined(separator: ", "))
     }
 
     // MARK: Whom to tell
@@ -42,7 +43,7 @@ enum Lesson {
         choices: ["everyone", "only n7", "n7 and its neighbours on the circle"],
         answerTime: .milliseconds(1_500),
         finding: { runs in
-            let holders = runs[0].recentValues.last?.holderCount ?? 0
+            let holders = runs[0].newestHolderCount
             return Chapter.Finding(
                 choice: [25: 0, 1: 1, 3: 2][holders],
                 text: "Everything went through n0, and n0 is down. So nodes have to pass on what "
@@ -54,9 +55,7 @@ enum Lesson {
 
     static let flood = Chapter(
         name: "flood", title: "Everyone tells everyone",
-        scenes: [
-            Chapter.Scene(.total, cues: [.broadcast(at: NodeID(12), after: firstValue)])
-        ],
+        scenes: [Chapter.Scene(.total, cues: [.broadcast(at: NodeID(12), after: firstValue)])],
         watch: "Every node that hears something new tells all the others.",
         questionTime: .milliseconds(390),
         question: "The first 24 messages are about to arrive. How many will there be in the end?",
@@ -166,13 +165,10 @@ enum Lesson {
 
     /// Cuts the two columns on the right off for a while, and gives a value to a node on the left.
     private static func splitGrid(_ antiEntropy: AntiEntropy?) -> Chapter.Scene {
-        let left = NodeSet((0..<25).filter { $0 % 5 < 3 }.map(NodeID.init))
-        let wall = LinkGroup(
-            from: .nodes(left), to: .nodes(left.complement(nodeCount: 25)), isMutual: true)
-        return Chapter.Scene(
+        Chapter.Scene(
             .grid, antiEntropy: antiEntropy,
             cues: [
-                Chapter.Cue(time: .milliseconds(200), command: .strike(.cut(wall))),
+                .wall(afterColumns: 3, of: 5, after: .milliseconds(200)),
                 .broadcast(at: NodeID(11), after: .milliseconds(500)),
                 Chapter.Cue(time: heal, command: .heal),
             ])
@@ -189,7 +185,7 @@ enum Lesson {
         choices: ["yes, at once", "yes, after a while", "no"],
         answerTime: .milliseconds(2_200),
         finding: { runs in
-            let holders = runs[0].recentValues.last?.holderCount ?? 0
+            let holders = runs[0].newestHolderCount
             return Chapter.Finding(
                 choice: holders == 25 ? 1 : 2,
                 text: "\(holders) of 25 nodes know it, and that is the end. Each has told its "
@@ -208,7 +204,7 @@ enum Lesson {
         choices: ["no", "a few nodes of it", "all of it"],
         answerTime: .milliseconds(2_600),
         finding: { runs in
-            let holders = runs[0].recentValues.last?.holderCount ?? 0
+            let holders = runs[0].newestHolderCount
             return Chapter.Finding(
                 choice: holders == 25 ? 2 : holders > 15 ? 1 : 0,
                 text: "Nobody looks for what is missing, but sooner or later someone "
@@ -225,8 +221,7 @@ enum Lesson {
         var scene = Chapter.Scene(
             .star, name: name, rate: rate, batching: .every(interval, sendsEmpty: false),
             cues: cues)
-        scene.scenario.broadcastProtocol.dissemination = .none
-        scene.scenario.broadcastProtocol.scheme = .hub
+        scene.scenario.spread(by: "hub")
         return scene
     }
 
@@ -275,7 +270,7 @@ enum Lesson {
         choices: ["only n3", "n3 and its neighbours on the circle", "everyone who is left"],
         answerTime: .milliseconds(3_000),
         finding: { runs in
-            let holders = runs[0].recentValues.last?.holderCount ?? 0
+            let holders = runs[0].newestHolderCount
             return Chapter.Finding(
                 choice: holders == 24 ? 2 : holders == 1 ? 0 : nil,
                 text: "\(holders) nodes. n0 was silent, so n3 took its place.")
@@ -283,23 +278,53 @@ enum Lesson {
         more: "If n3 were cut off as well, the next one would follow. When n0 returns, it learns "
             + "who speaks now, and compares with that node what both know. Now beat it: F in the "
             + "dashboard finds the best combinations.")
+
+    // MARK: Who is alive
+
+    static let alive = Chapter(
+        name: "alive", title: "Dead, or slow, or am I?",
+        scenes: [watchedPause],
+        speed: .real,
+        watch: "Every second, each node asks another one: are you there? n7 stands still. It is "
+            + "suspected, and after some seconds it counts as dead.",
+        questionTime: .milliseconds(9_000),
+        question: "But n7 was only busy, and goes on now. Will it live again?",
+        choices: ["no, dead is dead", "only for those who ask it", "yes, for everyone"],
+        answerTime: .milliseconds(11_000),
+        finding: { runs in
+            Chapter.Finding(
+                choice: runs[0].buriedCount == 0 ? 2 : 0,
+                text: "It heard of its own death, and contradicted. That is news, too: within a "
+                    + "second all had heard it. From outside, the slow and the dead look the same, "
+                    + "so nodes wait before they say so. That was the last chapter. Now try it "
+                    + "yourself.")
+        },
+        more:
+            "Whoever hears nothing from anybody doubts itself first, and waits longer. Two halves that "
+            + "are apart for 30 s bury each other for good, since nobody asks the dead again. Try it: "
+            + "gossip-tui --preset memberlist-lan, then x, z or p.")
+
+    /// Nodes with the defaults of memberlist. One of them stands still until after the question.
+    private static var watchedPause: Chapter.Scene {
+        var scenario = NamedScenario.named("memberlist-lan") ?? Scenario()
+        scenario.workload.rate = 0
+        scenario.workload.timeLimit = nil
+        let node = NodeID(7)
+        return Chapter.Scene(
+            name: "", scenario: scenario,
+            cues: [
+                Chapter.Cue(
+                    time: .milliseconds(500),
+                    command: .strike(.pause(.nodes(.nodes(NodeSet([node])))))),
+                Chapter.Cue(time: .milliseconds(9_200), command: .resume(node)),
+            ])
+    }
 }
 
 extension ClusterSnapshot {
     /// The longest latency in whole milliseconds: `1,200`.
     fileprivate var latency: String { figures.propagation.maximum?.wholeMilliseconds ?? "?" }
-}
 
-/// There is no chapter with this name or number.
-struct LessonError: Error, Hashable, CustomStringConvertible {
-    let wanted: String
-
-    var description: String {
-        let names = Lesson.chapters.map(\.name)
-        let guess = wanted.lowercased().nearest(among: names)
-        return "there is no chapter '\(wanted.brief)'"
-            + (guess.map { "; perhaps '\($0)'?" } ?? "")
-            + (guess == nil ? ": " : " ")
-            + "chapters are 1 to \(names.count), or \(names.joined(separator: ", "))"
-    }
+    /// The number of nodes that know the newest value.
+    var newestHolderCount: Int { recentValues.last?.holderCount ?? 0 }
 }

@@ -19,12 +19,11 @@ enum Opening {
         var gossiping = scenario.broadcastProtocol
         // So rarely that single sparks can be seen.
         gossiping.antiEntropy = .push(every: .seconds(40), fanout: 1, relays: true)
-        let middle = NodeID(16 * side + 16)
         return Chapter.Scene(
             name: "opening", scenario: scenario,
             cues: [
                 .broadcast(at: middle, after: firstValue),
-                Chapter.Cue(time: split, command: .strike(.cut(wall))),
+                wall(after: split),
                 .broadcast(at: NodeID(13 * side + 6), after: secondValue),
                 Chapter.Cue(time: heal, command: .heal),
                 Chapter.Cue(time: gossip, command: .change(.broadcastProtocol(gossiping))),
@@ -35,28 +34,24 @@ enum Opening {
     static let wave = Chapter.Scene(
         name: "wave", scenario: .wave,
         cues: [
-            .broadcast(at: NodeID(16 * side + 16), after: .milliseconds(300)),
-            Chapter.Cue(time: .seconds(6), command: .strike(.cut(wall))),
+            .broadcast(at: middle, after: .milliseconds(300)),
+            wall(after: .seconds(6)),
             Chapter.Cue(time: .seconds(14), command: .heal),
         ])
 
     /// The number of nodes in a row.
     private static let side = 32
+    private static let middle = NodeID(16 * side + 16)
 
-    /// All links between the columns on the left and those on the right.
-    private static let wall: LinkGroup = {
-        let nodes = (0..<side * side).map(NodeID.init)
-        let left = NodeSet(nodes.filter { $0.index % side < 19 })
-        return LinkGroup(
-            from: .nodes(left), to: .nodes(left.complement(nodeCount: nodes.count)),
-            isMutual: true)
-    }()
+    private static func wall(after time: TimeSpan) -> Chapter.Cue {
+        .wall(afterColumns: 19, of: side, after: time)
+    }
 
     /// Returns the sentence below the picture.
     static func caption(for run: ClusterSnapshot) -> String {
         let now = run.now.sinceStart
         let all = run.neighbors.count
-        let count = run.recentValues.last?.holderCount ?? 0
+        let count = run.newestHolderCount
         let known = "\(count.grouped) \(count == 1 ? "knows" : "know") it."
         let latency = run.figures.propagation.maximum.map { $0.inSeconds.withOneDecimal } ?? ""
         switch now {

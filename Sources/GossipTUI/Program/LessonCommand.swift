@@ -30,7 +30,7 @@ struct LessonCommand: FirstWordCommand {
 
     func validate() throws {
         do {
-            if let chapter { _ = try Lesson.chapter(chapter) }
+            _ = try chapter.map(Lesson.index)
         } catch {
             throw ValidationError("\(error).")
         }

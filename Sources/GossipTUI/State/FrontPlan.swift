@@ -80,59 +80,52 @@ struct FrontPlan: Hashable {
 
     /// Returns the settings of a combination by name: `gossip_interval 100ms, gossip_nodes 3`.
     func name(of scenario: Scenario) -> String {
-        hasOwnNames(scenario)
-            ? scenario.combinationName
-            : values(of: scenario).map { axis, value in "\(axis.title) \(value)" }.joined(
-                separator: ", ")
+        words(for: scenario) { axis, value in "\(axis.title) \(value)" }
     }
 
     /// Returns the settings in few columns: `100ms, 3 nodes, x4`.
     func label(of scenario: Scenario) -> String {
-        hasOwnNames(scenario)
-            ? scenario.combinationName
-            : values(of: scenario).map { axis, value in
-                switch axis.name {
-                case "dissemination-fanout", "gossip-fanout":
-                    "\(value) \(value == "1" ? "node" : "nodes")"
-                case "retransmit-mult": "x\(value)"
-                default: value
-                }
-            }.joined(separator: ", ")
-    }
-
-    /// True if the values need no names, as in `tree4, 50 ms`.
-    private func hasOwnNames(_ scenario: Scenario) -> Bool {
-        isForChallenge || scenario.broadcastProtocol.dissemination == .flood
-    }
-
-    private func values(of scenario: Scenario) -> [(Axis, String)] {
-        axes.compactMap { axis in
-            Setting.named(axis.name).map { (axis, $0.value(scenario).text) }
+        words(for: scenario) { axis, value in
+            if axis.name.hasSuffix("-fanout") { return Int(value)?.of("node") ?? value }
+            return axis.name == "retransmit-mult" ? "x\(value)" : value
         }
+    }
+
+    private func words(for scenario: Scenario, _ phrase: (Axis, String) -> String) -> String {
+        let traits = scenario.broadcastProtocol.traits
+        // A topology and a time need no names: `tree4, 50 ms`.
+        if isForChallenge || traits.ways == .given && traits.tuned.isEmpty {
+            return scenario.combinationName
+        }
+        return axes.compactMap { axis in
+            Setting.named(axis.name).map { phrase(axis, $0.value(scenario).text) }
+        }.joined(separator: ", ")
     }
 }
 
 // MARK: The challenge
 
 extension FrontPlan {
-    private static let batchIntervals = [0, 20, 50, 100, 150, 200, 300, 400, 500, 700, 1_000]
+    private static let batchIntervals: [Int64] = [
+        0, 20, 50, 100, 150, 200, 300, 400, 500, 700, 1_000,
+    ]
 
     /// Every combination of topology and batches, with the challenge's cluster and load.
     static let challenge = FrontPlan(
         subject: Scenario(),
-        scenarios: batchIntervals.flatMap { milliseconds in
-            let ways = Shape.all.map { ($0, Dissemination.flood) } + [(.grid, .direct)]
-            return ways.map { shape, dissemination in
-                var scenario = Scenario()
-                scenario.shape = shape
-                scenario.broadcastProtocol.dissemination = dissemination
-                if milliseconds > 0 {
-                    scenario.broadcastProtocol.batching = .every(
-                        .milliseconds(Int64(milliseconds)), sendsEmpty: false)
-                }
-                scenario.workload.timeLimit = .seconds(10)
-                return scenario
+        scenarios: batchIntervals.flatMap { milliseconds -> [Scenario] in
+            var scenario = Scenario()
+            scenario.workload.timeLimit = .seconds(10)
+            if milliseconds > 0 {
+                scenario.broadcastProtocol.batching = .every(
+                    .milliseconds(milliseconds), sendsEmpty: false)
             }
+            var direct = scenario
+            direct.spread(by: "direct")
+            return Shape.all.map { shape in
+                scenario.shape = shape
+                return scenario
+            } + [direct]
         }, seedCount: 6, axes: [])
 }
 
@@ -140,7 +133,7 @@ extension Scenario {
     /// The topology or the way of sending, and the time between batches: `tree4, 50 ms`.
     var combinationName: String {
         let spreading = broadcastProtocol
-        let way = spreading.dissemination == .flood ? shape.title : spreading.dissemination.name
+        let way = spreading.traits.ways == .given ? shape.title : spreading.rule.name
         return "\(way), \(spreading.batching.interval?.spaced ?? "0 ms")"
     }
 }

@@ -1,3 +1,4 @@
+import ArgumentParser
 import Engine
 import TestSupport
 import Testing
@@ -200,7 +201,7 @@ import Testing
 
     @Test(arguments: ["0", "12", "", "gird", "mesh", "-1"])
     func anUnknownChapterIsAnsweredWithThoseThereAre(_ text: String) {
-        let error = #expect(throws: LessonError.self) { try Lesson.chapter(text) }
+        let error = #expect(throws: ValidationError.self) { try Lesson.chapter(text) }
         let description = error?.description ?? ""
         #expect(description.contains("chapters are 1 to 11, or by-hand, flood, grid"))
         #expect(description.contains("perhaps 'grid'?") == (text == "gird"))
@@ -217,5 +218,11 @@ extension Chapter.Scene {
         }
         run.run(until: .zero + time)
         return run.snapshot(newest: 64)
+    }
+}
+
+extension Lesson {
+    fileprivate static func chapter(_ text: String) throws -> Chapter {
+        chapters[try index(of: text)]
     }
 }
