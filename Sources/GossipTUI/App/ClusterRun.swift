@@ -31,7 +31,8 @@ struct ClusterRun: Sendable {
         if let broadcast = scenario.firstBroadcast { history.apply(broadcast) }
     }
 
-    init(history: RunHistory) { self.history = history }
+    /// Restores a saved session at its end.
+    init(_ session: Session) { history = session.history }
 
     /// Shows real nodes; a recorded run from its start.
     init(_ nodes: RealRun) {
@@ -84,6 +85,13 @@ struct ClusterRun: Sendable {
     /// The folder of a run of real nodes; nil for a simulated cluster.
     var store: String? { nodes?.store }
 
+    /// The session, from which the whole run can be repeated.
+    var session: Session {
+        Session(
+            scenario: history.run.scenario, entries: history.entries, end: history.end,
+            digest: history.live.digest)
+    }
+
     /// The report on everything seen so far.
     var report: RunReport { history.live.report }
 
@@ -94,9 +102,6 @@ struct ClusterRun: Sendable {
     var scenario: Scenario { history.run.currentScenario }
 
     var now: Instant { history.run.now }
-
-    /// The first moment that can be shown.
-    var beginning: Instant { history.beginning.instant }
 
     /// Runs towards `goal`, in slices, while `mayGoOn` returns true. Returns nil if the goal is not
     /// reached yet; otherwise true if its event came, or if it has none.
@@ -142,14 +147,7 @@ struct ClusterRun: Sendable {
 
     /// The next cue not yet applied; nil if there is none or the run is over.
     private var nextCue: Chapter.Cue? {
-        guard !isOver else { return nil }
-        return cues.first { cue in
-            !history.entries.contains { Self.isSame($0, cue) }
-        }
-    }
-
-    private static func isSame(_ entry: RunHistory.Entry, _ cue: Chapter.Cue) -> Bool {
-        entry.moment.instant == cue.instant && entry.command == cue.command
+        isOver ? nil : cues.first { cue in !history.entries.contains(where: cue.isApplied) }
     }
 
     /// True if the user has given a command.
@@ -158,7 +156,7 @@ struct ClusterRun: Sendable {
         return history.entries.contains { entry in
             !(entry.moment.instant == .zero && entry.command == first)
                 && !raceTimes.contains(entry.moment.instant)
-                && !cues.contains { Self.isSame(entry, $0) }
+                && !cues.contains { $0.isApplied(by: entry) }
         }
     }
 
@@ -334,20 +332,5 @@ struct ClusterRun: Sendable {
                 guard case .broadcast = entry.command else { return false }
                 return entry.moment.instant > .zero
             }.map(\.moment.instant), mistakes: nodes?.mistakeTimes ?? [])
-    }
-}
-
-/// Saved sessions.
-extension ClusterRun {
-    /// Restores a saved session at its end.
-    init(_ session: Session) {
-        self.init(history: session.history)
-    }
-
-    /// The session, from which the whole run can be repeated.
-    var session: Session {
-        Session(
-            scenario: history.run.scenario, entries: history.entries, end: history.end,
-            digest: history.live.digest)
     }
 }

@@ -35,11 +35,8 @@ extension DashboardModel {
             state.morph = Morph(from: former.shape, share: 0)
         } else if let start = morphStart {
             let share = (clock.now - start) / Self.morphTime
-            if share >= 1 {
-                (morphStart, state.morph) = (nil, nil)
-            } else {
-                state.morph?.share = share
-            }
+            state.morph?.share = share
+            if share >= 1 { (morphStart, state.morph) = (nil, nil) }
         }
     }
 
@@ -57,15 +54,12 @@ extension DashboardModel {
     /// the meantime.
     mutating func refresh() {
         let isLatest = !state.isPast
-        let former = clusters.now
         let isPaced = clusters.first.isPaced
         if isPaced, let speed = state.speedOfNodes {
-            clusters.first.nodes?.run(
-                atThousandths: speed, stopAtMistake: state.stopsAtMistake)
+            clusters.first.nodes?.run(atThousandths: speed, stopAtMistake: state.stopsAtMistake)
         }
         let mistakes = clusters.first.refresh(
             isFollowing: isPaced || state.playback == .playing && state.speed.isReal)
-        progressOfNodes = max(.zero, clusters.now - former)
         let mistake = ScreenLayout(state).showsVerdict ? nil : mistakes.first
         let hasStopped = clusters.first.nodes?.hasStopped ?? false
         if hasStopped { state.playback = .paused }
@@ -77,20 +71,20 @@ extension DashboardModel {
         }
     }
 
-    mutating func advance(by elapsed: Duration) {
+    /// Lets the time of the clusters go on. `before` is their time before real nodes were heard.
+    mutating func advance(by elapsed: Duration, since before: Instant) {
         if case .heading(let goal) = state.playback { return head(for: goal) }
         if let end = readingEnd, clock.now < end { return }
         if let goal = state.endOfQuiet { return head(for: goal) }
-        let span = TimeSpan.microseconds(
-            elapsed.microseconds * Int64(state.speed.thousandths) / 1_000)
+        let span = state.speed.clusterTime(of: .microseconds(Int64(elapsed / .microseconds(1))))
         if clusters.first.isWithNodes {
-            pace.note(wanted: span, got: progressOfNodes, in: elapsed)
+            pace.note(wanted: span, got: max(.zero, clusters.now - before), in: elapsed)
             state.heldSpeed = clusters.now > .zero && state.speed.isReal ? pace.heldSpeed : nil
             return
         }
         let start = clusters.now
         let readingStop = state.readingStop
-        let stops = [state.lessonStop, state.sessionEnd, readingStop, state.nextHeat]
+        let stops = [state.lesson?.stop, state.sessionEnd, readingStop, state.nextHeat]
         let limit = stops.compactMap(\.self).reduce(start + span, min)
         _ = goOn(to: Goal(limit: limit), within: Self.budget.usual)
         state.startHeat(in: &clusters)
@@ -139,12 +133,5 @@ extension DashboardModel {
         trial.goOn { [clock] in clock.now < deadline }
         state.race?.trials = trial.snapshots
         clusters.trial = trial
-    }
-}
-
-extension Duration {
-    /// In whole microseconds, rounded down.
-    fileprivate var microseconds: Int64 {
-        components.seconds * 1_000_000 + components.attoseconds / 1_000_000_000_000
     }
 }

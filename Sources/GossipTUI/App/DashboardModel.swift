@@ -1,6 +1,5 @@
 import Drawing
 import Engine
-import Files
 import Runs
 
 /// The state of the screen with the clusters behind it: everything that reacts to keys and to time.
@@ -48,8 +47,6 @@ struct DashboardModel: Sendable {
     /// The text for the clipboard after this turn; nil if there is none.
     var copiedText: String?
     var pace = PaceMeter()
-    /// The progress of real nodes since the last turn.
-    var progressOfNodes = TimeSpan.zero
     /// Files written earlier, which may be overwritten.
     var exportedFiles: Set<String> = []
     /// Turns the pages of a lesson that plays itself; nil if the user does.
@@ -112,8 +109,11 @@ struct DashboardModel: Sendable {
             if let end = noticeEnd, clock.now >= end {
                 (state.notice, state.awaitsCut, noticeEnd) = (nil, false, nil)
             }
+            let before = clusters.now
             refresh()
-            if wasMoving && state.isMoving { advance(by: min(input.elapsed, Self.longestFrame)) }
+            if wasMoving && state.isMoving {
+                advance(by: min(input.elapsed, Self.longestFrame), since: before)
+            }
             measureRace()
             look()
             turnPage(at: clock.now)
@@ -193,7 +193,7 @@ extension DashboardModel {
 
     private mutating func seek(to instant: Instant) {
         clusters.seek(to: instant)
-        let beginning = clusters.first.beginning
+        let beginning = clusters.first.history.beginning.instant
         guard instant < beginning else { return }
         state.notice =
             "events before \(beginning.briefClock) are only in the log, which --replay shows after "
@@ -231,7 +231,7 @@ extension DashboardModel {
         let (size, front) = ((state.columns, state.rows), state.front)
         (clusters, state) = place
         (state.mode, state.awaitsCut) = (.watching, false)
-        state.commandLine.close()
+        state.commandLine.begin()
         ((state.columns, state.rows), state.front) = (size, front)
         state.notice = "back to your cluster"
     }
@@ -277,9 +277,8 @@ extension DashboardModel {
     /// Shows and copies the command that repeats the run.
     private mutating func share() {
         if state.shortest.shownRun == nil { state.reachRoundTime(of: &clusters) }
-        do throws(SystemFailure) {
-            let known = state.shortest.shownRun?.command
-            let command = if let known { known } else { try clusters.first.command() }
+        do {
+            let command = try state.shortest.shownRun?.command ?? clusters.first.command()
             copiedText = command
             tell(command, for: Self.longNoticeTime)
         } catch {

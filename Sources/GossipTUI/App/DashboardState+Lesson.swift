@@ -28,27 +28,19 @@ extension DashboardState {
         return nil
     }
 
-    /// Lets the run answer the question.
-    mutating func answer(_ choice: Int?) {
-        lesson?.choice = choice
-        lesson?.isAnswerWanted = true
-    }
-
     /// Goes to the question, then to the answer, then to the next chapter.
     mutating func lessonForward() -> Wish? {
         guard let lesson else { return nil }
+        let chapter = lesson.chapter
         switch lesson.stage(at: now) {
-        case .watching: return .goOn(goal(at: lesson.chapter.questionTime))
-        case .asking:
-            answer(nil)
-            return nil
-        case .answering: return .goOn(goal(at: lesson.chapter.answerTime))
+        case .watching: return .goOn(Goal(limit: .zero + chapter.questionTime, isPlayedOn: true))
+        case .asking: self.lesson?.answer(nil)
+        case .answering: return .goOn(Goal(limit: .zero + chapter.answerTime, isPlayedOn: true))
         case .answered:
-            return lesson.index + 1 < Lesson.chapters.count ? start(chapter: lesson.index + 1) : nil
+            if lesson.index + 1 < Lesson.chapters.count { return start(chapter: lesson.index + 1) }
         }
+        return nil
     }
-
-    private func goal(at time: TimeSpan) -> Goal { Goal(limit: .zero + time, isPlayedOn: true) }
 
     /// Takes the answer from the run when it has one.
     mutating func noteLesson() {
@@ -58,9 +50,6 @@ extension DashboardState {
         let finding = lesson.chapter.finding(snapshots)
         self.lesson?.finding = finding
     }
-
-    /// The time at which the clock stops, because the lesson asks something; nil if it may go on.
-    var lessonStop: Instant? { lesson?.stop }
 
     /// True if the lesson waits for an answer.
     var isAsking: Bool { lesson?.stage(at: now) == .asking }

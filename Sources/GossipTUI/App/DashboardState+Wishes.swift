@@ -183,7 +183,7 @@ extension DashboardState {
         case .chooseCombination(let step): front.choose(step)
         case .runCombination: return runCombination()
         case .findShortest: return findShortest()
-        case .answer(let choice): answer(choice)
+        case .answer(let choice): lesson?.answer(choice)
         case .lessonForward: return lessonForward()
         case .lessonMore: lesson?.showsMore.toggle()
         default: return wish.changesCluster ? change(wish) : move(wish)
@@ -246,7 +246,7 @@ extension DashboardState {
             }
         }
         mode = .watching
-        commandLine.close()
+        commandLine.begin()
         return nil
     }
 

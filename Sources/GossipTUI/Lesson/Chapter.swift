@@ -10,6 +10,10 @@ struct Chapter: Sendable {
 
         var instant: Instant { .zero + time }
 
+        func isApplied(by entry: RunHistory.Entry) -> Bool {
+            entry.moment.instant == instant && entry.command == command
+        }
+
         static func broadcast(at node: NodeID, after time: TimeSpan) -> Cue {
             Cue(time: time, command: .broadcast(at: node))
         }
@@ -117,6 +121,9 @@ struct LessonProgress: Hashable {
     var showsMore = false
 
     var chapter: Chapter { Lesson.chapters[index] }
+
+    /// Takes the user's choice, or none, and lets the run answer the question.
+    mutating func answer(_ choice: Int?) { (self.choice, isAnswerWanted) = (choice, true) }
 
     func stage(at now: Instant) -> Stage {
         if finding != nil { return .answered }

@@ -54,18 +54,13 @@ struct CommandLine: Hashable {
         if !line.isEmpty && history.last != line {
             history = history.suffix(Self.longestHistory - 1) + [line]
         }
-        close()
+        begin()
         return line
     }
 
     /// Starts a new line with `text`.
-    mutating func begin(with text: String) {
-        close()
+    mutating func begin(with text: String = "") {
         set(text)
-    }
-
-    mutating func close() {
-        set("")
         place = history.count
         draft = ""
     }

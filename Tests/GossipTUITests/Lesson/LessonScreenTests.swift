@@ -20,7 +20,7 @@ import Testing
 
         /// Plays for this time, unless the lesson stops the clock.
         mutating func play(_ span: TimeSpan) {
-            player.play(to: min(player.now + span, state.lessonStop ?? .distantFuture))
+            player.play(to: min(player.now + span, state.lesson?.stop ?? .distantFuture))
         }
 
         var stage: LessonProgress.Stage? { state.lesson?.stage(at: state.now) }

@@ -4,8 +4,17 @@ import Engine
 import Files
 import Settings
 
-/// The options for output without a terminal.
+/// Output without a terminal: the screen at one moment, or a recording up to it.
 struct PrintOptions: ParsableArguments {
+    enum Format: String, CaseIterable, ExpressibleByArgument {
+        case text
+        case svg
+        /// A moving SVG from the start.
+        case animation
+        /// A recording from the start.
+        case cast
+    }
+
     @Option(
         parsing: .unconditional,
         help: ArgumentHelp(
@@ -28,7 +37,7 @@ struct PrintOptions: ParsableArguments {
                 An animation is a moving svg, and a cast a recording for asciinema, both from the start.
                 """,
             valueName: "format"))
-    var format: Printout.Format?
+    var format: Format?
 
     func validate() throws {
         if at != nil && print == nil {
@@ -61,40 +70,25 @@ struct PrintOptions: ParsableArguments {
             showing: start, size: (size.columns, size.rows),
             glyphs: configuration.glyphs ?? .braille, speed: speed)
         prepare(&state)
-        let printout = Printout(format: format ?? .text, state: state)
-        try StandardOutput.writeData(printout.text(of: run, since: start))
+        try StandardOutput.writeData(text(of: run, since: start, in: state))
         return true
     }
-}
-
-/// The output of `--print`: the screen at one moment, or a recording up to it.
-struct Printout {
-    enum Format: String, CaseIterable, ExpressibleByArgument {
-        case text
-        case svg
-        /// A moving SVG from the start.
-        case animation
-        /// A recording from the start.
-        case cast
-    }
-
-    let format: Format
-    /// The screen without a cluster.
-    let state: DashboardState
 
     /// Frames per second of a recording, and of an animation.
     private static let castRate: Int64 = 15
     private static let animationRate: Int64 = 10
 
     /// Returns a picture of `run`, or a recording from `start` to `run`, without the last line
-    /// break.
-    func text(of run: ClusterRun, since start: ClusterRun) -> String {
-        switch format {
-        case .text: return screenFollowing(run).text
-        case .svg: return ScreenSVG(screenFollowing(run), in: state.theme).text
+    /// break. `state` is the screen without a cluster.
+    private func text(of run: ClusterRun, since start: ClusterRun, in state: DashboardState)
+        -> String
+    {
+        switch format ?? .text {
+        case .text: return state.screen(following: run).text
+        case .svg: return ScreenSVG(state.screen(following: run), in: state.theme).text
         case .animation:
             var picture: ScreenSVG?
-            forEachScreen(from: start, to: run, rate: Self.animationRate) { screen, time in
+            state.forEachScreen(from: start, to: run, rate: Self.animationRate) { screen, time in
                 picture?.add(screen, in: state.theme, at: time)
                 picture = picture ?? ScreenSVG(screen, in: state.theme, at: time)
             }
@@ -102,21 +96,23 @@ struct Printout {
         case .cast:
             var encoder = Asciicast()
             var lines: [String] = []
-            forEachScreen(from: start, to: run, rate: Self.castRate) { screen, time in
+            state.forEachScreen(from: start, to: run, rate: Self.castRate) { screen, time in
                 lines += encoder.lines(showing: screen, in: state.theme, at: time)
             }
             return lines.joined(separator: "\n")
         }
     }
+}
 
+extension DashboardState {
     /// The largest cluster in which the picture chooses its value as on a terminal. Others would
     /// take too long.
     private static let largestFollowed = 2_000
 
     /// Returns the screen with `run` as it is on a terminal, where the picture has followed one
     /// value for a while, and does not begin with the newest.
-    private func screenFollowing(_ run: ClusterRun) -> Canvas {
-        var state = state
+    fileprivate func screen(following run: ClusterRun) -> Canvas {
+        var state = self
         if run.scenario.nodeCount <= Self.largestFollowed {
             var earlier = run
             for quarter in (1...10).reversed() {
@@ -124,33 +120,30 @@ struct Printout {
                 state.look(at: Clusters(earlier))
             }
         }
-        return Self.screen(of: run, in: &state)
+        state.look(at: Clusters(run))
+        return render(state)
     }
 
     /// Calls `body` with each screen from `start` to `last`, at `rate` frames a second, and with
     /// its time in seconds.
-    private func forEachScreen(
+    fileprivate func forEachScreen(
         from start: ClusterRun, to last: ClusterRun, rate: Int64,
         _ body: (_ screen: Canvas, _ time: Double) -> Void
     ) {
         let end = last.now
         var run = start
-        var state = state
+        var state = self
         var frame: Int64 = 0
         var now = Instant.zero
         repeat {
             let elapsed = frame * 1_000_000 / rate
-            now = min(end, .zero + .microseconds(elapsed * Int64(state.speed.thousandths) / 1_000))
+            now = min(end, .zero + speed.clusterTime(of: .microseconds(elapsed)))
             if now < end { run.advance(to: now) }
-            body(Self.screen(of: now < end ? run : last, in: &state), Double(elapsed) / 1e6)
+            // The state keeps the value in focus from frame to frame.
+            state.look(at: Clusters(now < end ? run : last))
+            body(render(state), Double(elapsed) / 1e6)
             frame += 1
         } while now < end
-    }
-
-    /// Returns the screen with `run`. The state keeps the value in focus from frame to frame.
-    private static func screen(of run: ClusterRun, in state: inout DashboardState) -> Canvas {
-        state.look(at: Clusters(run))
-        return render(state)
     }
 }
 
