@@ -58,12 +58,12 @@ struct ClusterRun: Sendable {
     /// True if the screen shows the present of nodes that run at its speed.
     var isWithNodes: Bool { isPaced && history.isLive }
 
-    /// Lets real nodes run from their present to `goal`. Returns nil until they are there; then
+    /// Lets real nodes run from their present to `waypoint`. Returns nil until they are there; then
     /// true, or false if its event did not come.
-    mutating func letNodesRun(to goal: Goal) -> Bool? {
+    mutating func letNodesRun(to waypoint: Waypoint) -> Bool? {
         let rest = waveSpan
-        guard let isReached = nodes?.run(to: goal, rest: rest) else { return nil }
-        if isReached && goal.milestone == .wave { noteStep(from: goal.start ?? now) }
+        guard let isReached = nodes?.run(to: waypoint, rest: rest) else { return nil }
+        if isReached && waypoint.milestone == .wave { noteStep(from: waypoint.start ?? now) }
         return isReached
     }
 
@@ -103,16 +103,16 @@ struct ClusterRun: Sendable {
 
     var now: Instant { history.run.now }
 
-    /// Runs towards `goal`, in slices, while `mayGoOn` returns true. Returns nil if the goal is not
+    /// Runs towards `waypoint`, in slices, while `mayGoOn` returns true. Returns nil if it is not
     /// reached yet; otherwise true if its event came, or if it has none.
-    mutating func goOn(to goal: Goal, while mayGoOn: (_ now: Instant) -> Bool) -> Bool? {
+    mutating func goOn(to waypoint: Waypoint, while mayGoOn: (_ now: Instant) -> Bool) -> Bool? {
         // Nobody knows what real nodes will do next.
-        let end = nodes == nil ? goal.limit : min(goal.limit, history.end.instant)
+        let end = nodes == nil ? waypoint.limit : min(waypoint.limit, history.end.instant)
         while now < end && !isOver {
             let limit = min(end, now + slice)
-            if let milestone = goal.milestone {
+            if let milestone = waypoint.milestone {
                 if step(to: milestone, until: limit) {
-                    if milestone == .wave { noteStep(from: goal.start ?? now) }
+                    if milestone == .wave { noteStep(from: waypoint.start ?? now) }
                     return true
                 }
             } else {
@@ -125,8 +125,8 @@ struct ClusterRun: Sendable {
             slice = min(Self.slices.upperBound, slice * 2)
         }
         // The nodes take the rest of the way.
-        if isPaced && now < goal.limit { return nil }
-        return goal.milestone == nil
+        if isPaced && now < waypoint.limit { return nil }
+        return waypoint.milestone == nil
     }
 
     /// The cluster's time between two calls of `mayGoOn`; short if much happens in it.

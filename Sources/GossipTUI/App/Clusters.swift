@@ -33,15 +33,15 @@ struct Clusters: Sendable {
     }
 
     /// Like `ClusterRun.goOn`; events are those of the first cluster while it runs.
-    mutating func goOn(to goal: Goal, while mayGoOn: () -> Bool) -> Bool? {
+    mutating func goOn(to waypoint: Waypoint, while mayGoOn: () -> Bool) -> Bool? {
         var other = second.take()
         defer { second = other }
-        let isReached = first.goOn(to: goal) { now in
+        let isReached = first.goOn(to: waypoint) { now in
             other?.advance(to: now)
             return mayGoOn()
         }
         if first.isOver, other?.isOver == false {
-            return other?.goOn(to: goal) { _ in mayGoOn() }
+            return other?.goOn(to: waypoint) { _ in mayGoOn() }
         }
         other?.advance(to: first.now)
         return isReached
@@ -122,7 +122,7 @@ extension DashboardState {
     /// Lets running clusters go on to a time with few digits, as commands that are shared need it.
     func reachRoundTime(of clusters: inout Clusters) {
         guard playback == .playing && realNodes == nil else { return }
-        _ = clusters.goOn(to: Goal(limit: speed.commandTime(at: clusters.now))) { true }
+        _ = clusters.goOn(to: Waypoint(limit: speed.commandTime(at: clusters.now))) { true }
     }
 
     /// Applies `commands` to the clusters, and lets a value show their effect.

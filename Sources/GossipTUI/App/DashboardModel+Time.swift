@@ -73,9 +73,9 @@ extension DashboardModel {
 
     /// Lets the time of the clusters go on. `before` is their time before real nodes were heard.
     mutating func advance(by elapsed: Duration, since before: Instant) {
-        if case .heading(let goal) = state.playback { return head(for: goal) }
+        if case .heading(let waypoint) = state.playback { return head(for: waypoint) }
         if let end = readingEnd, clock.now < end { return }
-        if let goal = state.endOfQuiet { return head(for: goal) }
+        if let waypoint = state.endOfQuiet { return head(for: waypoint) }
         let span = state.speed.clusterTime(of: .microseconds(Int64(elapsed / .microseconds(1))))
         if clusters.first.isWithNodes {
             pace.note(wanted: span, got: max(.zero, clusters.now - before), in: elapsed)
@@ -86,7 +86,7 @@ extension DashboardModel {
         let readingStop = state.readingStop
         let stops = [state.lesson?.stop, state.sessionEnd, readingStop, state.nextHeat]
         let limit = stops.compactMap(\.self).reduce(start + span, min)
-        _ = goOn(to: Goal(limit: limit), within: Self.budget.usual)
+        _ = goOn(to: Waypoint(limit: limit), within: Self.budget.usual)
         state.startHeat(in: &clusters)
         if let end = state.sessionEnd, clusters.now >= end {
             (state.sessionEnd, state.playback) = (nil, .paused)
@@ -104,25 +104,25 @@ extension DashboardModel {
         state.heldSpeed = pace.heldSpeed
     }
 
-    /// Runs towards `goal` for a part of a frame, and continues in the next frame if necessary.
-    mutating func head(for goal: Goal) {
+    /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.
+    mutating func head(for waypoint: Waypoint) {
         let isReached =
             clusters.first.isWithNodes
-            ? clusters.first.letNodesRun(to: goal) : goOn(to: goal, within: headingBudget)
+            ? clusters.first.letNodesRun(to: waypoint) : goOn(to: waypoint, within: headingBudget)
         guard let isReached else {
-            state.playback = .heading(goal)
+            state.playback = .heading(waypoint)
             return
         }
-        state.playback = goal.isPlayedOn ? .playing : .paused
-        if !isReached, let event = goal.milestone?.eventName {
+        state.playback = waypoint.isPlayedOn ? .playing : .paused
+        if !isReached, let event = waypoint.milestone?.eventName {
             tell("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
         }
     }
 
     /// Like `Clusters.goOn`, for at most `budget` of wall time.
-    private mutating func goOn(to goal: Goal, within budget: Duration) -> Bool? {
+    private mutating func goOn(to waypoint: Waypoint, within budget: Duration) -> Bool? {
         let deadline = clock.now + budget
-        return clusters.goOn(to: goal) { [clock] in clock.now < deadline }
+        return clusters.goOn(to: waypoint) { [clock] in clock.now < deadline }
     }
 
     /// Goes on measuring the figures of a race while they are on the screen.

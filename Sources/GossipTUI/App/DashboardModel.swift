@@ -28,7 +28,7 @@ struct DashboardModel: Sendable {
     let clock = ContinuousClock()
     /// The time between frames.
     let frame: Duration
-    /// The time that the simulation may take in a frame on the way to a goal.
+    /// The time that the simulation may take in a frame on the way to a waypoint.
     var headingBudget = Duration.milliseconds(30)
     var clusters: Clusters
     var state: DashboardState
@@ -172,13 +172,13 @@ extension DashboardModel {
         case .findShortest: showShortest()
         case .close: clusters.first.hideEarlierRun()
         case .seek(let instant): seek(to: instant)
-        case .step(let unit?): head(for: unit.goal(from: clusters.now))
+        case .step(let unit?): head(for: unit.waypoint(from: clusters.now))
         case .stepBack(let unit?):
             if !clusters.stepBack(unit) { state.notice = "no \(unit.name) in the 30 s before" }
-        case .goOn(let goal):
+        case .goOn(let waypoint):
             // The known part needs no time.
             clusters.seek(to: .distantFuture)
-            head(for: goal)
+            head(for: waypoint)
         case .commands(let commands): state.change(&clusters, by: commands)
         case .restart(let scenario): clusters = Clusters(clusters.first.restarted(as: scenario))
         case .start(let scenes):

@@ -99,7 +99,7 @@ extension DashboardState {
         if let waiting, present.scenario.broadcastProtocol.repairsLosses {
             var future = clusters
             let end = present.now + speed.clusterTime(of: .seconds(1))
-            _ = future.goOn(to: Goal(limit: end)) { true }
+            _ = future.goOn(to: Waypoint(limit: end)) { true }
             let spread = future.first.snapshot(columns: columns).spread(of: waiting.value)
             if spread?.holderCount ?? 0 > waiting.holderCount { return .known(waiting.value) }
         }

@@ -33,9 +33,10 @@ extension DashboardState {
         guard let lesson else { return nil }
         let chapter = lesson.chapter
         switch lesson.stage(at: now) {
-        case .watching: return .goOn(Goal(limit: .zero + chapter.questionTime, isPlayedOn: true))
+        case .watching:
+            return .goOn(Waypoint(limit: .zero + chapter.questionTime, isPlayedOn: true))
         case .asking: self.lesson?.answer(nil)
-        case .answering: return .goOn(Goal(limit: .zero + chapter.answerTime, isPlayedOn: true))
+        case .answering: return .goOn(Waypoint(limit: .zero + chapter.answerTime, isPlayedOn: true))
         case .answered:
             if lesson.index + 1 < Lesson.chapters.count { return start(chapter: lesson.index + 1) }
         }
@@ -47,8 +48,8 @@ extension DashboardState {
         guard let lesson, lesson.isAnswerWanted, lesson.finding == nil,
             snapshot.now.sinceStart >= lesson.chapter.answerTime
         else { return }
-        let finding = lesson.chapter.finding(snapshots)
-        self.lesson?.finding = finding
+        let solution = lesson.chapter.solve(snapshots)
+        self.lesson?.finding = solution
     }
 
     /// True if the lesson waits for an answer.

@@ -254,7 +254,7 @@ extension DashboardState {
     mutating func seek(to instant: Instant) -> Wish? {
         playback = .paused
         guard instant > timeLine.end else { return .seek(max(.zero, instant)) }
-        return whileRunning(.goOn(Goal(limit: instant)))
+        return whileRunning(.goOn(Waypoint(limit: instant)))
     }
 
     // MARK: Other runs

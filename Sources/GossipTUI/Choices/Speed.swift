@@ -111,21 +111,23 @@ enum StepUnit: Hashable {
         if case .time = self { nil } else { self == .wave ? "wave of messages" : name }
     }
 
-    /// Returns the goal of a step from `instant`.
-    func goal(from instant: Instant) -> Goal {
-        if case .time(let span) = self { return Goal(limit: instant + span) }
-        return Goal(milestone: self, limit: instant + Self.longestSearch, start: instant)
+    /// Returns the waypoint of a step from `instant`.
+    func waypoint(from instant: Instant) -> Waypoint {
+        if case .time(let span) = self { return Waypoint(limit: instant + span) }
+        return Waypoint(milestone: self, limit: instant + Self.longestSearch, start: instant)
     }
 }
 
 /// The end of a step, or of a seek beyond the latest moment; reaching it may take several frames.
-struct Goal: Hashable {
+struct Waypoint: Hashable {
     /// The event that ends it; nil if only the limit does.
     var milestone: StepUnit?
     /// The latest possible end.
     let limit: Instant
-    /// The time at which the step began; nil for other goals.
+    /// The time at which the step began; nil for other waypoints.
     var start: Instant?
-    /// True if the run keeps playing after the goal.
+    /// True if the run keeps playing after the waypoint.
     var isPlayedOn = false
 }
+
+typealias Goal = Waypoint

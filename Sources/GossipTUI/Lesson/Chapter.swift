@@ -41,7 +41,7 @@ struct Chapter: Sendable {
     }
 
     /// The answer of a run to the question.
-    struct Finding: Hashable {
+    struct Solution: Hashable {
         /// The index of the right choice; nil if none fits the run.
         let choice: Int?
         /// One to three sentences with figures of the run.
@@ -64,7 +64,7 @@ struct Chapter: Sendable {
     /// The time at which the run has answered.
     let answerTime: TimeSpan
     /// Returns the answer from one snapshot per scene, each at `answerTime` or later.
-    let finding: @Sendable ([ClusterSnapshot]) -> Finding
+    let solve: @Sendable ([ClusterSnapshot]) -> Solution
     /// For those who want to know more.
     let more: String
 }
@@ -116,7 +116,7 @@ struct LessonProgress: Hashable {
     /// True if the user has chosen, or does not want to.
     var isAnswerWanted = false
     /// The answer; nil before the run has given it.
-    var finding: Chapter.Finding?
+    var finding: Chapter.Solution?
     /// True if the text for those who want to know more is open.
     var showsMore = false
 

@@ -42,9 +42,9 @@ enum Lesson {
         question: "Now n0 breaks down, and n7 gets the next value. Who will know it?",
         choices: ["everyone", "only n7", "n7 and its neighbours on the circle"],
         answerTime: .milliseconds(1_500),
-        finding: { runs in
+        solve: { runs in
             let holders = runs[0].newestHolderCount
-            return Chapter.Finding(
+            return Chapter.Solution(
                 choice: [25: 0, 1: 1, 3: 2][holders],
                 text: "Everything went through n0, and n0 is down. So nodes have to pass on what "
                     + "they hear.")
@@ -61,9 +61,9 @@ enum Lesson {
         question: "The first 24 messages are about to arrive. How many will there be in the end?",
         choices: ["24", "about 100", "more than 500"],
         answerTime: .milliseconds(700),
-        finding: { runs in
+        solve: { runs in
             let sent = runs[0].figures.traffic.serverSendCount
-            return Chapter.Finding(
+            return Chapter.Solution(
                 choice: sent == 24 ? 0 : sent > 500 ? 2 : sent < 150 ? 1 : nil,
                 text:
                     "\(sent.grouped) messages for a single value. Each of the 24 told 23 others, which "
@@ -80,9 +80,9 @@ enum Lesson {
         question: "When will n24 know the value, in the opposite corner?",
         choices: ["after 200 ms", "after 800 ms", "after 2,400 ms"],
         answerTime: .milliseconds(1_150),
-        finding: { runs in
+        solve: { runs in
             let latency = runs[0].latency
-            return Chapter.Finding(
+            return Chapter.Solution(
                 choice: ["200", "800", "2,400"].firstIndex(of: latency),
                 text: "It is eight steps from corner to corner, \(latency) ms. And it took "
                     + "\(runs[0].figures.traffic.serverSendCount) messages. Everyone to everyone was 576."
@@ -99,10 +99,10 @@ enum Lesson {
         question: "The grid took 800 ms. What about the ring?",
         choices: ["faster, with fewer messages", "slower, but with fewer messages", "the same"],
         answerTime: .milliseconds(1_550),
-        finding: { runs in
+        solve: { runs in
             let sent = runs[0].figures.traffic.serverSendCount
             let milliseconds = runs[0].figures.propagation.maximum?.inMilliseconds ?? 0
-            return Chapter.Finding(
+            return Chapter.Solution(
                 choice: sent < 56 ? milliseconds < 800 ? 0 : 1 : nil,
                 text:
                     "It took \(runs[0].latency) ms and \(sent) messages. Fewer links save "
@@ -119,9 +119,9 @@ enum Lesson {
         question: "After 200 ms, 7 nodes know it. When do all 25?",
         choices: ["after 400 ms", "after 800 ms", "after 1,200 ms"],
         answerTime: .milliseconds(1_000),
-        finding: { runs in
+        solve: { runs in
             let latency = runs[0].latency
-            return Chapter.Finding(
+            return Chapter.Solution(
                 choice: ["400", "800", "1,200"].firstIndex(of: latency),
                 text:
                     "With two links each, about twice as many nodes know it after every step: "
@@ -148,10 +148,10 @@ enum Lesson {
         question: "How many messages do they save?",
         choices: ["hardly any", "about a quarter", "more than half"],
         answerTime: .seconds(4),
-        finding: { runs in
+        solve: { runs in
             let costs = runs.map { $0.figures.traffic.messagesPerOperation ?? 0 }
             let saved = costs[0] > 0 ? 1 - costs[1] / costs[0] : 0
-            return Chapter.Finding(
+            return Chapter.Solution(
                 choice: saved > 0.5 ? 2 : saved > 0.15 && saved < 0.4 ? 1 : saved < 0.1 ? 0 : nil,
                 text: "\(costs[1].withOneDecimal) messages per operation instead of "
                     + "\(costs[0].withOneDecimal). In return, values take up to "
@@ -184,9 +184,9 @@ enum Lesson {
         question: "In a moment all links work again. Will the right side get the value?",
         choices: ["yes, at once", "yes, after a while", "no"],
         answerTime: .milliseconds(2_200),
-        finding: { runs in
+        solve: { runs in
             let holders = runs[0].newestHolderCount
-            return Chapter.Finding(
+            return Chapter.Solution(
                 choice: holders == 25 ? 1 : 2,
                 text: "\(holders) of 25 nodes know it, and that is the end. Each has told its "
                     + "neighbours once, and nobody notices that messages were lost.")
@@ -203,9 +203,9 @@ enum Lesson {
         question: "In a moment all links work again. Will the right side get the value?",
         choices: ["no", "a few nodes of it", "all of it"],
         answerTime: .milliseconds(2_600),
-        finding: { runs in
+        solve: { runs in
             let holders = runs[0].newestHolderCount
-            return Chapter.Finding(
+            return Chapter.Solution(
                 choice: holders == 25 ? 2 : holders > 15 ? 1 : 0,
                 text: "Nobody looks for what is missing, but sooner or later someone "
                     + "who knows it talks to someone who does not.")
@@ -240,9 +240,9 @@ enum Lesson {
         question: "The left side needs about 9 messages per operation. And the right one?",
         choices: ["about 8", "about 4", "about 1"],
         answerTime: .seconds(6),
-        finding: { runs in
+        solve: { runs in
             let costs = runs.map { $0.figures.traffic.messagesPerOperation ?? 0 }
-            return Chapter.Finding(
+            return Chapter.Solution(
                 choice: costs[1] < 2 ? 2 : costs[1] < 5 ? 1 : 0,
                 text: "\(costs[1].withOneDecimal) instead of \(costs[0].withOneDecimal). A message "
                     + "brings the news of many, and nobody hears the same twice. Values take up to "
@@ -269,9 +269,9 @@ enum Lesson {
         question: "Now n0 breaks down, and n3 gets the next value. Who will know it?",
         choices: ["only n3", "n3 and its neighbours on the circle", "everyone who is left"],
         answerTime: .milliseconds(3_000),
-        finding: { runs in
+        solve: { runs in
             let holders = runs[0].newestHolderCount
-            return Chapter.Finding(
+            return Chapter.Solution(
                 choice: holders == 24 ? 2 : holders == 1 ? 0 : nil,
                 text: "\(holders) nodes. n0 was silent, so n3 took its place.")
         },
@@ -291,8 +291,8 @@ enum Lesson {
         question: "But n7 was only busy, and goes on now. Will it live again?",
         choices: ["no, dead is dead", "only for those who ask it", "yes, for everyone"],
         answerTime: .milliseconds(11_000),
-        finding: { runs in
-            Chapter.Finding(
+        solve: { runs in
+            Chapter.Solution(
                 choice: runs[0].buriedCount == 0 ? 2 : 0,
                 text: "It heard of its own death, and contradicted. That is news, too: within a "
                     + "second all had heard it. From outside, the slow and the dead look the same, "

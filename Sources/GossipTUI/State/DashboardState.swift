@@ -15,8 +15,8 @@ struct DashboardState: Hashable {
     enum Playback: Hashable {
         case playing
         case paused
-        /// Running as fast as possible to the goal of a step or a seek.
-        case heading(Goal)
+        /// Running as fast as possible to the waypoint of a step or a seek.
+        case heading(Waypoint)
     }
 
     var snapshot: ClusterSnapshot

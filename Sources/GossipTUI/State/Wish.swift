@@ -83,8 +83,8 @@ enum Wish: Hashable {
     case seek(Instant)
     /// Goes to the latest moment, and continues.
     case goLive
-    /// Runs to the goal as fast as possible.
-    case goOn(Goal)
+    /// Runs to the waypoint as fast as possible.
+    case goOn(Waypoint)
 
     // MARK: The cluster
 

@@ -14,7 +14,7 @@ struct AnswerTests {
         (scenario.shape, scenario.nodeCount) = (topology, nodeCount)
         var player = Player(scenario)
         player.clusters.startValue(at: NodeID(0))
-        _ = player.clusters.goOn(to: Goal(limit: .zero + .seconds(6))) { true }
+        _ = player.clusters.goOn(to: Waypoint(limit: .zero + .seconds(6))) { true }
         player.state.look(at: player.clusters)
         let ages = (0..<nodeCount).compactMap { player.state.newsMaps[0]?.age(at: $0) }
         #expect(ages.count * 4 > nodeCount * 3 && ages.allSatisfy((0..<6).contains), "\(ages)")

@@ -113,12 +113,12 @@ struct ClusterRunTests {
 extension ClusterRun {
     /// Runs one step as the dashboard does, and returns true if its event came.
     mutating func step(_ unit: StepUnit) -> Bool {
-        goOn(to: unit.goal(from: now)) { _ in true } ?? false
+        goOn(to: unit.waypoint(from: now)) { _ in true } ?? false
     }
 
     /// Runs for `span`, while `mayGoOn` returns true.
     mutating func advance(by span: TimeSpan, while mayGoOn: (Instant) -> Bool = { _ in true }) {
-        _ = goOn(to: Goal(limit: now + span), while: mayGoOn)
+        _ = goOn(to: Waypoint(limit: now + span), while: mayGoOn)
     }
 }
 

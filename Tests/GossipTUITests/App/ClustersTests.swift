@@ -21,7 +21,7 @@ import Testing
     @Test(arguments: [(0, 4), (4, 0), (3, 3)] as [(Int64, Int64)])
     func bothRunToTheirEnd(first: Int64, second: Int64) throws {
         var clusters = race(recovery: first, second)
-        let isReached = clusters.goOn(to: Goal(limit: .zero + .seconds(60))) { true }
+        let isReached = clusters.goOn(to: Waypoint(limit: .zero + .seconds(60))) { true }
         #expect(isReached == true && clusters.isOver)
         let runs = [clusters.first, try #require(clusters.second)]
         for run in runs {
@@ -36,10 +36,10 @@ import Testing
         var clusters = race(recovery: 2, 2)
         var state = DashboardState(snapshot: Scene.quiet(), columns: 120, rows: 40)
         state.speed = try #require(Speed.all.last)
-        _ = clusters.goOn(to: Goal(limit: .zero + .seconds(1))) { true }
+        _ = clusters.goOn(to: Waypoint(limit: .zero + .seconds(1))) { true }
         state.look(at: clusters)
         #expect(state.focus == nil && state.newsMaps[0] == nil)
-        _ = clusters.goOn(to: Goal(limit: .zero + .seconds(60))) { true }
+        _ = clusters.goOn(to: Waypoint(limit: .zero + .seconds(60))) { true }
         state.look(at: clusters)
         #expect(state.focus != nil && state.newsMaps[0] != nil)
     }
@@ -47,7 +47,7 @@ import Testing
     @Test func neitherIsFarAheadWhenTimeIsUp() throws {
         var clusters = race(recovery: 3, 3)
         for _ in 0..<40 {
-            let isReached = clusters.goOn(to: Goal(limit: .zero + .seconds(60))) { false }
+            let isReached = clusters.goOn(to: Waypoint(limit: .zero + .seconds(60))) { false }
             #expect(isReached == nil)
             #expect(clusters.second?.now == clusters.first.now)
         }
@@ -57,7 +57,7 @@ import Testing
     @Test func stepsBackGoByTheOneThatRanOn() throws {
         for recoveries in [(0, 4), (4, 0)] as [(Int64, Int64)] {
             var clusters = race(recovery: recoveries.0, recoveries.1)
-            _ = clusters.goOn(to: Goal(limit: .zero + .seconds(60))) { true }
+            _ = clusters.goOn(to: Waypoint(limit: .zero + .seconds(60))) { true }
             let end = clusters.now
             let wentBack = clusters.stepBack(.time(.seconds(1)))
             #expect(wentBack && clusters.now == end - .seconds(1))
@@ -75,7 +75,7 @@ import Testing
         other.network.latency.meanMilliseconds = 300
         other.network.delivery = .ideal
         clusters = Clusters(clusters.first, against: ClusterRun(other))
-        _ = clusters.goOn(to: Goal(limit: .zero + .seconds(1))) { true }
+        _ = clusters.goOn(to: Waypoint(limit: .zero + .seconds(1))) { true }
         var network = clusters.first.scenario.network
         network.loss = 0.2
         let isFork = clusters.apply(.change(.network(network)))

@@ -48,7 +48,7 @@ struct Player {
 
     /// Lets time pass up to `instant`.
     mutating func play(to instant: Instant) {
-        _ = model.clusters.goOn(to: Goal(limit: instant)) { true }
+        _ = model.clusters.goOn(to: Waypoint(limit: instant)) { true }
         model.look()
     }
 

@@ -26,7 +26,7 @@ struct RaceCourseTests {
             for _ in 0..<20_000 {
                 if isDone(state) { return }
                 let end = min(player.now + .milliseconds(10), state.nextHeat ?? .distantFuture)
-                _ = player.model.clusters.goOn(to: Goal(limit: end)) { true }
+                _ = player.model.clusters.goOn(to: Waypoint(limit: end)) { true }
                 player.model.state.startHeat(in: &player.model.clusters)
                 player.model.look()
             }

@@ -54,7 +54,7 @@ struct ShortCommandTests {
             run.advance(to: run.now + .microseconds(Int64(luck.integer(below: 900_000))))
             // Single steps end between two events of the same instant.
             for _ in 0..<luck.integer(below: 4) {
-                _ = run.goOn(to: Goal(milestone: .single(.event), limit: .distantFuture)) { _ in
+                _ = run.goOn(to: Waypoint(milestone: .single(.event), limit: .distantFuture)) { _ in
                     true
                 }
             }

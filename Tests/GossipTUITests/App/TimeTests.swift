@@ -24,7 +24,7 @@ import Testing
         #expect(effect(of: "[") == .seek(seconds(11)))
         #expect(effect(of: "]") == .seek(seconds(13)))
         #expect(effect(of: "{") == .seek(seconds(2)))
-        #expect(effect(of: "}") == .goOn(Goal(limit: seconds(22))))
+        #expect(effect(of: "}") == .goOn(Waypoint(limit: seconds(22))))
         #expect(state.playback == .paused)
         #expect(effect(of: "0") == .seek(seconds(20)))
         #expect(state.playback == .playing)
@@ -33,7 +33,7 @@ import Testing
         #expect(effect(of: ",") == .stepBack(.wave))
         #expect(state.playback == .paused)
         state = scene()
-        #expect(effect(of: "]") == .goOn(Goal(limit: seconds(13))))
+        #expect(effect(of: "]") == .goOn(Waypoint(limit: seconds(13))))
         state.snapshot.phase = .finished
         #expect(effect(of: "]") == nil)
         #expect(state.notice?.contains("the run is over") == true)
@@ -42,7 +42,7 @@ import Testing
     @Test func linesSeekToo() {
         var state = scene(isLive: false)
         #expect(state.run("seek 8.2s") == .seek(.zero + .milliseconds(8_200)))
-        #expect(state.run("seek 120s") == .goOn(Goal(limit: seconds(120))))
+        #expect(state.run("seek 120s") == .goOn(Waypoint(limit: seconds(120))))
         #expect(state.run("seek live") == .seek(seconds(20)))
         #expect(state.run("back 50ms") == .stepBack(.time(.milliseconds(50))))
         #expect(state.stepUnit == .time(.milliseconds(50)))

@@ -24,8 +24,8 @@ import Testing
         chapter.scenes.map { $0.snapshot(at: time) }
     }
 
-    private func finding(of chapter: Chapter, after delay: TimeSpan = .zero) -> Chapter.Finding {
-        chapter.finding(runs(of: chapter, at: chapter.answerTime + delay))
+    private func finding(of chapter: Chapter, after delay: TimeSpan = .zero) -> Chapter.Solution {
+        chapter.solve(runs(of: chapter, at: chapter.answerTime + delay))
     }
 
     @Test func theLinksOfTheSuccessorsChapterLeadToTheNodeThatTakesOver() throws {
@@ -112,7 +112,7 @@ import Testing
 
     @Test func aRunThatFitsNoChoiceHasNoRightAnswer() throws {
         let ring = try Lesson.chapter("ring").scenes[0].snapshot(at: .seconds(2))
-        let finding = try Lesson.chapter("grid").finding([ring])
+        let finding = try Lesson.chapter("grid").solve([ring])
         #expect(finding.choice == nil && finding.text.contains("1,200 ms"))
     }
 

@@ -47,10 +47,12 @@ import Testing
         }
         #expect(ascii.contains("|| x0.25"))
         #expect(Self.header(80) { $0.snapshot.phase = .recovering }.contains("no more requests"))
-        let heading = Self.header(80) { $0.playback = .heading(Goal(limit: .zero + .seconds(99))) }
+        let heading = Self.header(80) {
+            $0.playback = .heading(Waypoint(limit: .zero + .seconds(99)))
+        }
         #expect(heading.contains("▶▶ to 1:39.00"))
         let seeking = Self.header(80) {
-            $0.playback = .heading(StepUnit.batch.goal(from: .zero))
+            $0.playback = .heading(StepUnit.batch.waypoint(from: .zero))
             $0.glyphs = .ascii
         }
         #expect(seeking.contains(">> to batch"))
