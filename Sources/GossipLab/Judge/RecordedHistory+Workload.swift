@@ -49,10 +49,8 @@ extension RecordedHistory {
             guard operation.outcome == .ok, operation.function == "txn" else {
                 return operation.outcome == .ok && operation.function != "write"
             }
-            guard case .array(let steps) = operation.result else { return false }
-            return steps.contains { step in
-                guard case .array(let parts) = step else { return false }
-                return parts.first == "r" || parts.first == "read"
+            return operation.result.list.contains {
+                $0.list.first == "r" || $0.list.first == "read"
             }
         }
         return hasRead ? nil : "No read succeeded, so that this proves nothing about the store."

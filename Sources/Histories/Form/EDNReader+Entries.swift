@@ -54,18 +54,10 @@ extension EDNReader {
         }
         try close(start)
         if entry.type.isEmpty { throw failure("an operation has no :type", at: start) }
-        if entry.function != "txn", Self.isTransaction(entry.value) { entry.function = "txn" }
+        // Elle does not need the function of transactions, so some histories have none, or another.
+        let steps = entry.function == "txn" ? [] : entry.value.list
+        if !steps.isEmpty, steps.allSatisfy(\.isStep) { entry.function = "txn" }
         return entry
-    }
-
-    /// Returns true for the steps of a transaction. Elle does not need the function of operations,
-    /// so that some histories have none, or another one.
-    private static func isTransaction(_ value: JSONValue) -> Bool {
-        guard case .array(let steps) = value, !steps.isEmpty else { return false }
-        return steps.allSatisfy { step in
-            guard case .array(let parts) = step, parts.count == 3 else { return false }
-            return ["r", "w", "append"].contains(parts[0])
-        }
     }
 
     /// Reads the next value; returns nil if it is not a whole number.

@@ -74,10 +74,8 @@ extension EDNReader {
     private static func unescaped(_ content: ArraySlice<UInt8>) -> String {
         // The escapes are those of JSON, so its reader does the work where it can.
         let quoted = [UInt8(ascii: "\"")] + content + [UInt8(ascii: "\"")]
-        if let value = try? JSONValue(parsing: quoted[...]), case .string(let text) = value {
-            return text
-        }
-        return String(decoding: content, as: UTF8.self)
+        return (try? JSONValue(parsing: quoted[...]))?.string
+            ?? String(decoding: content, as: UTF8.self)
     }
 
     /// Reads a character such as `\a` or `\newline`.

@@ -170,7 +170,7 @@ struct EDNReader {
         guard let key = try next() else { return nil }
         // The colon of JSON.
         if isQuoted, try nextByte() == UInt8(ascii: ":") { position += 1 }
-        return if case .string(let text) = key { text } else { "\(key)" }
+        return key.plainText
     }
 
     // MARK: Errors

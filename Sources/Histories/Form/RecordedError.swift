@@ -59,8 +59,7 @@ public struct RecordedError: Sendable {
     private func object(after words: String) -> JSONObject? {
         guard let start = text.firstRange(of: words)?.upperBound else { return nil }
         var reader = EDNReader(Array(text[start...].utf8))
-        guard case .object(let object)? = try? reader.next() else { return nil }
-        return object
+        return (try? reader.next())?.object
     }
 
     /// Returns the errors that clients met, the commonest first. Those that differ only in numbers

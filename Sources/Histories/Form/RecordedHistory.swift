@@ -80,14 +80,13 @@ public struct RecordedHistory: Sendable {
         }
         var entries = HistoryEntries()
         for (place, element) in list.enumerated() {
-            let entry: HistoryEntries.Entry? =
-                if case .array(let parts) = element { .init(parts, place: place) } else { nil }
+            let entry = HistoryEntries.Entry(element.list, place: place)
             let mistake =
                 entry.map { entries.add($0) } ?? "expected [process, type, function, value]"
             if let mistake { throw failure("entry \(place) of 'history': \(mistake)") }
         }
         id = fields["id"] ?? .null
-        workload = if case .string(let name) = fields["workload"] { name } else { nil }
+        workload = fields["workload"]?.string
         operations = entries.operations
     }
 }

@@ -74,9 +74,8 @@ struct MessageLog: Sendable {
     }
 
     private mutating func steps(from value: JSONValue, isOk: Bool) -> [Step] {
-        guard case .array(let parts) = value, case .string(let name)? = parts.first else {
-            return []
-        }
+        let parts = value.list
+        guard let name = parts.first?.string else { return [] }
         if name == "send", parts.count >= 3 {
             let key = key(of: parts[1])
             guard isOk, case .array(let pair) = parts[2], pair.count == 2 else {
@@ -84,9 +83,7 @@ struct MessageLog: Sendable {
             }
             return [.send(Entry(message: message(key, pair[1]), offset: pair[0].wholeNumber))]
         }
-        guard name == "poll", isOk, parts.count >= 2, case .object(let lists) = parts[1] else {
-            return []
-        }
+        guard name == "poll", isOk, parts.count >= 2, let lists = parts[1].object else { return [] }
         return lists.members.map { member in
             let key = keys.number(of: .string(member.key))
             return .poll(key: key, entries(in: member.value, of: key))

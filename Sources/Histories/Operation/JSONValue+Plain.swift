@@ -1,12 +1,29 @@
 package import JSON
 
 extension JSONValue {
+    /// The text of a string; nil for any other value.
+    package var string: String? { if case .string(let text) = self { text } else { nil } }
+
+    /// The elements of an array; empty for any other value.
+    package var list: [JSONValue] { if case .array(let list) = self { list } else { [] } }
+
+    /// The object; nil for any other value.
+    package var object: JSONObject? { if case .object(let object) = self { object } else { nil } }
+
     /// The text of a string without its quotation marks, and the JSON text of any other value.
-    package var plainText: String { if case .string(let text) = self { text } else { description } }
+    package var plainText: String { string ?? description }
+
+    /// True for a step of a transaction, such as `["r", 7, null]`.
+    package var isStep: Bool { list.count == 3 && ["r", "w", "append"].contains(list[0]) }
 
     /// The number; nil if it is none, or has a fraction that is not 0.
     package var wholeNumber: Int? {
         guard case .number(let number) = self else { return nil }
         return number.integer ?? Double(number.text).flatMap { Int(exactly: $0) }
     }
+}
+
+extension JSONObject {
+    /// The `type` of a message; empty if it has none.
+    package var type: String { self["type"]?.string ?? "" }
 }

@@ -82,9 +82,8 @@ public struct RegisterChecker: HistoryChecker {
         switch operation.function {
         case "read": return .read(values.number(of: argument))
         case "write": return .write(values.number(of: argument))
-        case "cas":
-            guard case .array(let pair) = argument, pair.count == 2 else { return nil }
-            return .cas(values.number(of: pair[0]), values.number(of: pair[1]))
+        case "cas" where argument.list.count == 2:
+            return .cas(values.number(of: argument.list[0]), values.number(of: argument.list[1]))
         default: return nil
         }
     }
@@ -234,18 +233,14 @@ extension HistoryOperation {
     fileprivate var written: JSONValue? {
         let argument = keyAndArgument.argument
         if function == "write" { return argument }
-        guard function == "cas", case .array(let pair) = argument else { return nil }
-        return pair.last
+        return function == "cas" ? argument.list.last : nil
     }
 
     /// The value that a successful read gave or a successful cas replaced; nil if there is none.
     fileprivate var found: JSONValue? {
         let argument = keyAndArgument.argument
         if function == "read", argument != .null { return argument }
-        guard function == "cas", case .array(let pair) = argument, pair.count == 2 else {
-            return nil
-        }
-        return pair[0]
+        return function == "cas" && argument.list.count == 2 ? argument.list.first : nil
     }
 
     /// A line about the operation, at the time of its answer.

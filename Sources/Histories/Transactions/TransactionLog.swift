@@ -59,8 +59,8 @@ struct TransactionLog: Sendable {
             let example = changedReplies?.example ?? "\(operation.result) for \(operation.request)"
             changedReplies = ((changedReplies?.count ?? 0) + 1, example)
             // The keys of requests count when types are compared.
-            if case .array(let request) = operation.request {
-                for case .array(let step) in request where step.count > 1 { noteType(of: step[1]) }
+            for step in operation.request.list where step.list.count > 1 {
+                noteType(of: step.list[1])
             }
         }
         for step in list {
@@ -82,8 +82,7 @@ struct TransactionLog: Sendable {
         if case .array(let steps) = operation.result, operation.outcome == .ok || !steps.isEmpty {
             return steps
         }
-        if case .array(let steps) = operation.request { return steps }
-        return []
+        return operation.request.list
     }
 
     private mutating func noteType(of key: JSONValue) {
@@ -162,11 +161,7 @@ struct TransactionLog: Sendable {
 
     /// The value of a version; nil if it is not a whole number.
     func integer(of version: Int32) -> Int? {
-        if case .number(let number) = values.values[Int(versions[Int(version)].value)] {
-            number.integer
-        } else {
-            nil
-        }
+        values.values[Int(versions[Int(version)].value)].integer
     }
 
     /// True if a client got the result of a transaction.

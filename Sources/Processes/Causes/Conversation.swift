@@ -1,4 +1,5 @@
 import Engine
+import Histories
 import Maelstrom
 
 /// Everything that nodes, services and clients have told each other, in order. Causes are proven
@@ -32,9 +33,7 @@ struct Conversation: Sendable {
         fileprivate(set) var answer: Int?
 
         /// The body. O(length).
-        var body: JSONObject {
-            if case .object(let body)? = try? JSONValue(parsing: text[...]) { body } else { [:] }
-        }
+        var body: JSONObject { (try? JSONValue(parsing: text[...]))?.object ?? [:] }
     }
 
     /// Something that the bench did to a node.
@@ -74,9 +73,8 @@ struct Conversation: Sendable {
         to destination: String, number: Int? = nil, at instant: Instant
     ) {
         if messages.count >= Self.mostMessages || size > Self.mostBytes { forgetOldest() }
-        let type = if case .string(let type)? = body["type"] { type } else { "" }
         var message = Message(
-            sender: sender, source: source ?? sender, destination: destination, type: type,
+            sender: sender, source: source ?? sender, destination: destination, type: body.type,
             id: body["msg_id"]?.integer, repliesTo: body["in_reply_to"]?.integer, text: text,
             sentAt: instant, sending: nextPlace())
         let index = messages.count

@@ -1,10 +1,11 @@
+import Histories
 import Maelstrom
 
 /// Messages in a few words, without the numbers by which replies find their requests.
 extension JSONObject {
     /// The type with the other fields, such as `write "n" 3`.
     var words: String {
-        let type = if case .string(let type)? = self["type"] { type } else { "a message" }
+        let type = self["type"]?.string ?? "a message"
         if type == "cas", let key = self["key"], let old = self["from"], let new = self["to"] {
             return "cas \(key) from \(old) to \(new)"
         }
@@ -26,13 +27,10 @@ extension JSONObject {
 
     /// Returns a value as text: the steps of a transaction as `r 9 1, w 8 2`, and others as JSON.
     private static func text(of value: JSONValue) -> String {
-        guard case .array(let steps) = value, !steps.isEmpty else { return "\(value)" }
-        let texts = steps.compactMap { step -> String? in
-            guard case .array(let parts) = step, case .string? = parts.first else { return nil }
-            return parts.map { part in
-                if case .string(let text) = part { text } else { "\(part)" }
-            }.joined(separator: " ")
+        let steps = value.list
+        guard !steps.isEmpty, steps.allSatisfy({ $0.list.first?.string != nil }) else {
+            return "\(value)"
         }
-        return texts.count == steps.count ? texts.joined(separator: ", ") : "\(value)"
+        return steps.map { $0.list.map(\.plainText).joined(separator: " ") }.joined(separator: ", ")
     }
 }

@@ -49,7 +49,7 @@ public struct Transcript: Sendable {
         case (.completed, .reply(let body, _)?) where !workload.hasKeys:
             return body.answerWords
         case (.sent, _):
-            guard let text, case .object(let body)? = try? JSONValue(parsing: text[...]) else {
+            guard let text, let body = (try? JSONValue(parsing: text[...]))?.object else {
                 return nil
             }
             return body["in_reply_to"] == nil ? body.words : body.answerWords

@@ -49,13 +49,10 @@ extension RecordedRun.Head {
 
     /// Reads the first line of a log. Throws a `ValidationError` if it is wrong.
     init(_ json: JSONValue) throws {
-        func texts(_ key: String) -> [String] {
-            guard case .array(let elements) = json.value(at: key) else { return [] }
-            return elements.compactMap { if case .string(let text) = $0 { text } else { nil } }
+        let texts = { (key: String) in json.value(at: key)?.list.compactMap(\.string) ?? [] }
+        guard let workload = json.value(at: "workload")?.string.flatMap(Workloads.named) else {
+            throw ValidationError("its workload is not one of \(Workloads.names)")
         }
-        guard case .string(let name) = json.value(at: "workload"),
-            let workload = Workloads.named(name)
-        else { throw ValidationError("its workload is not one of \(Workloads.names)") }
         let names = texts("nodes")
         let command = texts("command")
         var scenario = try Scenario(json.value(at: "scenario") ?? .null)
@@ -79,7 +76,7 @@ extension RecordedRun.Head {
             }
             plan.options.set(option, to: number)
         }
-        if case .string(let name) = json.value(at: "challenge") { plan.challenge = name }
+        plan.challenge = json.value(at: "challenge")?.string
         if case .number(let share) = json.value(at: "availability") {
             plan.availability = Double(share.text)
         }
@@ -104,9 +101,7 @@ extension Mistake {
 
     /// Reads the line of a mistake; nil if it is of a kind that is not known here.
     init?(_ json: JSONValue) {
-        func text(_ key: String) -> String? {
-            if case .string(let text) = json.value(at: key) { text } else { nil }
-        }
+        let text = { (key: String) in json.value(at: key)?.string }
         guard let kind = text("kind").flatMap(Kind.init), let node = text("node"),
             let finding = text("finding"), let advice = text("advice"),
             let at = json.value(at: "at-us")?.integer
@@ -154,14 +149,10 @@ extension RecordedRun {
 
     /// Takes the way in which the run ended from the last line of its log.
     mutating func readEnd(_ line: JSONValue) {
-        if case .string(let reason) = line.value(at: "failure") { failure = reason }
-        if case .string(let reason) = line.value(at: "real-time") { obstacleToJumps = reason }
-        if let skipped = line.value(at: "skipped-us")?.integer {
-            skippedTime = .microseconds(Int64(clamping: skipped))
-        }
-        if case .array(let texts) = line.value(at: "ends") {
-            ends = texts.compactMap { if case .string(let text) = $0 { text } else { nil } }
-        }
+        failure = line.value(at: "failure")?.string
+        obstacleToJumps = line.value(at: "real-time")?.string
+        skippedTime = .microseconds(Int64(line.value(at: "skipped-us")?.integer ?? 0))
+        ends = line.value(at: "ends")?.list.compactMap(\.string) ?? []
     }
 
     /// The names of all nodes and services.

@@ -1,4 +1,5 @@
 import Engine
+import Histories
 import Maelstrom
 import Workloads
 
@@ -149,11 +150,8 @@ struct ClientDesk {
     func isAsking(_ node: NodeID, toWrite value: JSONValue) -> Bool {
         clients.values.contains { client in
             guard client.node == node, let body = client.open?.call.body else { return false }
-            if body["value"] == value { return true }
-            guard case .array(let steps)? = body["txn"] else { return false }
-            return steps.contains { step in
-                if case .array(let parts) = step { parts.last == value } else { false }
-            }
+            return body["value"] == value
+                || (body["txn"]?.list ?? []).contains { $0.list.last == value }
         }
     }
 

@@ -18,8 +18,7 @@ extension ProcessRun {
                 client: client ?? operation.node.index, action: operation.action, isFinal: isFinal,
                 at: entry.instant))
         clientMessages[operation.number] = .request(request, client: client)
-        let type = if case .string(let type)? = request["type"] { type } else { "" }
-        let job = ClientDesk.Job(operation: operation, type: type, client: client)
+        let job = ClientDesk.Job(operation: operation, type: request.type, client: client)
         guard case .ask(let call) = step else { return (job, step) }
         suspicions.beginRequest(at: operation.node.index)
         let open = desk.begin(call, at: operation.node, for: job)

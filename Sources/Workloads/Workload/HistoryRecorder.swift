@@ -69,9 +69,9 @@ struct HistoryRecorder: Sendable {
             let turn = ClientTurn(client: 0, action: operation.action, at: instant)
             body = clients.begin(turn).request
         }
-        let type = if case .string(let type)? = body["type"] { type } else { "" }
         var begun = HistoryOperation(
-            process: client + replacementCounts[client, default: 0] * clientCount, function: type,
+            process: client + replacementCounts[client, default: 0] * clientCount,
+            function: body.type,
             request: workload.value(of: body), begin: nextMoment(at: instant),
             isFinal: isRecovering)
         begun.node = operation.node.index

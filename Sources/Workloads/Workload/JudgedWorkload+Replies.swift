@@ -65,8 +65,7 @@ extension JudgedWorkload {
 
     /// Returns a remark if messages have no offsets; nil if they have, or if there are none.
     private static func missingOffsets(in value: JSONValue) -> Remark? {
-        guard case .object(let lists) = value else { return nil }
-        for list in lists.members {
+        for list in value.object?.members ?? [] {
             let key = JSONValue.string(list.key)
             if let offset = list.value.list.lazy.compactMap(\.list.first).first,
                 !offset.isWholeNumber
@@ -108,13 +107,5 @@ extension FieldKind {
             offsets.members.allSatisfy { $0.value.isWholeNumber }
         default: false
         }
-    }
-}
-
-extension JSONValue {
-    fileprivate var isStep: Bool {
-        guard case .array(let parts) = self, parts.count == 3, case .string(let name) = parts[0]
-        else { return false }
-        return ["r", "w", "append"].contains(name)
     }
 }

@@ -90,8 +90,8 @@ extension JudgedWorkload {
     func hasRequest(of operation: HistoryOperation) -> Bool {
         guard functions.contains(operation.function) else { return false }
         return operation.function != "txn"
-            || operation.request.list.allSatisfy { step in
-                if case .string(let name)? = step.list.first { steps.contains(name) } else { true }
+            || operation.request.list.allSatisfy {
+                $0.list.first?.string.map(steps.contains) ?? true
             }
     }
 
@@ -104,9 +104,7 @@ extension JudgedWorkload {
     }
 
     public func value(of reply: JSONObject, to request: JSONObject) -> JSONValue {
-        guard case .string(let type)? = request["type"], let field = replies[type]?.first else {
-            return value(of: request)
-        }
+        guard let field = replies[request.type]?.first else { return value(of: request) }
         return reply[field.name] ?? .null
     }
 
@@ -116,8 +114,7 @@ extension JudgedWorkload {
 
     /// Returns what the screen shows of a proper reply; nil for nothing.
     public func answer(_ reply: JSONObject, to request: JSONObject) -> KeyedAnswer? {
-        guard case .string(let type)? = request["type"] else { return nil }
-        return answer(value(of: reply, to: request), to: type)
+        answer(value(of: reply, to: request), to: request.type)
     }
 
     /// Returns the values that a reply shows, or that it acknowledges; empty if clients add none.
@@ -128,9 +125,4 @@ extension JudgedWorkload {
         if case .broadcast(let value) = action { return [JSONValue(value.index)] }
         return value(of: reply, to: ["type": "read"]).list
     }
-}
-
-extension JSONValue {
-    /// The elements of an array; empty for null and anything else.
-    var list: [JSONValue] { if case .array(let elements) = self { elements } else { [] } }
 }
