@@ -95,7 +95,7 @@ import Testing
             let found = adjacency.misses(
                 among: misses, kinds: kinds, order: adjacency.components(kinds))
             var walker = CircleWalker(adjacency)
-            walker.rest(for: .max)
+            walker.effort = .max
             let expected = misses.filter {
                 walker.circle(.oneMiss, from: $0, kinds: kinds, shorterThan: .max) != nil
             }

@@ -10,7 +10,7 @@ import Testing
 
     static func story(_ entries: String, _ checker: some HistoryChecker) throws -> [String] {
         let findings = VerdictTests.findings(on: try history(entries), checker)
-        guard let anomaly = findings.anomalies.first(where: \.isForbidden) else { return [] }
+        guard let anomaly = findings.firstFault else { return [] }
         return [anomaly.summary]
             + anomaly.evidence.map { "\($0.moment.text) \($0.process) \($0.text)" }
     }

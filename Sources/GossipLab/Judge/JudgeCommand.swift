@@ -128,7 +128,7 @@ struct JudgeCommand: ParsableCommand {
             if try file.isList() {
                 while let history = try file.next() {
                     var options = WorkloadOptions()
-                    apply(models ?? Self.usualModels, to: &options)
+                    apply(models ?? ConsistencyModel.ladder, to: &options)
                     let verdict = RecordedVerdict(
                         history, workload: try workload(of: history, in: file.path),
                         options: options)
@@ -150,12 +150,6 @@ struct JudgeCommand: ParsableCommand {
         case .unknown: throw ExitCode(2)
         }
     }
-
-    /// The models under which each of many histories is judged, unless others are asked for.
-    private static let usualModels = [
-        "read-uncommitted", "read-committed", "snapshot-isolation", "repeatable-read",
-        "serializable", "strict-serializable",
-    ].compactMap { ConsistencyModel(named: $0) }
 
     /// Judges a run of `gossip-lab test` by its log. Returns the exit status of that test; nil if
     /// the file or folder has something else, or only the history tells what was asked for.

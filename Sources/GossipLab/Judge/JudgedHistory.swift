@@ -59,7 +59,7 @@ struct JudgedHistory {
         let findings = verdict.findings
         let headline = Fact(verdict.validity.word, verdict.reason)
         var lines: [String]
-        if let first = findings.anomalies.first(where: \.isForbidden) {
+        if let first = findings.firstFault {
             let remedy = findings.firstLost == nil ? first.remedy : Self.cureForLosses
             lines = [headline.line] + Evidence.lines(of: first.evidence) + remedy.wrappedLines
         } else {

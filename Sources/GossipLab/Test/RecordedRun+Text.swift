@@ -117,7 +117,7 @@ private struct ResultText {
 
     /// The first key that the story of the first fault names; nil if there is none.
     private var firstKey: Substring? {
-        verdict.findings.anomalies.first(where: \.isForbidden).flatMap { fault in
+        verdict.findings.firstFault.flatMap { fault in
             ([fault.summary] + fault.evidence.map(\.text)).lazy
                 .compactMap { $0.firstMatch(of: /key ([^\s,;:]+)/)?.1 }.first
         }

@@ -10,18 +10,10 @@ struct Adjacency {
 
     /// Creates the graph of `edges`. O(nodes + edges).
     init(nodeCount: Int, edges: [Edge]) {
-        var starts = [Int32](repeating: 0, count: nodeCount + 1)
-        for edge in edges { starts[Int(edge.source) + 1] += 1 }
-        for node in 0..<nodeCount { starts[node + 1] += starts[node] }
-        var next = starts
-        var sorted = edges
-        for edge in edges {
-            sorted[Int(next[Int(edge.source)])] = edge
-            next[Int(edge.source)] += 1
-        }
+        let groups = Groups(edges, count: nodeCount) { $0.source }
         self.nodeCount = nodeCount
-        self.starts = starts
-        self.edges = sorted
+        starts = groups.starts
+        self.edges = groups.members
     }
 
     /// Returns the places of the edges that leave `node`.

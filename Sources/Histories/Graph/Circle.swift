@@ -1,7 +1,7 @@
 /// Transactions of which each comes after the one before it, and the first after the last.
 struct Circle {
     /// The kinds of circles, by the edges between transactions.
-    enum Form: Int, CaseIterable, Comparable {
+    enum Form: CaseIterable, Comparable {
         /// Only overwritten values.
         case writes
         /// Values that were overwritten or read.
@@ -16,10 +16,8 @@ struct Circle {
         /// True if whoever forbids `other` forbids this form as well, and both have misses or
         /// neither has.
         func implies(_ other: Form) -> Bool {
-            rawValue <= other.rawValue && (self < .oneMiss) == (other < .oneMiss)
+            self <= other && (self < .oneMiss) == (other < .oneMiss)
         }
-
-        static func < (left: Form, right: Form) -> Bool { left.rawValue < right.rawValue }
 
         /// The name in Maelstrom of circles whose edges have other reasons as well, so that they
         /// look like a form that is less grave.
@@ -47,14 +45,12 @@ struct Circle {
     }
 
     /// Edges of time that a circle may have.
-    enum Time: Int, CaseIterable, Comparable {
+    enum Time: CaseIterable, Comparable {
         case none
         /// The order in which each client sent its transactions.
         case process
         /// The order of transactions that did not overlap.
         case realtime
-
-        static func < (left: Time, right: Time) -> Bool { left.rawValue < right.rawValue }
 
         var kinds: DependencyGraph.Kinds {
             switch self {
@@ -88,7 +84,7 @@ struct Circle {
         let transaction: Int32
         let kind: DependencyGraph.Kinds
         /// The value that was written or read; -1 for a reason of time.
-        let version: Int32
+        var version: Int32
     }
 
     let steps: [Step]
@@ -102,12 +98,9 @@ struct Circle {
         var steps: [Step] = []
         for edge in edges {
             if edge.kind == .link, let last = steps.last {
-                let version = max(last.version, edge.version)
-                steps[steps.count - 1] = Step(
-                    transaction: last.transaction, kind: last.kind, version: version)
+                steps[steps.count - 1].version = max(last.version, edge.version)
             } else {
-                steps.append(
-                    Step(transaction: edge.source, kind: edge.kind, version: edge.version))
+                steps.append(Step(transaction: edge.source, kind: edge.kind, version: edge.version))
             }
         }
         self.steps = steps

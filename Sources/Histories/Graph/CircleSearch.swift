@@ -39,20 +39,11 @@ struct CircleSearch {
         let times = Circle.Time.allCases.filter { $0 <= last && ($0 != .process || hasProcesses) }
         return times.reduce(into: []) { findings, time in
             var search = CircleSearch(
-                knots, time, isOfRegisters: graph.isOfRegisters, besides: findings)
+                graph: knots, time: time, isOfRegisters: graph.isOfRegisters,
+                walker: CircleWalker(knots), findings: findings)
             search.findAll(loops: graph.loops)
             findings = search.findings
         }
-    }
-
-    private init(
-        _ graph: Adjacency, _ time: Circle.Time, isOfRegisters: Bool, besides findings: [Finding]
-    ) {
-        self.isOfRegisters = isOfRegisters
-        self.graph = graph
-        self.time = time
-        self.findings = findings
-        walker = CircleWalker(graph)
     }
 
     /// Looks for circles of all forms. Only the gravest ones of each component are noted: with
@@ -115,7 +106,7 @@ struct CircleSearch {
         isCertain: Bool
     ) -> Set<Int32> {
         guard !starts.isEmpty else { return [] }
-        walker.rest(for: Self.effort)
+        walker.effort = Self.effort
         var best: [Int32: Circle] = [:]
         for start in starts {
             let component = components.numbers[Int(start.source)]
@@ -155,9 +146,7 @@ struct CircleSearch {
         // The search ended early, so that the edges that lie on such circles have to be sought.
         let fitting = graph.misses(
             among: starts, kinds: Circle.Form.oneMiss.kinds.union(time.kinds), order: order)
-        return (
-            !fitting.isEmpty, find(.oneMiss, from: fitting, in: components, isCertain: true)
-        )
+        return (!fitting.isEmpty, find(.oneMiss, from: fitting, in: components, isCertain: true))
     }
 
     /// Returns the name of a circle in Maelstrom, which prefers data to time as the reason why one

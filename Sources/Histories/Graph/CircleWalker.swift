@@ -12,7 +12,7 @@ struct CircleWalker {
 
     private let graph: Adjacency
     /// The number of edges that may still be looked at.
-    private(set) var effort = 0
+    var effort = 0
     private var round: Int32 = 0
     /// The last round that reached each place, and how.
     private var reached: [(round: Int32, edge: Int32, before: Int32)]
@@ -21,9 +21,6 @@ struct CircleWalker {
         self.graph = graph
         reached = Array(repeating: (0, 0, 0), count: graph.nodeCount * 4)
     }
-
-    /// Allows the search to look at `effort` edges from now on.
-    mutating func rest(for effort: Int) { self.effort = effort }
 
     /// Returns the shortest circle of `form` that begins with `first` and has fewer than `limit`
     /// transactions; nil if there is none, or if the effort was too large.
@@ -80,15 +77,6 @@ struct CircleWalker {
 }
 
 extension Circle.Form {
-    /// The kind of edge with which a search for the form begins.
-    var firstKind: DependencyGraph.Kinds {
-        switch self {
-        case .writes: .writeWrite
-        case .reads: .writeRead
-        case .oneMiss, .separateMisses, .adjacentMisses: .readWrite
-        }
-    }
-
     /// The kinds of edges that the form may have beside those of time.
     var kinds: DependencyGraph.Kinds {
         switch self {

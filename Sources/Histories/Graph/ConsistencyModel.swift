@@ -7,9 +7,6 @@ public struct ConsistencyModel: Hashable, Sendable {
     /// The types of all faults that must not be there.
     private let types: Set<String>
 
-    /// True if Maelstrom accepts every history under this model.
-    public var isEmpty: Bool { types.isEmpty }
-
     /// Returns the model with this name or another one of its names, such as `PL-SI`; nil if
     /// Maelstrom has none.
     public init?(named name: String) {
@@ -53,7 +50,7 @@ extension ConsistencyModel {
     private static let every = Set(Circle.Form.allCases)
 
     /// The best known models, the weakest first.
-    static let ladder = [
+    package static let ladder = [
         "read-uncommitted", "read-committed", "snapshot-isolation", "repeatable-read",
         "serializable", "strict-serializable",
     ].compactMap { ConsistencyModel(named: $0) }

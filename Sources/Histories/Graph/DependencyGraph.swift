@@ -32,7 +32,6 @@ struct DependencyGraph {
         let version: Int32
     }
 
-    let transactionCount: Int
     private(set) var nodeCount: Int
     private(set) var edges: [Edge] = []
     /// The transactions that read their own later writes.
@@ -46,7 +45,6 @@ struct DependencyGraph {
     private var timeKinds: Kinds = []
 
     init(transactionCount: Int, isOfRegisters: Bool) {
-        self.transactionCount = transactionCount
         self.isOfRegisters = isOfRegisters
         nodeCount = transactionCount
         edges.reserveCapacity(transactionCount * 4)
@@ -147,18 +145,11 @@ struct DependencyGraph {
         for event in events {
             if event.isEnd {
                 // Ends without a beginning in between share a node.
-                if latest == nil || hasFollowers {
-                    let node = addNode()
-                    if let latest { link(latest, to: node) }
-                    latest = node
-                    hasFollowers = false
-                }
-                if let latest {
-                    edges.append(
-                        Edge(
-                            source: event.transaction, target: latest, kind: .realtime, version: -1)
-                    )
-                }
+                let node = (hasFollowers ? nil : latest) ?? addNode()
+                if let latest, latest != node { link(latest, to: node) }
+                (latest, hasFollowers) = (node, false)
+                edges.append(
+                    Edge(source: event.transaction, target: node, kind: .realtime, version: -1))
             } else if let latest {
                 link(latest, to: event.transaction)
                 hasFollowers = true

@@ -3,9 +3,6 @@ import JSON
 /// Judges the workload `kafka` as Maelstrom does: no message of a log may get lost, come twice, or
 /// out of order.
 public struct LogChecker: HistoryChecker {
-    /// The types of faults that do not make a history invalid.
-    static let allowedTypes: Set = ["int-send-skip"]
-
     private var log = MessageLog()
 
     /// Creates the checker of a run.
@@ -19,18 +16,11 @@ public struct LogChecker: HistoryChecker {
 
     public func findings() -> Findings {
         if let strangers = log.strangers {
-            return Findings(
-                .unknown, reason: strangers.summary,
-                results: ["error": .string(strangers.summary)], anomalies: [strangers])
+            return .unknown(because: strangers.summary, [strangers])
         }
-        var faults = LogFaults(log)
-        faults.findAll()
+        let faults = LogFaults(log)
         let anomalies = faults.anomalies
-        if let obstacle = log.obstacle {
-            return Findings(
-                .unknown, reason: obstacle, results: ["error": .string(obstacle)],
-                anomalies: anomalies)
-        }
+        if let obstacle = log.obstacle { return .unknown(because: obstacle, anomalies) }
         var bad = anomalies.filter(\.isForbidden).flatMap(\.names)
         if faults.isWithoutOrder { bad.append("empty-transaction-graph") }
         let all = Set(bad + anomalies.flatMap(\.names)).sorted()
@@ -85,7 +75,7 @@ extension MessageLog {
             "kafka", count: strangers.count,
             summary: "a poll of key \(name(ofKey: stranger.key)) shows \(stranger.value), a "
                 + "message that nobody sent",
-            evidence: story.compactMap(\.self).sorted { $0.moment.place < $1.moment.place },
+            evidence: story.compactMap(\.self).inOrder,
             remedy: messages.contains {
                 $0.sender != nil && $0.value.plainText == stranger.value.plainText
             }

@@ -2,8 +2,31 @@
 ///
 /// The offsets that replies show give each message of a key an index, without gaps.
 struct LogFaults {
+    /// The types of faults, causes before what follows from them, each with the rule that it breaks.
+    private static let rules: KeyValuePairs = [
+        "inconsistent-offsets":
+            "Each offset of a key belongs to one message: take it and store the message in one step.",
+        "duplicate": "Each message has one offset, which 'send_ok' gives and polls show.",
+        "lost-write": "An answered message stays in the log, at its offset.",
+        "G1a":
+            "A refused message must not be in the log. If that is not certain, answer with error "
+            + "13 in place of a definite one.",
+        "int-nonmonotonic-poll": orderOfPolls, "nonmonotonic-poll": orderOfPolls,
+        "int-poll-skip": startOfPolls, "poll-skip": startOfPolls,
+        "nonmonotonic-send": orderOfSends, "int-nonmonotonic-send": orderOfSends,
+        "G1c": orderOfTime, "G1c-realtime": orderOfTime,
+        "unseen": "Polls must show each answered message in the end.",
+        "int-send-skip": orderOfTime,
+    ]
+    private static let orderOfPolls =
+        "A poll gives messages in the order of their offsets, and each only once."
+    private static let startOfPolls = "A poll gives all messages from the offset that is asked for."
+    private static let orderOfSends =
+        "Each new message needs an offset above all earlier ones of its key."
+    private static let orderOfTime = "A message must not appear in polls before its request came."
+
     private let log: MessageLog
-    private var list = AnomalyList()
+    private var list: [Anomaly] = []
     /// True if no send or poll is known to have come after another one.
     private(set) var isWithoutOrder = false
 
@@ -16,9 +39,6 @@ struct LogFaults {
         self.log = log
         indices = Array(repeating: nil, count: log.messages.count)
         orders = Array(repeating: [], count: log.keys.values.count)
-    }
-
-    mutating func findAll() {
         for (key, messages) in messagesByKey.enumerated() { checkOffsets(Int32(key), messages) }
         checkSequences()
         checkTime()
@@ -30,25 +50,17 @@ struct LogFaults {
         let isBlind =
             log.messages.allSatisfy { $0.reader == nil }
             && log.operations.contains { $0.outcome == .ok && $0.isPoll }
-        let rank = { (anomaly: Anomaly) in
-            isBlind && anomaly.type == "unseen" ? -1 : Self.rank(anomaly)
+        var anomalies = list.ranked(by: Self.rules)
+        if isBlind, let place = anomalies.firstIndex(where: { $0.type == "unseen" }) {
+            anomalies.insert(anomalies.remove(at: place), at: 0)
         }
-        return list.anomalies.sorted { rank($0) < rank($1) }.map { anomaly in
+        return anomalies.map { anomaly in
             var anomaly = anomaly
-            anomaly.isForbidden = !LogChecker.allowedTypes.contains(anomaly.type)
+            anomaly.isForbidden = anomaly.type != "int-send-skip"
             // A later poll may show the message.
             anomaly.isCertain = !["lost-write", "unseen"].contains(anomaly.type)
             return anomaly
         }
-    }
-
-    private static func rank(_ anomaly: Anomaly) -> Int {
-        let order = [
-            "inconsistent-offsets", "duplicate", "lost-write", "G1a", "int-nonmonotonic-poll",
-            "nonmonotonic-poll", "int-poll-skip", "poll-skip", "nonmonotonic-send",
-            "int-nonmonotonic-send", "G1c", "G1c-realtime", "unseen",
-        ]
-        return order.firstIndex(of: anomaly.type) ?? order.count
     }
 
     private var messagesByKey: [[Int32]] {
@@ -71,14 +83,10 @@ struct LogFaults {
         for (offset, message) in sightings {
             if let latest, latest.offset == offset {
                 guard latest.message != message else { continue }
-                list.add(
+                list.addInOrder(
                     "inconsistent-offsets",
                     "two messages got the same offset: \(name), offset \(offset)",
-                    [
-                        log.sighting(of: latest.message, at: offset),
-                        log.sighting(of: message, at: offset),
-                    ]
-                )
+                    [latest.message, message].map { log.sighting(of: $0, at: offset) })
             } else {
                 order.append(message)
             }
@@ -87,9 +95,8 @@ struct LogFaults {
             if firstIndices[message] == nil {
                 firstIndices[message] = index
             } else {
-                list.add(
-                    "duplicate",
-                    "a message is there twice: \(log.place(of: message))",
+                list.addInOrder(
+                    "duplicate", "a message is there twice: \(log.place(of: message))",
                     log.messages[Int(message)].sightings.prefix(2).map {
                         log.sighting(of: message, at: $0.offset)
                     })
@@ -111,21 +118,18 @@ struct LogFaults {
             let outcome = log.operations[sender].outcome
             let isRead = log.messages[Int(message)].reader != nil
             if isRead, outcome == .failed {
-                list.add(
-                    "G1a",
-                    "a refused message was polled: \(log.place(of: message))",
+                list.addInOrder(
+                    "G1a", "a refused message was polled: \(log.place(of: message))",
                     [log.sending(of: message), log.reading(of: message)])
             }
             guard !isRead, outcome == .ok else { continue }
             if let index = firstIndices[message], let last, index <= lastIndex {
-                list.add(
-                    "lost-write",
-                    "a message was lost: \(log.place(of: message))",
+                list.addInOrder(
+                    "lost-write", "a message was lost: \(log.place(of: message))",
                     [log.sending(of: message), log.reading(of: last)])
             }
-            list.add(
-                "unseen",
-                "no poll ever showed a message: \(log.place(of: message))",
+            list.addInOrder(
+                "unseen", "no poll ever showed a message: \(log.place(of: message))",
                 [log.sending(of: message)])
         }
     }
@@ -146,12 +150,9 @@ struct LogFaults {
             for step in operation.steps {
                 switch step {
                 case .assign(let keys):
-                    polls[operation.process] = polls[operation.process]?.filter {
-                        keys.contains($0.key)
-                    }
-                    sends[operation.process] = sends[operation.process]?.filter {
-                        keys.contains($0.key)
-                    }
+                    let process = operation.process
+                    polls[process] = polls[process]?.filter { keys.contains($0.key) }
+                    sends[process] = sends[process]?.filter { keys.contains($0.key) }
                 case .send(let entry):
                     checkSend(entry.message, number, &sends[operation.process, default: [:]])
                 case .poll(let key, let entries):
@@ -169,13 +170,12 @@ struct LogFaults {
             let isWithin = former.operation == operation
             let evidence = [log.sending(of: former.message), log.sending(of: message)]
             if index < former.index || message == former.message {
-                list.add(
+                list.addInOrder(
                     isWithin ? "int-nonmonotonic-send" : "nonmonotonic-send",
                     "a later message got an earlier place: \(log.place(of: message))",
                     evidence)
             } else if isWithin, index > former.index + 1 {
-                list.add(
-                    "int-send-skip", "messages came in between: \(name)", evidence)
+                list.addInOrder("int-send-skip", "messages came in between: \(name)", evidence)
             }
         }
         last[key] = (message, index, operation)
@@ -191,11 +191,10 @@ struct LogFaults {
             if let former = last[key] {
                 let prefix = former.operation == operation ? "int-" : ""
                 if index < former.index || entry.message == former.message {
-                    addStep(
-                        prefix + "nonmonotonic-poll", key, former.message, entry.message, operation)
+                    addStep(prefix + "nonmonotonic-poll", former.message, entry.message, operation)
                 } else if index > former.index + 1 {
                     addStep(
-                        prefix + "poll-skip", key, former.message, entry.message, operation,
+                        prefix + "poll-skip", former.message, entry.message, operation,
                         skipped: orders[Int(key)][former.index + 1])
                 }
             }
@@ -205,29 +204,21 @@ struct LogFaults {
 
     /// Adds the fault that a client polled `next` right after `former`.
     private mutating func addStep(
-        _ type: String, _ key: Int32, _ former: Int32, _ next: Int32, _ operation: Int,
-        skipped: Int32? = nil
+        _ type: String, _ former: Int32, _ next: Int32, _ operation: Int, skipped: Int32? = nil
     ) {
         let summary =
             skipped.map { "a poll left out a message: \(log.place(of: $0))" }
             ?? "a poll went back: \(log.place(of: next)) after \(log.text(ofMessage: former))"
-        list.add(
-            type, summary,
-            [
-                skipped.flatMap { log.sending(of: $0) },
-                log.evidence(
-                    in: operation,
-                    "polled \(log.text(ofMessage: next)) right after \(log.text(ofMessage: former))"
-                ),
-            ])
+        let words = "polled \(log.text(ofMessage: next)) right after \(log.text(ofMessage: former))"
+        let sending = skipped.flatMap { log.sending(of: $0) }
+        list.addInOrder(type, summary, [sending, log.evidence(in: operation, words)])
     }
 
     // MARK: Time
 
     /// Looks for messages that were polled before they were sent.
     private mutating func checkTime() {
-        var graph = DependencyGraph(
-            transactionCount: log.operations.count, isOfRegisters: false)
+        var graph = DependencyGraph(transactionCount: log.operations.count, isOfRegisters: false)
         var events: [DependencyGraph.Event] = []
         for (number, operation) in log.operations.enumerated() {
             if operation.isAssignment { continue }
@@ -241,8 +232,7 @@ struct LogFaults {
                     guard let sender = log.messages[Int(entry.message)].sender,
                         log.operations[sender].outcome != .failed
                     else { continue }
-                    graph.add(
-                        .writeRead, from: Int32(sender), to: number, version: entry.message)
+                    graph.add(.writeRead, from: Int32(sender), to: number, version: entry.message)
                 }
             }
         }
@@ -252,24 +242,20 @@ struct LogFaults {
         for finding in CircleSearch.findings(in: graph, upTo: .realtime) {
             let type = finding.form.name + finding.time.suffix
             let message = finding.example?.steps.first { $0.version >= 0 }?.version
-            let name = message.map {
-                ": " + log.place(of: $0)
-            }
-            list.add(
+            let name = message.map { ": " + log.place(of: $0) }
+            list.addInOrder(
                 type, "a message was polled before it was sent" + (name ?? ""),
                 message.map { [log.reading(of: $0), log.sending(of: $0)] } ?? [])
         }
     }
 }
 
-extension AnomalyList {
-    /// Adds an instance of a fault; parts of the story that nobody saw are left out.
-    fileprivate mutating func add(
+extension [Anomaly] {
+    /// Adds an instance of a fault, and tells its story in the order of the history.
+    fileprivate mutating func addInOrder(
         _ type: String, _ summary: @autoclosure () -> String,
         _ evidence: @autoclosure () -> [Evidence?]
     ) {
-        add(
-            type, summary(), remedy: LogRemedy.text,
-            evidence().compactMap(\.self).sorted { $0.moment.place < $1.moment.place })
+        add(type, summary(), evidence().compactMap(\.self).inOrder)
     }
 }

@@ -23,7 +23,7 @@ extension MessageLog {
                 }
             }
         }
-        return Self.merged(lines.sorted { $0.moment.place < $1.moment.place })
+        return Self.merged(lines.inOrder)
     }
 
     private static let emptyPoll = "polled nothing"

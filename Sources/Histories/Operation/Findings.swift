@@ -1,15 +1,11 @@
 public import JSON
 
 /// A verdict, the worst first.
-public enum Validity: Int, Comparable, Sendable {
+public enum Validity: Comparable, Sendable {
     case invalid
     /// There was nothing to judge, or the checker could not judge it.
     case unknown
     case valid
-
-    public static func < (left: Validity, right: Validity) -> Bool {
-        left.rawValue < right.rawValue
-    }
 
     /// The verdict in capitals, such as `VALID`.
     public var word: String { "\(self)".uppercased() }
@@ -56,10 +52,18 @@ public struct Findings: Sendable {
         self.fault = fault
     }
 
+    /// The gravest fault that makes the history invalid; nil if there is none.
+    public var firstFault: Anomaly? { anomalies.first(where: \.isForbidden) }
+
+    /// Returns the findings on a history that cannot be judged, for this reason.
+    public static func unknown(because reason: String, _ anomalies: [Anomaly] = []) -> Findings {
+        Findings(
+            .unknown, reason: reason, results: ["error": .string(reason)], anomalies: anomalies)
+    }
+
     /// The results with the verdict, as Maelstrom reports them.
     public var json: JSONValue {
-        .object(
-            JSONObject([("valid?", validity.json)] + results.members.map { ($0.key, $0.value) }))
+        JSONValue(members: [("valid?", validity.json)] + results.members.map { ($0.key, $0.value) })
     }
 }
 
@@ -68,7 +72,7 @@ public struct Anomaly: Sendable {
     /// The name in Maelstrom, such as `G1a`.
     public let type: String
     /// True if the fault makes the history invalid.
-    public var isForbidden: Bool
+    public var isForbidden = true
     /// The number of times that the fault was found.
     public var count: Int
     /// The first or clearest instance in a few words, such as `a message was lost: key 7`.
@@ -76,18 +80,18 @@ public struct Anomaly: Sendable {
     /// The shortest story that proves the instance, in the order in which it is best told. It has
     /// at most six lines; of a longer one, some are left out.
     public let evidence: [Evidence]
-    /// The conclusion, and the cure.
-    public let remedy: String
+    /// The conclusion, and the cure; empty if the history alone suggests none.
+    public var remedy: String
     /// False if later operations can disprove the fault.
-    public var isCertain = true
+    public var isCertain: Bool
 
     /// Creates a fault.
     public init(
-        _ type: String, isForbidden: Bool = true, count: Int = 1, summary: String,
-        evidence: [Evidence], remedy: String
+        _ type: String, count: Int = 1, summary: String, evidence: [Evidence], remedy: String = "",
+        isCertain: Bool = true
     ) {
         self.type = type
-        self.isForbidden = isForbidden
+        self.isCertain = isCertain
         self.count = count
         self.summary = summary
         self.evidence = Self.shortened(evidence)
@@ -116,6 +120,27 @@ public struct Anomaly: Sendable {
     }
 }
 
+extension [Anomaly] {
+    /// Adds an instance of a fault. Only the first one of each type is described; lines that nobody
+    /// saw are nil.
+    mutating func add(
+        _ type: String, _ summary: @autoclosure () -> String,
+        _ evidence: @autoclosure () -> [Evidence?]
+    ) {
+        if let place = firstIndex(where: { $0.type == type }) { return self[place].count += 1 }
+        append(Anomaly(type, summary: summary(), evidence: evidence().compactMap(\.self)))
+    }
+
+    /// Returns the faults in the order of a table of all their types, each with its remedy.
+    func ranked(by table: KeyValuePairs<String, String>) -> [Anomaly] {
+        table.compactMap { type, remedy in
+            var anomaly = first { $0.type == type }
+            anomaly?.remedy = remedy
+            return anomaly
+        }
+    }
+}
+
 /// A line of a story: something that a client did or saw.
 public struct Evidence: Hashable, Sendable {
     /// The number of the client.
@@ -133,13 +158,49 @@ public struct Evidence: Hashable, Sendable {
     }
 }
 
-extension HistoryOperation.Moment {
-    /// The time since the start, to the millisecond: `8.176 s`. Without a time, the number of the
-    /// entry.
-    public var text: String {
-        guard nanoseconds >= 0 else { return "entry \(place + 1)" }
-        let milliseconds = nanoseconds / 1_000_000
-        let fraction = String(1_000 + milliseconds % 1_000).dropFirst()
-        return "\(milliseconds / 1_000).\(fraction) s"
+extension [Evidence] {
+    /// The lines in the order of the history.
+    public var inOrder: [Evidence] { sorted { $0.moment.place < $1.moment.place } }
+}
+
+/// Judges the operations of one run.
+public protocol HistoryChecker: Sendable {
+    /// Adds an operation that has ended, or one that is still open when the run ends. Returns a
+    /// remark if the reply alone shows a mistake of a live node.
+    ///
+    /// Operations may come in any order.
+    @discardableResult
+    mutating func add(_ operation: HistoryOperation) -> Remark?
+
+    /// Frees what is needed only for operations that overlap: every operation that began before the
+    /// entry `place` of the history has ended.
+    mutating func settle(before place: Int)
+
+    /// Returns the findings on all operations so far.
+    func findings() -> Findings
+
+    /// Returns everything that happened to a key, in the order of time; nil if no operation uses
+    /// the key, and for workloads without keys. Numbers and texts that look alike are the same key.
+    func life(ofKey key: String) -> [Evidence]?
+}
+
+extension HistoryChecker {
+    public mutating func settle(before place: Int) {}
+    public func life(ofKey key: String) -> [Evidence]? { nil }
+}
+
+/// Something that a node did wrong, and how to mend it. The node's name comes before `finding`.
+public struct Remark: Hashable, Sendable {
+    /// The mistake, as the rest of a sentence that begins with the node's name.
+    public let finding: String
+    /// A sentence or two that say what would be right.
+    public let advice: String
+    /// True if the mistake makes the result wrong.
+    public let isHarmful: Bool
+
+    public init(_ finding: String, advice: String, isHarmful: Bool = true) {
+        self.finding = finding
+        self.advice = advice
+        self.isHarmful = isHarmful
     }
 }

@@ -1,4 +1,5 @@
 public import JSON
+import Text
 
 /// A request of a client with its outcome, as a history records it.
 public struct HistoryOperation: Sendable {
@@ -13,6 +14,13 @@ public struct HistoryOperation: Sendable {
         public init(place: Int, nanoseconds: Int64) {
             self.place = place
             self.nanoseconds = nanoseconds
+        }
+
+        /// The time since the start, to the millisecond: `8.176 s`. Without a time, the number of
+        /// the entry.
+        public var text: String {
+            guard nanoseconds >= 0 else { return "entry \(place + 1)" }
+            return (Double(nanoseconds / 1_000_000) / 1_000).fixed(3) + " s"
         }
     }
 
@@ -62,6 +70,9 @@ public struct HistoryOperation: Sendable {
         self.isFinal = isFinal
         if let end { finish(at: end.moment, end.outcome, end.result) }
     }
+
+    /// Returns a line about the operation, at the time at which its client saw the outcome.
+    public func evidence(_ text: String) -> Evidence { Evidence(process, at: end ?? begin, text) }
 
     /// Ends an open operation.
     public mutating func finish(at moment: Moment, _ outcome: Outcome, _ result: JSONValue) {

@@ -1,17 +1,11 @@
 extension Linearization {
-    /// A few operations that cannot be explained whatever the others did.
-    struct Proof {
-        /// The indices of the operations.
-        let operations: [Int]
-        /// The place in the history from which they are impossible, whatever the value was there.
-        let start: Int
-    }
-
     /// Returns a short proof that `operations` are impossible at the one with index `last`, on a
-    /// register that begins with one of `initialValues`.
+    /// register that begins with one of `initialValues`: the indices of a few operations that
+    /// cannot be explained whatever the others did, and the place in the history from which they
+    /// are impossible, whatever the value was there.
     static func proof(
         of operations: [RegisterOperation], from initialValues: Set<Int32>, at last: Int
-    ) -> Proof {
+    ) -> (operations: [Int], start: Int) {
         let end = operations[last].end ?? .max
         let values = Set(operations.flatMap(\.values)).union(initialValues)
         let first = operations.map(\.begin).min() ?? 0
@@ -40,7 +34,7 @@ extension Linearization {
             .sorted { operations[$0].isRead && !operations[$1].isRead }
         var rest = places.map { operations[$0].asOpen(from: start, to: end) }
         patience = 250_000
-        guard isImpossible(rest, start) else { return Proof(operations: [last], start: first) }
+        guard isImpossible(rest, start) else { return ([last], first) }
         var length = max(1, rest.count / 2)
         while patience > 0 {
             for place in stride(from: 0, to: rest.count, by: length) {
@@ -53,10 +47,7 @@ extension Linearization {
             if length == 1 { break }
             length /= 2
         }
-        return Proof(
-            operations: places.indices.filter { rest[$0].end != nil }.map { places[$0] },
-            start: start
-        )
+        return (places.indices.filter { rest[$0].end != nil }.map { places[$0] }, start)
     }
 
     /// Returns the operations that can have taken place between two places of the history.

@@ -232,9 +232,7 @@ struct Linearization {
 
         var states: [State] {
             keys.flatMap { key in
-                (groups[key] ?? []).map {
-                    State(value: key.value, done: key.done, doneOpen: $0)
-                }
+                (groups[key] ?? []).map { State(value: key.value, done: key.done, doneOpen: $0) }
             }
         }
     }

@@ -149,7 +149,7 @@ public struct RegisterChecker: HistoryChecker {
     public func life(ofKey key: String) -> [Evidence]? {
         keys.number(ofText: key).map { number in
             histories[Int(number)].operations.sorted { $0.begin.place < $1.begin.place }
-                .map { $0.evidence() }
+                .map { $0.registerEvidence }
         }
     }
 
@@ -209,7 +209,7 @@ public struct RegisterChecker: HistoryChecker {
                 + "under way when it is answered?"
         }
         return Anomaly(
-            "nonlinearizable", summary: summary, evidence: proof.map { $0.evidence() },
+            "nonlinearizable", summary: summary, evidence: proof.map { $0.registerEvidence },
             remedy: remedy)
     }
 }
@@ -244,7 +244,7 @@ extension HistoryOperation {
     }
 
     /// A line about the operation, at the time of its answer.
-    fileprivate func evidence() -> Evidence {
+    fileprivate var registerEvidence: Evidence {
         let argument = keyAndArgument.argument
         let text: String
         switch (function, argument) {
@@ -260,6 +260,6 @@ extension HistoryOperation {
             case .failed: start + ", failed"
             case .unclear, .open: start + ", may have taken place or not"
             }
-        return Evidence(process, at: end ?? begin, "\(text) (\(ending))")
+        return evidence("\(text) (\(ending))")
     }
 }

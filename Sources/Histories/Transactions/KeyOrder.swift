@@ -63,10 +63,8 @@ struct KeySuccessions {
         var uses: [Use] = []
         for step in log.steps[log.transactions[Int(transaction)].steps] where isOk || !step.isRead {
             guard let place = uses.firstIndex(where: { $0.key == step.key }) else {
-                uses.append(
-                    Use(
-                        key: step.key, first: step.version, last: step.version,
-                        isRead: step.isRead))
+                let version = step.version
+                uses.append(Use(key: step.key, first: version, last: version, isRead: step.isRead))
                 continue
             }
             guard !step.isRead else { continue }
@@ -91,9 +89,7 @@ struct KeySuccessions {
 
     private mutating func findSequential() {
         var last: [Client: (transaction: Int32, version: Int32)] = [:]
-        let order = log.transactions.indices.filter { log.transactions[$0].outcome == .ok }
-            .sorted { log.transactions[$0].begin.place < log.transactions[$1].begin.place }
-        for transaction in order.map(Int32.init) {
+        for transaction in log.successes {
             for use in uses(in: transaction) {
                 let client = Client(
                     process: log.transactions[Int(transaction)].process, key: use.key)

@@ -4,7 +4,7 @@
 /// The longest list that was read from a key is the order of its elements.
 struct ListAnalysis {
     /// A list that a successful transaction read; empty for null.
-    private struct Read {
+    struct Read {
         let key: Int32
         let transaction: Int32
         let elements: Range<Int>
@@ -92,7 +92,11 @@ struct ListAnalysis {
                 } else {
                     if let list = state.firstRead, !state.hasUpdated {
                         state.hasUpdated = true
-                        update(Update(key: step.key, list: list), by: Int32(index), &updates)
+                        let update = Update(key: step.key, list: list)
+                        if let former = updates.updateValue(Int32(index), forKey: update) {
+                            faults.addLostUpdate(
+                                of: log.text(of: list), key: step.key, in: [former, Int32(index)])
+                        }
                     }
                     state.append(step.version)
                 }
@@ -109,18 +113,15 @@ struct ListAnalysis {
         let isExpected =
             state.expected.map { list.elementsEqual($0) }
             ?? list.suffix(state.appended.count).elementsEqual(state.appended)
-        if !isExpected {
-            faults.add("internal", log.internalSummary(step), [log.contradiction(step, in: reader)])
-        }
+        if !isExpected { faults.addContradiction(step, in: reader) }
         if state.wasNull, state.expected == nil, !list.isEmpty {
-            faults.noteAppearance(log.text(of: list), of: step, by: reader, in: log)
+            faults.noteAppearance(log.text(of: list), of: step, by: reader)
         }
         state.expected = step.elements == nil ? nil : Array(list)
         state.wasNull = step.elements == nil
         state.appended = []
         if state.firstRead == nil { state.firstRead = list }
-        reads.append(
-            Read(key: step.key, transaction: reader, elements: range))
+        reads.append(Read(key: step.key, transaction: reader, elements: range))
     }
 
     /// Checks the elements of a list on their own.
@@ -129,51 +130,37 @@ struct ListAnalysis {
         for element in log.elements[range] {
             guard let writer = appender(of: element) else { continue }
             if log.transactions[Int(writer)].outcome == .failed {
-                faults.add(
-                    "G1a", log.abortedSummary(element),
-                    log.evidence(of: element, from: writer, readBy: reader))
+                faults.addAbortedRead(of: element, from: writer, by: reader)
             }
             if writer == reader, writers[Int(element)].step > place {
                 faults.add(
-                    "future-read", log.futureSummary(element),
-                    [log.deeds(with: step.key, in: reader)])
+                    "future-read",
+                    "a transaction read a value before it wrote it: \(log.keyAndValue(element))",
+                    key: step.key, in: [reader])
             }
         }
         if Set(log.elements[range]).count < range.count {
             faults.add(
-                "duplicate-elements", log.duplicateSummary(step),
-                [log.deeds(with: step.key, in: reader)]
-            )
+                "duplicate-elements",
+                "a list has an element twice: key \(log.name(ofKey: step.key))",
+                key: step.key, in: [reader])
         }
         if let writer = appender(of: last), writer != reader, areMiddle[Int(last)] {
-            faults.add(
-                "G1b", log.intermediateSummary(last),
-                log.evidence(of: last, from: writer, readBy: reader))
+            faults.addIntermediateRead(of: last, from: writer, by: reader)
         }
-    }
-
-    private mutating func update(
-        _ update: Update, by writer: Int32, _ updates: inout [Update: Int32]
-    ) {
-        guard let former = updates.updateValue(writer, forKey: update) else { return }
-        faults.add(
-            "lost-update", log.lostUpdateSummary(update.key, log.text(of: update.list)),
-            [former, writer].map { log.deeds(with: update.key, in: $0) })
     }
 
     // MARK: Between transactions
 
     private mutating func orderKeys() {
         let keyCount = log.keys.values.count
-        let readPlaces = Groups(
-            reads.enumerated().map { ($1.key, Int32($0)) }, count: keyCount)
-        let versions = Groups(
-            log.versions.enumerated().map { ($1.key, Int32($0)) }, count: keyCount)
+        let readsOfKeys = Groups(reads, count: keyCount) { $0.key }
+        let versions = log.versionsOfKeys
         for key in 0..<Int32(keyCount) {
-            let reads = readPlaces[key].map { self.reads[Int($0)] }
+            let reads = readsOfKeys[key]
             let appended = versions[key].filter { appender(of: $0) != nil }
             let order = order(of: appended, reads)
-            checkOrder(order, appended)
+            checkOrder(order)
             addEdges(order, appended, reads)
         }
     }
@@ -186,15 +173,13 @@ struct ListAnalysis {
             return isOnly ? appended[...] : []
         }
         let order = log.elements[longest.elements]
-        if let stranger = order.first(where: { appender(of: $0) == nil }) {
-            faults.obstacle = faults.obstacle ?? log.strangerSummary(stranger)
+        if faults.obstacle == nil, let stranger = order.first(where: { appender(of: $0) == nil }) {
+            faults.obstacle =
+                "a read of key \(log.keyName(stranger)) shows \(log.value(of: stranger)), which "
+                + "nobody appended"
         }
         for read in reads where !order.starts(with: log.elements[read.elements]) {
-            faults.add(
-                "incompatible-order", log.orderSummary(read.key),
-                log.disagreement(
-                    read.key,
-                    [longest, read].map { (transaction: $0.transaction, elements: $0.elements) }))
+            faults.addDisagreement(longest, read)
         }
         return order
     }
@@ -214,7 +199,7 @@ struct ListAnalysis {
         ListOrder(log.elements[read.elements].map { log.integer(of: $0) ?? 0 })
     }
 
-    private mutating func checkOrder(_ order: ArraySlice<Int32>, _ appended: [Int32]) {
+    private mutating func checkOrder(_ order: ArraySlice<Int32>) {
         var aborted: Int32?
         for element in order {
             guard let writer = appender(of: element) else { continue }
@@ -223,19 +208,17 @@ struct ListAnalysis {
                 aborted = element
             } else if let aborted, outcome == .ok {
                 faults.add(
-                    "dirty-update", log.dirtySummary(element, after: aborted),
-                    [writers[Int(aborted)].transaction, writer].map {
-                        log.deeds(with: log.versions[Int(element)].key, in: $0)
-                    })
+                    "dirty-update",
+                    "a transaction built on a value of a failed one: \(log.keyAndValue(element)) "
+                        + "follows \(log.value(of: aborted))",
+                    key: log.key(of: element), in: [writers[Int(aborted)].transaction, writer])
             }
         }
     }
 
     /// Returns the transaction that appended `element`; nil if it failed.
     private func writer(of element: Int32) -> Int32? {
-        appender(of: element).flatMap {
-            log.transactions[Int($0)].mayCount ? $0 : nil
-        }
+        appender(of: element).flatMap { log.transactions[Int($0)].mayCount ? $0 : nil }
     }
 
     private mutating func addEdges(
@@ -257,10 +240,10 @@ struct ListAnalysis {
         }
         var complete: [Int32] = []
         for read in reads {
-            if let last = log.elements[read.elements].last, let writer = writer(of: last) {
+            let last = log.elements[read.elements].last
+            if let last, let writer = writer(of: last) {
                 faults.graph.add(.writeRead, from: writer, to: read.transaction, version: last)
             }
-            let last = log.elements[read.elements].last
             // A list with another end belongs to no place in the order.
             guard let place = last.map({ places[$0] }) ?? order.startIndex - 1 else { continue }
             guard place + 1 < order.endIndex else {

@@ -1,6 +1,4 @@
 extension RegisterAnalysis {
-    typealias Succession = KeySuccessions.Succession
-
     /// Adds the order of values that follows from `order`. It is not used for keys whose values
     /// would then follow each other in a circle, which is a fault.
     mutating func addSuccessions(_ order: KeyOrder) {
@@ -8,11 +6,7 @@ extension RegisterAnalysis {
         guard !found.isEmpty else { return }
         // Nil comes before all values.
         var late = found.filter { $0.to < 0 }
-        let all = Adjacency(
-            nodeCount: log.versions.count,
-            edges: (successions + found.filter { $0.to >= 0 }.map { ($0.from, $0.to) }).map {
-                .init(source: $0.0, target: $0.1, kind: .writeWrite, version: -1)
-            })
+        let all = graph(of: successions + found.filter { $0.to >= 0 }.map { ($0.from, $0.to) })
         let components = all.components(.writeWrite)
         if components.hasCircles {
             late += found.filter {
@@ -22,17 +16,12 @@ extension RegisterAnalysis {
         // A read shows the fault best.
         late = late.filter(\.isRead) + late.filter { !$0.isRead }
         var cyclicKeys: Set<Int32> = []
-        for succession in late
-        where cyclicKeys.insert(log.versions[Int(succession.from)].key).inserted {
+        for succession in late where cyclicKeys.insert(log.key(of: succession.from)).inserted {
             faults.add(
-                "cyclic-versions", log.lateSummary(succession),
-                [succession.former, succession.later].map {
-                    log.deeds(with: log.versions[Int(succession.from)].key, in: $0)
-                })
+                "cyclic-versions", log.lateSummary(succession), key: log.key(of: succession.from),
+                in: [succession.former, succession.later])
         }
-        successions +=
-            found
-            .filter { !cyclicKeys.contains(log.versions[Int($0.from)].key) }
+        successions += found.filter { !cyclicKeys.contains(log.key(of: $0.from)) }
             .map { ($0.from, $0.to) }
         lateSuccession = late.first
     }

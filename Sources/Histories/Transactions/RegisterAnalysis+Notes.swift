@@ -19,11 +19,10 @@ extension RegisterAnalysis {
     /// of them. Whichever came last, one of its values is missing. Maelstrom takes only
     /// transactions that read and wrote a key for its order.
     mutating func noteMixedWrites() {
-        let versions = Groups(
-            reads.map { ($0.transaction, $0.version) }, count: log.transactions.count)
+        let readsOfTransactions = Groups(reads, count: log.transactions.count) { $0.transaction }
         for reader in log.transactions.indices.map(Int32.init) {
             // Of a long transaction, the first reads are enough.
-            let seen = versions[reader].prefix(8)
+            let seen = readsOfTransactions[reader].prefix(8).map { $0.version }
             for left in seen {
                 for right in seen where left < right && isMixture(left, right, readBy: reader) {
                     return noteMixture(left, right, readBy: reader)
@@ -41,11 +40,10 @@ extension RegisterAnalysis {
     }
 
     private func hasWritten(_ writer: Int32, toKeyOf version: Int32, before reader: Int32) -> Bool {
-        let key = log.versions[Int(version)].key
+        let key = log.key(of: version)
         let transaction = log.transactions[Int(writer)]
-        guard let end = transaction.end,
-            end.place < log.transactions[Int(reader)].begin.place
-        else { return false }
+        let begin = log.transactions[Int(reader)].begin
+        guard let end = transaction.end, end.place < begin.place else { return false }
         return log.steps[transaction.steps].contains { !$0.isRead && $0.key == key }
     }
 

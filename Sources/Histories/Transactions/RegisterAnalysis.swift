@@ -20,7 +20,7 @@ struct RegisterAnalysis {
     /// The clearest example that the order of a key is not the assumed one; nil if there is none.
     var lateSuccession: KeySuccessions.Succession?
 
-    init(_ log: TransactionLog, _ order: KeyOrder = .ofTransactions) {
+    init(_ log: TransactionLog, _ order: KeyOrder) {
         self.log = log
         faults = TransactionFaults(log, isOfRegisters: true)
         writers = Array(repeating: -1, count: log.versions.count)
@@ -94,10 +94,10 @@ struct RegisterAnalysis {
         _ step: TransactionLog.Step, _ state: inout KeyState, by reader: Int32
     ) {
         if let expected = state.expected, expected != step.version {
-            faults.add("internal", log.internalSummary(step), [log.contradiction(step, in: reader)])
+            faults.addContradiction(step, in: reader)
         }
         if state.firstRead == -1, state.expected == nil, step.version >= 0 {
-            faults.noteAppearance(log.value(of: step.version), of: step, by: reader, in: log)
+            faults.noteAppearance(log.value(of: step.version), of: step, by: reader)
         }
         if !state.hasWritten && state.seen == nil { state.seen = step.version }
         if state.firstRead == nil { state.firstRead = step.version }
@@ -106,14 +106,10 @@ struct RegisterAnalysis {
         let writer = writers[Int(step.version)]
         guard writer >= 0 else { return }
         if log.transactions[Int(writer)].outcome == .failed {
-            faults.add(
-                "G1a", log.abortedSummary(step.version),
-                log.evidence(of: step.version, from: writer, readBy: reader))
+            faults.addAbortedRead(of: step.version, from: writer, by: reader)
         }
         if writer != reader && !areLast[Int(step.version)] {
-            faults.add(
-                "G1b", log.intermediateSummary(step.version),
-                log.evidence(of: step.version, from: writer, readBy: reader))
+            faults.addIntermediateRead(of: step.version, from: writer, by: reader)
         }
     }
 
@@ -126,9 +122,7 @@ struct RegisterAnalysis {
         // Nil is a value of its own for each key.
         let name = value >= 0 ? Int64(value) : -1 - Int64(write.key)
         guard let former = updates.updateValue(writer, forKey: name) else { return }
-        faults.add(
-            "lost-update", log.lostUpdateSummary(write.key, log.value(of: value)),
-            [former, writer].map { log.deeds(with: write.key, in: $0) })
+        faults.addLostUpdate(of: log.value(of: value), key: write.key, in: [former, writer])
     }
 
     private mutating func note(
@@ -151,24 +145,29 @@ struct RegisterAnalysis {
 
     // MARK: Between transactions
 
+    /// Returns the graph in which each version leads to those that follow it.
+    func graph(of successions: [(from: Int32, to: Int32)]) -> Adjacency {
+        let edges = successions.map {
+            DependencyGraph.Edge(source: $0.from, target: $0.to, kind: .writeWrite, version: -1)
+        }
+        return Adjacency(nodeCount: log.versions.count, edges: edges)
+    }
+
     private mutating func dropCyclicVersions() {
-        let order = Adjacency(
-            nodeCount: log.versions.count,
-            edges: successions.filter { $0.from != $0.to }.map {
-                .init(source: $0.from, target: $0.to, kind: .writeWrite, version: -1)
-            })
+        let order = graph(of: successions.filter { $0.from != $0.to })
         let components = order.components(.writeWrite)
         guard components.hasCircles else { return }
         var cyclicKeys: Set<Int32> = []
         for edge in order.edges where components.joins(edge) {
-            let key = log.versions[Int(edge.source)].key
+            let key = log.key(of: edge.source)
             guard cyclicKeys.insert(key).inserted else { continue }
             let writers = [edge.source, edge.target].map { self.writers[Int($0)] }
             faults.add(
-                "cyclic-versions", log.cyclicSummary(key),
-                Set(writers.filter { $0 >= 0 }).sorted().map { log.deeds(with: key, in: $0) })
+                "cyclic-versions",
+                "values replaced each other in a circle: key \(log.name(ofKey: key))",
+                key: key, in: Set(writers.filter { $0 >= 0 }).sorted())
         }
-        successions.removeAll { cyclicKeys.contains(log.versions[Int($0.from)].key) }
+        successions.removeAll { cyclicKeys.contains(log.key(of: $0.from)) }
     }
 
     /// Returns the transaction whose last write to a key made `version`; nil unless it succeeded.
@@ -179,32 +178,31 @@ struct RegisterAnalysis {
     }
 
     private mutating func addEdges() {
-        let readers = Groups(reads.map { ($0.version, $0.transaction) }, count: log.versions.count)
+        let readers = Groups(reads, count: log.versions.count) { $0.version }
         for (version, reader) in reads {
             if let writer = writer(of: version) {
                 faults.graph.add(.writeRead, from: writer, to: reader, version: version)
             }
         }
-        let following = Groups(successions, count: log.versions.count)
+        let following = Groups(successions, count: log.versions.count) { $0.from }
         for version in log.versions.indices.map(Int32.init) {
-            let targets = following[version].compactMap { next in
-                writer(of: next).map { (transaction: $0, version: next) }
-            }
+            let targets = writes(of: following[version].map { $0.to })
             guard !targets.isEmpty else { continue }
             if let writer = writer(of: version) {
                 faults.graph.connect(.writeWrite, from: [writer], to: targets)
             }
-            faults.graph.connect(.readWrite, from: readers[version], to: targets)
+            faults.graph.connect(
+                .readWrite, from: readers[version].map { $0.transaction }, to: targets)
         }
-        let keyCount = log.keys.values.count
-        let nilReaders = Groups(nilReads.map { ($0.key, $0.transaction) }, count: keyCount)
-        let versions = Groups(
-            log.versions.enumerated().map { ($1.key, Int32($0)) }, count: keyCount)
-        for key in 0..<Int32(keyCount) where !nilReaders[key].isEmpty {
-            let targets = versions[key].compactMap { version in
-                writer(of: version).map { (transaction: $0, version: version) }
-            }
-            faults.graph.connect(.readWrite, from: nilReaders[key], to: targets)
+        let nilReaders = Groups(nilReads, count: log.keys.values.count) { $0.key }
+        let versions = log.versionsOfKeys
+        for key in 0..<Int32(log.keys.values.count) where !nilReaders[key].isEmpty {
+            let readers = nilReaders[key].map { $0.transaction }
+            faults.graph.connect(.readWrite, from: readers, to: writes(of: versions[key]))
         }
+    }
+
+    private func writes(of versions: [Int32]) -> [(transaction: Int32, version: Int32)] {
+        versions.compactMap { version in writer(of: version).map { ($0, version) } }
     }
 }

@@ -26,34 +26,29 @@ public struct TransactionChecker: HistoryChecker {
         self.values = values
         self.models = models
         self.order = order
-        log = TransactionLog(initialValue: values == .registers ? initialValue : .null)
+        log = TransactionLog(
+            initialValue: values == .registers ? initialValue : .null, readsLists: values == .lists)
     }
 
     @discardableResult
     public mutating func add(_ operation: HistoryOperation) -> Remark? {
-        if operation.function == "txn" { log.add(operation, readsLists: values == .lists) }
+        if operation.function == "txn" { log.add(operation) }
         return nil
     }
 
     public func findings() -> Findings { findings(ofEach: [models])[0] }
 
     public func life(ofKey key: String) -> [Evidence]? {
-        log.key(named: key).map { log.life(of: $0) }
+        log.keys.number(ofText: key).map { log.life(of: $0) }
     }
 
     /// Returns the findings for each group of models. The history is analysed only once.
     public func findings(ofEach groups: [[ConsistencyModel]]) -> [Findings] {
-        let analysis: TransactionFaults
-        switch values {
-        case .registers: analysis = RegisterAnalysis(log, order).faults
-        case .lists: analysis = ListAnalysis(log).faults
-        }
-        if let obstacle = analysis.obstacle
-            ?? (log.mixesKeys && values == .registers ? Self.mixture : nil)
-        {
-            let findings = Findings(
-                .unknown, reason: obstacle, results: ["error": .string(obstacle)])
-            return groups.map { _ in findings }
+        let analysis =
+            values == .lists ? ListAnalysis(log).faults : RegisterAnalysis(log, order).faults
+        let mixture = log.mixesKeys && values == .registers ? Self.mixture : nil
+        if let obstacle = analysis.obstacle ?? mixture {
+            return groups.map { _ in .unknown(because: obstacle) }
         }
         let times = Set(groups.joined().map(\.time))
         var graph = analysis.graph

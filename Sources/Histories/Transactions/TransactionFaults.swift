@@ -1,17 +1,32 @@
 /// The findings about transactions, before a consistency model decides which of them count.
 struct TransactionFaults {
-    private var list = AnomalyList()
-    /// The types of these faults, causes before what follows from them.
-    private static let order = [
-        "duplicate-elements", "incompatible-order", "G1a", "dirty-update", "internal",
-        "future-read", "G1b", "cyclic-versions", "lost-update",
+    /// The types of faults that need no graph, causes before what follows from them, each with the
+    /// conclusion and the cure.
+    private static let remedies: KeyValuePairs = [
+        "duplicate-elements":
+            "An append took place twice. Remember which requests are done, and do not "
+            + "repeat one of which you know nothing.",
+        "incompatible-order":
+            "All reads of a list must begin alike: let one place decide the order of its "
+            + "elements.",
+        "G1a":
+            "Keep the writes of a transaction to itself until it commits, and drop them if it fails.",
+        "dirty-update": "Undo the writes of a failed transaction before another one sees them.",
+        "internal":
+            "A transaction must see its own reads and writes. Run it on one copy of the data, and "
+            + "look there first.",
+        "future-read": "Apply all writes of a transaction at once, when it commits.",
+        "G1b": "Apply all writes of a transaction at once, when it commits.",
+        "cyclic-versions":
+            "A value came back after it had been replaced. Let one place decide the order of "
+            + "each key's values.",
+        "lost-update":
+            "Run transactions one after another, or check before each one commits that what it "
+            + "read is still there. Otherwise run it again, or answer with error 30.",
     ]
 
-    /// The faults that need no graph, the most telling first.
-    var anomalies: [Anomaly] {
-        Self.order.compactMap { type in list.anomalies.first { $0.type == type } }
-    }
-
+    private let log: TransactionLog
+    private var list: [Anomaly] = []
     /// The order between transactions.
     var graph: DependencyGraph
     /// The reason why the history cannot be judged; nil if it can.
@@ -23,23 +38,63 @@ struct TransactionFaults {
     private(set) var appearance: String?
 
     init(_ log: TransactionLog, isOfRegisters: Bool) {
+        self.log = log
         graph = DependencyGraph(
             transactionCount: log.transactions.count, isOfRegisters: isOfRegisters)
         obstacle = log.obstacle
     }
 
-    /// Adds an instance of a fault.
+    /// The faults that need no graph, the most telling first.
+    var anomalies: [Anomaly] { list.ranked(by: Self.remedies) }
+
+    /// Adds an instance of a fault, which is proven by what some transactions did to a key.
     mutating func add(
-        _ type: String, _ summary: @autoclosure () -> String,
-        _ evidence: @autoclosure () -> [Evidence]
+        _ type: String, _ summary: @autoclosure () -> String, key: Int32, in transactions: [Int32]
     ) {
-        list.add(type, summary(), remedy: TransactionRemedy.text, evidence())
+        list.add(type, summary(), transactions.map { log.deeds(with: key, in: $0) })
+    }
+
+    /// Adds a read that contradicts an earlier step of its own transaction.
+    mutating func addContradiction(_ read: TransactionLog.Step, in reader: Int32) {
+        list.add(
+            "internal", "a transaction did not see its own state: key \(log.name(ofKey: read.key))",
+            [log.contradiction(read, in: reader)])
+    }
+
+    /// Adds a read of a version whose transaction failed.
+    mutating func addAbortedRead(of version: Int32, from writer: Int32, by reader: Int32) {
+        list.add(
+            "G1a", "a value of a failed transaction was read: \(log.keyAndValue(version))",
+            log.evidence(of: version, from: writer, readBy: reader))
+    }
+
+    /// Adds a read of a version that was not the last one of its transaction.
+    mutating func addIntermediateRead(of version: Int32, from writer: Int32, by reader: Int32) {
+        list.add(
+            "G1b", "a value was read that its transaction replaced: \(log.keyAndValue(version))",
+            log.evidence(of: version, from: writer, readBy: reader))
+    }
+
+    /// Adds two transactions that changed the same value of a key.
+    mutating func addLostUpdate(
+        of value: @autoclosure () -> String, key: Int32, in writers: [Int32]
+    ) {
+        let name = log.name(ofKey: key)
+        add(
+            "lost-update", "an update was lost: two transactions changed \(value()) in key \(name)",
+            key: key, in: writers)
+    }
+
+    /// Adds two reads of lists of which neither begins with the other.
+    mutating func addDisagreement(_ first: ListAnalysis.Read, _ second: ListAnalysis.Read) {
+        list.add(
+            "incompatible-order",
+            "two reads disagree about the order of a list: key \(log.name(ofKey: first.key))",
+            log.disagreement([first, second]))
     }
 
     /// Notes that a transaction read nil, and then a value that it had not written.
-    mutating func noteAppearance(
-        _ value: String, of step: TransactionLog.Step, by reader: Int32, in log: TransactionLog
-    ) {
+    mutating func noteAppearance(_ value: String, of step: TransactionLog.Step, by reader: Int32) {
         guard appearance == nil else { return }
         appearance =
             "A transaction of process \(log.transactions[Int(reader)].process) read null and then "

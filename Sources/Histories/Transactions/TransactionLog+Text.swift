@@ -37,13 +37,11 @@ extension TransactionLog {
             let deeds = deeds(with: key, in: Int32(index))
             return Evidence(deeds.process, at: deeds.moment, deeds.text + ending)
         }
-        .sorted { $0.moment.place < $1.moment.place }
+        .inOrder
     }
 
     /// Returns the lines that two transactions read lists which contradict each other.
-    func disagreement(
-        _ key: Int32, _ reads: [(transaction: Int32, elements: Range<Int>)]
-    ) -> [Evidence] {
+    func disagreement(_ reads: [ListAnalysis.Read]) -> [Evidence] {
         let lists = reads.map { elements[$0.elements] }
         let start = zip(lists[0], lists[1]).prefix { $0 == $1 }.count
         return zip(reads, lists).map { read, list in
@@ -53,9 +51,9 @@ extension TransactionLog {
                 + (part.count > 6 ? ["…"] : [])
             return evidence(
                 in: read.transaction,
-                "read [\(texts.joined(separator: " "))] from key \(name(ofKey: key))")
+                "read [\(texts.joined(separator: " "))] from key \(name(ofKey: read.key))")
         }
-        .sorted { $0.moment.place < $1.moment.place }
+        .inOrder
     }
 
     /// Returns the lines that one transaction wrote a value, and another one read it.
@@ -96,10 +94,11 @@ extension TransactionLog {
         version < 0 ? "?" : name(ofKey: versions[Int(version)].key)
     }
 
-    private func keyAndValue(_ version: Int32) -> String {
+    func keyAndValue(_ version: Int32) -> String {
         "key \(keyName(version)), value \(value(of: version))"
     }
 
+    /// Returns the reason why a history cannot be judged in which a version was written twice.
     func repetition(of version: Int32) -> String {
         let finding = "\(value(of: version)) was written twice to key \(keyName(version))"
         return changedReplies.map {
@@ -107,45 +106,39 @@ extension TransactionLog {
         } ?? "\(finding), so nobody can tell which one a read saw"
     }
 
-    func strangerSummary(_ version: Int32) -> String {
-        "a read of key \(keyName(version)) shows \(value(of: version)), which "
-            + "nobody appended"
+    // MARK: Notes
+
+    /// Sentences about replies that Maelstrom accepts without a look.
+    var notes: [String] {
+        var notes: [String] = []
+        if let (count, example) = changedReplies {
+            notes.append(
+                "\(count) \(count == 1 ? "reply has" : "replies have") other steps than the "
+                    + "request, such as \(example). Maelstrom does not compare them.")
+        }
+        if givesNothingBack {
+            notes.append(
+                "All reads gave null, although values were written. The node does not store "
+                    + "them, or sends transactions back as they came.")
+        }
+        return notes
     }
 
-    func internalSummary(_ step: Step) -> String {
-        "a transaction did not see its own state: key \(name(ofKey: step.key))"
-    }
-
-    func abortedSummary(_ version: Int32) -> String {
-        "a value of a failed transaction was read: \(keyAndValue(version))"
-    }
-
-    func intermediateSummary(_ version: Int32) -> String {
-        "a value was read that its transaction replaced: \(keyAndValue(version))"
-    }
-
-    func futureSummary(_ version: Int32) -> String {
-        "a transaction read a value before it wrote it: \(keyAndValue(version))"
-    }
-
-    func lostUpdateSummary(_ key: Int32, _ value: String) -> String {
-        "an update was lost: two transactions changed \(value) in key \(name(ofKey: key))"
-    }
-
-    func cyclicSummary(_ key: Int32) -> String {
-        "values replaced each other in a circle: key \(name(ofKey: key))"
-    }
-
-    func duplicateSummary(_ step: Step) -> String {
-        "a list has an element twice: key \(name(ofKey: step.key))"
-    }
-
-    func orderSummary(_ key: Int32) -> String {
-        "two reads disagree about the order of a list: key \(name(ofKey: key))"
-    }
-
-    func dirtySummary(_ element: Int32, after aborted: Int32) -> String {
-        "a transaction built on a value of a failed one: \(keyAndValue(element)) follows "
-            + value(of: aborted)
+    /// True if values were written, and no read shows any, not even the transaction's own.
+    private var givesNothingBack: Bool {
+        var readsOwnWrite = false
+        for transaction in transactions where transaction.outcome == .ok {
+            var written: Set<Int32> = []
+            for step in steps[transaction.steps] {
+                if !step.isRead {
+                    written.insert(step.key)
+                } else if step.version >= 0 || step.elements != nil {
+                    return false
+                } else if written.contains(step.key) {
+                    readsOwnWrite = true
+                }
+            }
+        }
+        return readsOwnWrite
     }
 }

@@ -46,13 +46,16 @@ struct TransactionLog: Sendable {
     private(set) var obstacle: String?
     /// The value of each register before the first write; null unless another one was agreed.
     private let initialValue: JSONValue
+    /// True if reads show lists.
+    private let readsLists: Bool
 
-    init(initialValue: JSONValue) {
+    init(initialValue: JSONValue, readsLists: Bool) {
         self.initialValue = initialValue
+        self.readsLists = readsLists
     }
 
-    /// Adds a transaction. `readsLists` is true if its reads show lists.
-    mutating func add(_ operation: HistoryOperation, readsLists: Bool) {
+    /// Adds a transaction.
+    mutating func add(_ operation: HistoryOperation) {
         let start = steps.count
         let list = Self.steps(of: operation)
         if operation.outcome == .ok, !Self.fits(list, operation.request) {
@@ -69,7 +72,7 @@ struct TransactionLog: Sendable {
                 obstacle = obstacle ?? "a transaction has the step \(step), not [f, key, value]"
                 continue
             }
-            add(name, parts[1], parts[2], of: operation, readsLists: readsLists)
+            add(name, parts[1], parts[2], of: operation)
         }
         transactions.append(
             Transaction(
@@ -105,8 +108,7 @@ struct TransactionLog: Sendable {
     private static func isRead(_ name: String) -> Bool { name == "r" || name == "read" }
 
     private mutating func add(
-        _ name: String, _ keyValue: JSONValue, _ value: JSONValue, of operation: HistoryOperation,
-        readsLists: Bool
+        _ name: String, _ keyValue: JSONValue, _ value: JSONValue, of operation: HistoryOperation
     ) {
         let key = keys.number(of: keyValue)
         noteType(of: keyValue)
@@ -169,8 +171,18 @@ struct TransactionLog: Sendable {
 
     func name(ofKey key: Int32) -> String { keys.values[Int(key)].description }
 
-    /// Returns the number of a key by its text; nil if no transaction uses it.
-    func key(named text: String) -> Int32? { keys.number(ofText: text) }
+    func key(of version: Int32) -> Int32 { versions[Int(version)].key }
+
+    /// The versions of each key. O(versions).
+    var versionsOfKeys: Groups<Int32> {
+        Groups(Array(0..<Int32(versions.count)), count: keys.values.count, by: key(of:))
+    }
+
+    /// The successful transactions in the order of their requests.
+    var successes: [Int32] {
+        transactions.indices.filter { transactions[$0].outcome == .ok }
+            .sorted { transactions[$0].begin.place < transactions[$1].begin.place }.map(Int32.init)
+    }
 
     /// True if some keys are numbers and some are texts, which Maelstrom's checker of registers
     /// does not accept.
@@ -181,14 +193,11 @@ struct TransactionLog: Sendable {
         if times.contains(.process) {
             var last: [Int: Int32] = [:]
             // As in Elle, only successful transactions count, and not those without an answer.
-            let order = transactions.indices.filter { transactions[$0].outcome == .ok }
-                .sorted { transactions[$0].begin.place < transactions[$1].begin.place }
-            for index in order {
-                let process = transactions[index].process
-                if let former = last[process] {
-                    graph.add(.process, from: former, to: Int32(index))
+            for index in successes {
+                let process = transactions[Int(index)].process
+                if let former = last.updateValue(index, forKey: process) {
+                    graph.add(.process, from: former, to: index)
                 }
-                last[process] = Int32(index)
             }
         }
         if times.contains(.realtime) { graph.addRealtime(timeline) }
@@ -200,8 +209,7 @@ struct TransactionLog: Sendable {
         events.reserveCapacity(transactions.count * 2)
         for (index, transaction) in transactions.enumerated() {
             let number = Int32(index)
-            events.append(
-                .init(place: transaction.begin.place, transaction: number, isEnd: false))
+            events.append(.init(place: transaction.begin.place, transaction: number, isEnd: false))
             if let end = transaction.end, transaction.outcome == .ok {
                 events.append(.init(place: end.place, transaction: number, isEnd: true))
             }

@@ -55,7 +55,7 @@ public struct Judgement: Sendable {
         mistakes = run.causes + [costs].compactMap(\.self)
         let story =
             verdict.findings.firstLost.flatMap { run.storyOfLoss(of: $0) }
-            ?? verdict.findings.anomalies.first(where: \.isForbidden).map {
+            ?? verdict.findings.firstFault.map {
                 Story($0, in: run.head)
             }
         self.story = cause?.kind.isDecisive ?? false ? nil : story

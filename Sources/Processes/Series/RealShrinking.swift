@@ -88,7 +88,7 @@ package struct RealShrinking: Sendable {
         (self.plan, self.kind) = (record.head.plan, kind)
         (plan.jumps, plan.givesWay) = (true, givesWay)
         // Some faults show only in the last reads.
-        let first = record.verdict.findings.anomalies.first(where: \.isForbidden)
+        let first = record.verdict.findings.firstFault
         plan.endsWithProof = first?.isCertain ?? true
         runs = RealRuns(storingIn: store)
     }

@@ -73,12 +73,9 @@ struct SumChecker: HistoryChecker {
         }
         let sums = wrong.map { "\($0.result)" }.joined(separator: ", ")
         let reason = "final reads gave \(sums), and the sum is \(expected)"
-        var anomaly = Anomaly(
-            workload, summary: reason,
-            evidence: finalReads.prefix(4).map {
-                Evidence($0.process, at: $0.end ?? $0.begin, "read \($0.result) in the end")
-            }.sorted { $0.moment.place < $1.moment.place }, remedy: "")
-        anomaly.isCertain = false
+        let evidence = finalReads.prefix(4).map { $0.evidence("read \($0.result) in the end") }
+        let anomaly = Anomaly(
+            workload, summary: reason, evidence: evidence.inOrder, isCertain: false)
         return Findings(
             .invalid, reason: reason, results: results, anomalies: [anomaly], fault: "a wrong sum")
     }

@@ -54,10 +54,8 @@ private struct EchoChecker: HistoryChecker {
         let reason = "\(errors.count.of("echo")) did not come back as sent"
         let evidence = errors.prefix(4).map { error in
             let echo = (error.result.value(at: "echo") ?? .null).summary
-            return Evidence(
-                error.process, at: error.end ?? error.begin,
-                "sent \(error.request), and "
-                    + (error.outcome == .failed ? "was refused" : "got \(echo)"))
+            let outcome = error.outcome == .failed ? "was refused" : "got \(echo)"
+            return error.evidence("sent \(error.request), and \(outcome)")
         }
         let anomaly = Anomaly("echo", summary: reason, evidence: evidence, remedy: Self.advice)
         return Findings(

@@ -236,14 +236,12 @@ struct SetChecker: HistoryChecker {
             (value?.present, value?.present?.begin, "a read showed it"),
             (value?.absent, value?.absent?.begin, "a read did not show it"),
         ]
-        var anomaly = Anomaly(
+        return Anomaly(
             "lost", count: count, summary: summary,
             evidence: story.compactMap { step, moment, text in
                 step.flatMap { step in moment.map { Evidence(step.process, at: $0, text) } }
             },
-            remedy: "")
-        anomaly.isCertain = false
-        return anomaly
+            isCertain: false)
     }
 }
 

@@ -99,9 +99,8 @@ private struct IdentifierChecker: HistoryChecker {
             "\(duplicates.count.of("identifier")) came up more than once, such as \(id.summary)"
         let anomaly = Anomaly(
             "unique-ids", summary: reason,
-            evidence: issue.operations.map {
-                Evidence($0.process, at: $0.end ?? $0.begin, "got the identifier \($0.result)")
-            }, remedy: Self.advice)
+            evidence: issue.operations.map { $0.evidence("got the identifier \($0.result)") },
+            remedy: Self.advice)
         return Findings(
             .invalid, reason: reason, results: results, anomalies: [anomaly],
             fault: "repeated identifiers")

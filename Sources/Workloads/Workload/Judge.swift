@@ -83,13 +83,10 @@ public struct Judge: Sendable {
     ) -> Verdict {
         var checker = checker
         for (_, read) in lastReads { checker.add(read) }
-        var findings =
-            obstacle.map { Findings(.unknown, reason: $0, results: ["error": .string($0)]) }
-            ?? checker.findings()
+        var findings = obstacle.map { Findings.unknown(because: $0) } ?? checker.findings()
         if recorder.lacksLastReads && obstacle == nil {
             findings.anomalies.removeAll { !$0.isCertain }
-            let first = findings.anomalies.first(where: \.isForbidden)
-            findings.reason = first?.summary ?? findings.reason
+            findings.reason = findings.firstFault?.summary ?? findings.reason
         }
         if isPartial && workload.hasFinalReads && obstacle == nil {
             findings.validity = .unknown
