@@ -244,10 +244,7 @@ import Testing
         #expect(VerdictTests.findings(on: history, checker).validity == .valid)
         var other = RegisterChecker()
         for operation in history.operations { other.add(operation) }
-        guard case .known(0)? = other.shownInitialValue else {
-            Issue.record("\(String(describing: other.shownInitialValue))")
-            return
-        }
+        #expect(other.adviceOnInitialValue == "If registers begin with 0, add '--initial-value 0'.")
     }
 
     /// It shows a value that nobody wrote, too, but that is no news about a key without one.

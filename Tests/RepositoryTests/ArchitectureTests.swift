@@ -65,7 +65,7 @@ import Testing
                 ["Catalog"],
             ]
         ),
-        ("Histories", [["Operation", "Graph"], ["Form"], ["Transactions", "Register", "Log"]]),
+        ("Histories", [["Graph"], ["Operation"], ["Form"], ["Transactions", "Register", "Log"]]),
         (
             "Processes",
             [["Program"], ["Causes"], ["Run"], ["Log", "Options"], ["Live", "Series"]]

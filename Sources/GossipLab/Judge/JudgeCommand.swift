@@ -85,18 +85,20 @@ struct JudgeCommand: ParsableCommand {
 
     /// Throws an error if an option about registers means nothing in the workload.
     private func checkOptions(for workload: any JudgedWorkload) throws {
-        let workload = workload.name
-        let isOfTransactions = workload == "txn-rw-register"
-        if linearizableKeys || sequentialKeys, !isOfTransactions {
+        /// Returns the workloads that have an option; nil if this one has it.
+        func others(with option: WorkloadOption) -> String? {
+            let names = Workloads.all.filter { $0.options.contains(option) }.map { $0.name }
+            return names.contains(workload.name) ? nil : names.sorted().joined(separator: " and ")
+        }
+        if linearizableKeys || sequentialKeys, let others = others(with: .keyOrder) {
             let option = linearizableKeys ? "linearizable" : "sequential"
-            throw InputFailure(
-                "'--\(option)-keys' is for txn-rw-register, and not for \(workload).")
+            throw InputFailure("'--\(option)-keys' is for \(others), and not for \(workload.name).")
         }
-        if initialValue != nil, !isOfTransactions, workload != "lin-kv" {
-            throw InputFailure("'--initial-value' is for lin-kv and txn-rw-register.")
+        if initialValue != nil, let others = others(with: .initialValue) {
+            throw InputFailure("'--initial-value' is for \(others).")
         }
-        if initialValue == "any", isOfTransactions {
-            throw InputFailure("'--initial-value any' is for lin-kv: give a value.")
+        if initialValue == "any", let others = others(with: .anyInitialValue) {
+            throw InputFailure("'--initial-value any' is for \(others): give a value.")
         }
     }
 

@@ -74,25 +74,15 @@ struct JudgedHistory {
         {
             lines += Fact("error", error.text).lines()
         }
-        let notes = findings.notes + (adviceOnInitialValue.map { [$0] } ?? [])
+        let notes = findings.notes + (judge.checker.adviceOnInitialValue.map { [$0] } ?? [])
         lines += notes.flatMap { Fact("note", $0).lines() }
         return lines.joined(separator: "\n")
-    }
-
-    /// A sentence about registers that began with a value; nil if there are none.
-    private var adviceOnInitialValue: String? {
-        switch judge.shownInitialValue {
-        case .known(let value):
-            "If registers begin with \(value), add '--initial-value \(value)'."
-        case .any: "If registers had values before, add '--initial-value any'."
-        case nil: nil
-        }
     }
 
     /// Returns everything that happened to a key or a value as text; nil if no operation uses it.
     func life(of name: String) -> String? {
         let life =
-            judge.life(ofKey: name)
+            judge.checker.life(ofKey: name)
             ?? history.operations.filter { $0.shows(name) }
             .sorted { $0.begin.place < $1.begin.place }.map { $0.evidence(about: name) }
         return life.isEmpty ? nil : Evidence.lines(of: life).joined(separator: "\n")

@@ -33,7 +33,7 @@ extension RecordedHistory {
     /// Returns the reason why Maelstrom accepts the history without a look at any answer; nil if it
     /// has judged some.
     func gap(in workload: any JudgedWorkload) -> String? {
-        guard workload.hasRepeatableReads, workload.valueKeys.isEmpty else { return nil }
+        guard workload.hasSum else { return nil }
         let reads = operations.filter { $0.function == "read" && $0.outcome == .ok }
         guard !reads.contains(where: \.isFinal) else { return nil }
         return reads.isEmpty
@@ -44,7 +44,7 @@ extension RecordedHistory {
     /// Returns a sentence about registers or lists that any store could have written, because
     /// nothing was read; nil for any other history.
     func doubt(in workload: any JudgedWorkload) -> String? {
-        guard workload.hasKeys, !workload.hasFinalReads else { return nil }
+        guard workload.hasRegisters else { return nil }
         let hasRead = operations.contains { operation in
             guard operation.outcome == .ok, operation.function == "txn" else {
                 return operation.outcome == .ok && operation.function != "write"

@@ -16,7 +16,7 @@ struct RecordedVerdict {
         let models = options.consistencyModels
         let verdict: JSONValue
         let worst: Validity
-        if obstacle == nil, let findings = judge.findings(ofEach: models) {
+        if obstacle == nil, let findings = judge.checker.findings(underEach: models) {
             verdict = .object(
                 JSONObject(zip(models, findings).map { ($0.name, Self.verdict(on: $1)) }))
             worst = findings.map(\.validity).min() ?? .valid

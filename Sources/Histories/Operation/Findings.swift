@@ -182,11 +182,20 @@ public protocol HistoryChecker: Sendable {
     /// Returns everything that happened to a key, in the order of time; nil if no operation uses
     /// the key, and for workloads without keys. Numbers and texts that look alike are the same key.
     func life(ofKey key: String) -> [Evidence]?
+
+    /// Returns the findings under each of several consistency models, from a single analysis; nil
+    /// for workloads without transactions.
+    func findings(underEach models: [ConsistencyModel]) -> [Findings]?
+
+    /// A sentence about registers that had a value before any write; nil if there are none.
+    var adviceOnInitialValue: String? { get }
 }
 
 extension HistoryChecker {
     public mutating func settle(before place: Int) {}
     public func life(ofKey key: String) -> [Evidence]? { nil }
+    public func findings(underEach models: [ConsistencyModel]) -> [Findings]? { nil }
+    public var adviceOnInitialValue: String? { nil }
 }
 
 /// Something that a node did wrong, and how to mend it. The node's name comes before `finding`.

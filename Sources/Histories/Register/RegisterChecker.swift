@@ -131,19 +131,19 @@ public struct RegisterChecker: HistoryChecker {
         if case .known(.null) = initialValue { true } else { false }
     }
 
-    /// The value that registers had before any write, or `any` if they had several; nil if there is
-    /// none but nil.
-    public var shownInitialValue: InitialValue? {
+    public var adviceOnInitialValue: String? {
         guard isOfMaelstrom else { return nil }
         var shown: JSONValue?
         for key in histories {
             let first = key.operations.sorted { $0.begin.place < $1.begin.place }.prefix(64).lazy
                 .compactMap { key.firstValue(of: $0) }.first
             guard let first else { continue }
-            if let shown, shown != first { return .any }
+            if let shown, shown != first {
+                return "If registers had values before, add '--initial-value any'."
+            }
             shown = first
         }
-        return shown.map { .known($0) }
+        return shown.map { "If registers begin with \($0), add '--initial-value \($0)'." }
     }
 
     public func life(ofKey key: String) -> [Evidence]? {

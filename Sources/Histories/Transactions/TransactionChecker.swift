@@ -38,12 +38,16 @@ public struct TransactionChecker: HistoryChecker {
 
     public func findings() -> Findings { findings(ofEach: [models])[0] }
 
+    public func findings(underEach models: [ConsistencyModel]) -> [Findings]? {
+        findings(ofEach: models.map { [$0] })
+    }
+
     public func life(ofKey key: String) -> [Evidence]? {
         log.keys.number(ofText: key).map { log.life(of: $0) }
     }
 
     /// Returns the findings for each group of models. The history is analysed only once.
-    public func findings(ofEach groups: [[ConsistencyModel]]) -> [Findings] {
+    private func findings(ofEach groups: [[ConsistencyModel]]) -> [Findings] {
         let analysis =
             values == .lists ? ListAnalysis(log).faults : RegisterAnalysis(log, order).faults
         let mixture = log.mixesKeys && values == .registers ? Self.mixture : nil

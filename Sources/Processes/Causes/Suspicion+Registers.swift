@@ -200,7 +200,7 @@ extension Suspicion {
 
     /// A read from a copy that is out of date.
     static let oldCopy = Suspicion(kind: .oldCopy) { scene in
-        guard scene.isAboutOrder, scene.workload.hasKeys, !scene.workload.hasFinalReads else {
+        guard scene.isAboutOrder, scene.workload.hasRegisters else {
             return nil
         }
         guard scene.names.count > 1 || !scene.accesses.isEmpty else { return nil }
@@ -279,7 +279,7 @@ extension Scene {
     ) {
         var (reads, changes, open) = ([RegisterStep](), [RegisterStep](), [JSONValue: Int]())
         let calls = names.flatMap { self.calls(to: $0, "read", "write", "cas", "txn") }
-        guard workload.hasKeys, !workload.hasFinalReads else { return ([], [], [:]) }
+        guard workload.hasRegisters else { return ([], [], [:]) }
         for (request, answer) in calls {
             guard let answer, answer.isOk else {
                 // A refused change has not taken place, but one without an answer may.

@@ -137,7 +137,7 @@ public struct Transcript: Sendable {
     private mutating func news(
         in reply: JSONObject, to request: JSONObject, of node: NodeID
     ) -> KeyedAnswer? {
-        let answer = workload.answer(reply, to: request)
+        let answer = workload.answer(workload.value(of: reply, to: request), to: request.type)
         guard case .messages(let sightings)? = answer else { return answer }
         let news = sightings.filter { sighting in
             if sighting.isNew { return true }
@@ -154,8 +154,7 @@ extension RecordedRun.Head {
     public var recording: Recording {
         Recording(
             scenario: scenario, names: NodeNames(names, services: Services.names),
-            hasTopology: workload.preparation(neighbors: []) != nil,
-            hasValues: !workload.valueKeys.isEmpty,
+            hasTopology: workload.hasTopology, hasValues: !workload.valueKeys.isEmpty,
             hasKeys: workload.hasKeys)
     }
 }

@@ -71,7 +71,8 @@ public struct Judgement: Sendable {
     /// True if the challenges with limits are about such runs.
     private static func haveLimits(_ run: RecordedRun) -> Bool {
         let scenario = run.head.scenario
-        return run.head.workload is BroadcastWorkload && run.isJudged && !run.isChanged
+        let workloads = ChallengeLimits.all.map { Challenge.named($0.shortName)?.workload.name }
+        return workloads.contains(run.head.workload.name) && run.isJudged && !run.isChanged
             && ChallengeLimits.areMeant(for: scenario) && scenario.faults.isEmpty
             && scenario.nemesis.families.isEmpty
     }
@@ -126,7 +127,7 @@ extension RecordedRun {
     fileprivate var remarkOnSuccess: String? {
         let causes = causes
         let openCount = measurements.traffic.timeOutCount
-        let requestCount = verdict.counts.reduce(0) { $0 + $1.counts.all }
+        let requestCount = verdict.total.all
         if let cause = causes.first(where: { !$0.kind.isConsequence && $0.kind != .oddReply }) {
             return cause.clause
         }

@@ -34,10 +34,7 @@ extension RecordedRun.Head {
 
     /// The options that matter only if the run is repeated, unless they have their defaults.
     private var unusualOptions: [(String, JSONValue)] {
-        var members: [(String, JSONValue)] = []
-        for (option, value) in options.numbers where value != WorkloadOptions().number(option) {
-            members.append((option.rawValue, JSONValue(value)))
-        }
+        var members = options.unusualNumbers.map { ($0.name, JSONValue($0.value)) }
         if plan.isForgiving { members.append(("forgiving", true)) }
         if plan.isSequential { members.append(("seq-kv", "correct")) }
         if plan.valueKeys != workload.valueKeys {
@@ -70,11 +67,10 @@ extension RecordedRun.Head {
         plan.arguments = Array(command.dropFirst())
         let models = texts("consistency-models").compactMap { ConsistencyModel(named: $0) }
         if !models.isEmpty { plan.options.consistencyModels = models }
-        for option in WorkloadOption.allCases {
-            guard let number = json.value(at: option.rawValue)?.integer, number > 0 else {
-                continue
+        for (option, place) in WorkloadOptions.numbers {
+            if let number = json.value(at: option.rawValue)?.integer, number > 0 {
+                plan.options[keyPath: place] = number
             }
-            plan.options.set(option, to: number)
         }
         plan.challenge = json.value(at: "challenge")?.string
         if case .number(let share) = json.value(at: "availability") {

@@ -128,7 +128,7 @@ public struct RecordedRun: Sendable {
 
     /// Returns everything that happened to a key, in the order of time; nil if no client used it,
     /// and for workloads without keys.
-    public func life(ofKey key: String) -> [Evidence]? { judge.life(ofKey: key) }
+    public func life(ofKey key: String) -> [Evidence]? { judge.checker.life(ofKey: key) }
 
     /// Returns the story of the first message with `value` that got lost for good; nil if no node
     /// lacks it because of one.

@@ -37,13 +37,9 @@ public struct HistoryOptions: ParsableArguments {
     public init() {}
 
     /// The options that were given.
-    var given: Set<WorkloadOption> {
-        var given: Set<WorkloadOption> = []
-        if consistencyModels != nil { given.insert(.consistencyModels) }
-        if keyCount != nil { given.insert(.keyCount) }
-        if maxTxnLength != nil { given.insert(.maxTransactionLength) }
-        if maxWritesPerKey != nil { given.insert(.maxWritesPerKey) }
-        return given
+    var given: [WorkloadOption] {
+        let values: [Any?] = [consistencyModels, keyCount, maxTxnLength, maxWritesPerKey]
+        return zip(WorkloadOption.ofTests, values).compactMap { $1 == nil ? nil : $0 }
     }
 
     /// Returns the options with those of `challenge` or Maelstrom's defaults for the others.

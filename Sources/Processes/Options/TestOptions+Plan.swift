@@ -52,9 +52,7 @@ extension TestOptions {
     /// Lines about options that do nothing, and about arguments that look like options.
     public var notes: [String] {
         let known = (try? chosenWorkload(try chosenChallenge))?.options ?? []
-        let meaningless = WorkloadOption.allCases.filter {
-            history.given.contains($0) && !known.contains($0)
-        }
+        let meaningless = history.given.filter { !known.contains($0) }
         let dashes: Set<Character> = ["‐", "‑", "‒", "–", "—", "―", "−"]
         let mistyped = arguments.filter { $0.first.map(dashes.contains) ?? false }
         return idle.notes + [linkNote].compactMap(\.self)
@@ -84,7 +82,7 @@ extension TestOptions {
     private var chosenChallenge: Challenge? {
         get throws {
             guard let name = challenge else { return nil }
-            guard let challenge = Challenge.all.first(where: { $0.name == name }) else {
+            guard let challenge = Challenge.named(name) else {
                 let names = Challenge.all.map(\.name).joined(separator: ", ")
                 throw ValidationError("'--challenge \(name)' is not one of \(names).")
             }

@@ -21,8 +21,12 @@ extension TestPlan {
         if valueKeys != workload.valueKeys {
             words += ["--value-keys", valueKeys.sorted().joined(separator: ",")]
         }
-        return words + historyWords + ["--bin", program]
-            + (arguments.isEmpty ? [] : ["--"] + arguments)
+        if options.consistencyModels != WorkloadOptions().consistencyModels {
+            let names = options.consistencyModels.map(\.name)
+            words += ["--consistency-models", names.joined(separator: ",")]
+        }
+        for (name, value) in options.unusualNumbers { words += ["--\(name)", "\(value)"] }
+        return words + ["--bin", program] + (arguments.isEmpty ? [] : ["--"] + arguments)
     }
 
     private var scenarioWords: [String] {
@@ -37,15 +41,5 @@ extension TestPlan {
             guard name == "seed" || value != setting.value(usual) else { return [] }
             return value.arguments(of: name)
         }
-    }
-
-    private var historyWords: [String] {
-        let usual = WorkloadOptions()
-        let models = options.consistencyModels.map(\.name)
-        let numbers = options.numbers.filter { $0.value != usual.number($0.option) }
-        return
-            (models == usual.consistencyModels.map(\.name)
-            ? [] : ["--consistency-models", models.joined(separator: ",")])
-            + numbers.flatMap { ["--\($0.option.rawValue)", "\($0.value)"] }
     }
 }

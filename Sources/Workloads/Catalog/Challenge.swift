@@ -6,80 +6,62 @@ public struct Challenge: Sendable {
     public let name: String
     public let workload: any JudgedWorkload
     public let nodeCount: Int
-    /// The number of clients for each node.
-    public let clientsPerNode: Int
-    /// The time for which clients operate.
-    public let timeLimit: TimeSpan
+    /// The time for which clients operate, in seconds.
+    var seconds: Int64 = 20
     /// Client operations per second.
-    public let rate: Double
+    var rate = 1_000.0
     /// The mean latency between nodes, in milliseconds.
-    public let latency: Int
+    var latency = 0
     /// True if the network is cut now and then.
-    public let hasPartitions: Bool
+    var hasPartitions = false
     /// True if every operation must succeed.
-    public let isAvailable: Bool
+    public var isAvailable = false
+    /// The number of clients for each node.
+    public var clientsPerNode = 1
     /// The name of the model that transactions must satisfy; nil without transactions.
-    public let consistencyModel: String?
-
-    private init(
-        _ name: String, _ workload: any JudgedWorkload, nodeCount: Int, seconds: Int64,
-        rate: Double = 5, latency: Int = 0, hasPartitions: Bool = false, isAvailable: Bool = false,
-        clientsPerNode: Int = 1, consistencyModel: String? = nil
-    ) {
-        self.name = name
-        self.workload = workload
-        self.nodeCount = nodeCount
-        timeLimit = .seconds(seconds)
-        self.rate = rate
-        self.latency = latency
-        self.hasPartitions = hasPartitions
-        self.isAvailable = isAvailable
-        self.clientsPerNode = clientsPerNode
-        self.consistencyModel = consistencyModel
-    }
+    public var consistencyModel: String?
 
     /// All challenges.
     public static let all = [
-        Challenge("1", EchoWorkload(), nodeCount: 1, seconds: 10),
+        Challenge(name: "1", workload: EchoWorkload(), nodeCount: 1, seconds: 10, rate: 5),
         Challenge(
-            "2", UniqueIDsWorkload(), nodeCount: 3, seconds: 30, rate: 1_000,
+            name: "2", workload: UniqueIDsWorkload(), nodeCount: 3, seconds: 30,
             hasPartitions: true, isAvailable: true),
-        Challenge("3a", BroadcastWorkload(), nodeCount: 1, seconds: 20, rate: 10),
-        Challenge("3b", BroadcastWorkload(), nodeCount: 5, seconds: 20, rate: 10),
+        Challenge(name: "3a", workload: broadcast, nodeCount: 1, rate: 10),
+        Challenge(name: "3b", workload: broadcast, nodeCount: 5, rate: 10),
+        Challenge(name: "3c", workload: broadcast, nodeCount: 5, rate: 10, hasPartitions: true),
+        Challenge(name: "3d", workload: broadcast, nodeCount: 25, rate: 100, latency: 100),
+        Challenge(name: "3e", workload: broadcast, nodeCount: 25, rate: 100, latency: 100),
         Challenge(
-            "3c", BroadcastWorkload(), nodeCount: 5, seconds: 20, rate: 10, hasPartitions: true),
-        Challenge(
-            "3d", BroadcastWorkload(), nodeCount: 25, seconds: 20, rate: 100, latency: 100),
-        Challenge(
-            "3e", BroadcastWorkload(), nodeCount: 25, seconds: 20, rate: 100, latency: 100),
-        Challenge(
-            "4", CounterWorkload.growing, nodeCount: 3, seconds: 20, rate: 100, hasPartitions: true),
-        log("5a", nodeCount: 1), log("5b", nodeCount: 2), log("5c", nodeCount: 2),
+            name: "4", workload: CounterWorkload.growing, nodeCount: 3, rate: 100,
+            hasPartitions: true),
+        Challenge(name: "5a", workload: KafkaWorkload(), nodeCount: 1, clientsPerNode: 2),
+        Challenge(name: "5b", workload: KafkaWorkload(), nodeCount: 2, clientsPerNode: 2),
+        Challenge(name: "5c", workload: KafkaWorkload(), nodeCount: 2, clientsPerNode: 2),
         transactions("6a", nodeCount: 1, "read-uncommitted"),
         transactions("6b", nodeCount: 2, "read-uncommitted"),
         transactions("6c", nodeCount: 2, "read-committed", hasPartitions: true),
     ]
 
-    private static func log(_ name: String, nodeCount: Int) -> Challenge {
-        Challenge(
-            name, KafkaWorkload(), nodeCount: nodeCount, seconds: 20, rate: 1_000,
-            clientsPerNode: 2)
-    }
+    private static let broadcast = BroadcastWorkload()
 
     private static func transactions(
         _ name: String, nodeCount: Int, _ model: String, hasPartitions: Bool = false
     ) -> Challenge {
         Challenge(
-            name, TransactionWorkload.registers, nodeCount: nodeCount, seconds: 20, rate: 1_000,
+            name: name, workload: TransactionWorkload.registers, nodeCount: nodeCount,
             hasPartitions: hasPartitions, isAvailable: true, clientsPerNode: 2,
             consistencyModel: model)
     }
+
+    /// Returns the challenge called `name`; nil if there is none.
+    public static func named(_ name: String) -> Challenge? { all.first { $0.name == name } }
 
     /// The scenario of the challenge.
     public var scenario: Scenario {
         var scenario = Scenario.likeMaelstrom
         scenario.nodeCount = nodeCount
-        scenario.workload.timeLimit = timeLimit
+        scenario.workload.timeLimit = .seconds(seconds)
         scenario.workload.rate = rate
         scenario.network.latency.meanMilliseconds = latency
         if hasPartitions { scenario.nemesis.families = [.partition] }

@@ -10,6 +10,7 @@ public struct BroadcastWorkload: JudgedWorkload {
     public let hasFinalReads = true
     public let harmlessTypes: Set = ["read"]
     public let valueKeys: Set = ["message", "messages", "value", "values"]
+    public let adviceOnExchange = "Send each new value to the neighbours that 'topology' names."
 
     public init() {}
 

@@ -11,6 +11,7 @@ public struct GSetWorkload: JudgedWorkload {
     public let hasFinalReads = true
     public let trustsErrors = false
     public let valueKeys: Set = ["element", "elements", "message", "messages", "value"]
+    public let adviceOnExchange = "Send each new element to the other nodes."
 
     public init() {}
 

@@ -180,22 +180,20 @@ struct SetChecker: HistoryChecker {
         ]
         results.append(stable, as: "stable-latencies")
         results.append(lostLatencies.sorted(), as: "lost-latencies")
+        var findings = Findings(.valid, reason: "no acknowledged value was lost", results: results)
         let unreadCount = neverRead.count { values[$0]?.known != nil }
-        var findings = Findings(
-            !lost.isEmpty ? .invalid : stable.isEmpty ? .unknown : .valid,
-            reason: !lost.isEmpty
-                ? reason(lost: lost, of: numbers.count)
-                : stable.isEmpty
-                    ? "no read showed a value, so there is nothing to judge"
-                    : unreadCount == 0
-                        ? "no acknowledged value was lost"
-                        : "no value was lost, as far as reads succeeded; "
-                            + "\(unreadCount.of("value")) were never read",
-            results: results,
-            fault: !lost.isEmpty ? "lost values" : stable.isEmpty ? "no value in any read" : nil)
         if let first = lost.first {
+            (findings.validity, findings.fault) = (.invalid, "lost values")
+            findings.reason = reason(lost: lost, of: numbers.count)
             findings.anomalies = [anomaly(first, count: lost.count, summary: findings.reason)]
             findings.firstLost = value(first).integer
+        } else if stable.isEmpty {
+            (findings.validity, findings.fault) = (.unknown, "no value in any read")
+            findings.reason = "no read showed a value, so there is nothing to judge"
+        } else if unreadCount > 0 {
+            findings.reason =
+                "no value was lost, as far as reads succeeded; "
+                + "\(unreadCount.of("value")) were never read"
         }
         findings.stableLatencies = stable
         if repeatingReadCount > 0 {
@@ -255,11 +253,8 @@ extension SetChecker.Step? {
 extension JSONObject {
     /// Adds the quantiles of sorted latencies, unless there are none.
     fileprivate mutating func append(_ latencies: [Int], as name: String) {
-        let quantiles = Quantiles(sorted: latencies)
-        guard !quantiles.entries.isEmpty else { return }
-        append(
-            name,
-            .object(
-                JSONObject(quantiles.entries.map { ($0.share.plain, JSONValue($0.value)) })))
+        let entries = Quantiles(sorted: latencies).entries
+        if entries.isEmpty { return }
+        append(name, JSONValue(members: entries.map { ($0.share.plain, JSONValue($0.value)) }))
     }
 }

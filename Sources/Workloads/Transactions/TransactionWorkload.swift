@@ -10,8 +10,11 @@ public struct TransactionWorkload: JudgedWorkload {
     public let hasKeys = true
     /// The transaction was aborted, for itself or because of another one.
     public let usualErrors: Set = [14, 30]
-    public let options = Set(WorkloadOption.allCases)
     private let values: TransactionChecker.Values
+
+    public var options: Set<WorkloadOption> {
+        Set(WorkloadOption.ofTests + (values == .registers ? [.keyOrder, .initialValue] : []))
+    }
 
     /// Each key has a register.
     public static let registers = TransactionWorkload(
@@ -45,9 +48,7 @@ public struct TransactionWorkload: JudgedWorkload {
         }
         // The steps without the values of reads.
         let steps = { (list: [JSONValue]) in
-            list.map { step in
-                step.list.first == "r" ? "\(step.list.prefix(2))" : "\(step)"
-            }
+            list.map { $0.list.first == "r" ? "\($0.list.prefix(2))" : "\($0)" }
         }
         if steps(wanted) != steps(found), steps(wanted).sorted() == steps(found).sorted() {
             return Remark(
@@ -73,6 +74,42 @@ public struct TransactionWorkload: JudgedWorkload {
     }
 
     public func answer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
-        .steps(value.list.compactMap(KeyStep.init))
+        let steps = value.list.map(\.list).compactMap { parts -> KeyStep? in
+            guard parts.count == 3, let name = parts[0].string, let key = parts[1].integer else {
+                return nil
+            }
+            let text = (name == "append" ? "+" : name) + parts[2].brief
+            return KeyStep(key: key, text: text, isWrite: name != "r")
+        }
+        return .steps(steps)
+    }
+}
+
+/// Clients that send transactions of random reads and writes.
+private struct TransactionClients: WorkloadClients {
+    let keepNames = true
+    let replaceValues: Bool
+    /// The name of a write.
+    private let write: JSONValue
+    private let longest: Int
+    private var keys: KeyPool
+    private var random: RandomStream
+
+    init(_ setup: WorkloadSetup, _ values: TransactionChecker.Values) {
+        write = values == .registers ? "w" : "append"
+        replaceValues = values == .registers
+        longest = setup.options.maxTransactionLength
+        keys = KeyPool(setup.options)
+        random = setup.random
+    }
+
+    mutating func begin(_ turn: ClientTurn) -> Beginning {
+        let steps = (0...random.integer(below: longest)).map { _ -> JSONValue in
+            let place = keys.place(&random)
+            let key = JSONValue(keys[place])
+            return random.coin()
+                ? ["r", key, nil] : [write, key, JSONValue(keys.write(at: place))]
+        }
+        return Call("txn", [("txn", .array(steps))]).beginning
     }
 }

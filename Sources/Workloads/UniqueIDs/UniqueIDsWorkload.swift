@@ -20,9 +20,9 @@ public struct UniqueIDsWorkload: JudgedWorkload {
 /// Maelstrom's checker of identifiers.
 private struct IdentifierChecker: HistoryChecker {
     private struct Issue: Sendable {
-        var count = 1
+        var count = 0
         /// The first two operations that got the identifier.
-        var operations: [HistoryOperation]
+        var operations: [HistoryOperation] = []
     }
 
     private var attemptedCount = 0
@@ -39,12 +39,9 @@ private struct IdentifierChecker: HistoryChecker {
         let id = operation.result
         acknowledgedCount += 1
         extendRange(by: id)
-        guard var issue = issues[id.normalized] else {
-            issues[id.normalized] = Issue(operations: [operation])
-            return nil
-        }
+        var issue = issues[id.normalized] ?? Issue()
         issue.count += 1
-        if issue.count == 2 { issue.operations.append(operation) }
+        if issue.count <= 2 { issue.operations.append(operation) }
         issues[id.normalized] = issue
         return nil
     }
@@ -58,15 +55,11 @@ private struct IdentifierChecker: HistoryChecker {
             range = (id, id)
             return
         }
-        guard let isLower = id.precedes(lowest), let isHigher = highest.precedes(id) else {
+        guard let low = id.compared(to: lowest), let high = highest.compared(to: id) else {
             mixture = mixture ?? (lowest, id)
             return
         }
-        if isLower {
-            range = (id, highest)
-        } else if isHigher {
-            range = (lowest, id)
-        }
+        if low < 0 || high < 0 { range = low < 0 ? (id, highest) : (lowest, id) }
     }
 
     func findings() -> Findings {
@@ -85,9 +78,8 @@ private struct IdentifierChecker: HistoryChecker {
             "attempted-count": JSONValue(attemptedCount),
             "acknowledged-count": JSONValue(acknowledgedCount),
             "duplicated-count": JSONValue(duplicates.count),
-            "duplicated": .object(
-                JSONObject(
-                    duplicates.prefix(48).map { ("\($0.key)", JSONValue($0.value.count)) })),
+            "duplicated": JSONValue(
+                members: duplicates.prefix(48).map { ("\($0.key)", JSONValue($0.value.count)) }),
             "range": range.map { [$0.lowest, $0.highest] } ?? [.null, .null],
         ]
         guard let (id, issue) = duplicates.first else {
@@ -122,14 +114,9 @@ extension JSONValue {
         }
     }
 
-    /// Returns true if the value comes before `other` in Clojure's order; nil if the two cannot be
-    /// ordered.
-    fileprivate func precedes(_ other: JSONValue) -> Bool? {
-        compared(to: other).map { $0 < 0 }
-    }
-
-    /// Returns a number below 0, 0, or one above 0, as `compare` does in Clojure.
-    private func compared(to other: JSONValue) -> Int? {
+    /// Returns a number below 0, 0, or one above 0, as `compare` does in Clojure; nil if the two
+    /// cannot be ordered.
+    fileprivate func compared(to other: JSONValue) -> Int? {
         switch (self, other) {
         case (.null, .null): return 0
         case (.null, _): return -1

@@ -1,5 +1,6 @@
 public import Engine
 public import Histories
+public import Maelstrom
 
 /// Judges the operations of a run as Maelstrom does: by the workload's checker, and by the share of
 /// operations that succeeded.
@@ -7,7 +8,8 @@ public import Histories
 /// They come from a live run, from its log, or from a history that was recorded elsewhere.
 public struct Judge: Sendable {
     private let workload: any JudgedWorkload
-    private var checker: any HistoryChecker
+    /// The checker of the workload.
+    public private(set) var checker: any HistoryChecker
     private var recorder: HistoryRecorder
     /// The latest read of each client in the quiet time, if only that counts: clients of old logs
     /// may have read early.
@@ -16,6 +18,7 @@ public struct Judge: Sendable {
     private var nextSettling = 1_024
     /// The counts for each type of request, in the order of their first appearance.
     private var counts: [(type: String, counts: OutcomeCounts)] = []
+    private var total = OutcomeCounts()
 
     /// Creates the judge of a run at its start.
     public init(
@@ -36,7 +39,7 @@ public struct Judge: Sendable {
         var remark: Remark?
         for operation in operations where operation.outcome != .open {
             // Sets judge all reads together.
-            if operation.isFinal && workload.hasRepeatableReads && workload.valueKeys.isEmpty {
+            if operation.isFinal && workload.hasSum {
                 let client = operation.process % recorder.clientCount
                 count(operation)
                 lastReads.removeAll { $0.client == client }
@@ -63,16 +66,9 @@ public struct Judge: Sendable {
     private mutating func count(_ operation: HistoryOperation) {
         let index = counts.firstIndex { $0.type == operation.function } ?? counts.count
         if index == counts.count { counts.append((operation.function, OutcomeCounts())) }
-        switch operation.outcome {
-        case .ok: counts[index].counts.ok += 1
-        case .failed: counts[index].counts.failed += 1
-        case .unclear, .open: counts[index].counts.unclear += 1
-        }
+        counts[index].counts.add(operation.outcome)
+        total.add(operation.outcome)
     }
-
-    /// Returns everything that happened to a key, in the order of time; nil if no client used it,
-    /// and for workloads without keys.
-    public func life(ofKey key: String) -> [Evidence]? { checker.life(ofKey: key) }
 
     /// Returns the verdict on everything so far. `availability` is the share of operations that
     /// must succeed; nil if any share will do. If the run `isPartial`, missing values may have been
@@ -94,18 +90,88 @@ public struct Judge: Sendable {
             findings.firstLost = nil
             findings.anomalies.removeAll { !$0.isCertain }
         }
-        return Verdict(findings: findings, counts: counts, availability: availability)
+        return Verdict(findings: findings, counts: counts, total: total, availability: availability)
+    }
+}
+
+/// The numbers of operations by their outcomes.
+public struct OutcomeCounts: Hashable, Sendable {
+    public internal(set) var ok = 0
+    public internal(set) var failed = 0
+    public internal(set) var unclear = 0
+
+    /// All operations.
+    public var all: Int { ok + failed + unclear }
+
+    mutating func add(_ outcome: HistoryOperation.Outcome) {
+        switch outcome {
+        case .ok: ok += 1
+        case .failed: failed += 1
+        case .unclear, .open: unclear += 1
+        }
     }
 
-    /// Returns the findings under each of several consistency models; nil for workloads without
-    /// transactions. The history is analysed only once.
-    package func findings(ofEach models: [ConsistencyModel]) -> [Findings]? {
-        (checker as? TransactionChecker)?.findings(ofEach: models.map { [$0] })
+    /// Returns the counts with Maelstrom's names.
+    func json(isValid: Bool) -> JSONObject {
+        [
+            "valid?": .bool(isValid), "count": JSONValue(all), "ok-count": JSONValue(ok),
+            "fail-count": JSONValue(failed), "info-count": JSONValue(unclear),
+        ]
     }
 
-    /// The value that registers had before any write, or `any` if they had several; nil if there is
-    /// none but nil, and for workloads without registers.
-    package var shownInitialValue: InitialValue? {
-        (checker as? RegisterChecker)?.shownInitialValue
+    /// True if one operation has succeeded. A crash never does.
+    func isFine(for type: String) -> Bool { ok > 0 || type == "crash" }
+}
+
+/// The verdict on a run, with its parts as in Maelstrom. The worst part decides.
+public struct Verdict: Sendable {
+    /// The findings of the workload's checker.
+    public var findings: Findings
+    /// The counts for each type of request.
+    public let counts: [(type: String, counts: OutcomeCounts)]
+    /// The counts of all types together.
+    public let total: OutcomeCounts
+    /// The share of operations that must succeed; nil if any share will do.
+    public let availability: Double?
+
+    /// The share of operations that succeeded.
+    public var okShare: Double { total.all == 0 ? 1 : Double(total.ok) / Double(total.all) }
+
+    /// The types of requests that never succeeded. One of them makes a run invalid.
+    public var neverSuccessful: [String] {
+        counts.filter { !$0.counts.isFine(for: $0.type) }.map(\.type)
+    }
+
+    /// True if enough operations succeeded.
+    public var isAvailable: Bool { availability.map { okShare >= $0 } ?? true }
+
+    /// The verdict on the whole run.
+    public var validity: Validity {
+        neverSuccessful.isEmpty && isAvailable ? findings.validity : .invalid
+    }
+
+    /// The reason for the verdict, in a sentence without its full stop.
+    public var reason: String {
+        if findings.validity == .invalid { return findings.reason }
+        if let type = neverSuccessful.first { return "no \(type) ever succeeded" }
+        if !isAvailable {
+            let failedCount = total.all - total.ok
+            let share = availability == 1 ? "all" : "more"
+            return "\(failedCount.of("operation")) failed, and \(share) must succeed"
+        }
+        return findings.reason
+    }
+
+    /// The parts of the results that judge, with Maelstrom's names.
+    public var json: [(String, JSONValue)] {
+        var stats = total.json(isValid: neverSuccessful.isEmpty)
+        let kinds = counts.map { ($0, JSONValue.object($1.json(isValid: $1.isFine(for: $0)))) }
+        stats["by-f"] = JSONValue(members: kinds)
+        return [
+            ("stats", .object(stats)),
+            ("availability", ["valid?": .bool(isAvailable), "ok-fraction": JSONValue(okShare)]),
+            ("workload", findings.json), ("found", .array(findings.anomalies.map(\.json))),
+            ("notes", .array(findings.notes.map { .string($0) })), ("valid?", validity.json),
+        ]
     }
 }

@@ -11,7 +11,7 @@ struct KeyPool: Sendable {
     private let writeLimit: Int
     private var keys: [Key]
     /// The number of keys that were ever in use.
-    private(set) var keyCount: Int
+    private var keyCount: Int
 
     init(_ options: WorkloadOptions) {
         writeLimit = options.maxWritesPerKey

@@ -1,6 +1,9 @@
 public import Engine
 public import Maelstrom
 
+/// The description of an operation for the log, with its `type`, and its first step.
+public typealias Beginning = (request: JSONObject, step: ClientStep)
+
 /// The clients of a run: what they ask, what they remember, and how long they wait.
 ///
 /// The bench decides when a client begins an operation. Client i asks node i modulo the number of
@@ -18,9 +21,8 @@ public protocol WorkloadClients: Sendable {
     /// True if clients commit offsets, so that the numbers that nodes store may be such.
     var commitOffsets: Bool { get }
 
-    /// Begins an operation. Returns its description for the log, with its `type`, and the first
-    /// step.
-    mutating func begin(_ turn: ClientTurn) -> (request: JSONObject, step: ClientStep)
+    /// Begins an operation.
+    mutating func begin(_ turn: ClientTurn) -> Beginning
 
     /// Returns the next step of an operation after a proper reply to `call`.
     mutating func receive(_ reply: JSONObject, to call: Call, by client: Int) -> ClientStep
@@ -57,9 +59,8 @@ struct PlainClients: WorkloadClients {
     var keepNames = false
     let call: @Sendable (ClientOperation.Action) -> Call
 
-    mutating func begin(_ turn: ClientTurn) -> (request: JSONObject, step: ClientStep) {
-        let call = call(turn.action)
-        return (call.body, .ask(call))
+    mutating func begin(_ turn: ClientTurn) -> Beginning {
+        call(turn.action).beginning
     }
 }
 
@@ -139,4 +140,26 @@ public enum ClientMessage: Sendable {
 
     /// The number of the client that makes the request; nil for a reply.
     public var client: Int? { if case .request(_, let client) = self { client } else { nil } }
+}
+
+/// A request.
+public struct Call: Sendable {
+    /// The type of the request. That of the reply is the same with `_ok`.
+    public let type: String
+    /// The fields of the request beside its type and number.
+    public let fields: [(String, JSONValue)]
+
+    /// Creates a request with its fields.
+    public init(_ type: String, _ fields: [(String, JSONValue)] = []) {
+        (self.type, self.fields) = (type, fields)
+    }
+
+    /// The type of the reply.
+    public var replyType: String { type + "_ok" }
+
+    /// The body of the request without its number.
+    public var body: JSONObject { JSONObject([("type", .string(type))] + fields) }
+
+    /// The beginning of an operation that is just this request.
+    var beginning: Beginning { (body, .ask(self)) }
 }

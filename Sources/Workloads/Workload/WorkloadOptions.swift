@@ -1,11 +1,17 @@
 public import Histories
 
 /// An option that only some workloads have, with its name in Maelstrom.
-public enum WorkloadOption: String, CaseIterable, Sendable {
+public enum WorkloadOption: String, Sendable {
     case consistencyModels = "consistency-models"
     case keyCount = "key-count"
     case maxTransactionLength = "max-txn-length"
     case maxWritesPerKey = "max-writes-per-key"
+    case keyOrder, initialValue, anyInitialValue
+
+    /// The options of `maelstrom test`. The others are rules that only `judge` has.
+    public static let ofTests = [
+        consistencyModels, keyCount, maxTransactionLength, maxWritesPerKey,
+    ]
 }
 
 /// The options of transactions and logs, with Maelstrom's defaults.
@@ -26,26 +32,17 @@ public struct WorkloadOptions: Sendable {
     /// Creates the default options.
     public init() {}
 
-    /// The options that are numbers, with their values.
-    package var numbers: [(option: WorkloadOption, value: Int)] {
+    /// The options that are numbers, each with its place.
+    package static var numbers: [(option: WorkloadOption, place: WritableKeyPath<Self, Int>)] {
         [
-            (.keyCount, keyCount), (.maxTransactionLength, maxTransactionLength),
-            (.maxWritesPerKey, maxWritesPerKey),
+            (.keyCount, \.keyCount), (.maxTransactionLength, \.maxTransactionLength),
+            (.maxWritesPerKey, \.maxWritesPerKey),
         ]
     }
 
-    /// Returns the value of an option that is a number; nil for another.
-    package func number(_ option: WorkloadOption) -> Int? {
-        numbers.first { $0.option == option }?.value
-    }
-
-    /// Sets an option that is a number to 1 or more.
-    package mutating func set(_ option: WorkloadOption, to value: Int) {
-        switch option {
-        case .consistencyModels: break
-        case .keyCount: keyCount = value
-        case .maxTransactionLength: maxTransactionLength = value
-        case .maxWritesPerKey: maxWritesPerKey = value
-        }
+    /// The names and values of the numbers that differ from their defaults.
+    package var unusualNumbers: [(name: String, value: Int)] {
+        Self.numbers.filter { self[keyPath: $0.place] != Self()[keyPath: $0.place] }
+            .map { ($0.option.rawValue, self[keyPath: $0.place]) }
     }
 }
