@@ -6,7 +6,7 @@ import Workloads
     /// The services, asked by name.
     private struct Store {
         private var services: Services
-        private(set) var remarks: [ServiceRemark.Kind] = []
+        private(set) var remarks: [String] = []
         var remarkCount: Int { remarks.count }
 
         init(seed: UInt64 = 1, isSequential: Bool = false) {
@@ -18,7 +18,7 @@ import Workloads
         ) -> JSONObject? {
             let place = Services.names.firstIndex(of: service) ?? 0
             let (body, remark) = services.reply(to: request, at: place, from: client)
-            if let remark { remarks.append(remark.kind) }
+            if let remark { remarks.append(remark.finding) }
             return body
         }
 
@@ -79,7 +79,7 @@ import Workloads
         _ = store.read("lin-kv", from: "n1")
         store.write(4, to: "lin-kv")
         store.write(5, to: "lin-kv", from: "n1")
-        #expect(store.remarks == [.overwriting])
+        #expect(store.remarks.map { $0.hasPrefix("wrote over") } == [true])
     }
 
     /// A committed offset does not depend on the one before it, but a list of messages does.

@@ -79,7 +79,9 @@ extension ProcessRun {
             to: message.body, at: destination.index - plan.names.count, from: message.client)
         let place = plan.names.firstIndex(of: message.node) ?? 0
         // All else that the service notices is what the client wanted.
-        if let remark, remark.kind == .unknownRequest { note(remark, about: place) }
+        if let remark, body == nil {
+            complain(.wrongCall, place, remark.finding, advice: remark.advice)
+        }
         // Nobody minds an answer that the client does not wait for any more.
         if let body, case .reply = desk.receipt(of: body, by: message.client) {
             reply(

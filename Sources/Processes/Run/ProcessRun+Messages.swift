@@ -135,9 +135,10 @@ extension ProcessRun {
         let (body, remark) = services.reply(
             to: request, at: destination.index - plan.names.count, from: addresses[source.index])
         if let remark, source.index < plan.names.count,
-            remark.kind != .overwriting || !isWanted(request, of: source)
+            body == nil || !isWanted(request, of: source)
         {
-            note(remark, about: source.index)
+            let kind: Mistake.Kind = body == nil ? .wrongCall : .overwriting
+            complain(kind, source.index, remark.finding, advice: remark.advice)
         }
         guard let body else { return }
         if request["type"] == "read" {
@@ -151,16 +152,6 @@ extension ProcessRun {
         clients.replaceValues
             && (!suspicions.hasRead(write["key"] ?? .null, at: node.index)
                 || desk.isAsking(node, toWrite: write["value"] ?? .null))
-    }
-
-    /// Reports what a service has noticed about the node at `place`.
-    func note(_ remark: ServiceRemark, about place: Int) {
-        switch remark.kind {
-        case .unknownRequest:
-            complain(.wrongCall, place, remark.text.finding, advice: remark.text.advice)
-        case .overwriting:
-            complain(.overwriting, place, remark.text.finding, advice: remark.text.advice)
-        }
     }
 
     /// Returns the values that a message carries: the numbers under the workload's keys, at any

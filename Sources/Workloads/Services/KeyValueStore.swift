@@ -1,30 +1,30 @@
 import Engine
+import Histories
 import Maelstrom
 
 /// `lin-kv`: a store of keys and values, with one state for all.
 struct KeyValueStore: Service, Equatable {
     static let requests = ["read", "write", "cas"]
-    private(set) var values: [JSONValue: JSONValue] = [:]
+    var values: [JSONValue: JSONValue] = [:]
 
-    mutating func reply(to request: JSONObject, type: String, from client: String) -> JSONObject {
+    mutating func reply(to request: JSONObject, from client: String) -> JSONObject {
         let key = request["key"] ?? .null
-        let value = values[key]
-        switch type {
+        let missing: JSONObject = ["type": "error", "code": 20, "text": "key does not exist"]
+        switch request.type {
         case "read":
-            return value.map { ["type": "read_ok", "value": $0] } ?? .missingKey
+            return values[key].map { ["type": "read_ok", "value": $0] } ?? missing
         case "write":
             values[key] = request["value"] ?? .null
             return ["type": "write_ok"]
         default:
             let expected = request["from"] ?? .null
-            guard let value else {
-                // As in Clojure, everything but null and false is true.
-                let creates = request["create_if_not_exists"] ?? .null
-                guard creates != .null, creates != false else { return .missingKey }
-                values[key] = request["to"] ?? .null
-                return ["type": "cas_ok"]
+            if let value = values[key], value != expected {
+                let text = "current value \(value) is not \(expected)"
+                return ["type": "error", "code": 22, "text": .string(text)]
             }
-            guard value == expected else { return .otherValue(value, than: expected) }
+            // As in Clojure, everything but null and false is true.
+            let creates = request["create_if_not_exists"] ?? .null
+            if !values.keys.contains(key), creates == .null || creates == false { return missing }
             values[key] = request["to"] ?? .null
             return ["type": "cas_ok"]
         }
@@ -56,18 +56,18 @@ struct SequentialStore: Service {
         self.isMonotonic = isMonotonic
     }
 
-    mutating func reply(to request: JSONObject, type: String, from client: String) -> JSONObject {
+    mutating func reply(to request: JSONObject, from client: String) -> JSONObject {
         var first = seen[client] ?? 0
         if isMonotonic { first = max(first, changeCount + 1 - states.count) }
         let place = first + random.integer(below: changeCount - first + 1)
         var state = values(after: place)
-        let reply = state.reply(to: request, type: type, from: client)
+        let reply = state.reply(to: request, from: client)
         if state == values(after: place) {
             seen[client] = place
             return reply
         }
         var newest = values(after: changeCount)
-        let newestReply = newest.reply(to: request, type: type, from: client)
+        let newestReply = newest.reply(to: request, from: client)
         changeCount += 1
         seen[client] = changeCount
         states.append(newest)
@@ -111,25 +111,20 @@ struct LastWriteStore: Service {
         self.random = random
     }
 
-    mutating func reply(to request: JSONObject, type: String, from client: String) -> JSONObject {
+    mutating func reply(to request: JSONObject, from client: String) -> JSONObject {
         let source = random.integer(below: replicas.count)
         let destination = random.integer(below: replicas.count)
         replicas[destination].merge(replicas[source])
         let place = random.integer(below: replicas.count)
         let key = request["key"] ?? .null
-        let value = replicas[place].values[key]?.value
-        switch type {
-        case "read":
-            return value.map { ["type": "read_ok", "value": $0] } ?? .missingKey
-        case "write":
-            replicas[place].write(request["value"] ?? .null, to: key)
-            return ["type": "write_ok"]
-        default:
-            let expected = request["from"] ?? .null
-            guard let value else { return .missingKey }
-            guard value == expected else { return .otherValue(value, than: expected) }
-            replicas[place].write(request["to"] ?? .null, to: key)
-            return ["type": "cas_ok"]
+        var (store, request) = (KeyValueStore(), request)
+        store.values[key] = replicas[place].values[key]?.value
+        // This service does not know that option.
+        request["create_if_not_exists"] = Optional.none
+        let reply = store.reply(to: request, from: client)
+        if request.type != "read", reply.type != "error", let value = store.values[key] {
+            replicas[place].write(value, to: key)
         }
+        return reply
     }
 }

@@ -9,7 +9,7 @@ protocol Service: Sendable {
     static var requests: [String] { get }
 
     /// Carries out a request of `client`, and returns the fields of the reply.
-    mutating func reply(to request: JSONObject, type: String, from client: String) -> JSONObject
+    mutating func reply(to request: JSONObject, from client: String) -> JSONObject
 }
 
 /// The services of a cluster, with their random numbers.
@@ -39,70 +39,74 @@ public struct Services: Sendable {
 
     /// Carries out a request to the service at `place` in `names`.
     ///
-    /// Returns the body of the reply; nil for a request that the service does not know, to which
-    /// there is no reply.
+    /// Returns the body of the reply, and a remark if the request wrote over a change of another
+    /// client. A request that the service does not know gets a remark and no reply.
     public mutating func reply(
         to request: JSONObject, at place: Int, from client: String
-    ) -> (body: JSONObject?, remark: ServiceRemark?) {
-        let known = type(of: services[place]).requests
-        guard case .string(let type) = request["type"], known.contains(type) else {
-            let type = (request["type"] ?? .null).summary
-            return (
-                nil,
-                ServiceRemark(
-                    kind: .unknownRequest,
-                    text: Remark(
-                        "asked \(Self.names[place]) for \(type), which it does not know",
-                        advice: "It knows \(known.joined(separator: ", ")). There is no reply."))
-            )
+    ) -> (body: JSONObject?, remark: Remark?) {
+        let (known, name) = (type(of: services[place]).requests, Self.names[place])
+        guard known.contains(request.type) else {
+            let remark = Remark(
+                "asked \(name) for \((request["type"] ?? .null).summary), which it does not know",
+                advice: "It knows \(known.joined(separator: ", ")). There is no reply.")
+            return (nil, remark)
         }
-        var body = services[place].reply(to: request, type: type, from: client)
-        var remark: ServiceRemark?
-        if writes.indices.contains(place),
-            let lost = writes[place].record(request, type, body, of: client, in: Self.names[place])
-        {
-            remark = ServiceRemark(kind: .overwriting, text: lost)
-        }
+        var body = services[place].reply(to: request, from: client)
+        let remark =
+            place < writes.count ? writes[place].record(request, body, of: client, in: name) : nil
         body["in_reply_to"] = request["msg_id"] ?? .null
         return (body, remark)
     }
 }
 
-/// Something that a service has noticed about its client.
-public struct ServiceRemark: Sendable {
-    /// The kind of remark.
-    public enum Kind: Sendable {
-        case unknownRequest
-        /// The client wrote over a value that another one had changed since it was read.
-        case overwriting
-    }
-
-    public let kind: Kind
-    public let text: Remark
-}
-
-extension JSONObject {
-    /// The reply that a key is missing.
-    static var missingKey: JSONObject {
-        ["type": "error", "code": 20, "text": "key does not exist"]
-    }
-
-    /// Returns the reply that a key has another value than a `cas` expects.
-    static func otherValue(_ value: JSONValue, than expected: JSONValue) -> JSONObject {
-        [
-            "type": "error", "code": 22,
-            "text": .string("current value \(value) is not \(expected)"),
-        ]
-    }
-}
-
 /// `lin-tso`: whole numbers in order, each given out once.
-struct TimestampOracle: Service {
+private struct TimestampOracle: Service {
     static let requests = ["ts"]
     private var next = 0
 
-    mutating func reply(to request: JSONObject, type: String, from client: String) -> JSONObject {
+    mutating func reply(to request: JSONObject, from client: String) -> JSONObject {
         defer { next += 1 }
         return ["type": "ts_ok", "ts": JSONValue(next)]
+    }
+}
+
+/// Notices clients of a key-value store that write over a change which they have not seen.
+private struct WriteLog: Sendable {
+    /// True if the numbers that nodes store are offsets. Nobody changes an offset by a difference,
+    /// so none is lost with the one before it.
+    let storesOffsets: Bool
+    private var latest: [JSONValue: (value: JSONValue, writer: String)] = [:]
+    /// The values that each client has read and not replaced since, by their keys. `isOld` is true
+    /// if there was a newer one already.
+    private var read: [String: [JSONValue: (value: JSONValue, isOld: Bool)]] = [:]
+
+    init(storesOffsets: Bool) { self.storesOffsets = storesOffsets }
+
+    /// Adds a request with its reply. Returns a remark if it removes the change of another client.
+    mutating func record(
+        _ request: JSONObject, _ reply: JSONObject, of client: String, in store: String
+    ) -> Remark? {
+        let type = request.type
+        let key = request["key"] ?? .null
+        if type == "read" {
+            let value = reply["value"] ?? .null
+            let newest = latest[key]?.value ?? .null
+            read[client, default: [:]][key] = (value, isOld: value != newest)
+            return nil
+        }
+        if reply["type"] == "error" { return nil }
+        let known = read[client]?.removeValue(forKey: key)
+        let former = latest[key]
+        latest[key] = (request[type == "write" ? "value" : "to"] ?? .null, client)
+        guard type == "write", let known, let former, former.writer != client,
+            former.value != known.value, !storesOffsets || request["value"]?.isWholeNumber != true
+        else { return nil }
+        return Remark(
+            known.isOld
+                ? "wrote over \(key.summary) in \(store) what it had made of an old state: "
+                    + "\(former.writer) had changed it before, and that change is lost"
+                : "wrote over \(key.summary) in \(store), which \(former.writer) had changed since it "
+                    + "was read: that change is lost",
+            advice: "Change shared values with cas, and read them again if it fails.")
     }
 }
