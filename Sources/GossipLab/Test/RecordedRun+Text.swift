@@ -137,7 +137,7 @@ private struct ResultText {
     /// Sentences about mistakes that do not change the verdict.
     private var notes: [String] {
         // A mistake that is known says more.
-        if judgement.mistakes.contains(where: { !$0.isMinor }) { return [] }
+        if judgement.mistakes.contains(where: \.kind.isDecisive) { return [] }
         // The checkers of histories know only processes, not nodes.
         return verdict.findings.notes.map { note in
             note.replacing(/process (\d+)/) { match in

@@ -228,7 +228,8 @@ struct RealRun: Sendable {
         RealNodes.Mistake(
             node: head.names.firstIndex(of: mistake.node).map(NodeID.init),
             finding: mistake.brief,
-            evidence: (mistake.evidence ?? "").split(whereSeparator: \.isNewline).prefix(3)
+            evidence: mistake.evidence.joined(separator: "\n").split(whereSeparator: \.isNewline)
+                .prefix(3)
                 .joined(separator: " "),
             advice: mistake.advice.replacing("\n", with: " "))
     }

@@ -32,16 +32,17 @@ struct Conversation: Sendable {
         /// The index of the first answer to it; nil if there is none.
         fileprivate(set) var answer: Int?
 
+        /// The time of its arrival or, if it has not arrived, at which it was sent.
+        var time: Instant { arrivedAt ?? sentAt }
+
+        /// True for an answer that is not an error.
+        var isOk: Bool { type.hasSuffix("_ok") }
+
+        /// The message in a line, such as `n0 → n1: {"type":"add","delta":3}`.
+        var line: String { "\(source) → \(destination): \(text[...].excerpt(length: 120))" }
+
         /// The body. O(length).
         var body: JSONObject { (try? JSONValue(parsing: text[...]))?.object ?? [:] }
-    }
-
-    /// Something that the bench did to a node.
-    struct Outage: Sendable {
-        let node: String
-        let change: NodeChange
-        let at: Instant
-        let place: Int
     }
 
     private struct Number: Hashable {
@@ -53,11 +54,12 @@ struct Conversation: Sendable {
     private static let mostBytes = 64 << 20
 
     private(set) var messages: [Message] = []
-    private(set) var outages: [Outage] = []
+    /// The places at which nodes were killed.
+    private var kills: [(node: String, place: Int)] = []
     /// False if the oldest messages are no longer there.
     private(set) var isWhole = true
     /// The names of clients that have asked something.
-    private(set) var clients: Set<String> = []
+    var clients: Set<String> = []
     private var place = 0
     private var size = 0
     /// The requests of each program by their numbers.
@@ -104,9 +106,6 @@ struct Conversation: Sendable {
         return answered.last
     }
 
-    /// Notes that a client has asked something.
-    mutating func greet(_ client: String) { clients.insert(client) }
-
     /// Notes that the message with this number on the bench has arrived.
     mutating func arrive(number: Int, at instant: Instant) {
         if let index = underWay.removeValue(forKey: number) { arrive(index, at: instant) }
@@ -122,10 +121,8 @@ struct Conversation: Sendable {
         if let index = underWay.removeValue(forKey: number) { messages[index].loss = reason }
     }
 
-    /// Notes that a node was killed, started again, paused or resumed.
-    mutating func change(_ node: String, _ change: NodeChange, at instant: Instant) {
-        outages.append(Outage(node: node, change: change, at: instant, place: nextPlace()))
-    }
+    /// Notes that a node was killed.
+    mutating func kill(_ node: String) { kills.append((node, nextPlace())) }
 
     private mutating func nextPlace() -> Int {
         defer { place += 1 }
@@ -174,8 +171,6 @@ struct Conversation: Sendable {
 
     /// Returns true if a node was killed between two places.
     func wasKilled(_ node: String, from start: Int, to end: Int) -> Bool {
-        outages.contains {
-            $0.node == node && $0.change == .killed && $0.place > start && $0.place < end
-        }
+        kills.contains { $0.node == node && $0.place > start && $0.place < end }
     }
 }

@@ -1,3 +1,4 @@
+import Engine
 import Histories
 import Maelstrom
 
@@ -32,5 +33,35 @@ extension JSONObject {
             return "\(value)"
         }
         return steps.map { $0.list.map(\.plainText).joined(separator: " ") }.joined(separator: ", ")
+    }
+}
+
+extension ArraySlice<UInt8> {
+    /// Returns the line as text, cut off after `length` bytes.
+    func excerpt(length: Int = 200) -> String {
+        String(decoding: prefix(length), as: UTF8.self) + (count > length ? " …" : "")
+    }
+}
+
+extension Instant {
+    /// The time since the start as text, such as `1.250 s`.
+    var seconds: String {
+        HistoryOperation.Moment(place: 0, nanoseconds: microseconds * 1_000).text
+    }
+}
+
+extension TimeSpan {
+    /// The span in milliseconds, such as `31 ms`.
+    var text: String { "\(Int(inMilliseconds.rounded())) ms" }
+}
+
+extension DropReason {
+    /// Returns the reason as a clause about a `message` to the node with this name.
+    func words(about message: String, to destination: String) -> String {
+        switch self {
+        case .cut: "the link was cut"
+        case .lost: "the network lost \(message)"
+        case .down: "\(destination) was down"
+        }
     }
 }

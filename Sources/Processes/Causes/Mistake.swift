@@ -1,6 +1,4 @@
 public import Engine
-public import Histories
-import Maelstrom
 
 /// A mistake of a node, with the line that shows it and the cure.
 public struct Mistake: Hashable, Sendable {
@@ -104,9 +102,6 @@ public struct Mistake: Hashable, Sendable {
         "\(node == Self.allNodes ? "The nodes" : node) \(finding)."
     }
 
-    /// True if the mistake does not explain a wrong result.
-    public var isMinor: Bool { !kind.isDecisive }
-
     /// The mistake as a clause, without its full stop.
     public var clause: String { "\(node) \(finding)" }
 
@@ -122,13 +117,13 @@ public struct Mistake: Hashable, Sendable {
     public let at: Instant
     /// The mistake, as the rest of a sentence that begins with the node's name.
     public let finding: String
-    /// The line that shows it, or the last lines of standard error; nil if there is none.
-    public let evidence: String?
+    /// The messages that show it best, or the last lines of standard error.
+    public let evidence: [String]
     public let advice: String
 
     init(
         _ kind: Kind, of node: String, at instant: Instant, _ finding: String,
-        evidence: String? = nil, advice: String
+        evidence: [String] = [], advice: String
     ) {
         self.kind = kind
         self.node = node
@@ -136,11 +131,6 @@ public struct Mistake: Hashable, Sendable {
         self.finding = finding
         self.evidence = evidence
         self.advice = advice
-    }
-
-    /// Creates the mistake that a remark is about.
-    public init(_ kind: Kind, of node: String, at instant: Instant, _ remark: Remark) {
-        self.init(kind, of: node, at: instant, remark.finding, advice: remark.advice)
     }
 }
 
@@ -161,7 +151,7 @@ extension Mistake.Kind {
     ]
 
     /// True if the mistake explains a wrong result.
-    var isDecisive: Bool { Self.decisive.contains(self) }
+    public var isDecisive: Bool { Self.decisive.contains(self) }
 
     /// True if the mistake may only follow from a decisive one.
     var isConsequence: Bool { Self.consequences.contains(self) }
@@ -179,7 +169,7 @@ extension Mistake.Kind {
 extension Mistake: CustomStringConvertible {
     /// The first lines that show the mistake.
     public var shownEvidence: [String] {
-        (evidence ?? "").split(whereSeparator: \.isNewline).prefix(3)
+        evidence.flatMap { $0.split(whereSeparator: \.isNewline) }.prefix(3)
             .map { String($0).replacing("\t", with: "  ") }
     }
 

@@ -17,13 +17,10 @@ struct ProgramError: Hashable, Sendable, CustomStringConvertible {
     init?(endingIn text: String) {
         let lines = text.split(whereSeparator: \.isNewline)
         // A thread of Rust that panics makes others do so.
-        if let panic = lines.firstIndex(where: { $0.contains(" panicked at ") }) {
-            self.init(lines[panic...])
-        } else if let trace = lines.lastIndex(where: { $0.hasPrefix("Traceback (most recent") }) {
-            self.init(lines[trace...])
-        } else {
-            self.init(lines[...])
-        }
+        let start =
+            lines.firstIndex { $0.contains(" panicked at ") }
+            ?? lines.lastIndex { $0.hasPrefix("Traceback (most recent") }
+        self.init(lines[(start ?? 0)...])
     }
 
     fileprivate init?(_ lines: ArraySlice<Substring>) {
@@ -141,16 +138,14 @@ struct ThreadErrors: Sendable {
 
     var kind: Mistake.Kind { isEachOfMany ? .uncaughtError : .threadEnded }
 
-    /// Returns the words about the node with this name.
-    func proof(about node: String, at instant: Instant) -> Suspicion.Proof {
+    /// Returns the errors as a mistake of the node with this name.
+    func mistake(_ kind: Mistake.Kind, of node: String, at instant: Instant) -> Mistake {
         isEachOfMany
-            ? Suspicion.Proof(
-                node: node, at: instant,
-                finding: "has lost \(count) threads, the first one to \(first)",
+            ? Mistake(
+                kind, of: node, at: instant, "has lost \(count) threads, the first one to \(first)",
                 advice: "What they had begun stays undone. Mend the error.")
-            : Suspicion.Proof(
-                node: node, at: instant,
-                finding: "runs on without a thread, which ended with \(first)",
+            : Mistake(
+                kind, of: node, at: instant, "runs on without a thread, which ended with \(first)",
                 advice: "What that thread did, nobody does since then. Mend the error, or catch it "
                     + "and go on.")
     }

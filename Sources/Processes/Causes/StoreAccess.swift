@@ -11,6 +11,7 @@ struct StoreAccess {
     let newest: JSONValue?
 
     var store: String { request.destination }
+    var node: String { request.sender }
     var key: JSONValue { body["key"] ?? .null }
 
     /// True if the request has changed the key.

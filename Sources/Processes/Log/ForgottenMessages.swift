@@ -66,18 +66,10 @@ extension Story {
         let (source, destination) = (
             head.names[loss.source.index], head.names[loss.destination.index]
         )
-        let reason =
-            switch loss.reason {
-            case .cut: "the link was cut"
-            case .lost: "the network lost it"
-            case .down: "\(destination) was down"
-            }
+        let reason = loss.reason.words(about: "it", to: destination)
         summary = "\(source) sent value \(loss.value) to \(destination) only once"
-        let time = HistoryOperation.Moment(
-            place: 0, nanoseconds: loss.at.microseconds * 1_000
-        ).text
         lines = [
-            "  \(time)  \(source) sends value \(loss.value) to \(destination): \(reason)",
+            "  \(loss.at.seconds)  \(source) sends value \(loss.value) to \(destination): \(reason)",
             "  \(source) never sends it again"
                 + (count > 1 ? ", and there are \(count - 1) more such messages" : ""),
         ]

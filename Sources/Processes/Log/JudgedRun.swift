@@ -101,9 +101,8 @@ public final class JudgedRun {
     /// it is known already, and nil if the record proves none.
     package func explain(_ fault: Anomaly) -> [ProcessRun.News]? {
         if record.mistakes.contains(where: \.kind.isDecisive) { return [] }
-        var verdict = record.verdictSoFar
-        verdict.findings = Findings(.invalid, reason: fault.summary, anomalies: [fault])
-        let causes = run.causes(of: verdict, besides: record.mistakes)
+        let findings = Findings(.invalid, reason: fault.summary, anomalies: [fault])
+        let causes = run.causes(of: findings, isValid: false, besides: record.mistakes)
         for mistake in causes { note(mistake) }
         return causes.isEmpty ? nil : causes.map { .mistake($0) }
     }
@@ -148,9 +147,9 @@ public final class JudgedRun {
         // The text of a message is there already when it arrives.
         case (.delivered, _): return nil
         case (.completed(let operation), .reply(let reply, _)) where operation.action == .read:
-            return JSONValue.object(differences.shorten(reply, of: operation.node)).bytes
+            return differences.shorten(reply, of: operation.node).bytes
         case (_, .reply(let body, _)), (_, .request(let body, _)):
-            return JSONValue.object(body).bytes
+            return body.bytes
         default: return text
         }
     }
@@ -169,7 +168,9 @@ public final class JudgedRun {
         var news = takeNews()
         if run.state == .over {
             let verdict = record.verdictSoFar
-            for mistake in run.causes(of: verdict, besides: record.mistakes) {
+            for mistake in run.causes(
+                of: verdict.findings, isValid: verdict.validity == .valid, besides: record.mistakes)
+            {
                 note(mistake)
                 news.append(.mistake(mistake))
             }

@@ -91,7 +91,8 @@ extension Mistake {
             "at-us": JSONValue(at.microseconds), "event": .string(event),
             "kind": .string(kind.rawValue),
             "node": .string(node), "finding": .string(finding),
-            "evidence": evidence.map { .string($0) } ?? .null, "advice": .string(advice),
+            "evidence": evidence.isEmpty ? .null : .string(evidence.joined(separator: "\n")),
+            "advice": .string(advice),
         ]
     }
 
@@ -104,7 +105,7 @@ extension Mistake {
         else { return nil }
         self.init(
             kind, of: node, at: Instant(microseconds: Int64(at)), finding,
-            evidence: text("evidence"), advice: advice)
+            evidence: text("evidence").map { [$0] } ?? [], advice: advice)
     }
 }
 

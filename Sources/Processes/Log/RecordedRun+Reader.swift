@@ -58,7 +58,7 @@ extension RecordedRun {
         /// Returns the text of a message that carries no values; nil for other events.
         private func text(of event: TraceEvent, in line: JSONValue) -> [UInt8]? {
             guard case .sent = event, record.head.workload.valueKeys.isEmpty else { return nil }
-            return line.value(at: "body")?.bytes
+            return line.value(at: "body")?.object?.bytes
         }
 
         /// Returns the message of a client that belongs to an event; nil if there is none.

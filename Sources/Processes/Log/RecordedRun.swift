@@ -88,9 +88,9 @@ public struct RecordedRun: Sendable {
         if case .reply(_, let other?)? = message { node = head.names[other.index] }
         let kind: Mistake.Kind = remark.isHarmful ? .wrongReply : .oddReply
         let isNew = !mistakes.contains { $0.kind == kind && $0.node == node }
-        return (
-            operations, isNew ? Mistake(kind, of: node, at: entry.instant, remark) : nil
-        )
+        let mistake = Mistake(
+            kind, of: node, at: entry.instant, remark.finding, advice: remark.advice)
+        return (operations, isNew ? mistake : nil)
     }
 
     mutating func record(_ message: ForwardedMessage) { forwardCount += 1 }

@@ -57,7 +57,7 @@ extension ProcessRun {
             body: message.body, at: timeOfRun)
         news.append(.forwarded(forwarded))
         conversation.add(
-            message.body, JSONValue.object(message.body).bytes, from: plan.names[place],
+            message.body, message.body.bytes, from: plan.names[place],
             signed: message.source, to: message.destination, at: timeOfRun)
         let number = forwards.add(forwarded)
         if bench == nil {
@@ -72,7 +72,7 @@ extension ProcessRun {
     func arrive(_ number: Int, at destination: NodeID) -> Bool {
         guard let message = forwards.remove(number) else { return false }
         guard destination.index >= plan.names.count else {
-            write(JSONValue.object(message.body).bytes, from: message.client, to: destination)
+            write(message.body.bytes, from: message.client, to: destination)
             return true
         }
         let (body, remark) = services.reply(
@@ -86,7 +86,7 @@ extension ProcessRun {
         if let body, case .reply = desk.receipt(of: body, by: message.client) {
             reply(
                 body, to: message.client, from: message.receiver, by: place,
-                JSONValue.object(body).bytes[...])
+                body.bytes[...])
         }
         return true
     }

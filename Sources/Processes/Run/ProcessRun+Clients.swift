@@ -20,12 +20,12 @@ extension ProcessRun {
         clientMessages[operation.number] = .request(request, client: client)
         let job = ClientDesk.Job(operation: operation, type: request.type, client: client)
         guard case .ask(let call) = step else { return (job, step) }
-        suspicions.beginRequest(at: operation.node.index)
+        readKeys[operation.node.index] = nil
         let open = desk.begin(call, at: operation.node, for: job)
         // A judge that is late has not asked before now.
         deadlines.add(open, at: max(entry.instant, now) + clients.patience)
         requestsUnderWay[operation.number] = (
-            open, line(JSONValue.object(open.body).bytes, from: open.client, to: operation.node)
+            open, line(open.body.bytes, from: open.client, to: operation.node)
         )
         return nil
     }
@@ -75,7 +75,7 @@ extension ProcessRun {
         _ body: JSONObject, to client: String, from source: String, by place: Int,
         _ line: ArraySlice<UInt8>
     ) {
-        let text = JSONValue.object(body).bytes
+        let text = body.bytes
         conversation.add(
             body, text, from: numbers[source] == nil ? plan.names[place] : source, signed: source,
             to: client, at: timeOfRun)
@@ -92,7 +92,7 @@ extension ProcessRun {
         case .late:
             if !hasFault(at: place) && !noteMixture(body, to: client, place, line) {
                 complain(
-                    .lateReply, place, "answered \(client) too late", evidence: line,
+                    .lateReply, place, "answered \(client) too late", evidence: [line.excerpt()],
                     advice: "Clients wait \(patience) for a reply. This one drops what comes later."
                 )
             }
@@ -137,7 +137,8 @@ extension ProcessRun {
             fail(call, of: job, isCertain: isDefinite || isHarmless(job))
         case .malformed(let remark):
             complain(
-                .malformedReply, place, remark.finding, evidence: line, advice: remark.advice)
+                .malformedReply, place, remark.finding, evidence: [line.excerpt()],
+                advice: remark.advice)
             fail(call, of: job, isCertain: false)
         }
         noteEvents()
@@ -159,9 +160,11 @@ extension ProcessRun {
             complain(
                 .foreignReply, place,
                 "answered \(call.client) with the transaction of another client, \(owner.source)",
-                evidence: line, advice: "Keep the result of each request apart.")
+                evidence: [line.excerpt()], advice: "Keep the result of each request apart.")
         } else {
-            complain(.malformedReply, place, flaw.finding, evidence: line, advice: flaw.advice)
+            complain(
+                .malformedReply, place, flaw.finding, evidence: [line.excerpt()],
+                advice: flaw.advice)
         }
     }
 
@@ -186,7 +189,7 @@ extension ProcessRun {
         complain(
             .foreignReply, place,
             "answered \(client) twice, and never \(owner.source), whose request has the same msg_id",
-            evidence: line,
+            evidence: [line.excerpt()],
             advice: "Each client counts its requests from 1: keep them by 'src' and 'msg_id'.")
         return true
     }
@@ -210,8 +213,10 @@ extension ProcessRun {
                 advice: "The poll before it then counts as failed, too, and its messages as not "
                     + "read. Try the commit again in the node.")
         } else if isOfFollower {
-            suspicions.add(
-                Mistake(.errorReply, of: plan.names[place], at: now, finding, advice: advice))
+            let node = plan.names[place]
+            errorsOfFollowers.removeAll { $0.node == node }
+            errorsOfFollowers.append(
+                Mistake(.errorReply, of: node, at: now, finding, advice: advice))
         } else {
             complain(.errorReply, place, finding, advice: advice)
         }
@@ -301,7 +306,9 @@ extension ProcessRun {
                 "answered \(call.call.type) with an error",
                 advice: "The answer must be \(call.call.replyType).")
         }
-        complain(.malformedReply, place, remark.finding, evidence: line, advice: remark.advice)
+        complain(
+            .malformedReply, place, remark.finding, evidence: [line.excerpt()],
+            advice: remark.advice)
         if state == .starting {
             state = .abandoned("\(plan.names[place]) did not accept \(call.call.type)")
         }
@@ -317,15 +324,8 @@ extension ProcessRun {
         let text = String(decoding: line.prefix(1_000), as: UTF8.self)
         let isRepeated = text.ranges(of: "\"in_reply_to\"").count > 1
         complain(
-            .unexpectedReply, place, "answered \(open.client) \(found)", evidence: line,
+            .unexpectedReply, place, "answered \(open.client) \(found)", evidence: [line.excerpt()],
             advice: "The client drops it: \(expected). 'in_reply_to' must be the request's msg_id."
                 + (isRepeated ? " The line has it twice, and the last one counts." : ""))
-    }
-}
-
-extension Call {
-    /// Returns the request that tells a node its name and those of all nodes.
-    static func initialization(node: String, names: JSONValue) -> Call {
-        Call("init", [("node_id", .string(node)), ("node_ids", names)])
     }
 }

@@ -83,7 +83,8 @@ extension ProcessRun {
             // A node may pass on what another has sent, but it answers clients itself.
             if numbers[message.destination] == nil {
                 complain(
-                    .unknownSender, place, "signed a message as \(source)", evidence: line,
+                    .unknownSender, place, "signed a message as \(source)",
+                    evidence: [line.excerpt()],
                     advice: advice)
             }
             return true
@@ -104,7 +105,7 @@ extension ProcessRun {
     // MARK: Between nodes
 
     private func send(_ body: JSONObject, from source: NodeID, to destination: NodeID) {
-        let text = JSONValue.object(body).bytes
+        let text = body.bytes
         guard bench != nil else {
             // Before the first operation there is no network yet.
             note(body, text, from: source, to: destination)
@@ -142,7 +143,7 @@ extension ProcessRun {
         }
         guard let body else { return }
         if request["type"] == "read" {
-            suspicions.noteRead(of: request["key"] ?? .null, at: source.index)
+            readKeys[source.index, default: []].insert(request["key"] ?? .null)
         }
         send(body, from: destination, to: source)
     }
@@ -150,7 +151,7 @@ extension ProcessRun {
     /// True if clients want the node to write a value, whatever there was before.
     private func isWanted(_ write: JSONObject, of node: NodeID) -> Bool {
         clients.replaceValues
-            && (!suspicions.hasRead(write["key"] ?? .null, at: node.index)
+            && (!readKeys[node.index, default: []].contains(write["key"] ?? .null)
                 || desk.isAsking(node, toWrite: write["value"] ?? .null))
     }
 

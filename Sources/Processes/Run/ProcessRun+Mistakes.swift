@@ -1,4 +1,5 @@
 import Engine
+import Histories
 import Maelstrom
 import Workloads
 
@@ -20,9 +21,7 @@ extension ProcessRun {
     func noteThreads() {
         for place in plan.names.indices where programs[place]?.end == nil {
             guard let errors = threadErrors(of: place) else { continue }
-            let proof = errors.proof(about: plan.names[place], at: timeOfRun)
-            complain(
-                errors.kind, place, proof.finding, evidence: nil as String?, advice: proof.advice)
+            complain(errors.mistake(errors.kind, of: plan.names[place], at: timeOfRun))
         }
     }
 
@@ -39,8 +38,10 @@ extension ProcessRun {
             : "Maelstrom reads nothing more from \(plan.names[place]); with --forgiving, only the "
                 + "line is skipped."
         // The line that silences a node is told even if a harmless one was like it.
-        if !plan.isForgiving { watch.forget(kind, at: place) }
-        complain(kind, place, finding, evidence: line, advice: "\(advice)\n\(consequence)")
+        if !plan.isForgiving { watch.noticed[plan.names[place]]?.remove(kind) }
+        complain(
+            kind, place, finding, evidence: line.map { [$0.excerpt()] } ?? [],
+            advice: "\(advice)\n\(consequence)")
         if !plan.isForgiving { programs[place]?.isHeard = false }
     }
 
@@ -87,7 +88,8 @@ extension ProcessRun {
     /// Reports a reply of which only the outline was read.
     func noteLongReply(to call: Call, _ place: Int, _ line: ArraySlice<UInt8>) {
         complain(
-            .longReply, place, "answered \(call.type) with \(line.count >> 10) KB", evidence: line,
+            .longReply, place, "answered \(call.type) with \(line.count >> 10) KB",
+            evidence: [line.excerpt()],
             advice:
                 "That is much more than clients have sent, so it counts as empty, and there is no "
                 + "verdict. Maelstrom would read it.\nAnswer with a few values at a time, and with "
@@ -107,7 +109,8 @@ extension ProcessRun {
     func noteRest(from place: Int) {
         guard let line = watch.mergedLines.removeValue(forKey: place) else { return }
         complain(
-            .notAMessage, place, "printed more than one message on a line", evidence: line,
+            .notAMessage, place, "printed more than one message on a line",
+            evidence: [line.excerpt()],
             advice:
                 "Only the first is read. Write each message and its line break in one call, under "
                 + "a lock if there are several threads.")
@@ -119,18 +122,17 @@ extension ProcessRun {
         if state == .starting, let flaw = programSource.flaw {
             let lines = text.split(whereSeparator: \.isNewline).suffix(2)
             return complain(
-                .ended, place, end, evidence: lines.joined(separator: "\n"), advice: flaw)
+                .ended, place, end, evidence: [lines.joined(separator: "\n")], advice: flaw)
         }
         let error = ProgramError(endingIn: text)
         let arrivals = conversation.arrivals(at: plan.names[place])
         // Some name the message that they do not know.
         let last =
             arrivals.last { $0.isOk && error?.words.contains($0.type) ?? false } ?? arrivals.last
-        let message = last.map { "the last message that it got: \($0.line)" }
+        let message = last.map { ["the last message that it got: \($0.line)"] } ?? []
         guard let error else {
             return complain(
-                .ended, place, end,
-                evidence: message,
+                .ended, place, end, evidence: message,
                 advice: (text.isEmpty ? "It printed no error. " : "")
                     + "A node must run until it is killed.")
         }
@@ -166,9 +168,9 @@ extension ProcessRun {
         guard let program = programs[place], program.end == nil, !hasFault(at: place),
             program.isHeard
         else { return }
-        watch.silences[place, default: 0] += 1
+        let count = watch.silences[place, default: 0] + 1
+        watch.silences[place] = count
         // A later one may prove more, but a look takes longer with each message.
-        let count = watch.silences[place] ?? 1
         guard count & (count - 1) == 0 else { return }
         let name = plan.names[place]
         let request = conversation.requests(to: name).last {
@@ -178,25 +180,26 @@ extension ProcessRun {
             let silence = Silence(
                 node: name, request: request, replyType: call.call.replyType,
                 errors: threadErrors(of: place))
-            let scene = Scene(plan.names, plan.workload, conversation, silence: silence)
-            let reasons = Suspicion.ofSilence.lazy.compactMap { $0.mistake(in: scene) }
-            if let reason = reasons.first { return complain(reason, at: place) }
+            let investigation = Investigation(plan.names, plan.workload, conversation)
+            if let reason = investigation.cause(of: silence) { return complain(reason) }
         }
-        if !watch.isNew(.noReply, at: place) { return }
-        watch.forget(.noReply, at: place)
-        guard !isExcused(place, call) else { return }
+        if isExcused(place, call) { return }
+        let error = ProgramError(endingIn: NodeErrors.end(of: errorPath(of: place)))
+        // A program may have caught the error, and printed it.
+        let evidence =
+            [call.call.body.bytes[...].excerpt(), error?.description].compactMap(\.self)
         if let receiver = forwards.receiver(of: call) {
             if receiver == name {
                 return complain(
                     .misdirectedReply, place,
                     "sent its answer to \(call.call.type) to itself, and not to the client",
-                    evidence: evidence(of: call, at: place),
+                    evidence: evidence,
                     advice: "'dest' must be the 'src' of the request, and 'src' the node's own "
                         + "name: swap the two.")
             }
             return complain(
                 .noReply, place, "passed \(call.call.type) on to \(receiver), which did not answer",
-                evidence: evidence(of: call, at: place),
+                evidence: evidence,
                 advice: "The client waits for \(call.call.replyType) with its own 'msg_id' as "
                     + "'in_reply_to'.")
         }
@@ -208,15 +211,15 @@ extension ProcessRun {
             default: .noReply
             }
         complain(
-            kind, place, "did not answer \(call.call.type)",
-            evidence: evidence(of: call, at: place),
-            advice: question(for: program, silentTo: call, at: name) + loadAdvice)
+            kind, place, "did not answer \(call.call.type)", evidence: evidence,
+            advice: question(for: program, silentTo: call, hasError: error != nil) + loadAdvice)
     }
 
-    /// True if the node has given an answer that the client could not use, or if it has asked
-    /// others whom the network keeps apart.
+    /// True if the node's silence is known, if it has given an answer that the client could not
+    /// use, or if it has asked others whom the network keeps apart.
     private func isExcused(_ place: Int, _ call: ClientDesk.OpenCall) -> Bool {
-        if watch.noticed.contains("\(place) \(Mistake.Kind.unexpectedReply)") { return true }
+        let noticed = watch.noticed[plan.names[place]] ?? []
+        if noticed.contains(.noReply) || noticed.contains(.unexpectedReply) { return true }
         if let receiver = forwards.receiver(of: call),
             let other = plan.names.firstIndex(of: receiver), hasFault(at: other)
         {
@@ -226,17 +229,10 @@ extension ProcessRun {
         return conversation.messages.contains { $0.loss != nil && now - $0.sentAt < .seconds(10) }
     }
 
-    /// The request without an answer, and the error that a program may have caught and printed.
-    private func evidence(of call: ClientDesk.OpenCall, at place: Int) -> String {
-        let request = Self.excerpt(of: JSONValue.object(call.call.body).bytes[...])
-        let error = ProgramError(endingIn: NodeErrors.end(of: errorPath(of: place)))
-        return [request, error?.description].compactMap(\.self).joined(separator: "\n")
-    }
-
     /// Returns what to look for in a program that did not answer, the likeliest first. No record
     /// can decide between these reasons.
     private func question(
-        for program: RunningProgram, silentTo call: ClientDesk.OpenCall, at name: String
+        for program: RunningProgram, silentTo call: ClientDesk.OpenCall, hasError: Bool
     ) -> String {
         if program.unfinishedLength > 1 << 20 {
             return
@@ -256,10 +252,11 @@ extension ProcessRun {
                 : "It has not printed anything yet. Does it flush its output after each message? Does "
                     + "it handle each line when it comes, and not only at the end of its input?"
         }
-        if ProgramError(endingIn: NodeErrors.end(of: errorPath(of: call.node.index))) != nil {
+        if hasError {
             return "It has printed that error: does it skip the answer then? It must reply with "
                 + "\(replyType) or an error."
         }
+        let name = plan.names[call.node.index]
         let calls = conversation.requests(to: name).filter { $0.type == type }
         let answeredCount = calls.count { $0.answer != nil }
         if answeredCount == 0 {
@@ -285,45 +282,42 @@ extension ProcessRun {
             + "\(processors.of("processor")). Then try again later, or with fewer nodes."
     }
 
-    /// Adds a mistake to the news, unless the node has made one of this kind before.
+    /// Returns the mistakes that only the whole run can prove, after those that are `known`.
+    func causes(of findings: Findings, isValid: Bool, besides known: [Mistake]) -> [Mistake] {
+        // Nothing is said while a better explanation is certain.
+        if known.contains(where: \.kind.isDecisive) { return [] }
+        let neighbors =
+            plan.workload.hasTopology
+            ? plan.scenario.shape.neighbors(nodeCount: plan.names.count) : nil
+        let investigation = Investigation(
+            plan.names, plan.workload, conversation,
+            neighbors: neighbors, findings: findings)
+        let cause = investigation.cause(isValid: isValid, besides: known)
+        return (isValid ? [] : errorsOfFollowers) + [cause].compactMap(\.self)
+    }
+
+    /// Reports a mistake that the node at `place` has just made.
     func complain(
-        _ kind: Mistake.Kind, _ place: Int, _ finding: String,
-        evidence: ArraySlice<UInt8>? = nil, advice: String
+        _ kind: Mistake.Kind, _ place: Int, _ finding: String, evidence: [String] = [],
+        advice: String
     ) {
+        let node = plan.names[place]
         complain(
-            kind, place, finding, evidence: evidence.map { Self.excerpt(of: $0) }, advice: advice)
+            Mistake(kind, of: node, at: timeOfRun, finding, evidence: evidence, advice: advice))
     }
 
-    private func complain(
-        _ kind: Mistake.Kind, _ place: Int, _ finding: String, evidence: String?, advice: String
-    ) {
-        complain(
-            Mistake(
-                kind, of: plan.names[place], at: timeOfRun, finding, evidence: evidence,
-                advice: advice),
-            at: place)
-    }
-
-    private func complain(_ mistake: Mistake, at place: Int) {
-        guard watch.isNew(mistake.kind, at: place) else { return }
+    /// Adds a mistake to the news, unless the node has made one of this kind before.
+    private func complain(_ mistake: Mistake) {
+        guard watch.noticed[mistake.node, default: []].insert(mistake.kind).inserted else { return }
         news.append(.mistake(mistake))
         if mistake.kind.retraction != nil { watch.doubtful.append(mistake) }
     }
 
     /// Takes back a mistake that has proved to be none.
     func withdraw(_ kind: Mistake.Kind, of place: Int) {
-        guard !watch.doubtful.isEmpty,
-            let index = watch.doubtful.firstIndex(where: {
-                $0.kind == kind && $0.node == plan.names[place]
-            })
-        else { return }
+        let index = watch.doubtful.firstIndex { $0.kind == kind && $0.node == plan.names[place] }
+        guard let index else { return }
         news.append(.withdrawn(watch.doubtful.remove(at: index)))
-    }
-
-    /// The line as text, cut off if it is long.
-    private static func excerpt(of line: ArraySlice<UInt8>) -> String {
-        let text = String(decoding: line.prefix(200), as: UTF8.self)
-        return line.count > 200 ? text + " …" : text
     }
 }
 

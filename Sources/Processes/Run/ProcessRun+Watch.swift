@@ -32,29 +32,16 @@ struct Watch {
     var mergedLines: [Int: ArraySlice<UInt8>] = [:]
     /// The number of requests that each node has not answered in time.
     var silences: [Int: Int] = [:]
-    var noticed: Set<String> = []
+    /// The kinds of mistakes that were told about each node.
+    var noticed: [String: Set<Mistake.Kind>] = [:]
     /// The mistakes that may still prove to be none.
     var doubtful: [Mistake] = []
-
-    var endedNodes: [Int] { Array(ends.keys) }
 
     /// Forgets all times, because the clock begins again at zero.
     mutating func restart() {
         let former = self
         self = Watch()
         (ends, noticed, doubtful) = (former.ends, former.noticed, former.doubtful)
-    }
-
-    /// Lets `isNew` return true once more.
-    mutating func forget(_ kind: Mistake.Kind, at place: Int) { noticed.remove("\(place) \(kind)") }
-
-    /// Returns true the first time that this is noticed about a node.
-    mutating func isNew(_ kind: Mistake.Kind, at place: Int) -> Bool {
-        isNew("\(kind)", at: place)
-    }
-
-    mutating func isNew(_ notice: String, at place: Int) -> Bool {
-        noticed.insert("\(place) \(notice)").inserted
     }
 }
 
@@ -72,7 +59,7 @@ extension ProcessRun {
                 checkLine(of: program, at: place, now)
                 checkInput(of: program, at: place, now)
             }
-            if NodeErrors.cut(errorPath(of: place)) { noteErrorFlood(at: place) }
+            checkErrors(of: place)
             checkPace(of: place, now)
         }
         let isLastNode = watch.ends.count == programs.count && !startsNodesAgain
@@ -104,7 +91,12 @@ extension ProcessRun {
         else { return }
         watch.lines[place] = nil
         let rate = Double(lines.count) / (machine.time - lines.since).inSeconds
-        if rate > mostLinesPerSecond { noteFlood(at: place, rate) }
+        guard rate > mostLinesPerSecond else { return }
+        complain(
+            .flood, place, "prints \(Int(rate)) lines a second",
+            advice:
+                "Send a value only to nodes that may lack it: not back to where it came from, and "
+                + "not again when it comes back.")
     }
 
     /// The number of lines of one node that no sensible protocol exceeds: 20 for each operation and
@@ -143,7 +135,7 @@ extension ProcessRun {
         if now - former.since < .seconds(1) { return }
         complain(
             .unfinishedLine, place, "printed a line that has not ended for a second",
-            evidence: line,
+            evidence: [line.excerpt()],
             advice: "End each message with a newline, and flush the output after it.")
     }
 
@@ -181,20 +173,12 @@ extension ProcessRun {
         isPaused(place) || watch.faults[place].map { now - $0 < .seconds(10) } ?? false
     }
 
-    private func noteFlood(at place: Int, _ rate: Double) {
+    private func checkErrors(of place: Int) {
+        guard NodeErrors.cut(errorPath(of: place)) else { return }
+        let size = NodeErrors.limit >> 20
         complain(
-            .flood, place, "prints \(Int(rate)) lines a second",
-            advice:
-                "Send a value only to nodes that may lack it: not back to where it came from, and "
-                + "not again when it comes back.")
-    }
-
-    private func noteErrorFlood(at place: Int) {
-        complain(
-            .errorFlood, place, "has printed \(NodeErrors.limit >> 20) MB to standard error",
-            advice:
-                "Its log keeps the first \(NodeErrors.limit >> 21) MB and the latest lines. Print less."
-        )
+            .errorFlood, place, "has printed \(size) MB to standard error",
+            advice: "Its log keeps the first \(size / 2) MB and the latest lines. Print less.")
     }
 
     // MARK: Faults of nodes
@@ -202,9 +186,9 @@ extension ProcessRun {
     /// Does to the program at `place` what the bench decided.
     func carryOut(_ change: NodeChange, at place: Int) {
         watch.faults[place] = now
-        conversation.change(plan.names[place], change, at: now)
         switch change {
         case .killed:
+            conversation.kill(plan.names[place])
             pausedNodes.remove(NodeID(place))
             if let program = programs[place], program.end == nil {
                 checkEnd(of: program, at: place)
@@ -229,8 +213,7 @@ extension ProcessRun {
     }
 
     func startProgram(at place: Int) throws(ProgramFailure) -> RunningProgram {
-        try RunningProgram(
-            [plan.program] + plan.arguments, on: machine, at: place, errorPath: errorPath(of: place)
-        )
+        let command = [plan.program] + plan.arguments
+        return try RunningProgram(command, on: machine, at: place, errorPath: errorPath(of: place))
     }
 }

@@ -88,7 +88,11 @@ public final class ProcessRun {
     private var preparationEnd: Instant
     private var isInitialized = false
     var watch = Watch()
-    var suspicions = Suspicions()
+    /// The latest error with which each node said that it is not the leader. Right nodes do that,
+    /// too, so it is told only if the run is not valid.
+    var errorsOfFollowers: [Mistake] = []
+    /// The keys that each node has read from a service since a client asked it for something.
+    var readKeys: [Int: Set<JSONValue>] = [:]
     var pausedNodes = NodeSet()
 
     /// Starts the nodes of `plan`. Throws if their program cannot be run. The folder for standard
@@ -172,7 +176,7 @@ public final class ProcessRun {
         noteThreads()
         for program in programs { program?.send(.kill) }
         for program in programs { program?.checkEnd(waits: true) }
-        return watch.endedNodes.sorted().map { "\(plan.names[$0]) \(watch.ends[$0] ?? "")" }
+        return watch.ends.sorted { $0.key < $1.key }.map { "\(plan.names[$0]) \($1)" }
     }
 
     // MARK: Preparation
@@ -180,12 +184,8 @@ public final class ProcessRun {
     /// Sends `init` to a node that has just started.
     func initialize(_ place: Int) {
         let names = JSONValue.array(plan.names.map { .string($0) })
-        let call = Call.initialization(node: plan.names[place], names: names)
-        ask(call, of: NodeID(place))
-    }
-
-    private func ask(_ call: Call, of node: NodeID) {
-        tell(desk.begin(call, at: node))
+        let call = Call("init", [("node_id", .string(plan.names[place])), ("node_ids", names)])
+        tell(desk.begin(call, at: NodeID(place)))
     }
 
     /// Takes the next step towards the first operation if all nodes have answered the last one.
@@ -233,7 +233,7 @@ public final class ProcessRun {
             (name, list.map { plan.names[$0.index] })
         }
         guard let call = plan.workload.preparation(neighbors: neighbors) else { return false }
-        for place in plan.names.indices { ask(call, of: NodeID(place)) }
+        for place in plan.names.indices { tell(desk.begin(call, at: NodeID(place))) }
         return true
     }
 
@@ -291,15 +291,15 @@ public final class ProcessRun {
 
     /// Gives a client's request to its node.
     func tell(_ call: ClientDesk.OpenCall) {
-        tell(call, line(JSONValue.object(call.body).bytes, from: call.client, to: call.node))
+        tell(call, line(call.body.bytes, from: call.client, to: call.node))
     }
 
     func tell(_ call: ClientDesk.OpenCall, _ line: [UInt8]) {
-        conversation.greet(call.client)
+        conversation.clients.insert(call.client)
         conversation.add(
-            call.body, JSONValue.object(call.body).bytes, from: call.client,
+            call.body, call.body.bytes, from: call.client,
             to: addresses[call.node.index], at: timeOfRun)
-        write(line, to: call.node)
+        programs[call.node.index]?.write(line)
     }
 
     /// The time of the run; zero before the first operation.
@@ -307,10 +307,7 @@ public final class ProcessRun {
 
     /// Gives a line with a message to a node. `body` is JSON text.
     func write(_ body: [UInt8], from source: String, to node: NodeID) {
-        write(line(body, from: source, to: node), to: node)
-    }
-
-    func write(_ line: [UInt8], to node: NodeID) {
+        let line = line(body, from: source, to: node)
         programs[node.index]?.write(line)
     }
 
@@ -324,11 +321,11 @@ public final class ProcessRun {
     }
 }
 
-extension JSONValue {
-    /// The JSON text of the value.
+extension JSONObject {
+    /// The JSON text of the object.
     var bytes: [UInt8] {
         var bytes: [UInt8] = []
-        write(into: &bytes)
+        JSONValue.object(self).write(into: &bytes)
         return bytes
     }
 }

@@ -145,7 +145,7 @@ final class ScriptedNode {
         let message: JSONObject = [
             "src": .string(source ?? name), "dest": .string(receiver), "body": .object(body),
         ]
-        return JSONValue.object(message).bytes
+        return message.bytes
     }
 
     /// Prints nothing any more.

@@ -72,7 +72,7 @@ import Workloads
             steps, about: nil, names: record.addresses, ends: ends, mistake: mistake,
             skipsReads: true)
         #expect(mistake.finding.contains("answered add"))
-        #expect(mistake.evidence == #"cas "n" from -1 to 5 → error 20 "key does not exist""#)
+        #expect(mistake.evidence == [#"cas "n" from -1 to 5 → error 20 "key does not exist""#])
         #expect(story.briefLines.count <= 20)
         // The request is there with its answer.
         #expect(story.briefLines.contains { $0.text.contains("asks \(mistake.node): add") })

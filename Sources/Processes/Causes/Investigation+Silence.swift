@@ -12,30 +12,24 @@ struct Silence {
 }
 
 /// Reasons for which a node does not answer.
-extension Suspicion {
-    /// The reasons for which a client waits in vain, those that cause others first.
-    static let ofSilence = [
-        endedThread, misdirectedReply, deadlock, blockedByCut, vainRequest, droppedRequests,
-    ]
-
-    static let endedThread = Suspicion(kind: .threadEnded) { scene in
-        guard let silence = scene.silence, let errors = silence.errors else { return nil }
-        return errors.proof(about: silence.node, at: silence.request.sentAt)
+extension Investigation {
+    func endedThread(_ silence: Silence) -> Mistake? {
+        silence.errors?.mistake(.threadEnded, of: silence.node, at: silence.request.sentAt)
     }
 
     /// An answer to somebody who has not asked.
-    static let misdirectedReply = Suspicion(kind: .misdirectedReply) { scene in
-        guard let silence = scene.silence, let start = silence.request.arrival else { return nil }
-        let reply = scene.conversation.messages.last {
+    func misdirectedReply(_ silence: Silence) -> Mistake? {
+        guard let start = silence.request.arrival else { return nil }
+        let reply = conversation.messages.last {
             $0.sender == silence.node && $0.type == silence.replyType && $0.request == nil
                 && $0.repliesTo == silence.request.id && $0.sending > start
                 && $0.destination != silence.request.source
         }
         guard let reply else { return nil }
         let receiver = reply.destination == silence.node ? "itself" : reply.destination
-        return Proof(
-            node: silence.node, at: reply.sentAt,
-            finding: "sent \(reply.type) to \(receiver), and not to the client that had asked",
+        return Mistake(
+            .misdirectedReply, of: silence.node, at: reply.sentAt,
+            "sent \(reply.type) to \(receiver), and not to the client that had asked",
             evidence: [reply.line],
             advice: "'dest' must be the 'src' of the request, and 'src' the node's own name: swap "
                 + "the two.")
@@ -44,13 +38,12 @@ extension Suspicion {
     // MARK: Waiting
 
     /// Nodes that wait for each other.
-    static let deadlock = Suspicion(kind: .deadlock) { scene in
-        guard let silence = scene.silence else { return nil }
-        var path: [Conversation.Message] = []
+    func deadlock(_ silence: Silence) -> Mistake? {
+        var path: [Message] = []
         var visited: Set<String> = []
         func search(from node: String) -> Bool {
             guard visited.insert(node).inserted else { return false }
-            for request in scene.openRequests(of: node) where request.arrival != nil {
+            for request in openRequests(of: node) where request.arrival != nil {
                 path.append(request)
                 if request.destination == silence.node || search(from: request.destination) {
                     return true
@@ -61,9 +54,9 @@ extension Suspicion {
         }
         guard search(from: silence.node), let first = path.first, path.count > 1 else { return nil }
         let others = path.dropFirst().map { "\($0.source) for \($0.destination)'s \($0.type)_ok" }
-        return Proof(
-            node: silence.node, at: first.sentAt,
-            finding: "waits for \(first.destination)'s \(first.type)_ok, and "
+        return Mistake(
+            .deadlock, of: silence.node, at: first.sentAt,
+            "waits for \(first.destination)'s \(first.type)_ok, and "
                 + others.joined(separator: ", and "),
             evidence: path.prefix(2).map(\.line),
             advice: "Nobody can answer. Do not hold a lock while you wait for another node, and go "
@@ -71,24 +64,14 @@ extension Suspicion {
     }
 
     /// A node that answers its client only after another one, which it cannot reach.
-    static let blockedByCut = Suspicion(kind: .blocked) { scene in
-        guard let silence = scene.silence, let start = silence.request.arrival,
-            !scene.workload.hasKeys
-        else { return nil }
-        let request = scene.openRequests(of: silence.node).first {
-            $0.sending > start && $0.loss != nil
-        }
+    func blockedByCut(_ silence: Silence) -> Mistake? {
+        guard let start = silence.request.arrival, !workload.hasKeys else { return nil }
+        let request = openRequests(of: silence.node).first { $0.sending > start && $0.loss != nil }
         guard let request, let loss = request.loss else { return nil }
-        let reason =
-            switch loss {
-            case .cut: "the link was cut"
-            case .lost: "the network lost the message"
-            case .down: "\(request.destination) was down"
-            }
-        return Proof(
-            node: silence.node, at: request.sentAt,
-            finding:
-                "waits for \(request.destination)'s \(request.type)_ok, which cannot come because "
+        let reason = loss.words(about: "the message", to: request.destination)
+        return Mistake(
+            .blocked, of: silence.node, at: request.sentAt,
+            "waits for \(request.destination)'s \(request.type)_ok, which cannot come because "
                 + "\(reason), and answers its client only after that",
             evidence: [silence.request.line, request.line],
             advice: "Answer the client first, and send again later what is not acknowledged.")
@@ -100,15 +83,13 @@ extension Suspicion {
     private static let manyTimes = 20
 
     /// A request that a service refuses again and again.
-    static let vainRequest = Suspicion(kind: .vainRequest) { scene in
-        guard let silence = scene.silence else { return nil }
-        let refused = scene.accesses.filter {
-            $0.request.sender == silence.node && $0.request.type != "read"
-                && $0.result["type"] == "error"
+    func vainRequest(_ silence: Silence) -> Mistake? {
+        let refused = accesses.filter {
+            $0.node == silence.node && $0.request.type != "read" && !$0.isChange
         }
         guard let last = refused.last else { return nil }
         let count = refused.count { $0.words == last.words }
-        guard count >= manyTimes, 2 * count > refused.count else { return nil }
+        guard count >= Self.manyTimes, 2 * count > refused.count else { return nil }
         let advice =
             switch last.result["code"]?.integer {
             case 20:
@@ -117,26 +98,25 @@ extension Suspicion {
             case 22: "Read the value again before each try."
             default: "It will never succeed like that."
             }
-        return Proof(
-            node: silence.node, at: last.request.sentAt,
-            finding: "has asked \(last.store) \(count) times for the same, in vain",
+        return Mistake(
+            .vainRequest, of: silence.node, at: last.request.sentAt,
+            "has asked \(last.store) \(count) times for the same, in vain",
             evidence: [last.words], advice: advice)
     }
 
     /// Requests that a node throws away while it waits for the answer to its own.
-    static let droppedRequests = Suspicion(kind: .droppedRequests) { scene in
-        guard let silence = scene.silence else { return nil }
-        let calls = scene.conversation.requests(to: silence.node)
-            .map { ($0, scene.conversation.answer(to: $0)) }
+    func droppedRequests(_ silence: Silence) -> Mistake? {
+        let calls = conversation.requests(to: silence.node)
+            .map { ($0, conversation.answer(to: $0)) }
         /// The times in which the node waited for others on behalf of a client.
         var waits: [(range: Range<Int>, whom: String)] = []
         for (request, answer) in calls {
             guard let start = request.arrival, let answer else { continue }
-            let last = scene.conversation.messages.last {
+            let last = notToClients.last {
                 $0.sender == silence.node && $0.sending > start && $0.sending < answer.sending
-                    && $0.answer != nil && !scene.conversation.clients.contains($0.destination)
+                    && $0.answer != nil
             }
-            guard let last, let end = scene.conversation.answer(to: last)?.arrival, end > start
+            guard let last, let end = conversation.answer(to: last)?.arrival, end > start
             else { continue }
             waits.append((start..<end, last.destination))
         }
@@ -153,19 +133,17 @@ extension Suspicion {
             if isDuringWait { droppedCount += 1 } else { otherCount += 1 }
         }
         guard droppedCount >= 2, otherCount >= 2 else { return nil }
-        return Proof(
-            node: silence.node, at: silence.request.sentAt,
-            finding: "drops each request that comes while it waits for \(whom): \(droppedCount) of "
+        return Mistake(
+            .droppedRequests, of: silence.node, at: silence.request.sentAt,
+            "drops each request that comes while it waits for \(whom): \(droppedCount) of "
                 + "\(droppedCount + otherCount) never got an answer",
             evidence: [silence.request.line],
             advice: "Keep other messages while you wait for an answer, and handle them after it.")
     }
-}
 
-extension Scene {
     /// The requests of a node that others have not answered, although they answer such requests, or
     /// although the node waits for the first one.
-    fileprivate func openRequests(of node: String) -> [Conversation.Message] {
+    private func openRequests(of node: String) -> [Message] {
         let requests = conversation.messages.filter { request in
             request.sender == node && request.id != nil && request.repliesTo == nil
                 && isNode(request.destination)

@@ -2,26 +2,27 @@ import Engine
 import Maelstrom
 
 /// Mistakes of nodes that keep a counter in a service.
-extension Suspicion {
+extension Investigation {
     /// A change that was tried again although it had taken place.
-    static let doubleChange = Suspicion(kind: .doubleChange) { scene in
-        for node in scene.names {
-            let changes = scene.changes(by: node).filter(\.isChange)
+    func doubleChange() -> Mistake? {
+        guard workload.hasSum else { return nil }
+        for node in names {
+            let changes = accesses.filter { $0.node == node && $0.isChange }
             for (index, second) in changes.enumerated() {
                 guard let delta = second.difference, delta != 0,
                     let first = changes[..<index].last(where: { $0.difference == delta }),
                     let answer = first.answer,
-                    let add = scene.addition(of: delta, with: [first, second], at: node),
+                    let add = addition(of: delta, from: first, to: second),
                     // It went on before the answer came.
-                    let next = scene.accesses.first(where: {
-                        $0.request.sender == node && $0.request.sending > first.request.sending
+                    let next = accesses.first(where: {
+                        $0.node == node && $0.request.sending > first.request.sending
                     })?.request, next.sending < answer.arrival ?? .max
                 else { continue }
                 let wait = next.sentAt - first.request.sentAt
                 let late = answer.arrivedAt.map { $0 - first.request.sentAt }
-                return Proof(
-                    node: node, at: second.request.sentAt,
-                    finding: "tried a change again after \(wait.text), although the first one had "
+                return Mistake(
+                    .doubleChange, of: node, at: second.request.sentAt,
+                    "tried a change again after \(wait.text), although the first one had "
                         + "worked: its answer came later"
                         + (late.map { ", after \($0.text)" } ?? "")
                         + ", and \(delta) was added twice",
@@ -33,13 +34,11 @@ extension Suspicion {
     }
 
     /// A request for which a client got ok, although the service had refused the change.
-    static let failedChange = Suspicion(kind: .okAfterFailure) { scene in
-        for node in scene.names {
-            let changes = scene.accesses.filter {
-                $0.request.sender == node && $0.request.type != "read"
-            }
+    func failedChange() -> Mistake? {
+        for node in names {
+            let changes = accesses.filter { $0.node == node && $0.request.type != "read" }
             guard changes.contains(where: { !$0.isChange }) else { continue }
-            let calls = scene.calls(to: node, "add", "send", "write", "cas", "txn", "broadcast")
+            let calls = calls(to: node, ["add", "send", "write", "cas", "txn", "broadcast"])
             for (index, (request, answer)) in calls.enumerated() {
                 guard let answer, answer.isOk, let start = request.arrival else { continue }
                 // With another open request, nobody knows to which of them a change belongs, unless
@@ -56,12 +55,12 @@ extension Suspicion {
                     // Some write a random number, so that the next read is up to date.
                     return change.difference.map { isAlone || $0 == delta } ?? false
                 }
-                guard delta != 0, let last = own.last, own.allSatisfy({ !$0.isChange }) else {
+                guard delta != 0, let last = own.last, !own.contains(where: \.isChange) else {
                     continue
                 }
-                return Proof(
-                    node: node, at: answer.sentAt,
-                    finding: "answered \(request.body.words) with ok, although \(last.store) had "
+                return Mistake(
+                    .okAfterFailure, of: node, at: answer.sentAt,
+                    "answered \(request.body.words) with ok, although \(last.store) had "
                         + "refused the change",
                     evidence: [last.words],
                     advice: "Read the value and try again until the \(last.request.type) succeeds, "
@@ -72,18 +71,18 @@ extension Suspicion {
     }
 
     /// Two changes of the same old value that lww-kv both accepted, so that one got lost.
-    static let forgetfulStore = Suspicion(kind: .overwriting) { scene in
-        guard scene.isCounter else { return nil }
+    func forgetfulStore() -> Mistake? {
+        guard workload.hasSum else { return nil }
         var former: [[JSONValue]: StoreAccess] = [:]
-        for access in scene.accesses
+        for access in accesses
         where access.store == "lww-kv" && access.request.type == "cas" && access.isChange
             && access.answer != nil
         {
             let place = [access.key, access.body["from"] ?? .null]
             if let first = former[place], first.difference != 0, access.difference != 0 {
-                return Proof(
-                    node: access.request.sender, at: access.request.sentAt,
-                    finding: "keeps the sum in lww-kv, which accepts two changes of the same value "
+                return Mistake(
+                    .overwriting, of: access.node, at: access.request.sentAt,
+                    "keeps the sum in lww-kv, which accepts two changes of the same value "
                         + "and forgets one",
                     evidence: [first.words, access.words],
                     advice: "Use seq-kv or lin-kv: of two such changes, they refuse one.")
@@ -96,22 +95,22 @@ extension Suspicion {
     }
 
     /// A last read that shows an old state.
-    static let oldState = Suspicion(kind: .oldState) { scene in
-        guard scene.isCounter else { return nil }
-        for node in scene.names {
-            guard let (request, answer) = scene.calls(to: node, "read").last, let answer,
+    func oldState() -> Mistake? {
+        guard workload.hasSum else { return nil }
+        for node in names {
+            guard let (request, answer) = calls(to: node, ["read"]).last, let answer,
                 let start = request.arrival
             else { continue }
-            let old = scene.accesses.last {
-                $0.request.sender == node && $0.request.type == "read" && $0.store == "seq-kv"
+            let old = accesses.last {
+                $0.node == node && $0.request.type == "read" && $0.store == "seq-kv"
                     && $0.request.sending > start && $0.request.sending < answer.sending
                     && $0.result["value"] != $0.newest
             }
             guard let old else { continue }
             let found = old.result["value"].map(\.summary) ?? "nothing"
-            return Proof(
-                node: node, at: answer.sentAt,
-                finding: "read an old state of seq-kv for its last answer: \(old.key.summary) was "
+            return Mistake(
+                .oldState, of: node, at: answer.sentAt,
+                "read an old state of seq-kv for its last answer: \(old.key.summary) was "
                     + "\(found), and is \(old.newest?.summary ?? "nothing")",
                 advice:
                     "seq-kv may show old states. Keep the value in lin-kv, or write something new "
@@ -119,34 +118,17 @@ extension Suspicion {
         }
         return nil
     }
-}
-
-extension Scene {
-    var isCounter: Bool {
-        workload.hasFinalReads && workload.valueKeys.isEmpty && !workload.hasKeys
-    }
-
-    /// The writes and compares of a node in the services of a counter.
-    fileprivate func changes(by node: String) -> [StoreAccess] {
-        isCounter ? accesses.filter { $0.request.sender == node && $0.request.type != "read" } : []
-    }
 
     /// Returns the only request to add `delta` that can have led to these changes; nil if there
     /// were as many requests as changes.
-    fileprivate func addition(
-        of delta: Int, with changes: [StoreAccess], at node: String
-    ) -> Conversation.Message? {
-        guard let first = changes.first?.request.sending, let last = changes.last?.request.sending
-        else { return nil }
-        let possible = calls(to: node, "add").filter { request, answer in
-            request.body["delta"]?.integer == delta && request.arrival ?? .max < last
-                && answer?.sending ?? .max > first
+    private func addition(
+        of delta: Int, from first: StoreAccess, to last: StoreAccess
+    ) -> Message? {
+        let possible = calls(to: first.node, ["add"]).filter { request, answer in
+            request.body["delta"]?.integer == delta
+                && request.arrival ?? .max < last.request.sending
+                && answer?.sending ?? .max > first.request.sending
         }
         return possible.count == 1 ? possible[0].request : nil
     }
-}
-
-extension TimeSpan {
-    /// The span in milliseconds, such as `31 ms`.
-    var text: String { "\(Int(inMilliseconds.rounded())) ms" }
 }
