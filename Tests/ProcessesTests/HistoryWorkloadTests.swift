@@ -67,7 +67,7 @@ import Workloads
     ])
     func theRecordingShowsKeys(name: String, workload: any JudgedWorkload) throws {
         let program = try #require(CorpusTests.programs[name])
-        var transcript = Transcript(RecordedRun.Head(plan(workload)))
+        var transcript = Transcript(plan(workload))
         var answers: [KeyedAnswer] = []
         let observe = { (news: [ProcessRun.News], _: Instant) in
             answers += news.compactMap { transcript.event($0)?.keyedAnswer }
@@ -91,7 +91,7 @@ import Workloads
         let plan = plan(KafkaWorkload())
         let seconds = Mutex<UInt64>(0)
         let watch = try #require(
-            AnomalyWatch(RecordedRun.Head(plan)) {
+            AnomalyWatch(plan) {
                 seconds.withLock { seconds in
                     seconds += 1
                     return seconds * 1_000_000_000
@@ -105,7 +105,7 @@ import Workloads
         let run = try ScriptedRun(plan, observe: observe, program)
         let found = try #require(watch.found)
         #expect(run.record.verdict.findings.anomalies.map(\.type).contains(found.type))
-        let story = Story(found, in: run.record.head)
+        let story = Story(found, in: run.record.plan)
         #expect(story.lines.count >= 2 && story.lines.allSatisfy { $0.contains(" at n") })
         #expect(story.at < run.record.end)
     }

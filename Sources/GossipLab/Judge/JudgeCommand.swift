@@ -161,7 +161,7 @@ struct JudgeCommand: ParsableCommand {
         guard var log = try TestLog.opened(at: path, judgedBy: { apply(models, to: &$0) }) else {
             return nil
         }
-        let kind = log.record.head.workload
+        let kind = log.record.plan.workload
         guard workload ?? kind.name == kind.name, explain == nil || kind.hasKeys else { return nil }
         try checkOptions(for: kind)
         line.endsProgramOnInterrupt()
@@ -170,7 +170,7 @@ struct JudgeCommand: ParsableCommand {
         let record = log.record
         if let explain {
             guard let life = record.life(ofKey: explain) else { throw unused(explain) }
-            let lines = Evidence.lines(of: life, naming: record.head.name(ofProcess:))
+            let lines = Evidence.lines(of: life, naming: record.plan.name(ofProcess:))
             try StandardOutput.writeLine(lines.joined(separator: "\n"))
         } else {
             try format.write(record.text(log: path), record.json)

@@ -5,7 +5,7 @@ import Processes
 import Settings
 import Workloads
 
-extension RecordedRun.Head {
+extension TestPlan {
     /// The run in one line, such as `5 nodes of ./node.py, 100 ms, 10 op/s for 20 s, seed 7`.
     var summary: String {
         // The other phrases are about the protocol, which belongs to the program.
@@ -74,7 +74,7 @@ private struct ResultText {
             facts.append(Fact("real time", "because \(obstacle)"))
         }
         facts.append(nodesFact)
-        facts.append(Fact("seed", "\(run.head.scenario.seed)"))
+        facts.append(Fact("seed", "\(run.plan.scenario.seed)"))
         facts.append(Fact("log", path))
         let lines = facts.flatMap { fact in
             fact.name == "note" ? fact.lines() : [fact.line]
@@ -126,10 +126,10 @@ private struct ResultText {
     /// The shortest story that proves the first fault, the cure, and all faults by their names.
     private var story: [String] {
         let story = judgement.story.map { $0.lines + $0.remedy.wrappedLines } ?? []
-        let isDefault = run.head.options.consistencyModels.map(\.name) == ["strict-serializable"]
+        let isDefault = run.plan.options.consistencyModels.map(\.name) == ["strict-serializable"]
         return story
             + FaultText(
-                findings: verdict.findings, workload: run.head.workload, options: run.head.options,
+                findings: verdict.findings, workload: run.plan.workload, options: run.plan.options,
                 source: isDefault ? "the default; --consistency-models names others" : nil
             ).lines
     }
@@ -141,13 +141,13 @@ private struct ResultText {
         // The checkers of histories know only processes, not nodes.
         return verdict.findings.notes.map { note in
             note.replacing(/process (\d+)/) { match in
-                Int(match.1).map(run.head.name(ofProcess:)) ?? String(match.0)
+                Int(match.1).map(run.plan.name(ofProcess:)) ?? String(match.0)
             }
         }
     }
 
     private var nodesFact: Fact {
-        let names = run.head.names
+        let names = run.plan.names
         let more = names.count > 5 ? " …" : ""
         return Fact("nodes", "\(names.count): \(names.prefix(5).joined(separator: " "))\(more)")
     }
@@ -211,7 +211,7 @@ private struct ResultText {
                 return ["\(counts.count) nodes were \(verb) \(sum) times in all"]
             }
             return counts.map { node, count in
-                return "\(run.head.names[node.index]) was \(verb) \(count.times)"
+                return "\(run.plan.names[node.index]) was \(verb) \(count.times)"
             }
         }
         return texts.isEmpty ? nil : Fact("outages", texts.joined(separator: ", "))

@@ -35,7 +35,7 @@ extension ShortestRunText {
     /// Creates the report on a run of real nodes.
     init(_ shortest: RealShrinking.Shortest) {
         let (record, result) = (shortest.record, ShortestRunResult(shortest))
-        scenario = record.head.scenario
+        scenario = record.plan.scenario
         story = shortest.story
         let (count, all) = (shortest.failureCount, shortest.runCount)
         share = shortest.share
@@ -47,7 +47,7 @@ extension ShortestRunText {
         if let advice = result.advice {
             conclusion.append(Fact("cure", advice))
         }
-        showsEvents = story.isBrief || record.head.workload.hasRepeatableReads
+        showsEvents = story.isBrief || record.plan.workload.hasRepeatableReads
     }
 
     /// Creates the report on a simulated run of `scenario`, which fails.

@@ -205,7 +205,7 @@ struct TestCommand: ParsableCommand {
         let clock = ContinuousClock()
         // Where time jumps, the run is over before anybody could read this.
         var watch =
-            plan.endsWithProof ? nil : AnomalyWatch(run.record.head, pause: .seconds(1))
+            plan.endsWithProof ? nil : AnomalyWatch(run.record.plan, pause: .seconds(1))
         while run.state == .starting || run.state == .running {
             let news = run.turn()
             for case .mistake(let mistake) in news { told.add(mistake, at: clock.now) }
@@ -215,7 +215,7 @@ struct TestCommand: ParsableCommand {
             if let found = watch?.found {
                 let causes = run.explain(found)
                 for case .mistake(let mistake) in causes ?? [] { told.add(mistake, at: clock.now) }
-                if causes == nil { texts.append(Story(found, in: run.record.head).text) }
+                if causes == nil { texts.append(Story(found, in: run.record.plan).text) }
                 watch = nil
             }
             texts += told.texts(at: clock.now)
@@ -330,16 +330,16 @@ private struct ToldMistakes {
 
 extension JudgedRun {
     /// Returns the name of a node or a service.
-    fileprivate func name(_ node: NodeID) -> String { record.addresses[node.index] }
+    fileprivate func name(_ node: NodeID) -> String { record.plan.addresses[node.index] }
 
     /// The progress as text, such as `12 s of 30 s`.
     fileprivate var progress: String {
-        guard state == .running, let limit = record.head.scenario.workload.timeLimit else {
+        guard state == .running, let limit = record.plan.scenario.workload.timeLimit else {
             return "starting"
         }
         let seconds = Int(now.sinceStart.inSeconds)
         let operating = Int(limit.inSeconds)
         if seconds < operating { return "\(seconds) s of \(operating) s" }
-        return record.head.workload.hasFinalReads ? "recovering" : "waiting for the last replies"
+        return record.plan.workload.hasFinalReads ? "recovering" : "waiting for the last replies"
     }
 }

@@ -62,3 +62,10 @@ struct TestLog: ~Copyable {
         }
     }
 }
+
+extension RecordedRun {
+    typealias Head = TestPlan
+
+    /// The first line of the log.
+    var head: TestPlan { plan }
+}

@@ -10,7 +10,6 @@ import Workloads
 struct RealRun: Sendable {
     /// A run that can be changed and repeated.
     private struct Live: Sendable {
-        let plan: TestPlan
         /// The folder for the results of all runs.
         let root: String
         let run: LiveRun
@@ -18,7 +17,7 @@ struct RealRun: Sendable {
     }
 
     private let live: Live?
-    private let head: RecordedRun.Head
+    private let plan: TestPlan
     /// Everything that has happened so far.
     private(set) var recording: Recording
     private var mistakes: [Mistake] = []
@@ -41,11 +40,11 @@ struct RealRun: Sendable {
 
     /// Starts the nodes of `plan`. Their results go to a folder inside `root`.
     init(_ plan: TestPlan, storingIn root: String) {
-        head = RecordedRun.Head(plan)
-        recording = head.recording
+        plan = plan
+        recording = plan.recording
         obstacleToPace = plan.isPaced ? nil : "--real-time asks for it"
         live = Live(
-            plan: plan, root: root, run: LiveRun(plan, storingIn: root),
+            root: root, run: LiveRun(plan, storingIn: root),
             program: FileVersion(path: plan.program))
     }
 
@@ -68,9 +67,9 @@ struct RealRun: Sendable {
                     "it is no log of 'gossip-lab test'; '--scenario' opens other files")
             }
             var reader = try RecordedRun.Reader(first)
-            head = reader.record.head
-            var recording = head.recording
-            var transcript = Transcript(head)
+            plan = reader.record.plan
+            var recording = plan.recording
+            var transcript = Transcript(plan)
             var events: [Recording.Event] = []
             var status = StatusLine()
             defer { status.clear() }
@@ -166,7 +165,7 @@ struct RealRun: Sendable {
         guard let live else { return self }
         // Two runs at a time would slow each other down.
         stop()
-        return RealRun(live.plan.changed(to: scenario), storingIn: live.root)
+        return RealRun(plan.changed(to: scenario), storingIn: live.root)
     }
 
     /// The times of all mistakes, and of the first fault in the history.
@@ -185,9 +184,9 @@ struct RealRun: Sendable {
     func facts(
         at now: Instant, isLatest: Bool, _ scenario: Scenario, node: NodeID?, errorRows: Int?
     ) -> RealNodes {
-        let program = head.command.first?.split(separator: "/").last.map { String($0) } ?? ""
+        let program = plan.command.first?.split(separator: "/").last.map { String($0) } ?? ""
         let title =
-            [head.challenge.map { "challenge \($0)" } ?? head.workload.name, program]
+            [plan.challenge.map { "challenge \($0)" } ?? plan.workload.name, program]
             + (recording.hasTopology ? [scenario.shape.name] : [])
         var facts = RealNodes(
             words: title + scenario.clientWords(isBrief: false),
@@ -205,7 +204,7 @@ struct RealRun: Sendable {
             return RealNodes.Story(
                 summary: story.summary, lines: story.lines, remedy: story.remedy,
                 nodes: NodeSet(
-                    story.nodes.compactMap { head.names.firstIndex(of: $0) }.map(NodeID.init)))
+                    story.nodes.compactMap { plan.names.firstIndex(of: $0) }.map(NodeID.init)))
         }
         facts.isPaced = isPaced
         facts.needOfRealTime = isRunning ? obstacleToPace : nil
@@ -213,11 +212,11 @@ struct RealRun: Sendable {
         facts.flaw = store == nil ? nil : failure
         if let node, let store {
             facts.errors = NodeErrors.last(
-                errorRows ?? 3, of: head.names[node.index], in: store, isBrief: errorRows == nil)
+                errorRows ?? 3, of: plan.names[node.index], in: store, isBrief: errorRows == nil)
         }
         // A program that was still being built at the start has no version to compare.
         if let live, recording.isClosed, let version = live.program,
-            FileVersion(path: live.plan.program) != version
+            FileVersion(path: plan.program) != version
         {
             facts.changedProgram = program
         }
@@ -226,7 +225,7 @@ struct RealRun: Sendable {
 
     private func fact(_ mistake: Mistake) -> RealNodes.Mistake {
         RealNodes.Mistake(
-            node: head.names.firstIndex(of: mistake.node).map(NodeID.init),
+            node: plan.names.firstIndex(of: mistake.node).map(NodeID.init),
             finding: mistake.brief,
             evidence: mistake.evidence.joined(separator: "\n").split(whereSeparator: \.isNewline)
                 .prefix(3)
@@ -250,12 +249,12 @@ struct RealRun: Sendable {
 
     /// Returns the outcome of a valid run in its challenge, or in those that have limits for it.
     private func outcomes(of judgement: Judgement) -> [Outcome] {
-        let meant = judgement.challenges.filter { $0.limits.shortName == head.challenge }
+        let meant = judgement.challenges.filter { $0.limits.shortName == plan.challenge }
         guard judgement.challenges.isEmpty else {
             return (meant.isEmpty ? judgement.challenges : meant).map { limits, excesses in
                 Outcome(in: limits.shortName, isPassed: excesses.isEmpty, excesses.first)
             }
         }
-        return head.challenge.map { [Outcome(in: $0, isPassed: true)] } ?? []
+        return plan.challenge.map { [Outcome(in: $0, isPassed: true)] } ?? []
     }
 }

@@ -12,7 +12,7 @@ extension ShortestRun {
             result: "\(result.word): \(result.result)",
             reasons: result.evidence + [result.advice].compactMap(\.self),
             command: ClusterRun.command(["test"] + shortest.command),
-            length: record.head.scenario.workload.timeLimit ?? record.end.sinceStart)
+            length: record.plan.scenario.workload.timeLimit ?? record.end.sinceStart)
     }
 
     /// Puts a simulated run of `scenario`, which loses a value, into words.

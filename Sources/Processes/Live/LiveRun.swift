@@ -239,8 +239,8 @@ public final class LiveRun: Sendable {
     }
 
     private static func carryOut(_ run: JudgedRun, _ board: Board) {
-        var transcript = Transcript(run.record.head)
-        var watch = AnomalyWatch(run.record.head)
+        var transcript = Transcript(run.record.plan)
+        var watch = AnomalyWatch(run.record.plan)
         var speed: Int?
         while run.state == .starting || run.state == .running {
             let (commands, wantedSpeed, isWanted) = board.entries.withLock { entries in
@@ -259,7 +259,7 @@ public final class LiveRun: Sendable {
             watch?.follow(news, at: run.now)
             if let found = watch?.found {
                 let causes = run.explain(found)
-                if causes == nil { board.tell(Story(found, in: run.record.head)) }
+                if causes == nil { board.tell(Story(found, in: run.record.plan)) }
                 board.tell(causes ?? [], of: run, &transcript)
                 watch = nil
             }

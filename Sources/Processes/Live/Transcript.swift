@@ -18,11 +18,11 @@ public struct Transcript: Sendable {
     private var endedNodes = NodeSet()
 
     /// Creates the transcript of a run that begins.
-    public init(_ head: RecordedRun.Head) {
-        workload = head.workload
-        names = head.names
-        shownValues = Array(repeating: ValueSet(), count: head.names.count)
-        polledEnds = Array(repeating: [:], count: head.names.count)
+    public init(_ plan: TestPlan) {
+        workload = plan.workload
+        names = plan.names
+        shownValues = Array(repeating: ValueSet(), count: plan.names.count)
+        polledEnds = Array(repeating: [:], count: plan.names.count)
     }
 
     /// Returns the event for the recording; nil if the news changes nothing there.
@@ -149,7 +149,7 @@ public struct Transcript: Sendable {
     }
 }
 
-extension RecordedRun.Head {
+extension TestPlan {
     /// The recording of the run at its start.
     public var recording: Recording {
         Recording(

@@ -43,15 +43,15 @@ package final class AnomalyWatch: Sendable {
     /// Creates the watch of a run that begins; nil if only the last reads of its workload count.
     /// At least `pause` passes before each look.
     package init?(
-        _ head: RecordedRun.Head, pause: TimeSpan = .milliseconds(5),
+        _ plan: TestPlan, pause: TimeSpan = .milliseconds(5),
         clock: @escaping @Sendable () -> UInt64 = { DispatchTime.now().uptimeNanoseconds }
     ) {
-        guard head.workload.hasKeys || !head.workload.hasFinalReads else { return nil }
-        judgesEachReply = !head.workload.hasKeys
+        guard plan.workload.hasKeys || !plan.workload.hasFinalReads else { return nil }
+        judgesEachReply = !plan.workload.hasKeys
         self.clock = clock
         self.pause = UInt64(pause.microseconds) * 1_000
         desk = Mutex(Desk(nextLook: clock() + self.pause))
-        judge = Mutex(Judge(head))
+        judge = Mutex(plan.judge)
     }
 
     /// The first fault in the history that no later operation can disprove; nil if there is none

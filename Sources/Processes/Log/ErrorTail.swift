@@ -10,7 +10,7 @@ public struct ErrorTail {
 
     /// Creates a reader for a run whose nodes have just started.
     public init(of run: JudgedRun) {
-        names = run.record.head.names
+        names = run.record.plan.names
         folder = run.store.errorFolder
         positions = Array(repeating: 0, count: names.count)
     }

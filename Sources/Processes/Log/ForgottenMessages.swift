@@ -62,9 +62,9 @@ extension ForgottenMessages.Link {
 
 extension Story {
     /// Tells how the first lost message made nodes miss values for good.
-    init(_ loss: ForgottenMessages.Loss, count: Int, in head: RecordedRun.Head) {
+    init(_ loss: ForgottenMessages.Loss, count: Int, in plan: TestPlan) {
         let (source, destination) = (
-            head.names[loss.source.index], head.names[loss.destination.index]
+            plan.names[loss.source.index], plan.names[loss.destination.index]
         )
         let reason = loss.reason.words(about: "it", to: destination)
         summary = "\(source) sent value \(loss.value) to \(destination) only once"

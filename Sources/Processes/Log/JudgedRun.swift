@@ -41,10 +41,10 @@ public final class JudgedRun {
         self.store = store
         let path = FileIdentity.resolved(store.path)
         run = try ProcessRun(plan, on: machine, errorFolder: NodeErrors.folder(in: path))
-        record = RecordedRun(RecordedRun.Head(plan))
-        watch = plan.endsWithProof ? AnomalyWatch(record.head) : nil
+        record = RecordedRun(plan)
+        watch = plan.endsWithProof ? AnomalyWatch(record.plan) : nil
         store.becomeLatest()
-        store.append { [head = record.head.json] in Self.append(head, to: &$0) }
+        store.append(plan.json)
     }
 
     /// The progress of the run.
@@ -110,7 +110,7 @@ public final class JudgedRun {
     /// Adds what has happened to the record and the log, and returns it.
     private func takeNews() -> [ProcessRun.News] {
         var news = run.takeNews()
-        let names = record.addresses
+        let names = record.plan.addresses
         for item in news {
             switch item {
             case .event(let entry, let text, let message):
@@ -129,10 +129,10 @@ public final class JudgedRun {
             case .mistake(let mistake): note(mistake)
             case .withdrawn(let mistake):
                 record.withdraw(mistake)
-                store.append { Self.append(mistake.json(as: "withdrawn"), to: &$0) }
+                store.append(mistake.json(as: "withdrawn"))
             case .forwarded(let message):
                 record.record(message)
-                store.append { Self.append(message.json, to: &$0) }
+                store.append(message.json)
             case .clientMessage: break
             }
         }
@@ -156,7 +156,7 @@ public final class JudgedRun {
 
     private func note(_ mistake: Mistake) {
         record.record(mistake)
-        store.append { Self.append(mistake.json(), to: &$0) }
+        store.append(mistake.json())
     }
 
     /// Ends all programs, and writes the results. Returns what was noticed at the end.
@@ -177,16 +177,11 @@ public final class JudgedRun {
         }
         if case .abandoned(let reason) = run.state { record.failure = reason }
         record.conclude()
-        store.append { [end = record.endJSON] in Self.append(end, to: &$0) }
+        store.append(record.endJSON)
         store.flush()
         store.write(record.json.prettyDescription, to: "results.json")
         store.write(record.resultsText, to: "results.edn")
         store.write(record.logText, to: "jepsen.log")
         return news
-    }
-
-    private static func append(_ json: JSONValue, to bytes: inout [UInt8]) {
-        json.write(into: &bytes)
-        bytes.append(UInt8(ascii: "\n"))
     }
 }

@@ -46,7 +46,7 @@ public struct Judgement: Sendable {
             }
             return (limits: limits, excesses: excesses)
         }
-        let own = challenges.filter { $0.limits.shortName == run.head.challenge }
+        let own = challenges.filter { $0.limits.shortName == run.plan.challenge }
         let meant = own.isEmpty ? challenges : own
         isWithinLimits = meant.isEmpty || meant.contains { $0.excesses.isEmpty }
         self.challenges = challenges
@@ -56,7 +56,7 @@ public struct Judgement: Sendable {
         let story =
             verdict.findings.firstLost.flatMap { run.storyOfLoss(of: $0) }
             ?? verdict.findings.firstFault.map {
-                Story($0, in: run.head)
+                Story($0, in: run.plan)
             }
         self.story = cause?.kind.isDecisive ?? false ? nil : story
         result = words.result
@@ -70,9 +70,9 @@ public struct Judgement: Sendable {
 
     /// True if the challenges with limits are about such runs.
     private static func haveLimits(_ run: RecordedRun) -> Bool {
-        let scenario = run.head.scenario
+        let scenario = run.plan.scenario
         let workloads = ChallengeLimits.all.map { Challenge.named($0.shortName)?.workload.name }
-        return workloads.contains(run.head.workload.name) && run.isJudged && !run.isChanged
+        return workloads.contains(run.plan.workload.name) && run.isJudged && !run.isChanged
             && ChallengeLimits.areMeant(for: scenario) && scenario.faults.isEmpty
             && scenario.nemesis.families.isEmpty
     }
@@ -83,7 +83,7 @@ public struct Judgement: Sendable {
         let reason = cause?.clause
         if let failure = run.failure { return ("NO VERDICT", reason ?? failure, nil) }
         if !run.ends.isEmpty {
-            let (count, all) = (run.ends.count, run.head.names.count)
+            let (count, all) = (run.ends.count, run.plan.names.count)
             let ends = run.ends.prefix(3).joined(separator: "; ") + (count > 3 ? " …" : "")
             let share = count < all ? "\(count) of \(all)" : all == 2 ? "both" : "all \(all)"
             let others = count == 1 ? "" : "\(share) nodes ended by themselves: "
@@ -111,11 +111,11 @@ extension RecordedRun {
     /// The costs of a value beside those over a star, which are the lowest that need no delay.
     fileprivate var costs: Mistake? {
         guard let count = measurements.traffic.messagesPerBroadcast else { return nil }
-        let others = head.names.count - 1
-        let latency = Int(head.scenario.network.latency.meanMilliseconds)
+        let others = plan.names.count - 1
+        let latency = Int(plan.scenario.network.latency.meanMilliseconds)
         return Mistake(
             .tooCostly, of: Mistake.allNodes, at: end,
-            "sent \(Int(count.rounded())) messages for each value, over \(head.scenario.shape.name)",
+            "sent \(Int(count.rounded())) messages for each value, over \(plan.scenario.shape.name)",
             advice:
                 "Over a star, a value needs \(others) messages and 2 steps of \(latency) ms: let all "
                 + "nodes send what is new to one of them, and that one to all others. To save more, "

@@ -6,7 +6,7 @@ import Settings
 import Workloads
 
 /// The lines of a log: a head, the events, and an end. `docs/TRACE.md` describes them.
-extension RecordedRun.Head {
+extension TestPlan {
     /// The numbers of clients that a run can have.
     private static let clientCounts = 1...10_000_000
 
@@ -21,7 +21,7 @@ extension RecordedRun.Head {
             ("workload", .string(workload.name)),
             ("challenge", challenge.map { .string($0) } ?? .null),
             ("availability", availability.map { JSONValue($0) } ?? .null),
-            ("clients", JSONValue(scenario.workload.clientCount ?? names.count)),
+            ("clients", JSONValue(clientCount)),
         ]
         if workload.options.contains(.consistencyModels) {
             let names = options.consistencyModels.map { JSONValue.string($0.name) }
@@ -35,10 +35,10 @@ extension RecordedRun.Head {
     /// The options that matter only if the run is repeated, unless they have their defaults.
     private var unusualOptions: [(String, JSONValue)] {
         var members = options.unusualNumbers.map { ($0.name, JSONValue($0.value)) }
-        if plan.isForgiving { members.append(("forgiving", true)) }
-        if plan.isSequential { members.append(("seq-kv", "correct")) }
-        if plan.valueKeys != workload.valueKeys {
-            let keys = plan.valueKeys.sorted().map { JSONValue.string($0) }
+        if isForgiving { members.append(("forgiving", true)) }
+        if isSequential { members.append(("seq-kv", "correct")) }
+        if valueKeys != workload.valueKeys {
+            let keys = valueKeys.sorted().map { JSONValue.string($0) }
             members.append(("value-keys", .array(keys)))
         }
         return members
@@ -62,25 +62,24 @@ extension RecordedRun.Head {
         guard names.count == scenario.nodeCount else {
             throw ValidationError("it names \(names.count) nodes, not \(scenario.nodeCount)")
         }
-        var plan = TestPlan(
+        self.init(
             program: command.first ?? "", names: names, workload: workload, scenario: scenario)
-        plan.arguments = Array(command.dropFirst())
+        arguments = Array(command.dropFirst())
         let models = texts("consistency-models").compactMap { ConsistencyModel(named: $0) }
-        if !models.isEmpty { plan.options.consistencyModels = models }
+        if !models.isEmpty { options.consistencyModels = models }
         for (option, place) in WorkloadOptions.numbers {
             if let number = json.value(at: option.rawValue)?.integer, number > 0 {
-                plan.options[keyPath: place] = number
+                options[keyPath: place] = number
             }
         }
-        plan.challenge = json.value(at: "challenge")?.string
+        challenge = json.value(at: "challenge")?.string
         if case .number(let share) = json.value(at: "availability") {
-            plan.availability = Double(share.text)
+            availability = Double(share.text)
         }
-        plan.isForgiving = json.value(at: "forgiving") == true
-        plan.isSequential = json.value(at: "seq-kv") == "correct"
+        isForgiving = json.value(at: "forgiving") == true
+        isSequential = json.value(at: "seq-kv") == "correct"
         let keys = texts("value-keys")
-        if !keys.isEmpty { plan.valueKeys = Set(keys) }
-        self.init(plan)
+        if !keys.isEmpty { valueKeys = Set(keys) }
     }
 }
 
@@ -152,15 +151,12 @@ extension RecordedRun {
         ends = line.value(at: "ends")?.list.compactMap(\.string) ?? []
     }
 
-    /// The names of all nodes and services.
-    public var addresses: [String] { head.names + Services.names }
-
     /// The results with Maelstrom's names.
     public var json: JSONValue {
         var parts = Origin.current.members
         parts += [
-            ("scenario", head.scenario.json),
-            ("workload-name", .string(head.workload.name)),
+            ("scenario", plan.scenario.json),
+            ("workload-name", .string(plan.workload.name)),
             ("net", measurements.traffic.json(forwardCount: forwardCount)),
         ]
         parts += verdict.json.dropLast()

@@ -13,7 +13,7 @@ extension RecordedRun {
 
     /// The contents of `jepsen.log`: the command, the mistakes, and Maelstrom's last lines.
     var logText: String {
-        let command = (["gossip-lab", "test"] + head.plan.commandLine).map(\.shellWord)
+        let command = (["gossip-lab", "test"] + plan.commandLine).map(\.shellWord)
             .joined(separator: " ")
         let lines = mistakes.map { mistake in
             "\(mistake.at.sinceStart.inSeconds) s\tWARN\t\(mistake.brief)"

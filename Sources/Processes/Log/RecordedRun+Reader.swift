@@ -21,10 +21,10 @@ extension RecordedRun {
         public init(
             _ head: JSONValue, judgedBy change: (inout WorkloadOptions) -> Void = { _ in }
         ) throws {
-            var plan = try Head(head).plan
+            var plan = try TestPlan(head)
             change(&plan.options)
-            record = RecordedRun(Head(plan))
-            trace = TraceReader(names: record.addresses, scenario: record.head.scenario)
+            record = RecordedRun(plan)
+            trace = TraceReader(names: record.plan.addresses, scenario: record.plan.scenario)
         }
 
         /// Adds the next line. Returns the news in it; nil if there is none, or none that is known
@@ -57,7 +57,7 @@ extension RecordedRun {
 
         /// Returns the text of a message that carries no values; nil for other events.
         private func text(of event: TraceEvent, in line: JSONValue) -> [UInt8]? {
-            guard case .sent = event, record.head.workload.valueKeys.isEmpty else { return nil }
+            guard case .sent = event, record.plan.workload.valueKeys.isEmpty else { return nil }
             return line.value(at: "body")?.object?.bytes
         }
 
@@ -66,7 +66,7 @@ extension RecordedRun {
             guard case .object(let body) = line.value(at: "body") else { return nil }
             switch event {
             case .invoked(let operation):
-                let count = record.head.scenario.workload.clientCount ?? record.head.names.count
+                let count = record.plan.clientCount
                 let client = line.value(at: "client")?.integer
                 return .request(
                     body,

@@ -8,30 +8,8 @@ public import Workloads
 ///
 /// It is a fold of the run's log, so it is the same during the run and when the log is read again.
 public struct RecordedRun: Sendable {
-    /// The facts at the start of a run that its log needs.
-    public struct Head: Sendable {
-        /// The plan of the run. That from an old log lacks the options of which it knows nothing.
-        let plan: TestPlan
-
-        public var names: [String] { plan.names }
-        public var workload: any JudgedWorkload { plan.workload }
-        public var scenario: Scenario { plan.scenario }
-        /// The options of transactions and logs.
-        public var options: WorkloadOptions { plan.options }
-        /// The share of operations that must succeed; nil if any share will do.
-        public var availability: Double? { plan.availability }
-        /// The program and its arguments; empty if they are not known.
-        public var command: [String] {
-            plan.program.isEmpty ? [] : [plan.program] + plan.arguments
-        }
-        /// The challenge whose options these are; nil for none.
-        public var challenge: String? { plan.challenge }
-
-        /// Creates the facts about a run of `plan`.
-        public init(_ plan: TestPlan) { self.plan = plan }
-    }
-
-    public let head: Head
+    /// The plan of the run. That from an old log lacks the options of which it knows nothing.
+    public let plan: TestPlan
     private var judge: Judge
     /// The verdict after the last event; nil before it.
     private var finalVerdict: Verdict?
@@ -58,10 +36,10 @@ public struct RecordedRun: Sendable {
     /// True if the options were changed by hand, so that it is no run of a challenge any more.
     private(set) var isChanged = false
 
-    init(_ head: Head) {
-        self.head = head
-        judge = Judge(head)
-        measurements = Measurements(nodeCount: head.names.count)
+    init(_ plan: TestPlan) {
+        self.plan = plan
+        judge = plan.judge
+        measurements = Measurements(nodeCount: plan.names.count)
     }
 
     /// Adds an event with the message that belongs to it. Returns the operations that it begins or
@@ -84,8 +62,8 @@ public struct RecordedRun: Sendable {
         guard let remark, case .completed(let operation) = entry.event else {
             return (operations, nil)
         }
-        var node = head.names[operation.node.index]
-        if case .reply(_, let other?)? = message { node = head.names[other.index] }
+        var node = plan.names[operation.node.index]
+        if case .reply(_, let other?)? = message { node = plan.names[other.index] }
         let kind: Mistake.Kind = remark.isHarmful ? .wrongReply : .oddReply
         let isNew = !mistakes.contains { $0.kind == kind && $0.node == node }
         let mistake = Mistake(
@@ -105,12 +83,12 @@ public struct RecordedRun: Sendable {
     public var verdict: Verdict {
         finalVerdict
             ?? judge.verdict(
-                availability: head.availability, isPartial: isPartial, obstacle: obstacle)
+                availability: plan.availability, isPartial: isPartial, obstacle: obstacle)
     }
 
     /// The verdict if the run ended now.
     var verdictSoFar: Verdict {
-        judge.verdict(availability: head.availability, obstacle: obstacle)
+        judge.verdict(availability: plan.availability, obstacle: obstacle)
     }
 
     /// The reason why the history cannot be judged; nil if it can.
@@ -134,7 +112,7 @@ public struct RecordedRun: Sendable {
     /// lacks it because of one.
     func storyOfLoss(of value: Int) -> Story? {
         forgotten.first(lacking: measurements.ledger, value: value).map {
-            Story($0.loss, count: $0.count, in: head)
+            Story($0.loss, count: $0.count, in: plan)
         }
     }
 
@@ -161,18 +139,9 @@ public struct RecordedRun: Sendable {
         case .unknown: 2
         }
     }
-}
 
-extension Judge {
-    /// Creates the judge of a run that began with `head`.
-    init(_ head: RecordedRun.Head) {
-        self.init(
-            head.workload, head.options,
-            clientCount: head.scenario.workload.clientCount ?? head.names.count)
-    }
-}
+    // MARK: Causes
 
-extension RecordedRun {
     /// The mistakes that are worth telling, those that cause others first, each kind once. What may
     /// only follow from a worse one is left out.
     public var causes: [Mistake] {
@@ -190,7 +159,7 @@ extension RecordedRun {
         // Without a wrong result, anything that went wrong explains the verdict; and where each
         // reply counts for itself, it does, too.
         return causes.first(where: \.kind.isDecisive)
-            ?? (verdict.findings.validity == .invalid && head.workload.needsExchange
+            ?? (verdict.findings.validity == .invalid && plan.workload.needsExchange
                 ? nil : causes.first)
     }
 }

@@ -1,5 +1,6 @@
 public import Files
 import Histories
+import Maelstrom
 import Platform
 import SystemPackage
 
@@ -112,6 +113,14 @@ public final class RunStore {
         guard failure == nil else { return }
         write(&log.block)
         if log.block.count > Self.blockLength { flush() }
+    }
+
+    /// Appends a line to the log.
+    func append(_ line: JSONValue) {
+        append { bytes in
+            line.write(into: &bytes)
+            bytes.append(UInt8(ascii: "\n"))
+        }
     }
 
     /// Appends the latest entries of operations to the history, in Maelstrom's form.

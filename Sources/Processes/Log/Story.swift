@@ -14,12 +14,12 @@ public struct Story: Hashable, Sendable {
     /// The names of the nodes that take part.
     public let nodes: [String]
 
-    /// Tells the story of a fault in a run that began with `head`.
-    public init(_ anomaly: Anomaly, in head: RecordedRun.Head) {
+    /// Tells the story of a fault in a run that began with `plan`.
+    public init(_ anomaly: Anomaly, in plan: TestPlan) {
         summary = anomaly.summary
-        lines = Evidence.lines(of: anomaly.evidence, naming: head.name(ofProcess:))
+        lines = Evidence.lines(of: anomaly.evidence, naming: plan.name(ofProcess:))
         remedy = anomaly.remedy
-        nodes = anomaly.evidence.map { head.node(ofProcess: $0.process) }
+        nodes = anomaly.evidence.map { plan.node(ofProcess: $0.process) }
         let last = anomaly.evidence.map(\.moment.nanoseconds).max() ?? 0
         at = Instant(microseconds: last / 1_000)
     }
@@ -29,17 +29,6 @@ extension Story {
     /// The whole story, and the cure.
     public var text: String {
         (["\(summary):"] + lines + [remedy, ""]).joined(separator: "\n")
-    }
-}
-
-extension RecordedRun.Head {
-    /// Returns the name of a process in a history, with that of its node.
-    public func name(ofProcess process: Int) -> String {
-        "process \(process) at \(node(ofProcess: process))"
-    }
-
-    fileprivate func node(ofProcess process: Int) -> String {
-        names[process % (scenario.workload.clientCount ?? names.count) % names.count]
     }
 }
 

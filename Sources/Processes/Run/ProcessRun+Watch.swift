@@ -213,7 +213,6 @@ extension ProcessRun {
     }
 
     func startProgram(at place: Int) throws(ProgramFailure) -> RunningProgram {
-        let command = [plan.program] + plan.arguments
-        return try RunningProgram(command, on: machine, at: place, errorPath: errorPath(of: place))
+        try RunningProgram(plan.command, on: machine, at: place, errorPath: errorPath(of: place))
     }
 }

@@ -44,7 +44,23 @@ public struct TestPlan: Sendable {
     var setup: WorkloadSetup { WorkloadSetup(scenario, options) }
 
     /// The names of all nodes and services.
-    var addresses: [String] { names + Services.names }
+    public var addresses: [String] { names + Services.names }
+
+    /// The program and its arguments; empty for an old log that does not name them.
+    public var command: [String] { program.isEmpty ? [] : [program] + arguments }
+
+    var clientCount: Int { scenario.workload.clientCount ?? names.count }
+
+    /// The judge of the run at its start.
+    var judge: Judge { Judge(workload, options, clientCount: clientCount) }
+
+    /// Returns the node that a process of the history asks.
+    func node(ofProcess process: Int) -> NodeID { NodeID(process % clientCount % names.count) }
+
+    /// Returns the name of a process in the history, with that of its node.
+    public func name(ofProcess process: Int) -> String {
+        "process \(process) at \(names[node(ofProcess: process).index])"
+    }
 
     /// Returns the same plan for another scenario. Additional nodes get names such as `n7`.
     public func changed(to scenario: Scenario) -> TestPlan {

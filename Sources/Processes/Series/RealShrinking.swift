@@ -39,11 +39,11 @@ package struct RealShrinking: Sendable {
             let lost = record.verdict.findings.firstLost
             story = RunStory(
                 steps, about: lost.flatMap { $0 >= 0 ? ValueID($0) : nil },
-                names: record.addresses, ends: ends, mistake: record.likelyCause,
-                skipsReads: record.head.workload.hasRepeatableReads)
-            (self.record, path, command) = (record, shown.path, record.head.plan.commandLine)
+                names: record.plan.addresses, ends: ends, mistake: record.likelyCause,
+                skipsReads: record.plan.workload.hasRepeatableReads)
+            (self.record, path, command) = (record, shown.path, record.plan.commandLine)
             (runCount, failureCount) = (count, failed.count)
-            isShorter = record.head.plan.isShorter(than: plan)
+            isShorter = record.plan.isShorter(than: plan)
         }
 
         /// The share of runs that fail, in words.
@@ -84,8 +84,8 @@ package struct RealShrinking: Sendable {
     /// not known. New runs are stored in `store`, and only take the time that other programs leave
     /// if `givesWay` is true.
     package init?(_ record: RecordedRun, storingIn store: String, givesWay: Bool = false) {
-        guard let kind = record.failureKinds.first, !record.head.command.isEmpty else { return nil }
-        (self.plan, self.kind) = (record.head.plan, kind)
+        guard let kind = record.failureKinds.first, !record.plan.command.isEmpty else { return nil }
+        (self.plan, self.kind) = (record.plan, kind)
         (plan.jumps, plan.givesWay) = (true, givesWay)
         // Some faults show only in the last reads.
         let first = record.verdict.findings.firstFault

@@ -69,7 +69,7 @@ extension RealShrinking.Shortest {
     package func repeated(
         storingIn store: String, while isWanted: @escaping @Sendable () -> Bool
     ) throws -> Self? {
-        var plan = record.head.plan
+        var plan = record.plan
         (plan.jumps, plan.endsWithNodes, plan.endsWithProof) = (true, true, true)
         let plans = Array(
             repeating: plan, count: failureCount < runCount ? Self.mostRepetitions : 1)

@@ -21,7 +21,7 @@ import Workloads
             let entry = RecordedTrace.Entry(
                 instant: Instant(microseconds: milliseconds * 1_000), event: event)
             journey.record(event, at: entry.instant)
-            reads.record(entry, reply.map { .reply($0) }, in: RecordedRun.Head(plan))
+            reads.record(entry, reply.map { .reply($0) }, in: plan)
         }
         let broadcast = ClientOperation(number: 0, node: NodeID(0), action: .broadcast(value))
         let (first, second) = (

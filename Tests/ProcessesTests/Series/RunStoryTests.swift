@@ -14,8 +14,8 @@ import Workloads
         }
         let (record, steps, ends) = try RunStory.read(lines)
         return RunStory(
-            steps, about: value.map { ValueID($0) }, names: record.addresses, ends: ends,
-            skipsReads: record.head.workload.hasRepeatableReads
+            steps, about: value.map { ValueID($0) }, names: record.plan.addresses, ends: ends,
+            skipsReads: record.plan.workload.hasRepeatableReads
         ).lines.map(\.whole)
     }
 
@@ -69,7 +69,7 @@ import Workloads
         let (record, steps, ends) = try RunStory.read(lines)
         let mistake = try #require(record.likelyCause)
         let story = RunStory(
-            steps, about: nil, names: record.addresses, ends: ends, mistake: mistake,
+            steps, about: nil, names: record.plan.addresses, ends: ends, mistake: mistake,
             skipsReads: true)
         #expect(mistake.finding.contains("answered add"))
         #expect(mistake.evidence == [#"cas "n" from -1 to 5 → error 20 "key does not exist""#])

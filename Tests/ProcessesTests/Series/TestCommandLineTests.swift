@@ -27,7 +27,6 @@ import Workloads
         #expect(again.valueKeys == plan.valueKeys)
         #expect(again.isForgiving == plan.isForgiving && again.isSequential == plan.isSequential)
         // The log keeps them all.
-        let head = try RecordedRun.Head(RecordedRun.Head(plan).json)
-        #expect(head.plan.commandLine == plan.commandLine)
+        #expect(try TestPlan(plan.json).commandLine == plan.commandLine)
     }
 }
