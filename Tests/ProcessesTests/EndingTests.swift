@@ -79,7 +79,9 @@ import Workloads
         let run = try ScriptedRun(
             Self.plan,
             intervene: { run, _ in
-                if run.now > .zero + .seconds(2), startCount == 1 { run.apply(.restart(NodeID(0))) }
+                if run.now > .zero + .seconds(2), startCount == 1 {
+                    run.nodes.apply(.restart(NodeID(0)))
+                }
             }
         ) { node in
             startCount += 1

@@ -20,13 +20,13 @@ import Workloads
         }
         plan.challenge = challenge
         let run = try ScriptedRun(plan, program)
-        return Judgement(run.record.verdict, of: run.record)
+        return run.record.judgement
     }
 
     @Test func theLimitsAreForBroadcastsWithoutFaults() throws {
-        #expect(try judgement(EchoWorkload()) { EchoNodes.plain($0) }.challenges.isEmpty)
+        #expect(try judgement(EchoWorkload()) { EchoNodes.plain($0) }.costs.isEmpty)
         let faulty = try judgement(BroadcastWorkload(), [.pause]) { BroadcastNodes.star($0) }
-        #expect(faulty.challenges.isEmpty)
+        #expect(faulty.costs.isEmpty)
     }
 
     /// A flood over the grid has 28 messages for each operation, and a median of about 450 ms.
@@ -47,7 +47,7 @@ import Workloads
         let whole = try ScriptedRun(plan) { BroadcastNodes.keepsToItself($0) }
         #expect(whole.record.verdict.reason.contains("were lost"))
         let part = try whole.part(until: .zero + .seconds(3))
-        let judgement = Judgement(part.verdict, of: part)
+        let judgement = part.judgement
         #expect(judgement.word == "PARTIAL")
         #expect(
             judgement.reason == "ended after 2 s: missing values may still have been on their way")
@@ -64,13 +64,13 @@ import Workloads
         }
         plan.scenario.workload.rate = 20
         let flood = try ScriptedRun(plan) { BroadcastNodes.flood($0) }
-        let story = try #require(Judgement(flood.record.verdict, of: flood.record).story)
+        let story = try #require(flood.record.judgement.story)
         #expect(story.lines.count == 2)
         #expect(story.lines[0].hasSuffix(": the link was cut"))
         #expect(story.lines[1].contains("never sends it again"))
         #expect(story.at > .zero + .seconds(1) && story.at < .zero + .seconds(2))
         let repeating = try ScriptedRun(plan) { BroadcastNodes.repeats($0) }
-        #expect(Judgement(repeating.record.verdict, of: repeating.record).story == nil)
+        #expect(repeating.record.judgement.story == nil)
         #expect(repeating.record.storyOfLoss(of: 0) == nil)
     }
 }

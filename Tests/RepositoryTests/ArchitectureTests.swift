@@ -137,7 +137,7 @@ import Testing
         for file in try SourceFile.all(in: "Sources/GossipTUI")
         where Self.pureFolders.contains(file.parts[2]) {
             let impure = Set(file.imports).subtracting([
-                "ArgumentParser", "Charts", "Drawing", "Engine", "Settings",
+                "ArgumentParser", "Charts", "Drawing", "Engine", "Processes", "Settings",
             ])
             #expect(impure.isEmpty, "\(file.path)")
         }

@@ -29,7 +29,7 @@ extension RecordedRun {
     func text(log path: String) -> String {
         let verdict = verdict
         return ResultText(
-            run: self, verdict: verdict, judgement: Judgement(verdict, of: self), path: path
+            run: self, verdict: verdict, judgement: self.judgement, path: path
         ).text
     }
 }
@@ -153,7 +153,7 @@ private struct ResultText {
     }
 
     private var challengeFacts: [Fact] {
-        judgement.challenges.map { limits, excesses in
+        judgement.costs.map { limits, excesses in
             let reasons =
                 (judgement.isValid == true ? [] : ["the run is not valid"]) + excesses.map(\.text)
             return Fact(

@@ -192,51 +192,36 @@ struct TestCommand: ParsableCommand {
         let run: JudgedRun
         do {
             run = try JudgedRun(plan, storingIn: store)
-        } catch let failure as ProgramFailure {
-            StandardError.writeLine("Error: '\(plan.program)' cannot be run: \(failure).")
-            return (255, [])
         } catch {
-            StandardError.writeLine("Error: '--store \(store)' cannot be used: \(error).")
-            return (Self.wrongUsage.rawValue, [])
+            StandardError.writeLine(
+                "Error: \(JudgedRun.reason(for: error, plan, storingIn: store)).")
+            return (error is ProgramFailure ? 255 : Self.wrongUsage.rawValue, [])
         }
         let line = ProgressLine()
         var errors = ErrorTail(of: run)
         var told = ToldMistakes()
-        let clock = ContinuousClock()
-        // Where time jumps, the run is over before anybody could read this.
-        var watch =
-            plan.endsWithProof ? nil : AnomalyWatch(run.record.plan, pause: .seconds(1))
-        while run.state == .starting || run.state == .running {
-            let news = run.turn()
-            for case .mistake(let mistake) in news { told.add(mistake, at: clock.now) }
-            var texts = news.compactMap { text(of: $0, in: run, &told) }
-            if logStderr { texts += errors.next().map { "\($0.node): \($0.line)" } }
-            watch?.follow(news, at: run.now)
-            if let found = watch?.found {
-                let causes = run.explain(found)
-                for case .mistake(let mistake) in causes ?? [] { told.add(mistake, at: clock.now) }
-                if causes == nil { texts.append(Story(found, in: run.record.plan).text) }
-                watch = nil
-            }
-            texts += told.texts(at: clock.now)
+        func show(_ news: [ProcessRun.News], mistakesOlderThan pause: Duration?) {
+            var texts = news.compactMap { text(of: $0, in: plan, &told) }
+            if logStderr { texts += errors.next() }
+            if let pause { texts += told.texts(olderThan: pause) }
             if !texts.isEmpty { line.clear() }
             for text in texts { StandardError.writeLine(text) }
+        }
+        // Where time jumps, the run is over before anybody could read this.
+        run.tellFirstFault(pause: .seconds(1))
+        while run.state.isUnderWay {
+            show(run.turn(), mistakesOlderThan: .seconds(1))
             if !line.goesOn(showing: { run.progress }) { break }
         }
         line.clear()
-        let news = run.end()
-        for case .mistake(let mistake) in news { told.add(mistake, at: clock.now) }
-        var texts = news.compactMap { text(of: $0, in: run, &told) }
-        // The report has them in words.
-        if format != .text { texts += told.texts(at: nil) }
-        if logStderr { texts += errors.next().map { "\($0.node): \($0.line)" } }
-        for text in texts { StandardError.writeLine(text) }
+        // A report in text has the last mistakes.
+        show(run.end(), mistakesOlderThan: format == .text ? nil : .zero)
         if run.isDoubtful { return nil }
         if let end = run.provenAt {
             StandardError.writeLine(
                 "The run has ended at \(end.text), because nothing can make it valid any more.")
         }
-        try report(on: run, plan)
+        try report(on: run)
         if run.record.isPartial { return (ExitCode.interrupted.rawValue, []) }
         let isPassed = !mustPass || run.record.isPassed
         let status = run.record.exitStatus == 0 && !isPassed ? 1 : run.record.exitStatus
@@ -244,7 +229,7 @@ struct TestCommand: ParsableCommand {
         return (status, status == 0 ? [] : [Failure(seed: plan.scenario.seed, path: path)])
     }
 
-    private func report(on run: JudgedRun, _ plan: TestPlan) throws {
+    private func report(on run: JudgedRun) throws {
         if let failure = run.store.failure {
             StandardError.writeLine("Note: the log in '\(run.store.path)' is cut off: \(failure).")
         }
@@ -262,10 +247,14 @@ struct TestCommand: ParsableCommand {
 
     /// Returns the text to show about something that has happened; nil for most events.
     private func text(
-        of item: ProcessRun.News, in run: JudgedRun, _ told: inout ToldMistakes
+        of item: ProcessRun.News, in plan: TestPlan, _ told: inout ToldMistakes
     ) -> String? {
+        func name(_ node: NodeID) -> String { plan.addresses[node.index] }
         switch item {
-        case .mistake: return nil
+        case .mistake(let mistake):
+            told.waiting.append((mistake, .now))
+            return nil
+        case .story(let story): return story.text
         case .withdrawn(let mistake): return told.withdrawal(of: mistake)
         case .clientMessage(let source, let destination, let body):
             return "\(source) > \(destination): \(String(decoding: body, as: UTF8.self))"
@@ -277,9 +266,9 @@ struct TestCommand: ParsableCommand {
             let body = String(decoding: text ?? [], as: UTF8.self)
             switch entry.event {
             case .sent(let message) where logNetSend:
-                return "\(run.name(message.source)) > \(run.name(message.destination)): \(body)"
+                return "\(name(message.source)) > \(name(message.destination)): \(body)"
             case .delivered(let message) where logNetRecv:
-                return "\(run.name(message.destination)) < \(run.name(message.source)): \(body)"
+                return "\(name(message.destination)) < \(name(message.source)): \(body)"
             default: return nil
             }
         }
@@ -291,14 +280,8 @@ struct TestCommand: ParsableCommand {
 /// They wait for a moment: most runs are over before anybody could read them, and the report has
 /// them, too. Many nodes with the same mistake do not fill the screen.
 private struct ToldMistakes {
-    private static let pause = Duration.seconds(1)
-
-    private var waiting: [(mistake: Mistake, since: ContinuousClock.Instant)] = []
+    var waiting: [(mistake: Mistake, since: ContinuousClock.Instant)] = []
     private var counts: [Mistake.Kind: Int] = [:]
-
-    mutating func add(_ mistake: Mistake, at instant: ContinuousClock.Instant) {
-        waiting.append((mistake, instant))
-    }
 
     /// Returns the sentence that takes a mistake back; nil if it was not told.
     mutating func withdrawal(of mistake: Mistake) -> String? {
@@ -309,9 +292,9 @@ private struct ToldMistakes {
         return counts[mistake.kind, default: 0] <= 4 ? "\(mistake.withdrawal)\n" : nil
     }
 
-    /// Returns the texts of the mistakes that have waited long enough at `instant`, or of all.
-    mutating func texts(at instant: ContinuousClock.Instant?) -> [String] {
-        let due = waiting.prefix { item in instant.map { $0 - item.since >= Self.pause } ?? true }
+    /// Returns the texts of the mistakes that have waited for `pause`.
+    mutating func texts(olderThan pause: Duration) -> [String] {
+        let due = waiting.prefix { ContinuousClock.now - $0.since >= pause }
         waiting.removeFirst(due.count)
         return due.compactMap { text(of: $0.mistake) }
     }
@@ -329,9 +312,6 @@ private struct ToldMistakes {
 }
 
 extension JudgedRun {
-    /// Returns the name of a node or a service.
-    fileprivate func name(_ node: NodeID) -> String { record.plan.addresses[node.index] }
-
     /// The progress as text, such as `12 s of 30 s`.
     fileprivate var progress: String {
         guard state == .running, let limit = record.plan.scenario.workload.timeLimit else {

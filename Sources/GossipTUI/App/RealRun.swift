@@ -20,29 +20,17 @@ struct RealRun: Sendable {
     private let plan: TestPlan
     /// Everything that has happened so far.
     private(set) var recording: Recording
-    private var mistakes: [Mistake] = []
-    private var judgement: Judgement?
-    /// The first fault in the history, if one was noticed before the end.
-    private var earlyStory: Story?
-    private var failure: String?
+    /// The state of the nodes at the latest look.
+    private var news = LiveRun.News()
     /// True if the run was ended early.
     private var isPartial = false
-    /// The folder of the run; nil before there is one.
-    private(set) var store: String?
-    /// The reason why the nodes need real time; nil if their speed can be chosen.
-    private var obstacleToPace: String?
-    /// True if the nodes have stopped at a mistake between the latest two looks.
-    private(set) var hasStopped = false
     /// The step of the nodes under way; nil if there is none.
     private var goal: Goal?
-    /// True if it has ended with its event, and false if without; nil while it goes on.
-    private var hasReachedGoal: Bool?
 
     /// Starts the nodes of `plan`. Their results go to a folder inside `root`.
     init(_ plan: TestPlan, storingIn root: String) {
-        plan = plan
+        self.plan = plan
         recording = plan.recording
-        obstacleToPace = plan.isPaced ? nil : "--real-time asks for it"
         live = Live(
             root: root, run: LiveRun(plan, storingIn: root),
             program: FileVersion(path: plan.program))
@@ -83,8 +71,7 @@ struct RealRun: Sendable {
             recording.append(events, until: record.end)
             recording.close()
             self.recording = recording
-            mistakes = record.mistakes
-            judgement = Judgement(record.verdict, of: record)
+            (news.mistakes, news.judgement) = (record.mistakes, record.judgement)
             isPartial = record.isPartial
         } catch {
             let place = number > 0 ? ", line \(number)" : ""
@@ -93,7 +80,18 @@ struct RealRun: Sendable {
                     + "as store/latest.")
         }
         live = nil
-        store = log.hasSuffix("/log.ndjson") ? String(log.dropLast("/log.ndjson".count)) : nil
+        news.store = log.hasSuffix("/log.ndjson") ? String(log.dropLast("/log.ndjson".count)) : nil
+    }
+
+    /// The folder of the run; nil before there is one.
+    var store: String? { news.store }
+
+    /// True if the nodes have stopped at a mistake between the latest two looks.
+    var hasStopped: Bool { news.hasStopped }
+
+    /// The reason why the nodes need real time; nil if their speed can be chosen.
+    private var obstacleToPace: String? {
+        plan.isPaced ? news.obstacleToPace : "--real-time asks for it"
     }
 
     /// True while the nodes run.
@@ -101,11 +99,6 @@ struct RealRun: Sendable {
 
     /// True if the nodes run at the speed of the screen, or would if they ran.
     var isPaced: Bool { live != nil && obstacleToPace == nil }
-
-    /// True if the run went to its end and is not valid.
-    private var hasFailed: Bool {
-        judgement.map { $0.isValid != true && !isPartial } ?? false
-    }
 
     /// The folder for the runs of a search for the shortest one.
     var storeOfSearch: String { "\(live?.root ?? "store")/shrink" }
@@ -116,21 +109,20 @@ struct RealRun: Sendable {
     /// Takes note of what has happened since the last call. Returns the new mistakes in words; nil
     /// if there can be no news.
     mutating func takeNews() -> [String]? {
-        hasStopped = false
-        guard isRunning, let news = live?.run.takeNews() else { return nil }
+        news.hasStopped = false
+        guard isRunning, let live else { return nil }
+        let known = news.mistakes
+        news = live.run.takeNews()
         recording.append(
             news.events, until: news.now, faults: news.faults, isHealable: news.isHealable)
-        mistakes = (mistakes + news.mistakes).filter { !news.withdrawn.contains($0) }
-        (judgement, failure, store) = (news.judgement, news.failure, news.store)
-        (earlyStory, hasReachedGoal) = (news.story, news.hasReachedStep)
-        hasStopped = news.hasStopped
-        obstacleToPace = obstacleToPace ?? news.obstacleToPace
-        if judgement != nil || failure != nil && store == nil { recording.close() }
-        return news.mistakes.map { mistake in
-            let fact = fact(mistake)
-            return [fact.finding, fact.evidence, fact.advice].filter { !$0.isEmpty }
+        if verdict != nil { recording.close() }
+        if news.mistakes == known { return [] }
+        let changes = Set(known).symmetricDifference(news.mistakes)
+        let texts = news.mistakes.filter(changes.contains).map { mistake in
+            [mistake.brief, mistake.evidenceLine, mistake.adviceLine].filter { !$0.isEmpty }
                 .joined(separator: " · ")
-        } + news.withdrawn.map(\.withdrawal)
+        }
+        return texts + known.filter(changes.contains).map(\.withdrawal)
     }
 
     /// Frees the memory of the events before the one with this number; they stay in the log.
@@ -148,8 +140,10 @@ struct RealRun: Sendable {
     /// Lets the nodes run to `goal` as fast as they can, and `rest` beyond its event. Returns nil
     /// until they are there; then true, or false if the event did not come.
     mutating func run(to goal: Goal, rest: TimeSpan) -> Bool? {
-        guard goal != self.goal else { return hasReachedGoal.map { $0 || goal.milestone == nil } }
-        (self.goal, hasReachedGoal) = (goal, nil)
+        guard goal != self.goal else {
+            return news.hasReachedStep.map { $0 || goal.milestone == nil }
+        }
+        (self.goal, news.hasReachedStep) = (goal, nil)
         live?.run.begin(
             LiveRun.Step(until: goal.limit, rest: rest) { [hasValues = recording.hasValues] in
                 goal.milestone?.isReached(by: $0, hasValues: hasValues) ?? false
@@ -170,11 +164,11 @@ struct RealRun: Sendable {
 
     /// The times of all mistakes, and of the first fault in the history.
     var mistakeTimes: [Instant] {
-        mistakes.map(\.at) + [(judgement?.story ?? earlyStory)?.at].compactMap(\.self)
+        news.mistakes.map(\.at) + [(news.judgement?.story ?? news.story)?.at].compactMap(\.self)
     }
 
     /// The stable latencies that Maelstrom would report; nil before the end.
-    var stableLatencies: LatencyHistogram? { judgement?.stableLatencies }
+    var stableLatencies: LatencyHistogram? { news.judgement?.stableLatencies }
 
     // MARK: Words
 
@@ -191,25 +185,20 @@ struct RealRun: Sendable {
         var facts = RealNodes(
             words: title + scenario.clientWords(isBrief: false),
             briefWords: title + scenario.clientWords(isBrief: true), isRecording: live == nil)
+        facts.names = plan.names
         // The screen has room for one.
-        let first = (isLatest ? judgement?.cause : nil).map { [$0] } ?? []
+        let cause = isLatest ? news.judgement?.cause : nil
         facts.mistakes =
-            (first + mistakes.filter { ($0.at <= now || isLatest) && $0 != first.first })
-            .map(fact)
+            [cause].compactMap(\.self)
+            + news.mistakes.filter { ($0.at <= now || isLatest) && $0 != cause }
         if isLatest { facts.verdict = verdict }
-        facts.hasFailed = hasFailed
-        let story = judgement == nil ? earlyStory : judgement?.story
-        facts.story = story.flatMap { story in
-            guard isLatest || story.at <= now else { return nil }
-            return RealNodes.Story(
-                summary: story.summary, lines: story.lines, remedy: story.remedy,
-                nodes: NodeSet(
-                    story.nodes.compactMap { plan.names.firstIndex(of: $0) }.map(NodeID.init)))
-        }
+        facts.hasFailed = news.judgement.map { $0.isValid != true && !isPartial } ?? false
+        let story = news.judgement == nil ? news.story : news.judgement?.story
+        if let story, isLatest || story.at <= now { facts.story = story }
         facts.isPaced = isPaced
         facts.needOfRealTime = isRunning ? obstacleToPace : nil
         facts.isStarting = isRunning && recording.end == .zero
-        facts.flaw = store == nil ? nil : failure
+        facts.flaw = store == nil ? nil : news.failure
         if let node, let store {
             facts.errors = NodeErrors.last(
                 errorRows ?? 3, of: plan.names[node.index], in: store, isBrief: errorRows == nil)
@@ -223,38 +212,8 @@ struct RealRun: Sendable {
         return facts
     }
 
-    private func fact(_ mistake: Mistake) -> RealNodes.Mistake {
-        RealNodes.Mistake(
-            node: plan.names.firstIndex(of: mistake.node).map(NodeID.init),
-            finding: mistake.brief,
-            evidence: mistake.evidence.joined(separator: "\n").split(whereSeparator: \.isNewline)
-                .prefix(3)
-                .joined(separator: " "),
-            advice: mistake.advice.replacing("\n", with: " "))
-    }
-
-    private var verdict: RealNodes.Verdict? {
-        guard let judgement else {
-            return (store == nil ? failure : nil).map {
-                RealNodes.Verdict(word: "NO VERDICT", reason: $0, status: .broken, challenges: [])
-            }
-        }
-        return RealNodes.Verdict(
-            word: judgement.word, reason: judgement.reason + ".",
-            status: judgement.isValid.map {
-                $0 ? (judgement.isWithinLimits ? .kept : .unmeasured) : .broken
-            } ?? .unmeasured,
-            challenges: judgement.isValid == true ? outcomes(of: judgement) : [])
-    }
-
-    /// Returns the outcome of a valid run in its challenge, or in those that have limits for it.
-    private func outcomes(of judgement: Judgement) -> [Outcome] {
-        let meant = judgement.challenges.filter { $0.limits.shortName == plan.challenge }
-        guard judgement.challenges.isEmpty else {
-            return (meant.isEmpty ? judgement.challenges : meant).map { limits, excesses in
-                Outcome(in: limits.shortName, isPassed: excesses.isEmpty, excesses.first)
-            }
-        }
-        return plan.challenge.map { [Outcome(in: $0, isPassed: true)] } ?? []
+    /// The judgement at the end, or that on a run that could not begin; nil before either.
+    private var verdict: Judgement? {
+        news.judgement ?? (store == nil ? news.failure.map(Judgement.failure) : nil)
     }
 }

@@ -1,47 +1,19 @@
 import Engine
+import Processes
 
 /// The facts about a run of real nodes that a simulated cluster does not have.
 struct RealNodes: Hashable {
-    /// Something that the author of a node should know.
-    struct Mistake: Hashable {
-        let node: NodeID?
-        /// A sentence that begins with the node's name.
-        let finding: String
-        /// The line that shows it; empty if there is none.
-        let evidence: String
-        let advice: String
-    }
-
-    /// The shortest story that proves a fault in the history of all operations.
-    struct Story: Hashable {
-        /// The fault in a few words.
-        let summary: String
-        /// The steps, each with its time and its node.
-        let lines: [String]
-        /// The conclusion, and the cure.
-        let remedy: String
-        let nodes: NodeSet
-    }
-
-    /// The judgement at the end of a run.
-    struct Verdict: Hashable {
-        /// The verdict in capitals, such as `VALID`.
-        let word: String
-        let reason: String
-        let status: LimitStatus
-        /// The outcome in the challenge or, without one, in all that have limits for such a run.
-        let challenges: [Outcome]
-    }
-
     /// The header: the challenge or the workload, the program, and what the clients do.
     let words: [String]
     let briefWords: [String]
     /// True if the run is over and only its recording is shown.
     let isRecording: Bool
+    /// The names of the nodes.
+    var names: [String] = []
     /// The mistakes up to the moment shown, oldest first.
     var mistakes: [Mistake] = []
     /// Nil before the end.
-    var verdict: Verdict?
+    var verdict: Judgement?
     /// True if the run went to its end and is not valid, whatever moment is shown.
     var hasFailed = false
     /// The first fault up to the moment shown; nil if there is none.
@@ -60,11 +32,30 @@ struct RealNodes: Hashable {
     var changedProgram: String?
 
     /// The cure for the first fault or mistake; nil if there is none.
-    var advice: String? { story?.remedy ?? mistakes.first?.advice }
+    var advice: String? { story?.remedy ?? mistakes.first?.adviceLine }
 
     /// The nodes that made mistakes.
     var mistaken: NodeSet {
-        NodeSet(mistakes.compactMap(\.node) + (story.map { Array($0.nodes) } ?? []))
+        let places = mistakes.compactMap { names.firstIndex(of: $0.node) }
+        return NodeSet(places.map(NodeID.init) + (story.map { Array($0.nodes) } ?? []))
+    }
+}
+
+extension Judgement {
+    /// The verdict with its reason.
+    var outcome: Outcome {
+        let isKept = isValid == true && isWithinLimits
+        return Outcome(
+            word, reason + ".", isValid == false ? .broken : isKept ? .kept : .unmeasured)
+    }
+
+    /// The outcome of a valid run in its challenge, or in all that have limits for it.
+    var challenges: [Outcome] {
+        guard isValid == true else { return [] }
+        if costs.isEmpty { return challenge.map { [Outcome(in: $0, isPassed: true)] } ?? [] }
+        return decisiveCosts.map {
+            Outcome(in: $0.limits.shortName, isPassed: $0.excesses.isEmpty, $0.excesses.first)
+        }
     }
 }
 

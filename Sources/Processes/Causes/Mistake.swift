@@ -173,6 +173,10 @@ extension Mistake: CustomStringConvertible {
             .map { String($0).replacing("\t", with: "  ") }
     }
 
+    /// The evidence and the advice, each in a single line.
+    public var evidenceLine: String { shownEvidence.joined(separator: " ") }
+    public var adviceLine: String { advice.replacing("\n", with: " ") }
+
     /// The mistake in at most five lines: the finding, the evidence, and the advice.
     public var description: String {
         let lines = shownEvidence.map { "    \($0)" }

@@ -9,12 +9,12 @@ import Synchronization
 ///
 /// The nodes end with the last reference to it.
 public final class LiveRun: Sendable {
-    /// The news since the last look at the run.
+    /// The state of the run at a look.
     public struct News: Sendable {
+        /// The events since the last look.
         public var events: [Recording.Event] = []
+        /// All mistakes so far, without those that have proved to be none.
         public var mistakes: [Mistake] = []
-        /// The mistakes that have proved to be none.
-        public var withdrawn: [Mistake] = []
         /// The time up to which all events are known; zero until all nodes are ready.
         public var now = Instant.zero
         /// The faults in force.
@@ -36,6 +36,9 @@ public final class LiveRun: Sendable {
         public var obstacleToPace: String?
         /// The reason why the run could not begin, or why its log is cut off; nil if all is well.
         public var failure: String?
+
+        /// Creates the state of a run that has not begun.
+        public init() {}
     }
 
     /// A part of the run after which time stands still.
@@ -110,41 +113,29 @@ public final class LiveRun: Sendable {
         /// False if the caller has ended the run.
         var isWanted: Bool { entries.withLock { $0.isWanted } }
 
-        func tell(_ story: Story) {
-            entries.withLock { entries in
-                entries.news.story = story
-                entries.noteMistake()
-            }
-        }
-
-        func fail(_ reason: String) { entries.withLock { $0.news.failure = reason } }
-
-        func tell(
-            _ news: [ProcessRun.News], of run: JudgedRun, _ transcript: inout Transcript
-        ) {
+        func tell(_ news: [ProcessRun.News], of run: JudgedRun, _ transcript: inout Transcript) {
             let events = news.compactMap { transcript.event($0) }
-            let mistakes = news.compactMap { item -> Mistake? in
-                if case .mistake(let mistake) = item { mistake } else { nil }
-            }
-            let withdrawn = news.compactMap { item -> Mistake? in
-                if case .withdrawn(let mistake) = item { mistake } else { nil }
-            }
-            let now = run.state == .starting ? Instant.zero : run.now
-            let (faults, obstacle) = (run.faults, run.obstacleToJumps)
-            let isRunning = run.state == .running
+            let nodes = run.nodes
+            let (now, obstacle) = (nodes.timeOfRun, nodes.machine.obstacleToJumps)
+            let (faults, isHealable) = (nodes.bench?.faults ?? [], nodes.bench?.isHealable ?? false)
             entries.withLock { entries in
-                entries.news.events += events
-                entries.news.mistakes += mistakes
-                if !mistakes.isEmpty && isRunning { entries.noteMistake() }
-                entries.news.withdrawn += withdrawn
-                entries.news.now = max(entries.news.now, now)
-                (entries.news.faults, entries.news.isHealable) = faults
-                entries.news.store = run.store.path
-                entries.news.obstacleToPace = obstacle
-                entries.pace = entries.pace.following(events.map(\.event), at: now)
-                if let failure = run.store.failure {
-                    entries.news.failure = "the log is cut off: \(failure)"
+                for item in news {
+                    switch item {
+                    case .story(let story):
+                        entries.news.story = story
+                        entries.noteMistake()
+                    case .mistake where run.state == .running: entries.noteMistake()
+                    default: break
+                    }
                 }
+                entries.news.events += events
+                entries.news.mistakes = run.record.mistakes
+                entries.news.now = max(entries.news.now, now)
+                (entries.news.faults, entries.news.isHealable) = (faults, isHealable)
+                entries.news.store = run.store.path
+                entries.news.obstacleToPace = entries.news.obstacleToPace ?? obstacle
+                entries.pace = entries.pace.following(events.map(\.event), at: now)
+                entries.news.failure = run.store.failure.map { "the log is cut off: \($0)" }
             }
         }
     }
@@ -164,10 +155,9 @@ public final class LiveRun: Sendable {
             do {
                 Self.awaitProgram(at: plan.program, board)
                 Self.carryOut(try JudgedRun(plan, storingIn: root), board)
-            } catch let failure as ProgramFailure {
-                board.fail("'\(plan.program)' cannot be run: \(failure)")
             } catch {
-                board.fail("'--store \(root)' cannot be used: \(error)")
+                let reason = JudgedRun.reason(for: error, plan, storingIn: root)
+                board.entries.withLock { $0.news.failure = reason }
             }
         }
     }
@@ -223,26 +213,21 @@ public final class LiveRun: Sendable {
         board.entries.withLock { entries in
             defer {
                 entries.news.events = []
-                entries.news.mistakes = []
-                entries.news.withdrawn = []
                 // From now on, the caller knows, and can let time go on.
                 if entries.news.hasStopped { entries.pace = .speed(0) }
                 entries.news.hasStopped = false
             }
-            if case .rest(let isReached) = entries.pace {
-                entries.news.hasReachedStep = isReached
-            } else {
-                entries.news.hasReachedStep = nil
-            }
+            entries.news.hasReachedStep =
+                if case .rest(let isReached) = entries.pace { isReached } else { nil }
             return entries.news
         }
     }
 
     private static func carryOut(_ run: JudgedRun, _ board: Board) {
         var transcript = Transcript(run.record.plan)
-        var watch = AnomalyWatch(run.record.plan)
+        run.tellFirstFault(pause: .milliseconds(5))
         var speed: Int?
-        while run.state == .starting || run.state == .running {
+        while run.state.isUnderWay {
             let (commands, wantedSpeed, isWanted) = board.entries.withLock { entries in
                 defer { entries.commands = [] }
                 return (entries.commands, entries.speed, entries.isWanted)
@@ -251,21 +236,13 @@ public final class LiveRun: Sendable {
             // Nobody wants to wait for the first picture.
             if run.state == .running && wantedSpeed != speed {
                 speed = wantedSpeed
-                run.setSpeed(thousandths: speed)
+                run.nodes.machine.setSpeed(thousandths: speed)
             }
-            for command in commands { run.apply(command) }
-            let news = run.turn(atMost: longestTurn(at: speed))
-            board.tell(news, of: run, &transcript)
-            watch?.follow(news, at: run.now)
-            if let found = watch?.found {
-                let causes = run.explain(found)
-                if causes == nil { board.tell(Story(found, in: run.record.plan)) }
-                board.tell(causes ?? [], of: run, &transcript)
-                watch = nil
-            }
+            for command in commands { run.nodes.apply(command) }
+            board.tell(run.turn(atMost: longestTurn(at: speed)), of: run, &transcript)
         }
         board.tell(run.end(), of: run, &transcript)
-        let judgement = Judgement(run.record.verdict, of: run.record)
+        let judgement = run.record.judgement
         board.entries.withLock { $0.news.judgement = judgement }
     }
 }

@@ -35,7 +35,7 @@ public struct Transcript: Sendable {
                 return event
             }
         case .mistake(let mistake): ending(mistake)
-        case .withdrawn, .forwarded, .clientMessage: nil
+        case .story, .withdrawn, .forwarded, .clientMessage: nil
         }
     }
 

@@ -16,10 +16,8 @@ public struct ErrorTail {
     }
 
     /// Returns the whole lines since the last call, each with the name of its node.
-    public mutating func next() -> [(node: String, line: String)] {
-        names.indices.flatMap { place in
-            lines(of: place).map { (names[place], $0) }
-        }
+    public mutating func next() -> [String] {
+        names.indices.flatMap { place in lines(of: place).map { "\(names[place]): \($0)" } }
     }
 
     private mutating func lines(of place: Int) -> [String] {

@@ -1,21 +1,23 @@
+import Dispatch
 public import Engine
 import Files
-package import Histories
+import Histories
 import Maelstrom
 import Settings
+import Synchronization
 import Traces
 import Workloads
 
 /// A run of real nodes together with its record and its store.
 public final class JudgedRun {
-    private let run: ProcessRun
+    let nodes: ProcessRun
     public let store: RunStore
     public private(set) var record: RecordedRun
     /// The time at which the log was last written to the disk.
     private var flushedAt = Instant.zero
     private var differences = ReadDifferences()
-    /// Looks for a proof that ends the run; nil if none does.
-    private let watch: AnomalyWatch?
+    /// Looks for the first fault in the history; nil if nobody waits for it.
+    private var watch: AnomalyWatch?
     /// The time at which the run ended, because nothing could make it valid any more; nil if it did
     /// not end early.
     public private(set) var provenAt: Instant?
@@ -40,18 +42,27 @@ public final class JudgedRun {
     ) throws(ProgramFailure) {
         self.store = store
         let path = FileIdentity.resolved(store.path)
-        run = try ProcessRun(plan, on: machine, errorFolder: NodeErrors.folder(in: path))
+        nodes = try ProcessRun(plan, on: machine, errorFolder: NodeErrors.folder(in: path))
         record = RecordedRun(plan)
         watch = plan.endsWithProof ? AnomalyWatch(record.plan) : nil
         store.becomeLatest()
         store.append(plan.json)
     }
 
+    /// Returns the reason why a run could not begin, without a full stop.
+    public static func reason(for error: any Error, _ plan: TestPlan, storingIn root: String)
+        -> String
+    {
+        error is ProgramFailure
+            ? "'\(plan.program)' cannot be run: \(error)"
+            : "'--store \(root)' cannot be used: \(error)"
+    }
+
     /// The progress of the run.
-    public var state: ProcessRun.State { run.state }
+    public var state: ProcessRun.State { nodes.state }
 
     /// The time since the first operation.
-    public var now: Instant { run.now }
+    public var now: Instant { nodes.now }
 
     /// True if the run has failed, but may have done so only because time has jumped on a busy
     /// machine. Real time leaves it more rest.
@@ -63,25 +74,22 @@ public final class JudgedRun {
     /// Clients wait for a second and more, and nodes seldom for less than this.
     private static let longestLateness = TimeSpan.milliseconds(100)
 
-    /// Carries out a command; ignored before the first operation and after the end.
-    func apply(_ command: ClusterCommand) { run.apply(command) }
-
-    /// Sets the speed at which time goes on, like `Machine.setSpeed`.
-    func setSpeed(thousandths: Int?) { run.machine.setSpeed(thousandths: thousandths) }
-
-    /// The reason why time passes as usual; nil if it is that of the nodes.
-    var obstacleToJumps: String? { run.machine.obstacleToJumps }
-
-    /// The faults in force, and true if `ClusterCommand.heal` would end one of them.
-    var faults: (inForce: [Fault], areHealable: Bool) { (run.faults, run.isHealable) }
+    /// Lets the news tell of the first fault in the history, or of its cause, unless that ends the
+    /// run. At least `pause` passes between two looks for it. Must be called before the first turn.
+    public func tellFirstFault(pause: TimeSpan) {
+        watch = watch ?? AnomalyWatch(record.plan, pause: pause)
+    }
 
     /// Lets the run go on for a moment, and returns what happened.
     public func turn(atMost limit: TimeSpan = .milliseconds(50)) -> [ProcessRun.News] {
-        run.turn(atMost: limit)
+        nodes.turn(atMost: limit)
         var news = takeNews()
-        if let watch, state == .running {
-            watch.follow(news, at: now)
-            if watch.hasProof { news += finish() }
+        watch?.follow(news, at: now)
+        if record.plan.endsWithProof {
+            if state == .running, watch?.hasProof == true { news += finish() }
+        } else if let fault = watch?.found {
+            news += explain(fault)
+            watch = nil
         }
         if now - flushedAt > .seconds(1) || now < flushedAt {
             flushedAt = now
@@ -93,23 +101,22 @@ public final class JudgedRun {
     /// Ends the run at once, because nothing can make it valid any more. Returns what happened.
     func finish() -> [ProcessRun.News] {
         provenAt = now
-        run.finish()
+        nodes.finish()
         return takeNews()
     }
 
-    /// Looks for the mistake that explains a fault in the history. Returns the news of it; empty if
-    /// it is known already, and nil if the record proves none.
-    package func explain(_ fault: Anomaly) -> [ProcessRun.News]? {
+    /// Returns the news of the mistake that explains a fault in the history or, if the record
+    /// proves none, of the fault's story. There is none if such a mistake is known already.
+    private func explain(_ fault: Anomaly) -> [ProcessRun.News] {
         if record.mistakes.contains(where: \.kind.isDecisive) { return [] }
         let findings = Findings(.invalid, reason: fault.summary, anomalies: [fault])
-        let causes = run.causes(of: findings, isValid: false, besides: record.mistakes)
-        for mistake in causes { note(mistake) }
-        return causes.isEmpty ? nil : causes.map { .mistake($0) }
+        let causes = nodes.causes(of: findings, isValid: false, besides: record.mistakes)
+        return causes.isEmpty ? [.story(Story(fault, in: record.plan))] : causes.map(note)
     }
 
     /// Adds what has happened to the record and the log, and returns it.
     private func takeNews() -> [ProcessRun.News] {
-        var news = run.takeNews()
+        var news = nodes.takeNews()
         let names = record.plan.addresses
         for item in news {
             switch item {
@@ -122,10 +129,7 @@ public final class JudgedRun {
                 }
                 let (operations, mistake) = record.record(entry, message)
                 store.append(operations)
-                if let mistake {
-                    note(mistake)
-                    news.append(.mistake(mistake))
-                }
+                if let mistake { news.append(note(mistake)) }
             case .mistake(let mistake): note(mistake)
             case .withdrawn(let mistake):
                 record.withdraw(mistake)
@@ -133,7 +137,7 @@ public final class JudgedRun {
             case .forwarded(let message):
                 record.record(message)
                 store.append(message.json)
-            case .clientMessage: break
+            case .story, .clientMessage: break
             }
         }
         return news
@@ -154,28 +158,27 @@ public final class JudgedRun {
         }
     }
 
-    private func note(_ mistake: Mistake) {
+    @discardableResult
+    private func note(_ mistake: Mistake) -> ProcessRun.News {
         record.record(mistake)
         store.append(mistake.json())
+        return .mistake(mistake)
     }
 
     /// Ends all programs, and writes the results. Returns what was noticed at the end.
     public func end() -> [ProcessRun.News] {
-        record.ends = run.end()
-        record.skippedTime = run.machine.skippedTime
-        lateness = run.machine.takeLateness()
-        record.obstacleToJumps = run.machine.obstacleToJumps
+        record.ends = nodes.end()
+        record.skippedTime = nodes.machine.skippedTime
+        lateness = nodes.machine.takeLateness()
+        record.obstacleToJumps = nodes.machine.obstacleToJumps
         var news = takeNews()
-        if run.state == .over {
+        if nodes.state == .over {
             let verdict = record.verdictSoFar
-            for mistake in run.causes(
-                of: verdict.findings, isValid: verdict.validity == .valid, besides: record.mistakes)
-            {
-                note(mistake)
-                news.append(.mistake(mistake))
-            }
+            let isValid = verdict.validity == .valid
+            news += nodes.causes(of: verdict.findings, isValid: isValid, besides: record.mistakes)
+                .map(note)
         }
-        if case .abandoned(let reason) = run.state { record.failure = reason }
+        if case .abandoned(let reason) = nodes.state { record.failure = reason }
         record.conclude()
         store.append(record.endJSON)
         store.flush()
@@ -183,5 +186,110 @@ public final class JudgedRun {
         store.write(record.resultsText, to: "results.edn")
         store.write(record.logText, to: "jepsen.log")
         return news
+    }
+}
+
+/// Looks for the first fault in the history of a run while the run goes on.
+///
+/// It judges in a thread of its own, because that may take longer than the messages of nodes can
+/// wait. It needs a copy of the history for that, so it gives up after many operations.
+final class AnomalyWatch: Sendable {
+    private struct Desk: Sendable {
+        var events: [(entry: RecordedTrace.Entry, message: ClientMessage?)] = []
+        var eventCount = 0
+        var isBusy = false
+        /// The time of the next look, on the clock.
+        var nextLook: UInt64
+        var found: Anomaly?
+        var hasProof = false
+    }
+
+    /// A look takes at most this part of the time.
+    private static let shareOfTime: UInt64 = 10
+    private static let mostEvents = 200_000
+
+    private let desk: Mutex<Desk>
+    private let judge: Mutex<Judge>
+    private let queue = DispatchQueue(label: "anomalies", qos: .utility)
+    /// The time in nanoseconds. That of the nodes may jump.
+    private let clock: @Sendable () -> UInt64
+    /// True if each wrong reply proves that the run is not valid.
+    private let judgesEachReply: Bool
+
+    /// The shortest time before each look, in nanoseconds.
+    private let pause: UInt64
+
+    /// Creates the watch of a run that begins; nil if only the last reads of its workload count.
+    /// At least `pause` passes before each look.
+    init?(
+        _ plan: TestPlan, pause: TimeSpan = .milliseconds(5),
+        clock: @escaping @Sendable () -> UInt64 = { DispatchTime.now().uptimeNanoseconds }
+    ) {
+        guard plan.workload.hasKeys || !plan.workload.hasFinalReads else { return nil }
+        judgesEachReply = !plan.workload.hasKeys
+        self.clock = clock
+        self.pause = UInt64(pause.microseconds) * 1_000
+        desk = Mutex(Desk(nextLook: clock() + self.pause))
+        judge = Mutex(plan.judge)
+    }
+
+    /// The first fault in the history that no later operation can disprove; nil if there is none
+    /// yet.
+    var found: Anomaly? { desk.withLock { $0.found } }
+
+    /// True if nothing can make the run valid any more.
+    var hasProof: Bool { desk.withLock { $0.hasProof } }
+
+    /// Waits for a look under way.
+    func wait() { queue.sync {} }
+
+    /// Takes note of what has happened, and looks at everything from time to time.
+    func follow(_ news: [ProcessRun.News], at now: Instant) {
+        let time = clock()
+        let isDue = desk.withLock { desk in
+            guard !desk.hasProof, desk.eventCount <= Self.mostEvents else { return false }
+            for case .event(let entry, _, let message) in news where entry.event.isOfClient {
+                desk.events.append((entry, message))
+                desk.eventCount += 1
+            }
+            guard time >= desk.nextLook, !desk.isBusy, !desk.events.isEmpty else { return false }
+            desk.isBusy = true
+            return true
+        }
+        if isDue { queue.async { self.look(at: now) } }
+    }
+
+    private func look(at now: Instant) {
+        let events = desk.withLock { desk in
+            defer { desk.events = [] }
+            return desk.events
+        }
+        let start = clock()
+        let (found, hasProof) = judge.withLock { judge in
+            for (entry, message) in events {
+                _ = judge.record(entry.event, at: entry.instant, message)
+            }
+            // Requests under way may have taken place.
+            var past = judge
+            _ = past.record(.entered(.finished), at: now, nil)
+            let findings = past.verdict(isPartial: true).findings
+            let found = findings.anomalies.first { $0.isForbidden && $0.isCertain }
+            return (found, found != nil || judgesEachReply && findings.validity == .invalid)
+        }
+        let end = clock()
+        desk.withLock { desk in
+            (desk.found, desk.hasProof, desk.isBusy) = (found, hasProof, false)
+            desk.nextLook = end + max(pause, (end - start) * Self.shareOfTime)
+        }
+    }
+}
+
+extension TraceEvent {
+    /// True for the requests of clients and their outcomes.
+    fileprivate var isOfClient: Bool {
+        switch self {
+        case .invoked, .completed, .timedOut, .failed, .entered: true
+        default: false
+        }
     }
 }

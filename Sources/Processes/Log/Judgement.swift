@@ -1,115 +1,131 @@
 public import Engine
 import Settings
-public import Workloads
+import Workloads
 
 /// The verdict on a run of real nodes in words.
-public struct Judgement: Sendable {
+public struct Judgement: Hashable, Sendable {
+    /// The limits of a challenge, and those of them that a run exceeds.
+    public struct Costs: Hashable, Sendable {
+        public let limits: ChallengeLimits
+        public let excesses: [ChallengeLimits.Excess]
+    }
+
     /// The verdict in capitals, such as `VALID`.
-    public let word: String
+    public internal(set) var word: String
     /// The reason, as a sentence without its full stop: the mistake that explains the verdict, or
     /// else what was found.
-    public let reason: String
-    /// The finding, if `reason` is the mistake that explains it; nil otherwise.
-    public let result: String?
+    public internal(set) var reason: String
     /// True if the run is valid, and false if it is not; nil if there is no verdict.
-    public let isValid: Bool?
-    /// The challenges that have limits for such a run, with the limits that it exceeds. It also
-    /// fails them if it is not valid.
-    public let challenges: [(limits: ChallengeLimits, excesses: [ChallengeLimits.Excess])]
-    /// False if the run exceeds limits of its challenge or, if none was named, of each challenge.
-    public let isWithinLimits: Bool
+    public internal(set) var isValid: Bool?
+    /// The finding, if `reason` is the mistake that explains it; nil otherwise.
+    public internal(set) var result: String?
+    /// The name of the run's own challenge; nil for none.
+    public internal(set) var challenge: String?
+    /// The costs in each challenge that has limits for such a run. It also fails them if it is not
+    /// valid.
+    public internal(set) var costs: [Costs] = []
     /// The story of the first message that got lost for good or, if no value did because of one, of
     /// the first fault in the history; nil if there is none, or if a mistake explains more.
-    public let story: Story?
+    public internal(set) var story: Story?
     /// The mistake that explains the verdict; nil if there is none.
-    public let cause: Mistake?
+    public internal(set) var cause: Mistake?
     /// All mistakes that are worth telling, the worst first, each kind once.
-    public let mistakes: [Mistake]
+    public internal(set) var mistakes: [Mistake] = []
     /// Maelstrom's stable latencies.
-    public let stableLatencies: LatencyHistogram
+    public internal(set) var stableLatencies = LatencyHistogram(ofMilliseconds: [])
 
-    /// Puts `verdict`, that on `run`, into words.
-    public init(_ verdict: Verdict, of run: RecordedRun) {
-        let cause = run.likelyCause
-        let words = Self.words(for: verdict, on: run, cause)
-        let isValid = verdict.validity == .valid
-        self.isValid = run.isJudged && verdict.validity != .unknown ? isValid : nil
-        let latencies = verdict.findings.stableLatencies
-        stableLatencies = LatencyHistogram(ofMilliseconds: latencies)
-        let challenges = (Self.haveLimits(run) ? ChallengeLimits.all : []).map { limits in
-            let excesses = limits.excesses { figure in
-                switch figure {
-                case .messagesPerOperation: run.measurements.traffic.messagesPerOperation
-                case .stable(let share): Quantiles(sorted: latencies)[share].map(Double.init)
-                default: nil
-                }
-            }
-            return (limits: limits, excesses: excesses)
-        }
-        let own = challenges.filter { $0.limits.shortName == run.plan.challenge }
-        let meant = own.isEmpty ? challenges : own
-        isWithinLimits = meant.isEmpty || meant.contains { $0.excesses.isEmpty }
-        self.challenges = challenges
-        let costs = self.isValid == true && !isWithinLimits ? run.costs : nil
-        self.cause = cause ?? costs
-        mistakes = run.causes + [costs].compactMap(\.self)
-        let story =
-            verdict.findings.firstLost.flatMap { run.storyOfLoss(of: $0) }
-            ?? verdict.findings.firstFault.map {
-                Story($0, in: run.plan)
-            }
-        self.story = cause?.kind.isDecisive ?? false ? nil : story
-        result = words.result
-        word = words.word
-        let names = meant.map(\.limits.shortName).joined(separator: " or ")
-        reason =
-            words.reason
-            + (self.isValid == true && !isWithinLimits
-                ? ", but too costly or slow for \(names)" : "")
+    /// The costs in the run's own challenge or, if that has no limits, in all.
+    public var decisiveCosts: [Costs] {
+        let own = costs.filter { $0.limits.shortName == challenge }
+        return own.isEmpty ? costs : own
     }
 
-    /// True if the challenges with limits are about such runs.
-    private static func haveLimits(_ run: RecordedRun) -> Bool {
-        let scenario = run.plan.scenario
-        let workloads = ChallengeLimits.all.map { Challenge.named($0.shortName)?.workload.name }
-        return workloads.contains(run.plan.workload.name) && run.isJudged && !run.isChanged
-            && ChallengeLimits.areMeant(for: scenario) && scenario.faults.isEmpty
-            && scenario.nemesis.families.isEmpty
+    /// False if the run exceeds limits in each of `decisiveCosts`.
+    public var isWithinLimits: Bool {
+        costs.isEmpty || decisiveCosts.contains(where: \.excesses.isEmpty)
     }
 
-    private static func words(
-        for verdict: Verdict, on run: RecordedRun, _ cause: Mistake?
-    ) -> (word: String, reason: String, result: String?) {
-        let reason = cause?.clause
-        if let failure = run.failure { return ("NO VERDICT", reason ?? failure, nil) }
-        if !run.ends.isEmpty {
-            let (count, all) = (run.ends.count, run.plan.names.count)
-            let ends = run.ends.prefix(3).joined(separator: "; ") + (count > 3 ? " …" : "")
-            let share = count < all ? "\(count) of \(all)" : all == 2 ? "both" : "all \(all)"
-            let others = count == 1 ? "" : "\(share) nodes ended by themselves: "
-            return ("NO VERDICT", reason.map { others + $0 } ?? ends, nil)
-        }
-        if run.isPartial {
-            let length = "ended after \(Int(run.end.sinceStart.inSeconds)) s"
-            return ("PARTIAL", "\(length): \(verdict.findings.reason)", nil)
-        }
-        if verdict.validity == .valid, let remark = run.remarkOnSuccess {
-            return (verdict.validity.word, "as in Maelstrom, but \(remark)", verdict.reason)
-        }
-        return (verdict.validity.word, reason ?? verdict.reason, reason.map { _ in verdict.reason })
+    /// Returns the judgement on a run that could not begin, for this reason.
+    public static func failure(_ reason: String) -> Judgement {
+        Judgement(word: "NO VERDICT", reason: reason, isValid: false)
     }
 }
 
 extension RecordedRun {
+    /// The verdict in words. Before the end of the run, it is worked out each time.
+    public var judgement: Judgement {
+        let (verdict, cause) = (verdict, likelyCause)
+        let findings = verdict.findings
+        var judgement = words(for: verdict, cause)
+        if isJudged && verdict.validity != .unknown {
+            judgement.isValid = verdict.validity == .valid
+        }
+        (judgement.cause, judgement.mistakes) = (cause, causes)
+        (judgement.challenge, judgement.costs) = (plan.challenge, costs(findings.stableLatencies))
+        judgement.stableLatencies = LatencyHistogram(ofMilliseconds: findings.stableLatencies)
+        if cause?.kind.isDecisive != true {
+            judgement.story =
+                findings.firstLost.flatMap(storyOfLoss)
+                ?? findings.firstFault.map { Story($0, in: plan) }
+        }
+        if judgement.isValid == true && !judgement.isWithinLimits {
+            let names = judgement.decisiveCosts.map(\.limits.shortName).joined(separator: " or ")
+            judgement.reason += ", but too costly or slow for \(names)"
+            judgement.cause = waste
+            judgement.mistakes += [waste].compactMap(\.self)
+        }
+        return judgement
+    }
+
     /// True if the run is valid, within the limits of its challenge, and without a mistake that
     /// only Maelstrom lets pass.
     public var isPassed: Bool {
-        exitStatus == 0 && Judgement(verdict, of: self).isWithinLimits
-            && !causes.contains(where: \.kind.isDecisive)
+        exitStatus == 0 && judgement.isWithinLimits && !causes.contains(where: \.kind.isDecisive)
+    }
+
+    private func words(for verdict: Verdict, _ cause: Mistake?) -> Judgement {
+        let (word, reason) = (verdict.validity.word, cause?.clause)
+        if let failure { return Judgement(word: "NO VERDICT", reason: reason ?? failure) }
+        if !ends.isEmpty {
+            let (count, all) = (ends.count, plan.names.count)
+            let list = ends.prefix(3).joined(separator: "; ") + (count > 3 ? " …" : "")
+            let share = count < all ? "\(count) of \(all)" : all == 2 ? "both" : "all \(all)"
+            let others = count == 1 ? "" : "\(share) nodes ended by themselves: "
+            return Judgement(word: "NO VERDICT", reason: reason.map { others + $0 } ?? list)
+        }
+        if isPartial {
+            let length = "ended after \(Int(end.sinceStart.inSeconds)) s"
+            return Judgement(word: "PARTIAL", reason: "\(length): \(verdict.findings.reason)")
+        }
+        let remark = verdict.validity == .valid ? remarkOnSuccess : nil
+        guard let reason = remark.map({ "as in Maelstrom, but \($0)" }) ?? reason else {
+            return Judgement(word: word, reason: verdict.reason)
+        }
+        return Judgement(word: word, reason: reason, result: verdict.reason)
+    }
+
+    /// Returns the costs in the challenges whose limits are about such runs.
+    private func costs(_ latencies: [Int]) -> [Judgement.Costs] {
+        guard isJudged, !isChanged, ChallengeLimits.areMeant(for: plan.scenario),
+            plan.scenario.faults.isEmpty, plan.scenario.nemesis.families.isEmpty
+        else { return [] }
+        let meant = ChallengeLimits.all.filter {
+            Challenge.named($0.shortName)?.workload.name == plan.workload.name
+        }
+        return meant.map { limits in
+            let excesses = limits.excesses { figure in
+                switch figure {
+                case .messagesPerOperation: measurements.traffic.messagesPerOperation
+                case .stable(let share): Quantiles(sorted: latencies)[share].map(Double.init)
+                default: nil
+                }
+            }
+            return Judgement.Costs(limits: limits, excesses: excesses)
+        }
     }
 
     /// The costs of a value beside those over a star, which are the lowest that need no delay.
-    fileprivate var costs: Mistake? {
+    private var waste: Mistake? {
         guard let count = measurements.traffic.messagesPerBroadcast else { return nil }
         let others = plan.names.count - 1
         let latency = Int(plan.scenario.network.latency.meanMilliseconds)
@@ -124,7 +140,7 @@ extension RecordedRun {
 
     /// The mistake that Maelstrom lets pass in a valid run, or the number of requests without an
     /// answer; nil if there is none.
-    fileprivate var remarkOnSuccess: String? {
+    private var remarkOnSuccess: String? {
         let causes = causes
         let openCount = measurements.traffic.timeOutCount
         let requestCount = verdict.total.all

@@ -111,9 +111,7 @@ public struct RecordedRun: Sendable {
     /// Returns the story of the first message with `value` that got lost for good; nil if no node
     /// lacks it because of one.
     func storyOfLoss(of value: Int) -> Story? {
-        forgotten.first(lacking: measurements.ledger, value: value).map {
-            Story($0.loss, count: $0.count, in: plan)
-        }
+        forgotten.story(of: value, in: measurements.ledger, names: plan.names)
     }
 
     /// True if the run has a fault that has nothing to do with lateness: every client got its

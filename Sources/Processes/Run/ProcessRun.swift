@@ -18,6 +18,9 @@ public final class ProcessRun {
         case over
         /// The run ended before the first operation, for this reason. There is no verdict.
         case abandoned(String)
+
+        /// True before the end.
+        public var isUnderWay: Bool { self == .starting || self == .running }
     }
 
     /// Something that happened.
@@ -25,6 +28,8 @@ public final class ProcessRun {
         /// An event, with the text of its message between nodes, or the message of its client.
         case event(RecordedTrace.Entry, text: [UInt8]?, ClientMessage?)
         case mistake(Mistake)
+        /// The first fault in the history, if no mistake explains it.
+        case story(Story)
         /// A mistake that has proved to be none.
         case withdrawn(Mistake)
         /// A message that a node sent in a client's name.
@@ -128,7 +133,7 @@ public final class ProcessRun {
 
     /// Lets the run go on until something has happened, but at most for `limit`.
     public func turn(atMost limit: TimeSpan = .milliseconds(50)) {
-        guard state == .starting || state == .running else { return }
+        guard state.isUnderWay else { return }
         skipStandstill()
         deliver()
         flush()
@@ -265,12 +270,6 @@ public final class ProcessRun {
         }
         deliver()
     }
-
-    /// The faults in force.
-    var faults: [Fault] { bench?.faults ?? [] }
-
-    /// True if `ClusterCommand.heal` would end one of them.
-    var isHealable: Bool { bench?.isHealable ?? false }
 
     // MARK: Streams
 

@@ -156,7 +156,7 @@ package final class RealRuns: Sendable {
     private func outcome(of plan: TestPlan, while isWanted: () -> Bool) -> End {
         do {
             let run = try JudgedRun(plan, storingIn: store)
-            while run.state == .starting || run.state == .running {
+            while run.state.isUnderWay {
                 _ = run.turn()
                 if !isWanted() { break }
             }
@@ -180,10 +180,8 @@ package final class RealRuns: Sendable {
                 errorLine: errors.first ?? record.failure)
             outcome.obstacleToJumps = record.obstacleToJumps
             return .clear(outcome)
-        } catch let failure as ProgramFailure {
-            board.withLock { $0.obstacle = "'\(plan.program)' cannot be run: \(failure)" }
         } catch {
-            board.withLock { $0.obstacle = "'--store \(store)' cannot be used: \(error)" }
+            board.withLock { $0.obstacle = JudgedRun.reason(for: error, plan, storingIn: store) }
         }
         return .clear(nil)
     }

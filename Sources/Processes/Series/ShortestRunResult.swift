@@ -11,7 +11,7 @@ package struct ShortestRunResult: Sendable {
     /// Creates the words about `shortest`.
     package init(_ shortest: RealShrinking.Shortest) {
         let record = shortest.record
-        let judgement = Judgement(record.verdict, of: record)
+        let judgement = record.judgement
         (word, result) = (judgement.word, "\(judgement.reason).")
         if let story = judgement.story {
             let isTold = record.verdict.findings.firstLost != nil
@@ -19,7 +19,7 @@ package struct ShortestRunResult: Sendable {
             advice = story.remedy.isEmpty ? nil : story.remedy
         } else {
             evidence = judgement.cause?.shownEvidence ?? []
-            advice = judgement.cause?.advice.replacing("\n", with: " ")
+            advice = judgement.cause?.adviceLine
         }
     }
 }

@@ -2,10 +2,11 @@ import Engine
 import Testing
 
 @testable import GossipTUI
+@testable import Processes
 
 struct RealNodesTests {
-    private static let mistake = RealNodes.Mistake(
-        node: NodeID(1), finding: "n1 printed an empty line.", evidence: "",
+    private static let mistake = Mistake(
+        .notAMessage, of: "n1", at: .zero, "printed an empty line",
         advice: "Print one newline after each message, not two.")
 
     private func state(
@@ -15,6 +16,7 @@ struct RealNodesTests {
             snapshot: .example(.grid, nodeCount: 5), columns: 120, rows: 40)
         var nodes = RealNodes(
             words: ["challenge 3c", "node.py"], briefWords: ["3c"], isRecording: isRecording)
+        nodes.names = ["n0", "n1", "n2", "n3", "n4"]
         change(&nodes)
         state.realNodes = nodes
         return state
@@ -101,9 +103,11 @@ struct RealNodesTests {
     }
 
     @Test func theVerdictNamesTheChallenges() {
-        let verdict = RealNodes.Verdict(
-            word: "VALID", reason: "every value is there.", status: .kept,
-            challenges: [Outcome("3d NOT PASSED", "77.6 of 30 messages", .broken)])
+        let limits = ChallengeLimits.challenge3d
+        let excesses = limits.excesses { $0 == .messagesPerOperation ? 77.6 : nil }
+        let verdict = Judgement(
+            word: "VALID", reason: "every value is there", isValid: true,
+            costs: [Judgement.Costs(limits: limits, excesses: excesses)])
         var state = state { $0.verdict = verdict }
         #expect(render(state).text.contains("VALID every value is there."))
         for (arrangement, rows) in [(Arrangement.everything, 40), (.details, 40), (.projector, 24)]

@@ -4,6 +4,7 @@ import Settings
 import Testing
 
 @testable import GossipTUI
+@testable import Processes
 
 /// The search for the shortest run that fails, without the runs.
 @Suite struct ShortestRunTests {
@@ -15,9 +16,8 @@ import Testing
         state.realNodes = RealNodes(
             words: ["broadcast", "node.py"], briefWords: ["broadcast"], isRecording: false)
         state.realNodes?.hasFailed = hasFailed
-        state.realNodes?.verdict = RealNodes.Verdict(
-            word: hasFailed ? "INVALID" : "VALID", reason: "lost values.",
-            status: hasFailed ? .broken : .kept, challenges: [])
+        state.realNodes?.verdict = Judgement(
+            word: hasFailed ? "INVALID" : "VALID", reason: "lost values", isValid: !hasFailed)
         return state
     }
 

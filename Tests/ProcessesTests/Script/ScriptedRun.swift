@@ -30,7 +30,7 @@ struct ScriptedRun {
             nodeCount: plan.names.count, seed: plan.scenario.seed, program)
         let store = try RunStore(in: folder, workload: plan.workload.name)
         let run = try JudgedRun(plan, on: machine, storingIn: store)
-        while run.state == .starting || run.state == .running {
+        while run.state.isUnderWay {
             intervene(run, machine)
             observe(run.turn(), run.now)
         }
@@ -55,7 +55,7 @@ struct ScriptedRun {
 
     /// The verdict in one line, such as `VALID every value …`.
     var verdict: String {
-        let judgement = Judgement(record.verdict, of: record)
+        let judgement = record.judgement
         return "\(judgement.word) \(judgement.reason)"
     }
 

@@ -66,10 +66,10 @@ struct NodePane: Pane {
     private func notes(within columns: Int) -> [StyledText] {
         guard let realNodes else { return [] }
         var mistakes: [StyledText] = []
-        for mistake in realNodes.mistakes where mistake.node == node {
-            mistakes += mistake.finding.wrapped(to: columns).map { StyledText($0, .fail) }
-            if !mistake.evidence.isEmpty { mistakes.append(.figure(mistake.evidence)) }
-            mistakes += mistake.advice.wrapped(to: columns).map(StyledText.label)
+        for mistake in realNodes.mistakes where mistake.node == snapshot.names[node] {
+            mistakes += mistake.brief.wrapped(to: columns).map { StyledText($0, .fail) }
+            if !mistake.evidenceLine.isEmpty { mistakes.append(.figure(mistake.evidenceLine)) }
+            mistakes += mistake.adviceLine.wrapped(to: columns).map(StyledText.label)
         }
         let errors = realNodes.errors.map { StyledText.label("stderr: ") + .figure($0) }
         return mistakes + errors

@@ -25,7 +25,7 @@ struct VerdictPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         var (finding, proof, cure) = ([StyledText](), [StyledText](), [StyledText]())
-        if let verdict = nodes.verdict {
+        if let verdict = nodes.verdict?.outcome {
             finding = wrapped(verdict.reason, after: verdict.word, verdict.status.style, in: area)
         }
         if let flaw = nodes.flaw { proof += wrapped(flaw, .warning, in: area) }
@@ -38,13 +38,13 @@ struct VerdictPane: Pane {
         // The others may only follow from it, and are in the tabs of their nodes.
         if let mistake = nodes.mistakes.first {
             let reason = nodes.verdict?.reason.lowercased() ?? ""
-            if !reason.contains(mistake.finding.dropLast().lowercased()) {
-                finding += mistake.finding.wrapped(to: area.columns).map { StyledText($0, .fail) }
+            if !reason.contains(mistake.brief.dropLast().lowercased()) {
+                finding += mistake.brief.wrapped(to: area.columns).map { StyledText($0, .fail) }
             }
-            if !mistake.evidence.isEmpty {
-                proof.append(.figure(mistake.evidence.shortened(to: area.columns)))
+            if !mistake.evidenceLine.isEmpty {
+                proof.append(.figure(mistake.evidenceLine.shortened(to: area.columns)))
             }
-            cure += wrapped(mistake.advice, in: area)
+            cure += wrapped(mistake.adviceLine, in: area)
         } else if nodes.verdict == nil && nodes.story == nil {
             finding.append(.faint(absence))
         }

@@ -110,17 +110,15 @@ extension RealNodes {
     /// The verdict or, before the end, the first mistake.
     var outcomes: [Outcome] {
         if let verdict {
-            if verdict.challenges.isEmpty {
-                return [Outcome(verdict.word, verdict.reason, verdict.status)]
-            }
+            if verdict.challenges.isEmpty { return [verdict.outcome] }
             // Some pass although they have solved nothing.
             let start = verdict.reason.firstRange(of: "as in Maelstrom, ")?.upperBound
             guard let start else { return verdict.challenges }
-            let remark = String(verdict.reason[start...])
+            let remark = "\(verdict.reason[start...])."
             return verdict.challenges.map { Outcome($0.word, remark, .unmeasured) }
         }
         if let story { return [Outcome("MISTAKE", story.summary, .broken)] }
-        if let mistake = mistakes.first { return [Outcome("MISTAKE", mistake.finding, .broken)] }
+        if let mistake = mistakes.first { return [Outcome("MISTAKE", mistake.brief, .broken)] }
         return isStarting
             ? [Outcome("STARTING", "the nodes are getting ready", .unmeasured)]
             : [Outcome("RUNNING", "no mistakes so far", .unmeasured)]
