@@ -43,8 +43,7 @@ struct HistoryFile: ~Copyable {
         + "line."
 
     private static func unreadable(_ path: String, _ failure: SystemFailure) -> InputFailure {
-        InputFailure(
-            "'\(path)' cannot be read: \(failure): \(advice)")
+        InputFailure("'\(path)' cannot be read: \(failure): \(advice)")
     }
 
     private mutating func nextLine() throws(InputFailure) -> LineReader.Line? {
@@ -87,7 +86,6 @@ struct HistoryFile: ~Copyable {
     }
 
     private func failure(_ error: HistoryError) -> InputFailure {
-        InputFailure(
-            "'\(path)', \(error): \(Self.advice)")
+        InputFailure("'\(path)', \(error): \(Self.advice)")
     }
 }

@@ -131,11 +131,10 @@ struct JudgeCommand: ParsableCommand {
                 while let history = try file.next() {
                     var options = WorkloadOptions()
                     apply(models ?? ConsistencyModel.ladder, to: &options)
-                    let verdict = RecordedVerdict(
-                        history, workload: try workload(of: history, in: file.path),
-                        options: options)
-                    try StandardOutput.writeData(verdict.json.description)
-                    worst = min(worst, verdict.validity)
+                    let workload = try workload(of: history, in: file.path)
+                    let line = JudgedHistory(history, workload: workload, options: options).line
+                    try StandardOutput.writeData(line.json.description)
+                    worst = min(worst, line.validity)
                 }
             } else {
                 let path = file.path
@@ -146,11 +145,7 @@ struct JudgeCommand: ParsableCommand {
             StandardError.writeLine("Error: \(failure)".visible)
             throw TestCommand.wrongUsage
         }
-        switch worst {
-        case .valid: break
-        case .invalid: throw ExitCode.invalidRun
-        case .unknown: throw ExitCode(2)
-        }
+        if worst != .valid { throw ExitCode(worst.exitStatus) }
     }
 
     /// Judges a run of `gossip-lab test` by its log. Returns the exit status of that test; nil if
@@ -190,15 +185,15 @@ struct JudgeCommand: ParsableCommand {
         let recorded = try models == nil ? recordedModels(in: path) : nil
         var options = WorkloadOptions()
         apply(models ?? recorded, to: &options)
-        let judged = JudgedHistory(
-            history, workload: workload, options: options,
-            source: models != nil ? nil : recorded == nil ? "the default" : RecordedCommand.file)
-        guard let explain else {
-            try format.write(judged.text, judged.json)
-            return judged.verdict.validity
+        let judged = JudgedHistory(history, workload: workload, options: options)
+        if let explain {
+            guard let life = judged.life(of: explain) else { throw unused(explain) }
+            try StandardOutput.writeLine(life)
+        } else {
+            let source =
+                models != nil ? nil : recorded == nil ? "the default" : RecordedCommand.file
+            try format.write(judged.text(source: source), judged.json)
         }
-        guard let life = judged.life(of: explain) else { throw unused(explain) }
-        try StandardOutput.writeLine(life)
         return judged.verdict.validity
     }
 

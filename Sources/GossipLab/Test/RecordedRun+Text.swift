@@ -27,10 +27,7 @@ extension RecordedRun {
     ///
     /// `path` is that of the log.
     func text(log path: String) -> String {
-        let verdict = verdict
-        return ResultText(
-            run: self, verdict: verdict, judgement: self.judgement, path: path
-        ).text
+        ResultText(run: self, verdict: verdict, judgement: judgement, path: path).text
     }
 }
 
@@ -43,19 +40,12 @@ private struct ResultText {
 
     var text: String {
         var facts = challengeFacts
-        if run.measurements.traffic.serverSendCount + run.forwardCount > 0 {
-            facts.append(messagesFact)
-        }
-        if !verdict.findings.stableLatencies.isEmpty { facts.append(latencyFact) }
-        facts.append(operationsFact)
-        if let faultsFact { facts.append(faultsFact) }
-        if let outagesFact { facts.append(outagesFact) }
+        facts += [messagesFact, latencyFact, operationsFact, faultsFact, outagesFact].compactMap(
+            \.self)
         facts += notes.map { Fact("note", $0) }
         if let value = verdict.findings.firstLost {
-            facts.append(
-                Fact(
-                    "explain",
-                    "gossip-lab explain \(value) --trace \(path) tells where it got stuck"))
+            let command = "gossip-lab explain \(value) --trace \(path)"
+            facts.append(Fact("explain", "\(command) tells where it got stuck"))
         }
         if let key = firstKey {
             let command = "gossip-lab explain \(key) --trace \(path)"
@@ -73,12 +63,8 @@ private struct ResultText {
         if let obstacle = run.obstacleToJumps {
             facts.append(Fact("real time", "because \(obstacle)"))
         }
-        facts.append(nodesFact)
-        facts.append(Fact("seed", "\(run.plan.scenario.seed)"))
-        facts.append(Fact("log", path))
-        let lines = facts.flatMap { fact in
-            fact.name == "note" ? fact.lines() : [fact.line]
-        }
+        facts += [nodesFact, Fact("seed", "\(run.plan.scenario.seed)"), Fact("log", path)]
+        let lines = facts.flatMap { $0.name == "note" ? $0.lines() : [$0.line] }
         return (headline + story + otherMistakes + lines).joined(separator: "\n")
     }
 
@@ -90,8 +76,7 @@ private struct ResultText {
             return first
         }
         // The costs of a valid run are no reason for its verdict.
-        let finding =
-            isInReason(cause) ? [] : Fact("", cause.brief).lines(columns: columns)
+        let finding = isInReason(cause) ? [] : Fact("", cause.brief).lines(columns: columns)
         let result = judgement.result.map { Fact("result", $0).lines(columns: columns) } ?? []
         return first + finding + details(of: cause) + result
     }
@@ -125,13 +110,11 @@ private struct ResultText {
 
     /// The shortest story that proves the first fault, the cure, and all faults by their names.
     private var story: [String] {
-        let story = judgement.story.map { $0.lines + $0.remedy.wrappedLines } ?? []
+        let story = judgement.story.map { $0.lines + $0.remedy.wrapped() } ?? []
         let isDefault = run.plan.options.consistencyModels.map(\.name) == ["strict-serializable"]
+        let source = isDefault ? "the default; --consistency-models names others" : nil
         return story
-            + FaultText(
-                findings: verdict.findings, workload: run.plan.workload, options: run.plan.options,
-                source: isDefault ? "the default; --consistency-models names others" : nil
-            ).lines
+            + verdict.findings.lines(in: run.plan.workload, run.plan.options, source: source)
     }
 
     /// Sentences about mistakes that do not change the verdict.
@@ -153,17 +136,18 @@ private struct ResultText {
     }
 
     private var challengeFacts: [Fact] {
-        judgement.costs.map { limits, excesses in
+        judgement.costs.map { costs in
             let reasons =
-                (judgement.isValid == true ? [] : ["the run is not valid"]) + excesses.map(\.text)
-            return Fact(
-                limits.name,
-                reasons.isEmpty ? "passed" : "not passed: \(reasons.joined(separator: "; "))")
+                (judgement.isValid == true ? [] : ["the run is not valid"])
+                + costs.excesses.map(\.text)
+            let text = reasons.isEmpty ? "passed" : "not passed: \(reasons.joined(separator: "; "))"
+            return Fact(costs.limits.name, text)
         }
     }
 
-    private var messagesFact: Fact {
+    private var messagesFact: Fact? {
         let traffic = run.measurements.traffic
+        guard traffic.serverSendCount + run.forwardCount > 0 else { return nil }
         let ratios = [
             traffic.messagesPerOperation.map { "\($0.fixed(2)) msgs/op" },
             traffic.broadcastCount > 0
@@ -174,17 +158,15 @@ private struct ResultText {
         return Fact("messages", ratios.compactMap(\.self).joined(separator: ", "))
     }
 
-    private var latencyFact: Fact {
-        Fact(
-            "stable",
-            Quantiles(sorted: verdict.findings.stableLatencies).text { "\($0)" } ?? "nothing")
+    private var latencyFact: Fact? {
+        let latencies = verdict.findings.stableLatencies
+        if latencies.isEmpty { return nil }
+        return Fact("stable", Quantiles(sorted: latencies).text { "\($0)" } ?? "nothing")
     }
 
     private var operationsFact: Fact {
         let texts = verdict.counts.map { type, counts in
-            let parts = [
-                (counts.ok, "ok"), (counts.failed, "failed"), (counts.unclear, "unknown"),
-            ]
+            let parts = [(counts.ok, "ok"), (counts.failed, "failed"), (counts.unclear, "unknown")]
             return "\(type): "
                 + parts.filter { $0.0 > 0 }.map { "\($0.0) \($0.1)" }.joined(separator: ", ")
         }
@@ -210,10 +192,32 @@ private struct ResultText {
                 let sum = counts.reduce(0) { $0 + $1.value }
                 return ["\(counts.count) nodes were \(verb) \(sum) times in all"]
             }
-            return counts.map { node, count in
-                return "\(run.plan.names[node.index]) was \(verb) \(count.times)"
-            }
+            return counts.map { "\(run.plan.names[$0.index]) was \(verb) \($1.times)" }
         }
         return texts.isEmpty ? nil : Fact("outages", texts.joined(separator: ", "))
+    }
+}
+
+extension Findings {
+    /// Returns the rest of a verdict, after the story of the first fault: all faults by their
+    /// names, and the rules by which they count. `source` is the origin of the consistency models,
+    /// such as `the default`; nil for the command line.
+    func lines(in workload: any JudgedWorkload, _ options: WorkloadOptions, source: String?)
+        -> [String]
+    {
+        // Faults for which Maelstrom has no name are called after the workload.
+        let named = anomalies.filter { $0.type != workload.name }
+        var facts = [("found", true), ("allowed", false)].map { title, isForbidden in
+            let texts = named.filter { $0.isForbidden == isForbidden }.map {
+                "\($0.type) (\($0.count))"
+            }
+            return Fact(title, texts.joined(separator: ", "))
+        }
+        if workload.options.contains(.consistencyModels) {
+            let models = options.consistencyModels.map(\.name).joined(separator: ", ")
+            let order = options.keyOrder == .ofTransactions ? "" : ", \(options.keyOrder) keys"
+            facts.append(Fact("judged by", models + (source.map { " (\($0))" } ?? "") + order))
+        }
+        return facts.filter { !$0.text.isEmpty }.flatMap { $0.lines() }
     }
 }

@@ -10,6 +10,9 @@ public enum Validity: Comparable, Sendable {
     /// The verdict in capitals, such as `VALID`.
     public var word: String { "\(self)".uppercased() }
 
+    /// The exit status that Maelstrom has with this verdict.
+    public var exitStatus: Int32 { self == .valid ? 0 : self == .invalid ? 1 : 2 }
+
     /// The verdict in Maelstrom's results.
     public var json: JSONValue {
         switch self {

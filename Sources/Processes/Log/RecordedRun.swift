@@ -129,14 +129,7 @@ public struct RecordedRun: Sendable {
     public var isJudged: Bool { failure == nil && ends.isEmpty && !isPartial }
 
     /// The exit status that Maelstrom would have.
-    public var exitStatus: Int32 {
-        guard isJudged else { return 255 }
-        return switch verdict.validity {
-        case .valid: 0
-        case .invalid: 1
-        case .unknown: 2
-        }
-    }
+    public var exitStatus: Int32 { isJudged ? verdict.validity.exitStatus : 255 }
 
     // MARK: Causes
 
