@@ -16,9 +16,7 @@ struct ShrinkingTests {
 
     /// Returns the smallest scenario for which `fails` returns true.
     private func smallest(_ scenario: Scenario, _ fails: (Scenario) -> Bool) -> Scenario {
-        var shrinking = Shrinking(scenario)
-        shrinking.run(while: { true }, firstFailing: { $0.first(where: fails) })
-        return shrinking.smallest
+        scenario.shrunk(while: { true }, firstFailing: { $0.first(where: fails) })
     }
 
     @Test func `what is not needed for the failure goes`() {
@@ -50,17 +48,17 @@ struct ShrinkingTests {
         var scenario = Self.large
         scenario.nemesis.families = [.partition]
         scenario.workload.rate = 10
-        let smallest = try #require(SimulatedShrinking(scenario).smallest { true })
+        let smallest = try #require(scenario.smallestFailing { true })
         #expect(!Experiment(smallest).run().isValid)
         #expect(smallest.nodeCount <= 3)
         #expect(smallest.nemesis.families.isEmpty && smallest.faults.count == 1)
-        #expect(SimulatedShrinking(smallest).smallest { false } == nil)
+        #expect(smallest.smallestFailing { false } == nil)
     }
 
     @Test func `a run that repairs itself has nothing to shorten`() {
         var scenario = Scenario()
         scenario.nodeCount = 3
         scenario.workload.timeLimit = .seconds(1)
-        #expect(SimulatedShrinking(scenario).smallest { true } == nil)
+        #expect(scenario.smallestFailing { true } == nil)
     }
 }

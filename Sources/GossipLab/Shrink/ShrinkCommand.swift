@@ -53,9 +53,7 @@ struct ShrinkCommand: ParsableCommand {
         try InputFailure.report {
             let line = ProgressLine()
             defer { line.clear() }
-            guard let log else {
-                return try shrinkSimulation(line) { line.goesOn { "looking for a shorter run" } }
-            }
+            guard let log else { return try shrinkSimulation(line) }
             let shrinking = try shrinking(log, line)
             let shortest = try shrinking.shortest {
                 line.goesOn { "looking for a shorter run: \(shrinking.runCount) runs so far" }
@@ -70,8 +68,8 @@ struct ShrinkCommand: ParsableCommand {
                 try StandardOutput.writeLine("none         of ten new runs failed in the same way")
                 throw ExitCode.invalidRun
             }
-            try StandardOutput.writeLine(ShortestRunText(shortest).text)
-            try StandardOutput.writeLine(Fact("log", shortest.path).line)
+            try StandardOutput.writeLine(shortest.text)
+            try StandardOutput.writeLine(Fact("log", shortest.path ?? "").line)
             if ProgressLine.isInterrupted { throw ExitCode.interrupted }
         }
     }
@@ -102,12 +100,15 @@ struct ShrinkCommand: ParsableCommand {
         return shrinking
     }
 
-    private func shrinkSimulation(
-        _ line: ProgressLine, _ goesOn: @escaping @Sendable () -> Bool
-    ) throws {
-        let smallest = try SimulatedShrinking(options.scenario()).smallest(while: goesOn)
+    private func shrinkSimulation(_ line: ProgressLine) throws {
+        let smallest = try options.scenario().smallestFailing {
+            line.goesOn { "looking for a shorter run" }
+        }
         line.clear()
-        if let smallest { return try StandardOutput.writeLine(ShortestRunText(smallest).text) }
+        if let smallest {
+            return try StandardOutput.writeLine(
+                ShortestRun(smallest, command: smallest.command).text)
+        }
         if ProgressLine.isInterrupted { throw ExitCode.interrupted }
         try StandardOutput.writeLine("valid        in all runs: there is nothing to shorten")
         throw ExitCode.invalidRun

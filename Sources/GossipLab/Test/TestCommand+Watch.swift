@@ -13,45 +13,42 @@ extension TestCommand {
     /// first, then the seeds that have failed, and the whole test once these are valid.
     func keepWatch() throws {
         let plan = try plan
-        var program = WatchedProgram(path: plan.program, arguments: plan.arguments)
+        let program = WatchedProgram(path: plan.program, arguments: plan.arguments)
         var failures: [Failure] = []
-        var shortest: RealShrinking.Shortest?
+        var shortest: ShortestRun?
         while true {
-            let former = shortest
-            shortest = try former.flatMap(repeated)
+            shortest = try shortest.flatMap(repeated)
             if shortest == nil && !failures.isEmpty { failures = try runAgain(failures) }
             if shortest == nil && failures.isEmpty { failures = try runRound().failures }
-            // A search that was stopped goes on with what it has found.
-            let path = shortest.map { $0.isSure ? nil : $0.path } ?? failures.first?.path
-            let search = path.map { ShortestRunSearch(likeRunIn: $0, storingIn: "\(store)/shrink") }
             StandardError.writeLine("Waiting for a change of the program. Ctrl-C ends.")
-            var isTold = false
-            let name = try program.nextChange {
-                if !isTold, let found = search?.result {
-                    isTold = true
-                    try StandardOutput.writeLine(ShortestRunText(found).text)
-                }
-                return !ProgressLine.isInterrupted
+            let isWanted = { @Sendable in !ProgressLine.isInterrupted && !program.hasChanged }
+            // A search that was stopped goes on with what it has found. Without a log that can be
+            // read, there is nothing to shorten.
+            if let path = shortest.map({ $0.isSure ? nil : $0.path }) ?? failures.first?.path,
+                let search = try? RealShrinking(
+                    likeRunIn: path, storingIn: "\(store)/shrink", givesWay: true, while: isWanted),
+                let found = try? search.shortest(while: isWanted)
+            {
+                shortest = found
+                if isWanted() { try StandardOutput.writeLine(found.text) }
             }
-            shortest = search?.stop() ?? shortest
+            let name = program.nextChange { !ProgressLine.isInterrupted }
             guard let name else { throw ExitCode.interrupted }
             try StandardOutput.writeLine("\n\(name) has changed.")
         }
     }
 
     /// Repeats the shortest run that has failed. Returns the new run if it fails still.
-    private func repeated(_ run: RealShrinking.Shortest) throws -> RealShrinking.Shortest? {
+    private func repeated(_ run: ShortestRun) throws -> ShortestRun? {
         let line = ProgressLine()
-        let new = try run.repeated(storingIn: store) {
+        let new = try run.repeated(plan, storingIn: store) {
             line.goesOn { "the shortest run that failed before" }
         }
         line.clear()
         if ProgressLine.isInterrupted { return run }
-        let text = new.map { "fails still: \($0.record.failureKinds.first ?? "")" } ?? "valid now"
+        let text = new.map { "fails still: \($0.failure)" } ?? "valid now"
         try StandardOutput.writeLine(Fact("shortest run", text).line)
-        for fact in new.map({ ShortestRunText($0).conclusion }) ?? [] {
-            for line in fact.lines() { try StandardOutput.writeLine(line) }
-        }
+        for line in new?.conclusion ?? [] { try StandardOutput.writeLine(line) }
         return new
     }
 

@@ -72,17 +72,18 @@ final class BackgroundShrinking: Sendable {
         like path: String, storingIn store: String, _ board: Board
     ) -> Outcome {
         do {
-            guard let record = try RecordedRun(logIn: path, while: { board.isWanted }),
-                let search = RealShrinking(record, storingIn: store)
+            guard
+                let search = try RealShrinking(
+                    likeRunIn: path, storingIn: store, while: { board.isWanted })
             else { return .nothing("the log in \(path) does not name its program") }
             board.entries.withLock { $0.nodes = search }
             let shortest = try search.shortest { board.isWanted }
             if let obstacle = search.obstacle { return .nothing(obstacle) }
-            guard let shortest else {
+            guard var shortest, let path = shortest.path else {
                 return .nothing("no new run failed in the same way, so there is none to show")
             }
-            return .found(
-                ClusterRun(try RealRun(recordedIn: shortest.path)), ShortestRun(shortest))
+            shortest.command = ClusterRun.command(["test"] + shortest.arguments)
+            return .found(ClusterRun(try RealRun(recordedIn: path)), shortest)
         } catch {
             return .nothing("the search failed: \(error)")
         }
@@ -92,13 +93,26 @@ final class BackgroundShrinking: Sendable {
 
     private static func shortest(like scenario: Scenario, _ board: Board) -> Outcome {
         let start = ContinuousClock.now
-        let smallest = SimulatedShrinking(scenario).smallest {
+        let smallest = scenario.smallestFailing {
             board.isWanted && ContinuousClock.now - start < patience
         }
         guard let smallest else {
             return .nothing(
                 "no run loses values without the faults that you made, so there is none to show")
         }
-        return .found(ClusterRun(smallest), ShortestRun(smallest))
+        return .found(ClusterRun(smallest), simulated(smallest))
+    }
+
+    /// Returns a simulated run with the cure and the command of the dashboard.
+    static func simulated(_ scenario: Scenario) -> ShortestRun {
+        // Without a preset, options change the dashboard's usual scenario.
+        let arguments =
+            Session(scenario: scenario, entries: []).arguments
+            ?? ["--preset", "maelstrom-grid"] + scenario.arguments
+        var run = ShortestRun(scenario, command: ClusterRun.command(arguments))
+        if scenario.broadcastProtocol.antiEntropy == nil {
+            run.advice = "Repair brings such values later: turn it on in the menu."
+        }
+        return run
     }
 }

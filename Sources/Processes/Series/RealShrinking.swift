@@ -8,53 +8,6 @@ import Workloads
 /// The search for the shortest run of real nodes that still fails in the same way as a recorded
 /// one.
 package struct RealShrinking: Sendable {
-    /// The shortest run that was found.
-    package struct Shortest: Sendable {
-        package let record: RecordedRun
-        package let story: RunStory
-        /// The folder of the run.
-        package let path: String
-        /// The words of the command that repeats the run.
-        package let command: [String]
-        /// The number of runs with the same options and seed, and of those that failed in the same
-        /// way.
-        package internal(set) var runCount: Int
-        package internal(set) var failureCount: Int
-        /// False if nothing shorter failed.
-        package internal(set) var isShorter: Bool
-
-        /// True if the run fails whenever it is repeated, as far as is known.
-        package var isSure: Bool { runCount > 1 && failureCount == runCount }
-
-        /// Reads the first of the failed runs among `count` with the same options and seed; nil if
-        /// none has failed.
-        init?(
-            _ failed: [RealRuns.Outcome], of count: Int, shorterThan plan: TestPlan
-        ) throws {
-            guard let shown = failed.first else { return nil }
-            var log = try LineReader(path: RunStore.log(in: shown.path))
-            var lines: [JSONValue] = []
-            while let line = try log.next()?.json { lines.append(line) }
-            let (record, steps, ends) = try RunStory.read(lines)
-            let lost = record.verdict.findings.firstLost
-            story = RunStory(
-                steps, about: lost.flatMap { $0 >= 0 ? ValueID($0) : nil },
-                names: record.plan.addresses, ends: ends, mistake: record.likelyCause,
-                skipsReads: record.plan.workload.hasRepeatableReads)
-            (self.record, path, command) = (record, shown.path, record.plan.commandLine)
-            (runCount, failureCount) = (count, failed.count)
-            isShorter = record.plan.isShorter(than: plan)
-        }
-
-        /// The share of runs that fail, in words.
-        package var share: String {
-            let share =
-                runCount == 1
-                ? "has failed once" : "fails in \(failureCount) of \(runCount) runs"
-            return isShorter ? share : "nothing shorter failed; \(share)"
-        }
-    }
-
     /// Returns the number of seeds with which smaller scenarios are tried: more if a run is short.
     private static func seedCount(for scenario: Scenario) -> Int {
         let length = (scenario.workload.timeLimit ?? .zero) + scenario.recovery
@@ -95,23 +48,21 @@ package struct RealShrinking: Sendable {
 
     /// Returns the shortest run; nil if no new run failed. If the search is stopped, it returns the
     /// shortest one so far.
-    package func shortest(while isWanted: @escaping @Sendable () -> Bool) throws -> Shortest? {
+    package func shortest(while isWanted: @escaping @Sendable () -> Bool) throws -> ShortestRun? {
         let start = ContinuousClock.now
-        var quick = plan.scenario
-        quick.recovery = min(quick.recovery, Self.quickRecovery)
-        var shrinking = Shrinking(quick)
+        var smallest = plan.scenario
+        smallest.recovery = min(smallest.recovery, Self.quickRecovery)
         var latest: RealRuns.Outcome?
         let isInTime = { ContinuousClock.now - start < Self.patience && isWanted() }
         // Failures that are rare need more seeds.
-        for round in 0..<Self.mostRounds where isInTime() && (round == 0 || isLong(shrinking)) {
-            shrinking.run(while: isInTime) { scenarios in
+        for round in 0..<Self.mostRounds where isInTime() && (round == 0 || isLong(smallest)) {
+            smallest = smallest.shrunk(while: isInTime) { scenarios in
                 let found = firstFailing(of: scenarios, round: round, while: isWanted)
                 latest = found?.outcome ?? latest
                 return found?.scenario
             }
         }
         // A node that repairs slowly needs the whole time.
-        var smallest = shrinking.smallest
         smallest.recovery = plan.scenario.recovery
         let seed = smallest.seed
         var outcomes: [RealRuns.Outcome] = []
@@ -129,21 +80,18 @@ package struct RealShrinking: Sendable {
             outcomes = finalRuns(of: plan.scenario, while: isWanted)
         }
         if !outcomes.contains(where: isSame) { outcomes = [latest].compactMap(\.self) }
-        return try shortest(outcomes)
+        guard var run = try ShortestRun(outcomes.filter(isSame), of: outcomes.count) else {
+            return nil
+        }
+        run.isShorter = run.scenario.isShorter(than: plan.scenario)
+        return run
     }
 
     private static let mostRounds: UInt64 = 4
 
-    /// True if a person needs long to read the shortest run so far.
-    private func isLong(_ shrinking: Shrinking) -> Bool {
-        let workload = shrinking.smallest.workload
-        return workload.rate * (workload.timeLimit ?? .zero).inSeconds > 6
-    }
-
-    /// Reads the first run that failed in the same way.
-    private func shortest(_ outcomes: [RealRuns.Outcome]) throws -> Shortest? {
-        let failed = outcomes.filter(isSame)
-        return try Shortest(failed, of: outcomes.count, shorterThan: plan)
+    /// True if a person needs long to read such a run.
+    private func isLong(_ scenario: Scenario) -> Bool {
+        scenario.workload.rate * (scenario.workload.timeLimit ?? .zero).inSeconds > 6
     }
 
     private func isSame(_ outcome: RealRuns.Outcome?) -> Bool {
@@ -204,11 +152,27 @@ package struct RealShrinking: Sendable {
     }
 }
 
-extension TestPlan {
-    fileprivate func isShorter(than other: TestPlan) -> Bool {
-        let (own, former) = (scenario, other.scenario)
-        return names.count < other.names.count || own.workload.rate < former.workload.rate
-            || own.workload.timeLimit != former.workload.timeLimit || own.faults != former.faults
-            || own.nemesis != former.nemesis || own.network != former.network
+extension RealShrinking {
+    /// Creates the search for a run like the one in the folder `path`. Also returns nil if
+    /// `isWanted` returns false before its log is read.
+    package init?(
+        likeRunIn path: String, storingIn store: String, givesWay: Bool = false,
+        while isWanted: () -> Bool
+    ) throws {
+        var lines = try LineReader(path: RunStore.log(in: path))
+        var reader = try RecordedRun.Reader(try lines.next()?.json ?? .null)
+        while let line = try lines.next()?.json {
+            guard isWanted() else { return nil }
+            _ = try reader.read(line)
+        }
+        self.init(reader.record, storingIn: store, givesWay: givesWay)
+    }
+}
+
+extension Scenario {
+    fileprivate func isShorter(than other: Scenario) -> Bool {
+        nodeCount < other.nodeCount || workload.rate < other.workload.rate
+            || workload.timeLimit != other.workload.timeLimit || faults != other.faults
+            || nemesis != other.nemesis || network != other.network
     }
 }

@@ -1,6 +1,6 @@
-package import Engine
+import Engine
 import Histories
-package import Maelstrom
+import Maelstrom
 import Settings
 import Workloads
 
@@ -8,16 +8,12 @@ import Workloads
 ///
 /// With a value, it tells how that value spread. Otherwise, it tells who asked what, with the
 /// answers.
-package struct RunStory: Sendable {
+struct RunStory: Sendable {
     /// An event of the run.
-    package struct Step: Sendable {
+    struct Step: Sendable {
         let entry: RecordedTrace.Entry
         /// The message of the client or the node; nil in simulated runs, and for most events.
-        let body: JSONObject?
-
-        package init(_ entry: RecordedTrace.Entry, body: JSONObject? = nil) {
-            (self.entry, self.body) = (entry, body)
-        }
+        var body: JSONObject?
     }
 
     /// The most lines; of more, some in the middle are left out.
@@ -42,18 +38,15 @@ package struct RunStory: Sendable {
     private var focus: (start: Instant, end: Instant)?
 
     /// Creates the story of a run. `names` are those of all nodes and services, and `mistake` is
-    /// the one that explains the result. If `skipsReads`, it leaves out reads before the last
-    /// ones, with the messages because of them.
-    package init(
+    /// the one that explains the result.
+    private init(
         _ steps: [Step], about value: ValueID?, names: [String], ends: [StoryLine] = [],
-        mistake: Mistake? = nil, skipsReads: Bool = false
+        mistake: Mistake? = nil
     ) {
-        self.ends = value == nil ? ends : ends.filter { !$0.isForward }
-        self.steps = skipsReads ? Self.withoutEarlyReads(steps) : steps
-        (self.value, self.names) = (value, names)
+        (self.steps, self.value, self.names, self.ends) = (steps, value, names, ends)
         /// The open requests between nodes, by the sender and the number that it gave them.
         var requests: [[Int]: Int] = [:]
-        for step in self.steps {
+        for step in steps {
             switch step.entry.event {
             case .dropped(let message, let reason): losses[message.number] = reason
             case .sent(let message):
@@ -73,7 +66,7 @@ package struct RunStory: Sendable {
             }
         }
         if let mistake {
-            let requests = self.steps.filter { step in
+            let requests = steps.filter { step in
                 guard case .invoked(let operation) = step.entry.event else { return false }
                 return name(operation.node) == mistake.node && step.entry.instant <= mistake.at
             }
@@ -82,40 +75,37 @@ package struct RunStory: Sendable {
     }
 
     /// Creates the story of a simulated run of `scenario`, about `value` that got lost.
-    package init(of scenario: Scenario, about value: ValueID?) {
+    init(of scenario: Scenario, about value: ValueID?) {
         var (run, steps) = (TracedRun(scenario), [Step]())
-        while let next = run.next() { steps += next.map { Step($0) } }
+        while let next = run.next() { steps += next.map { Step(entry: $0) } }
         self.init(steps, about: value, names: (0..<scenario.nodeCount).map { "n\($0)" })
     }
 
-    /// Reads the steps of a run, and its record, from the lines of its log.
-    static func read(
-        _ lines: [JSONValue]
-    ) throws -> (record: RecordedRun, steps: [Step], ends: [StoryLine]) {
+    /// Reads the story of a run of real nodes, and its record, from the lines of its log.
+    static func read(_ lines: [JSONValue]) throws -> (record: RecordedRun, story: RunStory) {
         var reader = try RecordedRun.Reader(lines.first ?? .null)
-        var ends: [StoryLine] = []
-        let steps = try lines.dropFirst().compactMap { line -> Step? in
-            let news = try reader.read(line)
-            if case .mistake(let mistake)? = news, mistake.kind == .ended {
+        var (steps, ends, forwards) = ([Step](), [StoryLine](), [StoryLine]())
+        for line in lines.dropFirst() {
+            switch try reader.read(line) {
+            case .event(let entry, _, let message)?:
+                steps.append(
+                    Step(entry: entry, body: message?.reply ?? line.value(at: "body")?.object))
+            case .mistake(let mistake)? where mistake.kind == .ended:
                 ends.append(StoryLine(mistake.at, mistake.clause))
+            case .forwarded(let message)? where message.body.type != "read":
+                let words =
+                    "\(message.node) passes it on to \(message.receiver): \(message.body.words)"
+                forwards.append(StoryLine(message.at, words))
+            default: break
             }
-            if case .forwarded(let message)? = news, message.body["type"] != "read" {
-                var line = StoryLine(
-                    message.at,
-                    "\(message.node) passes it on to \(message.receiver): \(message.body.words)")
-                line.isForward = true
-                ends.append(line)
-            }
-            guard case .event(let entry, _, let message)? = news else { return nil }
-            let body: JSONObject? =
-                switch message {
-                case .request(let body, _)?: body
-                case let message?: message.reply
-                case nil: if case .object(let body)? = line.value(at: "body") { body } else { nil }
-                }
-            return Step(entry, body: body)
         }
-        return (reader.record, steps, ends)
+        let record = reader.record
+        let lost = record.verdict.findings.firstLost.flatMap { $0 >= 0 ? ValueID($0) : nil }
+        let story = RunStory(
+            record.plan.workload.hasRepeatableReads ? withoutEarlyReads(steps) : steps, about: lost,
+            names: record.plan.addresses, ends: lost == nil ? forwards + ends : ends,
+            mistake: record.likelyCause)
+        return (record, story)
     }
 
     /// Returns the steps without reads before the last ones, and without messages of nodes that do
@@ -143,14 +133,14 @@ package struct RunStory: Sendable {
     }
 
     /// The number of requests before the last reads.
-    package var requestCount: Int {
+    var requestCount: Int {
         steps.prefix { $0.entry.event != .entered(.recovering) }.count {
             if case .invoked = $0.entry.event { true } else { false }
         }
     }
 
     /// The whole story.
-    package var lines: [StoryLine] { allLines + end }
+    var lines: [StoryLine] { allLines + end }
 
     private var allLines: [StoryLine] {
         var lines: [StoryLine] = []
@@ -175,7 +165,7 @@ package struct RunStory: Sendable {
 
     /// The story in few lines. If there are many, the last reads are left out, and then what is far
     /// from the mistake or, if that is not known, the middle.
-    package var briefLines: [StoryLine] {
+    var briefLines: [StoryLine] {
         if isBrief { return lines }
         let all = allLines
         let stop = all.firstIndex { $0.words == Self.stop } ?? all.count - 1
@@ -194,7 +184,7 @@ package struct RunStory: Sendable {
     }
 
     /// True if `briefLines` is the whole story.
-    package var isBrief: Bool { lines.count <= Self.mostLines }
+    var isBrief: Bool { lines.count <= Self.mostLines }
 
     /// The nodes that lack the value at the end, in a line; empty if there is none.
     private var end: [StoryLine] {
@@ -210,12 +200,9 @@ package struct RunStory: Sendable {
         let others = (0..<nodeCount).map(NodeID.init).filter { !holders.contains($0) }
         if others.isEmpty { return [] }
         let verb = others.count == 1 ? "lacks" : "lack"
-        let list = others.map(name).joined(separator: " ")
-        return [
-            StoryLine(
-                "at the end",
-                "\(others.count > 5 ? "\(others.count) nodes" : list) \(verb) \(value)")
-        ]
+        let list =
+            others.count > 5 ? "\(others.count) nodes" : others.map(name).joined(separator: " ")
+        return [StoryLine("at the end", "\(list) \(verb) \(value)")]
     }
 
     private func line(about step: Step) -> StoryLine? {
@@ -239,11 +226,8 @@ package struct RunStory: Sendable {
         case .sent(let message): return line(about: message, step.body, at: instant)
         case .cut(let links): return StoryLine(instant, text(of: links))
         case .impaired(let faults):
-            let text =
-                faults.isEmpty
-                ? "all links are quick and safe again"
-                : faults.map(\.words).joined(separator: ", ")
-            return StoryLine(instant, text)
+            if faults.isEmpty { return StoryLine(instant, "all links are quick and safe again") }
+            return StoryLine(instant, faults.map(\.words).joined(separator: ", "))
         case .nodes(let nodes, let change):
             let names = nodes.map(name).joined(separator: " ")
             return StoryLine(instant, "\(names) \(change.verb)")
@@ -252,9 +236,7 @@ package struct RunStory: Sendable {
         }
     }
 
-    private func line(about message: Message, _ body: JSONObject?, at instant: Instant)
-        -> StoryLine?
-    {
+    private func line(about message: Message, _ body: JSONObject?, at time: Instant) -> StoryLine? {
         let (source, destination) = (name(message.source), name(message.destination))
         let loss =
             switch losses[message.number] {
@@ -265,12 +247,12 @@ package struct RunStory: Sendable {
             }
         if let value {
             guard message.content.carries(value) else { return nil }
-            return StoryLine(instant, "\(source) sends \(value) to \(destination)", end: loss)
+            return StoryLine(time, "\(source) sends \(value) to \(destination)", end: loss)
         }
         guard !answering.contains(message.number) else { return nil }
         let request = body?.words ?? "a message"
         let answer = answers[message.number].map { " → \($0.answerWords)" } ?? ""
-        return StoryLine(instant, "\(source) asks \(destination): \(request)\(answer)", end: loss)
+        return StoryLine(time, "\(source) asks \(destination): \(request)\(answer)", end: loss)
     }
 
     private func text(of links: BlockedLinks) -> String {

@@ -2,7 +2,7 @@ package import Engine
 
 /// A way to make a scenario smaller. To find the smallest one that still fails, all ways are tried
 /// again and again.
-package enum Reduction: CaseIterable, Sendable {
+private enum Reduction: CaseIterable, Sendable {
     /// Fewer faults, or a single simple one in place of random ones.
     case faults
     /// Less time for clients.
@@ -16,7 +16,7 @@ package enum Reduction: CaseIterable, Sendable {
     case faultLength
 
     /// Returns the smaller versions of `scenario`, the smallest first.
-    package func candidates(from scenario: Scenario) -> [Scenario] {
+    func candidates(from scenario: Scenario) -> [Scenario] {
         guard let timeLimit = scenario.workload.timeLimit else { return [] }
         let smaller: [Scenario]
         switch self {
@@ -150,30 +150,37 @@ extension Scenario {
 }
 
 /// The search for the smallest scenario that still fails.
-package struct Shrinking: Sendable {
-    /// The smallest scenario so far that fails, with the seed that shows it.
-    package private(set) var smallest: Scenario
-
-    /// Begins with a scenario that fails.
-    package init(_ scenario: Scenario) { smallest = scenario }
-
-    /// Makes the scenario smaller until nothing smaller fails. `firstFailing` runs several
-    /// scenarios, and returns the first that fails, with the seed that shows it, or nil if none
-    /// does. The search ends when `isWanted` returns false.
-    package mutating func run(
-        while isWanted: () -> Bool, firstFailing: ([Scenario]) -> Scenario?
-    ) {
-        var isSmaller = true
+extension Scenario {
+    /// Makes a scenario that fails smaller until nothing smaller does, or `isWanted` returns false.
+    ///
+    /// `firstFailing` runs several scenarios, and returns the first that fails, with the seed that
+    /// shows it, or nil if none does.
+    package func shrunk(while isWanted: () -> Bool, firstFailing: ([Scenario]) -> Scenario?)
+        -> Scenario
+    {
+        var (smallest, isSmaller) = (self, true)
         while isSmaller {
             isSmaller = false
-            for reduction in Reduction.allCases {
-                guard isWanted() else { return }
+            for reduction in Reduction.allCases where isWanted() {
                 let candidates = reduction.candidates(from: smallest)
-                if candidates.isEmpty { continue }
-                guard let failing = firstFailing(candidates) else { continue }
-                smallest = failing
-                isSmaller = true
+                guard !candidates.isEmpty, let failing = firstFailing(candidates) else { continue }
+                (smallest, isSmaller) = (failing, true)
             }
         }
+        return smallest
+    }
+
+    /// Returns the smallest scenario like this one in which simulated nodes lose a value with one
+    /// of ten seeds; nil if none does, or if `isWanted` returned false before one was found. It is
+    /// called on several threads. The scenario must have a time limit.
+    package func smallestFailing(while isWanted: @escaping @Sendable () -> Bool) -> Scenario? {
+        func firstFailing(of scenarios: [Scenario]) -> Scenario? {
+            let runs = scenarios.flatMap { scenario in
+                (0..<10).map { scenario.seeded(scenario.seed &+ $0) }
+            }
+            let outcomes = RunPool(scenarios: runs).outcomes { _ in isWanted() }
+            return zip(runs, outcomes).first { !$1.isValid }?.0
+        }
+        return firstFailing(of: [self])?.shrunk(while: isWanted, firstFailing: firstFailing)
     }
 }

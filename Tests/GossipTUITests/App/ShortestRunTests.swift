@@ -181,7 +181,7 @@ import Testing
         scenario.faults = [
             ScheduledFault(.cut(links), from: .milliseconds(100), to: .milliseconds(400))
         ]
-        let words = try ShortestRun(scenario).command.shellWords().dropFirst()
+        let words = try BackgroundShrinking.simulated(scenario).command.shellWords().dropFirst()
         let options = try ScenarioOptions.parse(Array(words))
         #expect(try OpeningScenario.standard.scenario(with: options) == scenario)
     }

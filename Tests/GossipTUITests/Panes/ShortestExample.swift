@@ -1,48 +1,36 @@
 import Engine
 
 @testable import GossipTUI
+@testable import Processes
 
 extension ShortestRun {
     /// Two clients add to a counter at the same time.
     static let example = ShortestRun(
+        scenario: Scenario(), length: .milliseconds(500),
         lines: [
-            ShortestRun.Line(
-                time: "0.161 s", instant: .zero + .microseconds(161000),
-                text: "a client asks n0: add 4 → ok"),
-            ShortestRun.Line(
-                time: "0.167 s", instant: .zero + .microseconds(167000),
-                text: "n0 asks seq-kv: read \"n\" → error 20 \"key does not exist\""),
-            ShortestRun.Line(
-                time: "0.167 s", instant: .zero + .microseconds(167000),
-                text: "n0 asks seq-kv: write \"n\" 4 → ok"),
-            ShortestRun.Line(
-                time: "0.227 s", instant: .zero + .microseconds(227000),
-                text: "a client asks n1: add 4 → ok"),
-            ShortestRun.Line(
-                time: "0.229 s", instant: .zero + .microseconds(229000),
-                text: "n1 asks seq-kv: read \"n\" → error 20 \"key does not exist\""),
-            ShortestRun.Line(
-                time: "0.236 s", instant: .zero + .microseconds(236000),
-                text: "n1 asks seq-kv: write \"n\" 4 → ok"),
-            ShortestRun.Line(
-                time: "0.500 s", instant: .zero + .microseconds(500000), text: "clients stop"),
-            ShortestRun.Line(
-                time: "10.500 s", instant: .zero + .microseconds(10500000),
-                text: "a client asks n1: read → 4"),
-            ShortestRun.Line(
-                time: "10.509 s", instant: .zero + .microseconds(10509000),
-                text: "n1 asks seq-kv: read \"n\" → 4"),
+            StoryLine(.zero + .microseconds(161000), "a client asks n0: add 4 → ok"),
+            StoryLine(
+                .zero + .microseconds(167000),
+                "n0 asks seq-kv: read \"n\" → error 20 \"key does not exist\""),
+            StoryLine(.zero + .microseconds(167000), "n0 asks seq-kv: write \"n\" 4 → ok"),
+            StoryLine(.zero + .microseconds(227000), "a client asks n1: add 4 → ok"),
+            StoryLine(
+                .zero + .microseconds(229000),
+                "n1 asks seq-kv: read \"n\" → error 20 \"key does not exist\""),
+            StoryLine(.zero + .microseconds(236000), "n1 asks seq-kv: write \"n\" 4 → ok"),
+            StoryLine(.zero + .microseconds(500000), "clients stop"),
+            StoryLine(.zero + .microseconds(10500000), "a client asks n1: read → 4"),
+            StoryLine(.zero + .microseconds(10509000), "n1 asks seq-kv: read \"n\" → 4"),
 
         ],
-        share: "fails in 9 of 10 runs",
-        result: "INVALID: final reads gave 4, 4, and the sum is 8.",
-        reasons: [
+        word: "INVALID", result: "final reads gave 4, 4, and the sum is 8.",
+        evidence: [
             "n1 wrote over \"n\" in seq-kv, which n0 had changed since it was read: that change is "
                 + "lost. Change shared values with cas, and read them again if it fails."
         ],
         command: "gossip-tui test -w g-counter --node-count 2 --rate 10 --time-limit 0.5 --seed 7 "
             + "--bin ./counter.py",
-        length: .milliseconds(500))
+        path: "store/shrink", runCount: 10, failureCount: 9)
 }
 
 extension Scene {

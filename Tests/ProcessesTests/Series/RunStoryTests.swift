@@ -8,15 +8,11 @@ import Workloads
 /// Short runs, told from top to bottom.
 @Suite struct RunStoryTests {
     /// Returns the story of a log.
-    private func story(_ run: ScriptedRun, about value: Int? = nil) throws -> [String] {
+    private func story(_ run: ScriptedRun) throws -> [String] {
         let lines = try run.log.split(separator: "\n").map {
             try JSONValue(parsing: Array($0.utf8)[...])
         }
-        let (record, steps, ends) = try RunStory.read(lines)
-        return RunStory(
-            steps, about: value.map { ValueID($0) }, names: record.plan.addresses, ends: ends,
-            skipsReads: record.plan.workload.hasRepeatableReads
-        ).lines.map(\.whole)
+        return try RunStory.read(lines).story.lines.map(\.whole)
     }
 
     @Test func aCounterShowsEachRequestWithItsAnswer() throws {
@@ -42,7 +38,7 @@ import Workloads
         }
         let run = try ScriptedRun(plan, BroadcastNodes.flood)
         let lost = try #require(run.record.verdict.findings.firstLost)
-        let lines = try story(run, about: lost)
+        let lines = try story(run)
         #expect(lines[0].hasSuffix("the links n0-n1 n0-n2 are cut"))
         #expect(lines.contains { $0.contains("a client gives \(lost) to n") })
         #expect(
@@ -66,11 +62,8 @@ import Workloads
         let lines = try run.log.split(separator: "\n").map {
             try JSONValue(parsing: Array($0.utf8)[...])
         }
-        let (record, steps, ends) = try RunStory.read(lines)
+        let (record, story) = try RunStory.read(lines)
         let mistake = try #require(record.likelyCause)
-        let story = RunStory(
-            steps, about: nil, names: record.plan.addresses, ends: ends, mistake: mistake,
-            skipsReads: true)
         #expect(mistake.finding.contains("answered add"))
         #expect(mistake.evidence == [#"cas "n" from -1 to 5 → error 20 "key does not exist""#])
         #expect(story.briefLines.count <= 20)
@@ -86,7 +79,7 @@ import Workloads
                 node.exit(1)
             }
         }
-        let lines = try story(run, about: 0)
+        let lines = try story(run)
         #expect(
             lines.contains {
                 $0.contains("n0") && $0.hasSuffix("ended with KeyError: 'neighbours'")

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Processes
 
 /// The events of the shortest run, its result, the cure and the command that repeats it. The latest
 /// event is marked, and stays in sight.
@@ -75,12 +76,14 @@ struct StoryPane: Pane {
 
     /// Returns the result with its reasons and the cure, and then the command.
     private func conclusion(within columns: Int) -> [StyledText] {
-        let texts =
-            [("", Style.label), (run.result, .fail)] + run.reasons.map { ($0, .label) }
-            + [("", .label), (run.command, .faint)]
+        let reasons = run.evidence + [run.advice].compactMap(\.self)
+        let result = (run.word.map { "\($0): " } ?? "") + run.result
+        let texts: [(String, Style)] =
+            [("", .label), (result, .fail)] + reasons.map { ($0, .label) } + [
+                ("", .label), (run.command, .faint),
+            ]
         return texts.flatMap { text, style in
-            text.isEmpty
-                ? [.empty] : text.wrapped(to: columns).map { StyledText($0, style) }
+            text.isEmpty ? [.empty] : text.wrapped(to: columns).map { StyledText($0, style) }
         }
     }
 }

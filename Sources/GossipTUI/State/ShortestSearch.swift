@@ -1,29 +1,8 @@
-import Drawing
 import Engine
+import Processes
 
-/// The shortest run that fails like the user's own, in words.
-struct ShortestRun: Hashable {
-    /// An event of the run.
-    struct Line: Hashable {
-        /// The time as shown, such as `0.125 s`, or other words in its place.
-        let time: String
-        /// Nil for a line that sums up others.
-        let instant: Instant?
-        let text: String
-    }
-
-    /// The events, to be read from top to bottom.
-    let lines: [Line]
-    /// The share of such runs that fail: `fails in 9 of 10 runs`.
-    let share: String
-    let result: String
-    /// The events that prove the result, and then the cure if one is known.
-    let reasons: [String]
-    /// The command that repeats the run.
-    let command: String
-    /// The time that clients have.
-    let length: TimeSpan
-
+/// The shortest run on the screen.
+extension ShortestRun {
     /// Returns the number of lines up to `now`, in whole milliseconds as they are shown.
     func lineCount(at now: Instant) -> Int {
         let next = lines.firstIndex { line in
