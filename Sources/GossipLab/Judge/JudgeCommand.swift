@@ -43,10 +43,9 @@ struct JudgeCommand: ParsableCommand {
     var workload: String?
 
     @Option(
-        help: ArgumentHelp(
-            "The models that transactions must satisfy, with commas or spaces between them. "
-                + "(default: as the run's jepsen.log says, or else strict-serializable)",
-            valueName: "names"),
+        text: "names",
+        "The models that transactions must satisfy, with commas or spaces between them. "
+            + "(default: as the run's jepsen.log says, or else strict-serializable)",
         completion: .list(ConsistencyModel.all.map(\.name)))
     var consistencyModels: String?
 
@@ -63,13 +62,12 @@ struct JudgeCommand: ParsableCommand {
     var sequentialKeys = false
 
     @Option(
-        help: ArgumentHelp(
-            "The value of each register before the first write, in lin-kv and txn-rw-register; any "
-                + "for another one in each key of lin-kv. (default: null)", valueName: "value"))
+        text: "value",
+        "The value of each register before the first write, in lin-kv and txn-rw-register; any "
+            + "for another one in each key of lin-kv. (default: null)")
     var initialValue: String?
 
-    @Option(
-        help: ArgumentHelp("Show everything that happened to a key or value.", valueName: "key"))
+    @Option(text: "key", "Show everything that happened to a key or value.")
     var explain: String?
 
     @Option(help: ReportFormat.help)

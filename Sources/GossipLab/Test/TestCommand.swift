@@ -45,10 +45,8 @@ struct TestCommand: ParsableCommand {
     var testCount = 1
 
     @Option(
-        help: ArgumentHelp(
-            "Run the test with this many seeds, several at a time, and say how often it fails.",
-            valueName: "n"),
-        transform: { try OptionText.wholeNumber($0, in: 1...100_000) })
+        numberIn: 1...100_000,
+        "Run the test with this many seeds, several at a time, and say how often it fails.")
     var runs: Int?
 
     @Flag(help: "End with the first failure; without --runs, go on until there is one.")

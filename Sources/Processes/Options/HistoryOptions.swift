@@ -6,31 +6,24 @@ import Workloads
 /// The options of transactions and logs.
 public struct HistoryOptions: ParsableArguments {
     @Option(
-        help: ArgumentHelp(
-            "The models that transactions must satisfy, with commas or spaces between them. "
-                + "(default: strict-serializable)", valueName: "names"),
-        completion: .list(ConsistencyModel.all.map(\.name)))
+        text: "names",
+        "The models that transactions must satisfy, with commas or spaces between them. "
+            + "(default: strict-serializable)", completion: .list(ConsistencyModel.all.map(\.name)))
     var consistencyModels: String?
 
     @Option(
-        help: ArgumentHelp(
-            "The number of keys in use at a time, for transactions and logs. (default: 10)",
-            valueName: "n"),
-        transform: { try OptionText.wholeNumber($0, in: 1...10_000) })
+        numberIn: 1...10_000,
+        "The number of keys in use at a time, for transactions and logs. (default: 10)")
     var keyCount: Int?
 
     @Option(
-        help: ArgumentHelp(
-            "The largest number of reads and writes in a transaction. (default: 4)",
-            valueName: "n"),
-        transform: { try OptionText.wholeNumber($0, in: 1...1_000) })
+        numberIn: 1...1_000, "The largest number of reads and writes in a transaction. (default: 4)"
+    )
     var maxTxnLength: Int?
 
     @Option(
-        help: ArgumentHelp(
-            "The number of writes after which a new key takes the place of one. (default: 16)",
-            valueName: "n"),
-        transform: { try OptionText.wholeNumber($0, in: 1...1_000_000) })
+        numberIn: 1...1_000_000,
+        "The number of writes after which a new key takes the place of one. (default: 16)")
     var maxWritesPerKey: Int?
 
     /// Creates options of which none is given.
@@ -72,5 +65,27 @@ extension ConsistencyModel {
             }
             return model
         }
+    }
+}
+
+/// Options that may be left out. `valueName` stands for the value in the help.
+extension Option {
+    /// Creates an option with any text.
+    package init(text valueName: String, _ help: String, completion: CompletionKind? = nil)
+    where Value == String? {
+        self.init(help: ArgumentHelp(help, valueName: valueName), completion: completion)
+    }
+
+    /// Creates an option with a whole number.
+    package init(numberIn range: ClosedRange<Int>, _ help: String) where Value == Int? {
+        self.init(help: ArgumentHelp(help, valueName: "n")) {
+            try OptionText.wholeNumber($0, in: range)
+        }
+    }
+
+    /// Creates an option for the setting called `name`, with a help of its own.
+    init(setting name: String, _ valueName: String, _ help: String) where Value == GivenSetting? {
+        self.init(
+            help: ArgumentHelp(help, valueName: valueName), transform: Setting.reader(of: name))
     }
 }

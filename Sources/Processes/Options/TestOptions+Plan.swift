@@ -39,9 +39,7 @@ extension TestOptions {
         plan.availability = try requiredShare ?? (challenge?.isAvailable == true ? 1 : nil)
         plan.isForgiving = forgiving
         plan.challenge = challenge?.name
-        if let valueKeys {
-            plan.valueKeys = Set(valueKeys.listWords)
-        }
+        if let valueKeys { plan.valueKeys = Set(valueKeys.listWords) }
         guard seqKv == nil || seqKv == "correct" else {
             throw ValidationError("'--seq-kv' must be correct, or left out.")
         }
@@ -200,12 +198,7 @@ extension TestOptions {
             if availability == "total" { return 1 }
             let numbers = availability.split(separator: "/", omittingEmptySubsequences: false)
                 .map { Double($0) ?? .nan }
-            let share =
-                switch numbers.count {
-                case 1: numbers[0]
-                case 2: numbers[0] / numbers[1]
-                default: Double.nan
-                }
+            let share = numbers.count > 2 ? .nan : numbers.dropFirst().reduce(numbers[0], /)
             guard (0...1).contains(share) else {
                 throw ValidationError(
                     "'--availability \(availability)' must be total, or a share from 0 to 1, such as "

@@ -13,15 +13,13 @@ public struct TestOptions: ParsableArguments {
     var workload: String?
 
     @Option(
-        help: ArgumentHelp(
-            "A challenge, with all its options: "
-                + Challenge.all.map(\.name).joined(separator: ", ") + ".", valueName: "name"),
+        text: "name",
+        "A challenge, with all its options: "
+            + Challenge.all.map(\.name).joined(separator: ", ") + ".",
         completion: .list(Challenge.all.map(\.name)))
     var challenge: String?
 
-    @Option(
-        help: ArgumentHelp("The program that each node runs.", valueName: "file"),
-        completion: .file())
+    @Option(text: "file", "The program that each node runs.", completion: .file())
     var bin: String?
 
     @Argument(
@@ -32,14 +30,10 @@ public struct TestOptions: ParsableArguments {
 
     // MARK: Cluster
 
-    @Option(
-        help: ArgumentHelp("The number of nodes: n0, n1 … (default: n1 to n5)", valueName: "n"),
-        transform: { try OptionText.wholeNumber($0, in: 1...1_000) })
+    @Option(numberIn: 1...1_000, "The number of nodes: n0, n1 … (default: n1 to n5)")
     var nodeCount: Int?
 
-    @Option(
-        help: ArgumentHelp(
-            "The names of the nodes, with commas or spaces between them.", valueName: "names"))
+    @Option(text: "names", "The names of the nodes, with commas or spaces between them.")
     var nodes: String?
 
     @Option(
@@ -48,8 +42,7 @@ public struct TestOptions: ParsableArguments {
     var node: [String] = []
 
     @Option(
-        help: ArgumentHelp(
-            "A file with the names of the nodes. Text after # is skipped.", valueName: "file"),
+        text: "file", "A file with the names of the nodes. Text after # is skipped.",
         completion: .file())
     var nodesFile: String?
 
@@ -63,47 +56,31 @@ public struct TestOptions: ParsableArguments {
 
     // MARK: Clients
 
-    @Option(
-        help: ArgumentHelp("Client operations per second. (default: 5)", valueName: "number"),
-        transform: Setting.reader(of: "rate"))
+    @Option(setting: "rate", "number", "Client operations per second. (default: 5)")
     var rate: GivenSetting?
 
-    @Option(
-        help: ArgumentHelp(
-            "The time for which clients operate. (default: 60)", valueName: "seconds"),
-        transform: Setting.reader(of: "time-limit"))
+    @Option(setting: "time-limit", "seconds", "The time for which clients operate. (default: 60)")
     var timeLimit: GivenSetting?
 
-    @Option(
-        help: ArgumentHelp(
-            "The number of clients, such as 10, or 4n for 4 per node. (default: 1n)",
-            valueName: "n"))
+    @Option(text: "n", "The number of clients, such as 10, or 4n for 4 per node. (default: 1n)")
     var concurrency: String?
 
-    @Option(
-        help: ArgumentHelp(
-            "The share of operations that must succeed, 0 to 1, or total for all.",
-            valueName: "share"))
+    @Option(text: "share", "The share of operations that must succeed, 0 to 1, or total for all.")
     var availability: String?
 
     // MARK: Network and faults
 
     @Option(
-        help: ArgumentHelp(
-            "The mean latency between nodes, in milliseconds. (default: 0)", valueName: "ms"),
-        transform: Setting.reader(of: "latency"))
+        setting: "latency", "ms", "The mean latency between nodes, in milliseconds. (default: 0)")
     var latency: GivenSetting?
 
     @Option(
-        help: ArgumentHelp(
-            "constant, uniform or exponential. (default: constant)", valueName: "name"),
-        transform: Setting.reader(of: "latency-dist"))
+        setting: "latency-dist", "name", "constant, uniform or exponential. (default: constant)")
     var latencyDist: GivenSetting?
 
     @Option(
-        help: ArgumentHelp(
-            "A file with groups of nodes and the latencies between them.", valueName: "file"),
-        transform: Setting.reader(of: "latency-map"))
+        setting: "latency-map", "file",
+        "A file with groups of nodes and the latencies between them.")
     var latencyMap: GivenSetting?
 
     @Flag(help: "The map has round trips, as clouds publish them: a message takes half.")
@@ -117,10 +94,8 @@ public struct TestOptions: ParsableArguments {
     var nemesis: GivenSetting?
 
     @Option(
-        help: ArgumentHelp(
-            "The mean time from a fault to its end, and to the next one. (default: 10)",
-            valueName: "seconds"),
-        transform: Setting.reader(of: "nemesis-interval"))
+        setting: "nemesis-interval", "seconds",
+        "The mean time from a fault to its end, and to the next one. (default: 10)")
     var nemesisInterval: GivenSetting?
 
     @Option(
@@ -134,31 +109,27 @@ public struct TestOptions: ParsableArguments {
     // MARK: Run
 
     @Option(
-        help: ArgumentHelp(
-            "The seed of requests, faults and services. (default: another for each run)",
-            valueName: "number"),
-        transform: Setting.reader(of: "seed"))
+        setting: "seed", "number",
+        "The seed of requests, faults and services. (default: another for each run)")
     var seed: GivenSetting?
 
     @Option(
-        help: ArgumentHelp(
-            "The quiet time before the final reads. (default: 10s)", valueName: "duration"),
-        transform: Setting.reader(of: "recovery"))
+        setting: "recovery", "duration", "The quiet time before the final reads. (default: 10s)")
     var recovery: GivenSetting?
 
     @Flag(help: "Skip a wrong line. Maelstrom reads nothing more from its node.")
     var forgiving = false
 
     @Option(
-        help: ArgumentHelp(
-            "correct: clients of seq-kv never see it go back. In Maelstrom they do if they are "
-                + "more than 32 changes behind.", valueName: "name"))
+        text: "name",
+        "correct: clients of seq-kv never see it go back. In Maelstrom they do if they are "
+            + "more than 32 changes behind.")
     var seqKv: String?
 
     @Option(
-        help: ArgumentHelp(
-            "The keys under which your messages carry values, if they are not called message, "
-                + "messages, value or values.", valueName: "list"))
+        text: "list",
+        "The keys under which your messages carry values, if they are not called message, "
+            + "messages, value or values.")
     var valueKeys: String?
 
     @OptionGroup
@@ -172,7 +143,7 @@ public struct TestOptions: ParsableArguments {
 }
 
 /// Options of Maelstrom that are accepted, but do nothing here.
-public struct IdleTestOptions: ParsableArguments {
+struct IdleTestOptions: ParsableArguments {
     @Flag var leaveDbRunning = false
     @Flag var loggingJson = false
     @Option var username: String?
@@ -180,9 +151,6 @@ public struct IdleTestOptions: ParsableArguments {
     @Flag var strictHostKeyChecking = false
     @Flag var noSsh = false
     @Option var sshPrivateKey: String?
-
-    /// Creates options of which none is given.
-    public init() {}
 
     /// A line for each option that was given.
     var notes: [String] {
