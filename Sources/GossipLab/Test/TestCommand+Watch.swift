@@ -14,7 +14,7 @@ extension TestCommand {
     func keepWatch() throws {
         let plan = try plan
         let program = WatchedProgram(path: plan.program, arguments: plan.arguments)
-        var failures: [Failure] = []
+        var failures: [RealRuns.Outcome] = []
         var shortest: ShortestRun?
         while true {
             shortest = try shortest.flatMap(repeated)
@@ -22,9 +22,10 @@ extension TestCommand {
             if shortest == nil && failures.isEmpty { failures = try runRound().failures }
             StandardError.writeLine("Waiting for a change of the program. Ctrl-C ends.")
             let isWanted = { @Sendable in !ProgressLine.isInterrupted && !program.hasChanged }
+            let failed = failures.first.flatMap { $0.hasStarted ? $0 : nil }
             // A search that was stopped goes on with what it has found. Without a log that can be
             // read, there is nothing to shorten.
-            if let path = shortest.map({ $0.isSure ? nil : $0.path }) ?? failures.first?.path,
+            if let path = shortest.map({ $0.isSure ? nil : $0.path }) ?? failed?.path,
                 let search = try? RealShrinking(
                     likeRunIn: path, storingIn: "\(store)/shrink", givesWay: true, while: isWanted),
                 let found = try? search.shortest(while: isWanted)
@@ -53,7 +54,7 @@ extension TestCommand {
     }
 
     /// Runs the test with seeds that have failed, and returns those that fail still.
-    private func runAgain(_ failures: [Failure]) throws -> [Failure] {
+    private func runAgain(_ failures: [RealRuns.Outcome]) throws -> [RealRuns.Outcome] {
         let (line, runs) = (ProgressLine(), RealRuns(storingIn: store))
         let plan = try plan
         let plans = failures.prefix(Self.mostRepeatedSeeds).map { failure in
@@ -69,13 +70,6 @@ extension TestCommand {
             let text = outcome.failure.map { "fails still: \($0)" } ?? "valid now"
             try StandardOutput.writeLine(Fact("seed \(outcome.seed)", text).line)
         }
-        return outcomes.filter { $0.failure != nil }.map(Failure.init)
-    }
-}
-
-extension TestCommand.Failure {
-    init(_ outcome: RealRuns.Outcome) {
-        seed = outcome.seed
-        path = outcome.failure == RecordedRun.neverReady ? nil : outcome.path
+        return outcomes.filter { $0.failure != nil }
     }
 }

@@ -92,12 +92,8 @@ struct TestCommand: ParsableCommand {
         }
     }
 
-    /// A run that has failed.
-    struct Failure {
-        let seed: UInt64
-        /// The folder of the run; nil if its program did not even start.
-        let path: String?
-    }
+    /// The exit status of a test, and its runs that have failed.
+    typealias Round = (status: Int32, failures: [RealRuns.Outcome])
 
     /// True if there are several runs at a time.
     private var isSeries: Bool { runs != nil || untilFailure }
@@ -123,16 +119,14 @@ struct TestCommand: ParsableCommand {
         }
     }
 
-    /// Runs the whole test. Returns the exit status, and the runs that failed.
-    func runRound() throws -> (status: Int32, failures: [Failure]) {
-        isSeries ? try runMany() : try runOnce()
-    }
+    /// Runs the whole test.
+    func runRound() throws -> Round { isSeries ? try runMany() : try runOnce() }
 
     /// Runs the test with many seeds.
-    private func runMany() throws -> (status: Int32, failures: [Failure]) {
+    private func runMany() throws -> Round {
         let (line, start, requested) = (ProgressLine(), ContinuousClock.now, runs)
         let realRuns = RealRuns(storingIn: store)
-        var series = TestSeries(try plan, realRuns)
+        var series = TestSeries(plan: try plan, runs: realRuns)
         series.run(count: requested ?? Self.mostRuns, endsWithFailure: untilFailure) {
             line.goesOn { Self.progress(of: realRuns, of: requested, since: start) }
         }
@@ -142,7 +136,8 @@ struct TestCommand: ParsableCommand {
             return (255, [])
         }
         let outcomes = series.outcomes
-        if let failed = outcomes.first(where: { $0.failure != nil }) {
+        let failures = outcomes.filter { $0.failure != nil }
+        if let failed = failures.first {
             // The run that one wants to see, not the one that happened to begin last.
             Folder.link("\(store)/latest", to: String(failed.path.dropFirst(store.count + 1)))
         }
@@ -152,10 +147,7 @@ struct TestCommand: ParsableCommand {
         try format.write(text.text, text.json)
         // A lost value is worse than an unclear verdict, and no verdict is the worst.
         let worst = [255, 1, 2].first { status in outcomes.contains { $0.status == status } }
-        return (
-            ProgressLine.isInterrupted ? ExitCode.interrupted.rawValue : worst ?? 0,
-            outcomes.filter { $0.failure != nil }.map(Failure.init)
-        )
+        return (ProgressLine.isInterrupted ? ExitCode.interrupted.rawValue : worst ?? 0, failures)
     }
 
     private static let mostRuns = 100_000
@@ -173,7 +165,7 @@ struct TestCommand: ParsableCommand {
     }
 
     /// Runs the test once, and again in real time if a failure may come from haste.
-    private func runOnce() throws -> (status: Int32, failures: [Failure]) {
+    private func runOnce() throws -> Round {
         var plan = try plan
         plan.tellsClientMessages = logNetSend
         if let result = try runOnce(plan) { return result }
@@ -186,7 +178,7 @@ struct TestCommand: ParsableCommand {
     /// Runs the test once. Returns nil, without a report, if the result is doubtful.
     private func runOnce(
         _ plan: TestPlan
-    ) throws -> (status: Int32, failures: [Failure])? {
+    ) throws -> Round? {
         let run: JudgedRun
         do {
             run = try JudgedRun(plan, storingIn: store)
@@ -223,8 +215,7 @@ struct TestCommand: ParsableCommand {
         if run.record.isPartial { return (ExitCode.interrupted.rawValue, []) }
         let isPassed = !mustPass || run.record.isPassed
         let status = run.record.exitStatus == 0 && !isPassed ? 1 : run.record.exitStatus
-        let path = run.record.failure == nil ? run.store.path : nil
-        return (status, status == 0 ? [] : [Failure(seed: plan.scenario.seed, path: path)])
+        return (status, status == 0 ? [] : [RealRuns.Outcome(run)])
     }
 
     private func report(on run: JudgedRun) throws {

@@ -23,8 +23,6 @@ struct TestSeries {
     private(set) var outcomes: [RealRuns.Outcome] = []
     private(set) var pace = Pace()
 
-    init(_ plan: TestPlan, _ runs: RealRuns) { (self.plan, self.runs) = (plan, runs) }
-
     /// Makes `count` runs, or stops early after a failure if `endsWithFailure`, or when `isWanted`
     /// returns false, which is called on several threads.
     mutating func run(
@@ -46,7 +44,7 @@ struct TestSeries {
             if !runs.jumps(in: plan) { pace.runsAtATime = max(pace.runsAtATime, group.count) }
             pace.lateness = max(pace.lateness, lateness)
             // A program that does not start with two seeds will not start with others.
-            if outcomes.allSatisfy({ $0.failure == RecordedRun.neverReady }) { break }
+            if outcomes.allSatisfy({ !$0.hasStarted }) { break }
             if endsWithFailure && outcomes.contains(where: { $0.failure != nil }) { break }
             // Where time jumps, runs of a group take turns, and only its last ones leave a
             // processor idle.

@@ -27,14 +27,14 @@ struct TestSeriesText {
         var lines = [sentence]
         for (name, runs) in kinds {
             let first = runs[0]
-            lines.append(Fact(runs.count.times, FaultNames.words(for: name)).line)
+            lines.append(Fact(runs.count.times, Self.words(for: name)).line)
             if let error = first.errorLine { lines.append(Fact("", "error    \(error)").line) }
             // A run that fails only now and then is repeated until it does.
             let count = runs.count < outcomes.count ? 20 : 1
             let command = Self.command(arguments, seed: first.seed, count: count)
             lines.append(Fact("", "repeat   \(command)").line)
             // Programs that do not start have nothing to shorten.
-            guard name != RecordedRun.neverReady else { continue }
+            guard first.hasStarted else { continue }
             lines.append(Fact("", "shorten  gossip-lab shrink \(first.path.shellWord)").line)
         }
         // Where time jumps, there is always one for each processor.
@@ -68,8 +68,7 @@ struct TestSeriesText {
 
     private var sentence: String {
         let count = outcomes.count
-        let partial =
-            count < requestedCount ? " (\(requestedCount) were asked for)" : ""
+        let partial = count < requestedCount ? " (\(requestedCount) were asked for)" : ""
         guard count > 0 else { return "no run finished\(partial)" }
         if count == 1 && failures.isEmpty {
             return "1 run, valid\(partial). That proves little: try --runs 20"
@@ -81,7 +80,7 @@ struct TestSeriesText {
         }
         let share = MeanEstimate(successCount: failures.count, of: count).interval ?? 0...1
         let range = "\((share.lowerBound * 100).fixed(0)) to \((share.upperBound * 100).fixed(0)) %"
-        let words = kinds.map { "\($0.runs.count.times) \(FaultNames.words(for: $0.name))" }
+        let words = kinds.map { "\($0.runs.count.times) \(Self.words(for: $0.name))" }
         return "fails in \(failures.count) of \(count.of("run")) (\(range)): "
             + words.joined(separator: ", ") + partial
     }
@@ -125,5 +124,37 @@ struct TestSeriesText {
             "failure-share": MeanEstimate(successCount: failures.count, of: outcomes.count).json,
             "runs": .array(runs),
         ]
+    }
+
+    /// The names of faults in words, for people who do not know Maelstrom's.
+    private static let faults = [
+        "G0": "transactions wrote over each other's values",
+        "G1a": "a refused value was read",
+        "G1b": "a value from the middle of a transaction was read",
+        "G1c": "transactions read each other's writes",
+        "G-single-item": "a transaction read from several states",
+        "G2-item": "transactions missed each other's writes",
+        "lost-update": "an update was lost",
+        "internal": "a transaction did not see its own writes",
+        "incompatible-order": "a list had two orders",
+        "duplicate-elements": "an element came twice",
+        "nonlinearizable": "a key did not behave like a single register",
+        "inconsistent-offsets": "two messages got the same offset",
+        "duplicate": "a message had two offsets",
+        "lost-write": "a message got lost",
+        "unseen": "no poll showed a message",
+        "poll-skip": "a poll left out a message",
+        "int-poll-skip": "a poll left out a message",
+        "nonmonotonic-poll": "a poll went back",
+        "int-nonmonotonic-poll": "a poll went back",
+        "nonmonotonic-send": "a later message got an earlier offset",
+    ]
+
+    /// Returns a kind of failure with Maelstrom's name in brackets, or as it is.
+    private static func words(for kind: String) -> String {
+        let name = ["-realtime", "-process"].reduce(kind) {
+            $0.hasSuffix($1) ? String($0.dropLast($1.count)) : $0
+        }
+        return faults[name].map { "\($0) (\(kind))" } ?? kind
     }
 }

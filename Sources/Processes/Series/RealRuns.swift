@@ -19,25 +19,18 @@ package final class RealRuns: Sendable {
         /// The folder of the run.
         package let path: String
         /// The time that was left out because all nodes slept.
-        package let skippedTime: TimeSpan
-
+        package var skippedTime = TimeSpan.zero
         /// The reason why the run took real time, although time was to jump; nil if there is none.
         package var obstacleToJumps: String?
-
         /// The reason why a node ended or never got ready, if that is known: the last line that it
         /// printed to standard error, or what it did not answer.
-        package let errorLine: String?
+        package var errorLine: String?
 
         /// The most important kind of failure; nil for a valid run.
         package var failure: String? { failures.first }
 
-        package init(
-            seed: UInt64, status: Int32, failures: [String], path: String,
-            skippedTime: TimeSpan = .zero, errorLine: String? = nil
-        ) {
-            (self.seed, self.status, self.failures) = (seed, status, failures)
-            (self.path, self.skippedTime, self.errorLine) = (path, skippedTime, errorLine)
-        }
+        /// False if the program did not even start.
+        package var hasStarted: Bool { failure != RecordedRun.neverReady }
     }
 
     /// The state that the threads share.
@@ -78,16 +71,32 @@ package final class RealRuns: Sendable {
         _ plans: [TestPlan], while isWanted: @escaping @Sendable () -> Bool
     ) -> (outcomes: [Outcome?], lateness: Duration) {
         let work = DispatchGroup()
-        let results = Results(count: plans.count)
+        let outcomes = Mutex([Outcome?](repeating: nil, count: plans.count))
+        let places = Mutex(plans.indices.makeIterator())
+        /// Runs a plan. If the result is doubtful, another queue repeats it in real time, in which it
+        /// mostly sleeps; but not while something else keeps the machine busy.
+        @Sendable func carryOut(_ plan: TestPlan, at place: Int) {
+            guard let run = finishedRun(of: plan, while: isWanted) else { return }
+            if !run.isDoubtful {
+                let outcome = outcome(of: run)
+                outcomes.withLock { $0[place] = outcome }
+            } else if !plan.givesWay {
+                var plan = plan
+                plan.jumps = false
+                DispatchQueue(label: "run \(place) again").async(group: work) { [plan] in
+                    carryOut(plan, at: place)
+                }
+            }
+        }
         let isJumping = plans.first.map { jumps(in: $0) } ?? false
         // The user's own work gets a processor.
         let givesWay = plans.first?.givesWay ?? false
         let processorCount = max(1, Self.processorCount - (givesWay ? 1 : 0))
         for worker in 0..<(isJumping ? min(processorCount, plans.count) : plans.count) {
             // A queue of its own has a thread of its own.
-            DispatchQueue(label: "run \(worker)").async(group: work) { [self] in
-                while isWanted(), let place = results.takeNext() {
-                    carryOut(plans[place], at: place, for: results, in: work, while: isWanted)
+            DispatchQueue(label: "run \(worker)").async(group: work) {
+                while isWanted(), let place = places.withLock({ $0.next() }) {
+                    carryOut(plans[place], at: place)
                 }
             }
         }
@@ -101,99 +110,60 @@ package final class RealRuns: Sendable {
         lateness.sort()
         let worst = lateness.isEmpty ? .zero : max(.zero, lateness[lateness.count * 99 / 100])
         // Where time jumps, the runs keep all processors busy, and each knows how late it was.
-        return (results.outcomes.withLock(\.self), isJumping ? .zero : worst)
+        return (outcomes.withLock(\.self), isJumping ? .zero : worst)
     }
 
     private static let processorCount = max(1, sysconf(Int32(_SC_NPROCESSORS_ONLN)))
 
-    /// Runs the plan at `place`. If the result is doubtful, another queue repeats it in real time,
-    /// in which it mostly sleeps.
-    private func carryOut(
-        _ plan: TestPlan, at place: Int, for results: Results, in work: DispatchGroup,
-        while isWanted: @escaping @Sendable () -> Bool
-    ) {
-        switch outcome(of: plan, while: isWanted) {
-        case .clear(let outcome): results.outcomes.withLock { $0[place] = outcome }
-        // Something else keeps the machine busy.
-        case .doubtful where plan.givesWay: break
-        case .doubtful:
-            var plan = plan
-            plan.jumps = false
-            DispatchQueue(label: "run \(place) again").async(group: work) { [self, plan] in
-                carryOut(plan, at: place, for: results, in: work, while: isWanted)
-            }
-        }
-    }
-
-    /// The end of a run: its outcome, or nil if it did not finish.
-    private enum End {
-        case clear(Outcome?)
-        /// It may have failed only because time has jumped.
-        case doubtful
-    }
-
-    /// The outcomes of the runs that are under way together.
-    private final class Results: Sendable {
-        let outcomes: Mutex<[Outcome?]>
-        private let next = Mutex(0)
-        private let count: Int
-
-        init(count: Int) {
-            self.count = count
-            outcomes = Mutex(Array(repeating: nil, count: count))
-        }
-
-        /// Returns the place of the next run; nil if all have begun.
-        func takeNext() -> Int? {
-            next.withLock { next in
-                guard next < count else { return nil }
-                defer { next += 1 }
-                return next
-            }
-        }
-    }
-
-    private func outcome(of plan: TestPlan, while isWanted: () -> Bool) -> End {
+    /// Returns a whole run of `plan`; nil if it could not begin, or was stopped.
+    private func finishedRun(of plan: TestPlan, while isWanted: () -> Bool) -> JudgedRun? {
         do {
             let run = try JudgedRun(plan, storingIn: store)
-            while run.state.isUnderWay {
-                _ = run.turn()
-                if !isWanted() { break }
-            }
+            repeat { _ = run.turn() } while isWanted() && run.state.isUnderWay
             _ = run.end()
-            let record = run.record
-            guard !record.isPartial else { return .clear(nil) }
-            if record.obstacleToJumps != nil { board.withLock { $0.needsRealTime = true } }
-            if run.isDoubtful { return .doubtful }
-            let failures = record.failureKinds
-            board.withLock {
-                $0.finishedCount += 1
-                if !failures.isEmpty { $0.failedCount += 1 }
-            }
-            let hasCrashed = record.failure != nil || !record.ends.isEmpty
-            let errors = (hasCrashed ? plan.names : []).lazy.compactMap {
-                NodeErrors.last(1, of: $0, in: run.store.path).first
-            }
-            var outcome = Outcome(
-                seed: plan.scenario.seed, status: record.exitStatus, failures: failures,
-                path: run.store.path, skippedTime: record.skippedTime,
-                errorLine: errors.first ?? record.failure)
-            outcome.obstacleToJumps = record.obstacleToJumps
-            return .clear(outcome)
+            if run.record.isPartial { return nil }
+            if run.record.obstacleToJumps != nil { board.withLock { $0.needsRealTime = true } }
+            return run
         } catch {
             board.withLock { $0.obstacle = JudgedRun.reason(for: error, plan, storingIn: store) }
+            return nil
         }
-        return .clear(nil)
+    }
+
+    /// Counts a run, and returns its result.
+    private func outcome(of run: JudgedRun) -> Outcome {
+        let outcome = Outcome(run)
+        board.withLock {
+            $0.finishedCount += 1
+            if outcome.failure != nil { $0.failedCount += 1 }
+        }
+        return outcome
+    }
+}
+
+extension RealRuns.Outcome {
+    /// Creates the result of a run that has ended.
+    package init(_ run: JudgedRun) {
+        let (record, path) = (run.record, run.store.path)
+        let hasCrashed = record.failure != nil || !record.ends.isEmpty
+        let errors = (hasCrashed ? record.plan.names : []).lazy.compactMap {
+            NodeErrors.last(1, of: $0, in: path).first
+        }
+        self.init(
+            seed: record.plan.scenario.seed, status: record.exitStatus,
+            failures: record.failureKinds,
+            path: path, skippedTime: record.skippedTime, obstacleToJumps: record.obstacleToJumps,
+            errorLine: errors.first ?? record.failure)
     }
 }
 
 extension RecordedRun {
     /// The kind of failure of a program that does not even start.
-    package static let neverReady = "nodes did not get ready"
+    fileprivate static let neverReady = "nodes did not get ready"
 
     /// The kinds of failure in a few words, the most important first; empty for a valid run. Runs
     /// that fail in the same way have the same.
-    package var failureKinds: [String] {
+    var failureKinds: [String] {
         if exitStatus == 0 { return [] }
         if failure != nil { return [Self.neverReady] }
         if !ends.isEmpty { return ["a node ended by itself"] }

@@ -1,8 +1,8 @@
 import Engine
-import Processes
 import Testing
 
 @testable import GossipLab
+@testable import Processes
 
 /// The report on many runs of one test.
 struct TestSeriesTextTests {
