@@ -188,7 +188,7 @@ struct TestCommand: ParsableCommand {
             return (error is ProgramFailure ? 255 : Self.wrongUsage.rawValue, [])
         }
         let line = ProgressLine()
-        var errors = ErrorTail(of: run)
+        var errors = ErrorTail(of: plan.names, in: run.store.path)
         var told = ToldMistakes()
         func show(_ news: [ProcessRun.News], mistakesOlderThan pause: Duration?) {
             var texts = news.compactMap { text(of: $0, in: plan, &told) }

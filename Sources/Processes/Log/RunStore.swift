@@ -45,25 +45,18 @@ public final class RunStore {
     /// The reason why nothing more is written; nil if all is well.
     public private(set) var failure: SystemFailure?
 
-    /// The folder with a file for each node.
-    var errorFolder: String { NodeErrors.folder(in: path) }
-
     /// Returns the path of the log if `path` is the folder of a run, and otherwise `path` itself.
     public static func log(in path: String) -> String {
         let log = "\(path)/log.ndjson"
         return LineFile.exists(at: log) ? log : path
     }
 
-    /// Makes the folder of a run of `workload` inside the folder `root`.
-    public convenience init(in root: String, workload: String) throws {
-        var time = timespec()
-        unsafe clock_gettime(CLOCK_REALTIME, &time)
-        try self.init(in: root, workload: workload, at: time)
-    }
-
-    /// Makes the folder of a run that begins at `time`, or of one a little later if there is one
-    /// already.
-    init(in root: String, workload: String, at time: timespec) throws {
+    /// Makes the folder of a run of `workload` inside the folder `root`. It is named after `time`,
+    /// nil for now, or after a time a little later if there is one already.
+    init(in root: String, workload: String, at time: timespec? = nil) throws {
+        var now = timespec()
+        unsafe clock_gettime(CLOCK_REALTIME, &now)
+        let time = time ?? now
         try Folder.create("\(root)/\(workload)")
         var milliseconds = time.tv_sec * 1_000 + time.tv_nsec / 1_000_000
         var name = Self.timestamp(milliseconds)
@@ -153,11 +146,10 @@ public final class RunStore {
     func write(_ text: String, to name: String) {
         guard failure == nil else { return }
         do {
-            let file = try FileDescriptor.open(
-                FilePath("\(path)/\(name)"), .writeOnly,
-                options: [.create, .truncate, .closeOnExec],
-                permissions: [.ownerReadWrite, .groupRead, .otherRead])
-            try file.closeAfter { _ = try file.writeAll("\(text)\n".utf8) }
+            var file = try GrowingFile(at: "\(path)/\(name)")
+            defer { try? file.descriptor.close() }
+            file.block = Array("\(text)\n".utf8)
+            try file.flush()
         } catch {
             failure = SystemFailure("\(error)")
         }

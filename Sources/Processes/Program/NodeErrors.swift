@@ -1,3 +1,4 @@
+import Files
 import SystemPackage
 
 /// The files with what nodes have printed to standard error.
@@ -26,15 +27,57 @@ public enum NodeErrors {
 
     /// Returns the last bytes of the file at `path`, at most `limit`; empty if it cannot be read.
     static func end(of path: String, atMost limit: Int64 = 1 << 16) -> String {
-        guard
-            let file = try? FileDescriptor.open(FilePath(path), .readOnly),
-            let length = try? file.seek(offset: 0, from: .end)
-        else { return "" }
+        String(
+            decoding: FilePart(of: path, atMost: limit) { max(0, $0 - limit) }.bytes, as: UTF8.self)
+    }
+}
+
+/// Some bytes of a file; none if it cannot be read.
+struct FilePart {
+    /// The place of the first byte in the file.
+    private(set) var offset: Int64 = 0
+    private(set) var bytes: [UInt8] = []
+
+    /// Reads from the place that `start` returns for the length of the file.
+    init(of path: String, atMost limit: Int64, start: (Int64) -> Int64 = { _ in 0 }) {
+        guard let file = try? FileDescriptor.open(FilePath(path), .readOnly) else { return }
         defer { try? file.close() }
-        var bytes = [UInt8](repeating: 0, count: Int(min(length, limit)))
-        guard !bytes.isEmpty, (try? file.seek(offset: -Int64(bytes.count), from: .end)) != nil,
-            let count = try? file.read(into: &bytes)
-        else { return "" }
-        return String(decoding: bytes[..<count], as: UTF8.self)
+        let length = (try? file.seek(offset: 0, from: .end)) ?? 0
+        offset = start(length)
+        bytes = [UInt8](repeating: 0, count: Int(min(length - offset, limit)))
+        _ = try? file.seek(offset: offset, from: .start)
+        bytes.removeLast(bytes.count - ((try? file.read(into: &bytes)) ?? 0))
+    }
+}
+
+/// Reads what nodes print to standard error while they do.
+public struct ErrorTail {
+    private let names: [String]
+    private let folder: String
+    /// The number of bytes read of each node's file.
+    private var positions: [String: Int64] = [:]
+
+    /// Creates a reader for nodes that have just started, in the run with the folder `store`.
+    public init(of names: [String], in store: String) {
+        (self.names, folder) = (names, NodeErrors.folder(in: store))
+    }
+
+    /// Returns the whole lines since the last call, each after the name of its node.
+    public mutating func next() -> [String] {
+        names.flatMap { node -> [String] in
+            // A file that was too long has been cut.
+            let part = FilePart(of: NodeErrors.path(of: node, in: folder), atMost: 1 << 16) {
+                min(positions[node] ?? 0, $0)
+            }
+            // A line that fills the buffer is taken in pieces.
+            let last = part.bytes.count == 1 << 16 ? part.bytes.count - 1 : nil
+            let end = part.bytes.lastIndex(of: UInt8(ascii: "\n")) ?? last
+            positions[node] = part.offset + Int64(end.map { $0 + 1 } ?? 0)
+            guard let end else { return [] }
+            return part.bytes[..<end].split(
+                separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false
+            )
+            .map { "\(node): \(String(decoding: $0, as: UTF8.self))" }
+        }
     }
 }
