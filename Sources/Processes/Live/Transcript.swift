@@ -29,13 +29,11 @@ public struct Transcript: Sendable {
     public mutating func event(_ news: ProcessRun.News) -> Recording.Event? {
         switch news {
         case .event(let entry, let text, let message):
-            event(entry, message).map { event in
-                var event = event
-                event.words = words(for: entry.event, text, message)
-                return event
-            }
-        case .mistake(let mistake): ending(mistake)
-        case .story, .withdrawn, .forwarded, .clientMessage: nil
+            var event = event(entry, message)
+            event?.words = words(for: entry.event, text, message)
+            return event
+        case .mistake(let mistake): return ending(mistake)
+        case .story, .withdrawn, .forwarded, .clientMessage: return nil
         }
     }
 
@@ -74,11 +72,10 @@ public struct Transcript: Sendable {
         case .learned(let node, _, _) where endedNodes.contains(node): return nil
         case .completed(let operation):
             if let request = requests.removeValue(forKey: operation.number) {
-                return Recording.Event(
-                    event, at: entry.instant,
-                    keyedAnswer: message?.reply.flatMap {
-                        news(in: $0, to: request, of: operation.node)
-                    })
+                let answer = message?.reply.flatMap {
+                    news(in: $0, to: request, of: operation.node)
+                }
+                return Recording.Event(event, at: entry.instant, keyedAnswer: answer)
             }
             if case .values(let values, _, _)? = message {
                 answer = .values(news(in: values, of: operation.node.index))
@@ -119,9 +116,7 @@ public struct Transcript: Sendable {
             return reply["value"]?.integer.map { .number($0) }
         }
         let node = operation.node.index
-        let values = workload.values(shownBy: reply, to: operation.action).compactMap { value in
-            value.integer.flatMap { (0..<valueCount).contains($0) ? ValueID($0) : nil }
-        }
+        let values = workload.values(shownBy: reply, to: operation.action).ids(below: valueCount)
         return .values(values.filter { shownValues[node].insert($0) })
     }
 

@@ -111,34 +111,27 @@ public final class JudgedRun {
         if record.mistakes.contains(where: \.kind.isDecisive) { return [] }
         let findings = Findings(.invalid, reason: fault.summary, anomalies: [fault])
         let causes = nodes.causes(of: findings, isValid: false, besides: record.mistakes)
-        return causes.isEmpty ? [.story(Story(fault, in: record.plan))] : causes.map(note)
+        return causes.isEmpty
+            ? [.story(Story(fault, in: record.plan))] : causes.map { note(.mistake($0)) }
     }
 
     /// Adds what has happened to the record and the log, and returns it.
     private func takeNews() -> [ProcessRun.News] {
         var news = nodes.takeNews()
-        let names = record.plan.addresses
+        let names = nodes.addresses
         for item in news {
-            switch item {
-            case .event(let entry, let text, let message):
-                let body = body(of: entry.event, text, message)
-                store.append { bytes in
-                    entry.writeJSON(
-                        into: &bytes, names: names, client: message?.client, body: body)
-                    bytes.append(UInt8(ascii: "\n"))
-                }
-                let (operations, mistake) = record.record(entry, message)
-                store.append(operations)
-                if let mistake { news.append(note(mistake)) }
-            case .mistake(let mistake): note(mistake)
-            case .withdrawn(let mistake):
-                record.withdraw(mistake)
-                store.append(mistake.json(as: "withdrawn"))
-            case .forwarded(let message):
-                record.record(message)
-                store.append(message.json)
-            case .story, .clientMessage: break
+            guard case .event(let entry, let text, let message) = item else {
+                note(item)
+                continue
             }
+            let body = body(of: entry.event, text, message)
+            store.append { bytes in
+                entry.writeJSON(into: &bytes, names: names, client: message?.client, body: body)
+                bytes.append(UInt8(ascii: "\n"))
+            }
+            let (operations, mistake) = record.record(entry, message)
+            store.append(operations)
+            if let mistake { news.append(note(.mistake(mistake))) }
         }
         return news
     }
@@ -159,10 +152,10 @@ public final class JudgedRun {
     }
 
     @discardableResult
-    private func note(_ mistake: Mistake) -> ProcessRun.News {
-        record.record(mistake)
-        store.append(mistake.json())
-        return .mistake(mistake)
+    private func note(_ news: ProcessRun.News) -> ProcessRun.News {
+        record.record(news)
+        if let line = news.json { store.append(line) }
+        return news
     }
 
     /// Ends all programs, and writes the results. Returns what was noticed at the end.
@@ -173,10 +166,10 @@ public final class JudgedRun {
         record.obstacleToJumps = nodes.machine.obstacleToJumps
         var news = takeNews()
         if nodes.state == .over {
-            let verdict = record.verdictSoFar
+            let verdict = record.verdict(isPartial: false)
             let isValid = verdict.validity == .valid
             news += nodes.causes(of: verdict.findings, isValid: isValid, besides: record.mistakes)
-                .map(note)
+                .map { note(.mistake($0)) }
         }
         if case .abandoned(let reason) = nodes.state { record.failure = reason }
         record.conclude()

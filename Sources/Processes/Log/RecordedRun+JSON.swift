@@ -94,40 +94,47 @@ extension Mistake {
             "advice": .string(advice),
         ]
     }
-
-    /// Reads the line of a mistake; nil if it is of a kind that is not known here.
-    init?(_ json: JSONValue) {
-        let text = { (key: String) in json.value(at: key)?.string }
-        guard let kind = text("kind").flatMap(Kind.init), let node = text("node"),
-            let finding = text("finding"), let advice = text("advice"),
-            let at = json.value(at: "at-us")?.integer
-        else { return nil }
-        self.init(
-            kind, of: node, at: Instant(microseconds: Int64(at)), finding,
-            evidence: text("evidence").map { [$0] } ?? [], advice: advice)
-    }
 }
 
-extension ForwardedMessage {
-    /// The line of the message.
-    var json: JSONValue {
-        [
-            "at-us": JSONValue(at.microseconds), "event": "forwarded", "node": .string(node),
-            "from": .string(client), "to": .string(receiver), "body": .object(body),
-        ]
+extension ProcessRun.News {
+    /// The line of a mistake, of its withdrawal, or of a message that was passed on; nil for others.
+    var json: JSONValue? {
+        switch self {
+        case .mistake(let mistake): mistake.json()
+        case .withdrawn(let mistake): mistake.json(as: "withdrawn")
+        case .forwarded(let message):
+            [
+                "at-us": JSONValue(message.at.microseconds), "event": "forwarded",
+                "node": .string(message.node), "from": .string(message.client),
+                "to": .string(message.receiver), "body": .object(message.body),
+            ] as JSONValue
+        case .event, .story, .clientMessage: Optional.none
+        }
     }
 
-    /// Reads the line of such a message; nil if a part is missing.
+    /// Reads such a line; nil if a part is missing, or if a mistake is of a kind that is not known here.
     init?(_ json: JSONValue) {
-        guard case .string(let node) = json.value(at: "node"),
-            case .string(let client) = json.value(at: "from"),
-            case .string(let receiver) = json.value(at: "to"),
-            case .object(let body) = json.value(at: "body"),
-            let at = json.value(at: "at-us")?.integer
-        else { return nil }
-        self.init(
-            node: node, client: client, receiver: receiver, body: body,
-            at: Instant(microseconds: Int64(at)))
+        let text = { (key: String) in json.value(at: key)?.string }
+        guard let node = text("node"), let time = json.value(at: "at-us")?.integer else {
+            return nil
+        }
+        let at = Instant(microseconds: Int64(time))
+        if text("event") == "forwarded" {
+            guard let client = text("from"), let receiver = text("to"),
+                let body = json.value(at: "body")?.object
+            else { return nil }
+            self = .forwarded(
+                ForwardedMessage(node: node, client: client, receiver: receiver, body: body, at: at)
+            )
+        } else {
+            guard let kind = text("kind").flatMap(Mistake.Kind.init), let finding = text("finding"),
+                let advice = text("advice")
+            else { return nil }
+            let evidence = text("evidence").map { [$0] } ?? []
+            let mistake = Mistake(
+                kind, of: node, at: at, finding, evidence: evidence, advice: advice)
+            self = text("event") == "withdrawn" ? .withdrawn(mistake) : .mistake(mistake)
+        }
     }
 }
 

@@ -31,18 +31,10 @@ extension RecordedRun {
         /// here.
         public mutating func read(_ line: JSONValue) throws -> ProcessRun.News? {
             switch line.value(at: "event") {
-            case "mistake":
-                guard let mistake = Mistake(line) else { return nil }
-                record.record(mistake)
-                return .mistake(mistake)
-            case "withdrawn":
-                guard let mistake = Mistake(line) else { return nil }
-                record.withdraw(mistake)
-                return .withdrawn(mistake)
-            case "forwarded":
-                guard let message = ForwardedMessage(line) else { return nil }
-                record.record(message)
-                return .forwarded(message)
+            case "mistake", "withdrawn", "forwarded":
+                guard let news = ProcessRun.News(line) else { return nil }
+                record.record(news)
+                return news
             case "end":
                 record.readEnd(line)
                 record.conclude()

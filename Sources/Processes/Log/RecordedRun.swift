@@ -71,38 +71,33 @@ public struct RecordedRun: Sendable {
         return (operations, isNew ? mistake : nil)
     }
 
-    mutating func record(_ message: ForwardedMessage) { forwardCount += 1 }
-
-    mutating func record(_ mistake: Mistake) { mistakes.append(mistake) }
-
-    /// Takes back a mistake that has proved to be none.
-    mutating func withdraw(_ mistake: Mistake) { mistakes.removeAll { $0 == mistake } }
+    /// Adds the news of a mistake, of its withdrawal, or of a message that was passed on.
+    mutating func record(_ news: ProcessRun.News) {
+        switch news {
+        case .mistake(let mistake): mistakes.append(mistake)
+        case .withdrawn(let mistake): mistakes.removeAll { $0 == mistake }
+        case .forwarded: forwardCount += 1
+        case .event, .story, .clientMessage: break
+        }
+    }
 
     /// The verdict of the workload's checker and of the counts. Before the end of the run, it is
     /// worked out each time.
     public var verdict: Verdict {
-        finalVerdict
-            ?? judge.verdict(
-                availability: plan.availability, isPartial: isPartial, obstacle: obstacle)
+        finalVerdict ?? verdict(isPartial: isPartial)
     }
 
-    /// The verdict if the run ended now.
-    var verdictSoFar: Verdict {
-        judge.verdict(availability: plan.availability, obstacle: obstacle)
-    }
-
-    /// The reason why the history cannot be judged; nil if it can.
-    private var obstacle: String? {
-        mistakes.first { $0.kind == .longReply }.map {
-            "\($0.node) \($0.finding), which is too long to be read"
+    /// Works out the verdict on everything so far.
+    func verdict(isPartial: Bool) -> Verdict {
+        let obstacle = mistakes.first { $0.kind == .longReply }.map {
+            "\($0.clause), which is too long to be read"
         }
+        return judge.verdict(
+            availability: plan.availability, isPartial: isPartial, obstacle: obstacle)
     }
 
     /// Works out the verdict after the last event.
-    mutating func conclude() {
-        finalVerdict = nil
-        finalVerdict = verdict
-    }
+    mutating func conclude() { finalVerdict = verdict(isPartial: isPartial) }
 
     /// Returns everything that happened to a key, in the order of time; nil if no client used it,
     /// and for workloads without keys.

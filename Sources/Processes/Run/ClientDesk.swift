@@ -30,10 +30,16 @@ struct ClientDesk {
         /// The seat of the client. Requests before the first operation come from those that have
         /// the node's number.
         var seat: Int { job?.client ?? node.index }
+
+        /// The body of the message.
+        var body: JSONObject {
+            var body = call.body
+            body.append("msg_id", JSONValue(messageID))
+            return body
+        }
     }
 
     private struct Client {
-        let node: NodeID
         var lastMessageID = 0
         var open: OpenCall?
         /// The requests that got no reply in time.
@@ -61,6 +67,8 @@ struct ClientDesk {
     /// The idle clients by their seats, the one that makes the next request first.
     private var idle: [Int: [String]] = [:]
     private var clientCount = 0
+    /// The requests of operations in the order of the times at which their clients stop waiting.
+    private var deadlines: ArraySlice<(at: Instant, call: OpenCall)> = []
 
     /// Begins a request of an idle client, or of a new one.
     mutating func begin(
@@ -78,7 +86,7 @@ struct ClientDesk {
     private mutating func open(
         _ call: Call, by name: String, at node: NodeID, for job: Job?
     ) -> OpenCall {
-        var client = clients[name] ?? Client(node: node)
+        var client = clients[name] ?? Client()
         client.lastMessageID += 1
         let open = OpenCall(
             client: name, messageID: client.lastMessageID, call: call, node: node, job: job)
@@ -127,29 +135,36 @@ struct ClientDesk {
         idle[call.seat, default: []].insert(call.client, at: place)
     }
 
-    /// True if the client still waits for the reply.
-    func isOpen(_ call: OpenCall) -> Bool {
-        clients[call.client]?.open?.messageID == call.messageID
-    }
-
     /// True if `name` belongs to a client, past or present.
     func contains(_ name: String) -> Bool { clients[name] != nil || goneClients[name] != nil }
 
     /// True if `name` belongs to a client that is still there.
     func isThere(_ name: String) -> Bool { clients[name] != nil }
 
-    /// True if a client waits for a reply.
-    var isWaiting: Bool { clients.values.contains { $0.open != nil } }
+    /// The next time at which a client stops waiting; nil if nobody waits.
+    var nextDeadline: Instant? { deadlines.first?.at }
 
-    /// True if a client waits for `node` to carry out an operation.
-    func isAsking(_ node: NodeID) -> Bool {
-        clients.values.contains { $0.node == node && $0.open?.job != nil }
+    /// Lets a client wait for the reply until `deadline`.
+    mutating func wait(for call: OpenCall, until deadline: Instant) {
+        // All clients wait equally long, so this is nearly always the end.
+        let former = deadlines.lastIndex { $0.at <= deadline }
+        deadlines.insert((deadline, call), at: former.map { $0 + 1 } ?? deadlines.startIndex)
+    }
+
+    /// Removes and returns the next open request whose deadline is at `instant` or before.
+    mutating func takeOverdue(at instant: Instant) -> OpenCall? {
+        while let (deadline, call) = deadlines.first, deadline <= instant {
+            deadlines.removeFirst()
+            if clients[call.client]?.open?.messageID == call.messageID { return call }
+        }
+        return nil
     }
 
     /// True if a client waits for `node` to write this value, perhaps in a transaction.
     func isAsking(_ node: NodeID, toWrite value: JSONValue) -> Bool {
         clients.values.contains { client in
-            guard client.node == node, let body = client.open?.call.body else { return false }
+            guard let open = client.open, open.node == node else { return false }
+            let body = open.call.body
             return body["value"] == value
                 || (body["txn"]?.list ?? []).contains { $0.list.last == value }
         }
@@ -158,14 +173,5 @@ struct ClientDesk {
     /// The open requests that belong to no operation.
     var openPreparations: [OpenCall] {
         clients.values.compactMap(\.open).filter { $0.job == nil }
-    }
-}
-
-extension ClientDesk.OpenCall {
-    /// The body of the message.
-    var body: JSONObject {
-        var body = call.body
-        body.append("msg_id", JSONValue(messageID))
-        return body
     }
 }

@@ -20,9 +20,6 @@ struct MessageTexts {
     private var sizeOfSender: [Int: Int] = [:]
     private var size = 0
 
-    /// True if no message is under way.
-    var isEmpty: Bool { texts.isEmpty }
-
     /// Returns the text of the message with this number; empty if it is no longer under way.
     subscript(number: Int) -> [UInt8] { texts[number]?.bytes ?? [] }
 
@@ -36,16 +33,11 @@ struct MessageTexts {
         count(bytes.count + Self.overhead, from: sender.index)
     }
 
-    /// Follows the copies of each message, and removes its text with the last one.
-    mutating func record(_ event: TraceEvent) {
-        switch event {
-        case .duplicated(let message): texts[message.number]?.copyCount += 1
-        case .delivered(let message), .dropped(let message, _): removeCopy(message.number)
-        default: break
-        }
-    }
+    /// Notes that there is one more copy of a message.
+    mutating func addCopy(_ number: Int) { texts[number]?.copyCount += 1 }
 
-    private mutating func removeCopy(_ number: Int) {
+    /// Notes that a copy has arrived or got lost. The text goes with the last one.
+    mutating func removeCopy(_ number: Int) {
         guard let text = texts[number] else { return }
         if text.copyCount > 1 {
             texts[number]?.copyCount -= 1

@@ -23,10 +23,9 @@ extension ProcessRun {
         readKeys[operation.node.index] = nil
         let open = desk.begin(call, at: operation.node, for: job)
         // A judge that is late has not asked before now.
-        deadlines.add(open, at: max(entry.instant, now) + clients.patience)
-        requestsUnderWay[operation.number] = (
-            open, line(open.body.bytes, from: open.client, to: operation.node)
-        )
+        desk.wait(for: open, until: max(entry.instant, now) + clients.patience)
+        let line = line(open.body.bytes, from: open.client, to: operation.node)
+        requestsUnderWay[operation.number] = (open, line)
         return nil
     }
 
@@ -38,20 +37,15 @@ extension ProcessRun {
         case .succeed(let result):
             clientMessages[job.operation.number] = .reply(result, from: node)
             planNextFinalOperation(after: job)
-            succeed(job, result, by: node)
+            let values = plan.workload.values(shownBy: result, to: job.operation.action)
+            bench?.complete(
+                job.operation, showing: values.ids(below: valueCount),
+                by: node ?? job.operation.node)
         case .lose:
             loseClient(of: job)
             planNextFinalOperation(after: job)
             bench?.fail(job.operation, .unclear)
         }
-    }
-
-    private func succeed(_ job: ClientDesk.Job, _ result: JSONObject, by node: NodeID?) {
-        let shown = plan.workload.values(shownBy: result, to: job.operation.action)
-            .compactMap { value in
-                value.integer.flatMap { (0..<valueCount).contains($0) ? ValueID($0) : nil }
-            }
-        bench?.complete(job.operation, showing: shown, by: node ?? job.operation.node)
     }
 
     /// Lets a client go on after the quiet time if it has more to do then. Must be called before
@@ -90,20 +84,16 @@ extension ProcessRun {
                 endPreparation(call, body, place, line)
             }
         case .late:
-            if !hasFault(at: place) && !noteMixture(body, to: client, place, line) {
-                complain(
-                    .lateReply, place, "answered \(client) too late", evidence: [line.excerpt()],
-                    advice: "Clients wait \(patience) for a reply. This one drops what comes later."
-                )
-            }
+            if hasFault(at: place) || noteMixture(body, to: client, place, line) { return }
+            complain(
+                .lateReply, place, "answered \(client) too late", evidence: [line.excerpt()],
+                advice: "Clients wait \(patience) for a reply. This one drops what comes later.")
         case .unexpected(let open):
-            if !noteMixture(body, to: client, place, line) {
-                noteUnexpected(body, open, place, line)
-            }
+            if noteMixture(body, to: client, place, line) { return }
+            if let open { noteUnexpected(body, open, place, line) }
         case .gone(isMissed: true):
             reject(
-                place, .lateReply,
-                "answered \(client) after that client had given up", line,
+                place, .lateReply, "answered \(client) after that client had given up", line,
                 advice: "Clients wait \(patience) for a reply. Answer sooner, or not at all.")
         case .gone(isMissed: false) where noteMixture(body, to: client, place, line):
             if !plan.isForgiving { programs[place]?.isHeard = false }
@@ -136,9 +126,7 @@ extension ProcessRun {
             note(reply, to: call.call, of: job, place, isDefinite: isDefinite)
             fail(call, of: job, isCertain: isDefinite || isHarmless(job))
         case .malformed(let remark):
-            complain(
-                .malformedReply, place, remark.finding, evidence: [line.excerpt()],
-                advice: remark.advice)
+            complain(.malformedReply, place, remark, line)
             fail(call, of: job, isCertain: false)
         }
         noteEvents()
@@ -162,9 +150,7 @@ extension ProcessRun {
                 "answered \(call.client) with the transaction of another client, \(owner.source)",
                 evidence: [line.excerpt()], advice: "Keep the result of each request apart.")
         } else {
-            complain(
-                .malformedReply, place, flaw.finding, evidence: [line.excerpt()],
-                advice: flaw.advice)
+            complain(.malformedReply, place, flaw, line)
         }
     }
 
@@ -204,9 +190,7 @@ extension ProcessRun {
         let finding = "answered \(call.type) with error \(code)\(text)"
         let advice = advice(for: job, error["code"], isDefinite: isDefinite)
         // Where nodes have a leader, the others say so. It matters only if nothing succeeds.
-        let isOfFollower =
-            error["code"]?.integer == 11 && plan.availability == nil
-            && plan.workload.hasKeys
+        let isOfFollower = error["code"] == 11 && plan.availability == nil && plan.workload.hasKeys
         if call.type == "commit_offsets" {
             complain(
                 .refusedCommit, place, finding,
@@ -229,7 +213,7 @@ extension ProcessRun {
         if case .ask(let next) = step {
             clientMessages[job.operation.number] = nil
             let open = desk.proceed(call, with: next)
-            deadlines.add(open, at: now + clients.patience)
+            desk.wait(for: open, until: now + clients.patience)
             return tell(open)
         }
         desk.end(call)
@@ -275,8 +259,8 @@ extension ProcessRun {
 
     /// Lets all clients give up that have waited long enough.
     func giveUp(at deadline: Instant) {
-        while let call = deadlines.removeFirst(until: deadline) {
-            guard let job = call.job, desk.isOpen(call) else { continue }
+        while let call = desk.takeOverdue(at: deadline) {
+            guard let job = call.job else { continue }
             requestsUnderWay[job.operation.number] = nil
             let isReplaced = !isHarmless(job) && !clients.keepNames
             desk.end(call, isReplaced: isReplaced, isMissed: true)
@@ -306,18 +290,15 @@ extension ProcessRun {
                 "answered \(call.call.type) with an error",
                 advice: "The answer must be \(call.call.replyType).")
         }
-        complain(
-            .malformedReply, place, remark.finding, evidence: [line.excerpt()],
-            advice: remark.advice)
+        complain(.malformedReply, place, remark, line)
         if state == .starting {
             state = .abandoned("\(plan.names[place]) did not accept \(call.call.type)")
         }
     }
 
     private func noteUnexpected(
-        _ body: JSONObject, _ open: ClientDesk.OpenCall?, _ place: Int, _ line: ArraySlice<UInt8>
+        _ body: JSONObject, _ open: ClientDesk.OpenCall, _ place: Int, _ line: ArraySlice<UInt8>
     ) {
-        guard let open else { return }
         let expected = "its open request, \(open.call.type), has the msg_id \(open.messageID)"
         let found =
             body["in_reply_to"].map { "with in_reply_to \($0.summary)" } ?? "without in_reply_to"

@@ -13,10 +13,14 @@ extension ProcessRun {
             watch.lines[place, default: Watch.Lines(since: machine.time)].count += 1
             switch line {
             case .whole(let bytes):
-                if let message = longReply(bytes, outline) {
+                do throws(PrintedLineError) {
+                    let message =
+                        if let long = longReply(bytes, outline) { long } else {
+                            try PrintedMessage(parsing: bytes)
+                        }
                     receive(message, from: place, bytes)
-                } else {
-                    receive(bytes, from: place)
+                } catch {
+                    reject(place, error, bytes)
                 }
             case .tooLong(let count):
                 rejectLine(from: place, byteCount: count)
@@ -39,25 +43,14 @@ extension ProcessRun {
         return numbers[message.destination] == nil ? message : nil
     }
 
-    private func receive(_ line: ArraySlice<UInt8>, from place: Int) {
-        let message: PrintedMessage
-        do {
-            message = try PrintedMessage(parsing: line)
-        } catch {
-            return reject(place, error, line)
-        }
-        receive(message, from: place, line)
-    }
-
     private func receive(
         _ message: PrintedMessage, from place: Int, _ line: ArraySlice<UInt8>
     ) {
         if message.hasRest && watch.mergedLines[place] == nil {
             watch.mergedLines[place] = Array(line)[...]
         }
-        let destination = numbers[message.destination]
         guard isSenderKnown(message, at: place, line) else { return }
-        guard let destination else {
+        guard let destination = numbers[message.destination] else {
             return reply(
                 message.body, to: message.destination, from: message.source, by: place, line)
         }
@@ -106,25 +99,15 @@ extension ProcessRun {
 
     private func send(_ body: JSONObject, from source: NodeID, to destination: NodeID) {
         let text = body.bytes
-        guard bench != nil else {
-            // Before the first operation there is no network yet.
-            note(body, text, from: source, to: destination)
-            return arrive(text, from: source, at: destination)
-        }
         let values = values(in: .object(body))
-        guard let number = bench?.send(values, from: source, to: destination) else { return }
-        texts.add(text, number: number, from: source)
-        note(body, text, from: source, to: destination, number: number)
-        noteEvents()
-    }
-
-    private func note(
-        _ body: JSONObject, _ text: [UInt8], from source: NodeID, to destination: NodeID,
-        number: Int? = nil
-    ) {
+        let number = bench?.send(values, from: source, to: destination)
         conversation.add(
             body, text, from: addresses[source.index], to: addresses[destination.index],
             number: number, at: timeOfRun)
+        // Before the first operation there is no network yet.
+        guard let number else { return arrive(text, from: source, at: destination) }
+        texts.add(text, number: number, from: source)
+        noteEvents()
     }
 
     /// Gives a message to its receiver, a node or a service.
@@ -139,7 +122,7 @@ extension ProcessRun {
             body == nil || !isWanted(request, of: source)
         {
             let kind: Mistake.Kind = body == nil ? .wrongCall : .overwriting
-            complain(kind, source.index, remark.finding, advice: remark.advice)
+            complain(kind, source.index, remark)
         }
         guard let body else { return }
         if request["type"] == "read" {
@@ -164,13 +147,10 @@ extension ProcessRun {
             return [ValueID(value)]
         case .array(let elements):
             return elements.flatMap { values(in: $0, isListed: isListed) }
-        case .object(let object):
-            let keys = plan.valueKeys
-            return keys.isEmpty
-                ? []
-                : object.members.flatMap {
-                    values(in: $0.value, isListed: isListed || keys.contains($0.key))
-                }
+        case .object(let object) where !plan.valueKeys.isEmpty:
+            return object.members.flatMap {
+                values(in: $0.value, isListed: isListed || plan.valueKeys.contains($0.key))
+            }
         default:
             return []
         }
@@ -183,7 +163,7 @@ extension ProcessRun {
     func deliver() {
         guard bench != nil else { return }
         let now = now
-        while let deadline = deadlines.next, deadline <= min(now, heardUntil) {
+        while let deadline = desk.nextDeadline, deadline <= min(now, heardUntil) {
             deliver(until: deadline)
             giveUp(at: deadline)
         }
@@ -234,13 +214,14 @@ extension ProcessRun {
             case .sent(let sent): text = texts[sent.number]
             case .delivered(let delivered):
                 text = texts[delivered.number]
-                texts.record(entry.event)
+                texts.removeCopy(delivered.number)
             case .dropped(let dropped, let reason):
                 conversation.lose(number: dropped.number, because: reason)
-                texts.record(entry.event)
+                texts.removeCopy(dropped.number)
+            case .duplicated(let copy): texts.addCopy(copy.number)
             case .invoked(let operation), .completed(let operation), .failed(let operation, _):
                 message = clientMessages.removeValue(forKey: operation.number)
-            default: texts.record(entry.event)
+            default: break
             }
             news.append(.event(entry, text: text, message))
         }

@@ -39,9 +39,7 @@ extension ProcessRun {
                 + "line is skipped."
         // The line that silences a node is told even if a harmless one was like it.
         if !plan.isForgiving { watch.noticed[plan.names[place]]?.remove(kind) }
-        complain(
-            kind, place, finding, evidence: line.map { [$0.excerpt()] } ?? [],
-            advice: "\(advice)\n\(consequence)")
+        complain(kind, place, Remark(finding, advice: "\(advice)\n\(consequence)"), line)
         if !plan.isForgiving { programs[place]?.isHeard = false }
     }
 
@@ -188,7 +186,7 @@ extension ProcessRun {
         // A program may have caught the error, and printed it.
         let evidence =
             [call.call.body.bytes[...].excerpt(), error?.description].compactMap(\.self)
-        if let receiver = forwards.receiver(of: call) {
+        if let receiver = receiver(of: call) {
             if receiver == name {
                 return complain(
                     .misdirectedReply, place,
@@ -220,7 +218,7 @@ extension ProcessRun {
     private func isExcused(_ place: Int, _ call: ClientDesk.OpenCall) -> Bool {
         let noticed = watch.noticed[plan.names[place]] ?? []
         if noticed.contains(.noReply) || noticed.contains(.unexpectedReply) { return true }
-        if let receiver = forwards.receiver(of: call),
+        if let receiver = receiver(of: call),
             let other = plan.names.firstIndex(of: receiver), hasFault(at: other)
         {
             return true
@@ -304,6 +302,14 @@ extension ProcessRun {
         let node = plan.names[place]
         complain(
             Mistake(kind, of: node, at: timeOfRun, finding, evidence: evidence, advice: advice))
+    }
+
+    /// Reports what a checker or a service has noticed, with the line that shows it.
+    func complain(
+        _ kind: Mistake.Kind, _ place: Int, _ remark: Remark, _ line: ArraySlice<UInt8>? = nil
+    ) {
+        let evidence = line.map { [$0.excerpt()] } ?? []
+        complain(kind, place, remark.finding, evidence: evidence, advice: remark.advice)
     }
 
     /// Adds a mistake to the news, unless the node has made one of this kind before.

@@ -63,7 +63,12 @@ public final class ProcessRun {
     /// The bench; nil until all nodes are ready.
     var bench: LiveBench?
     var texts = MessageTexts()
-    var forwards = ForwardedMessages()
+    /// The messages under way in the names of clients, by the numbers that the bench knows. These
+    /// are negative, since operations have the others.
+    var forwards: [Int: ForwardedMessage] = [:]
+    var forwardCount = 0
+    /// The latest such message in the name of each client.
+    var latestForwards: [String: ForwardedMessage] = [:]
     var clients: any WorkloadClients
     var desk = ClientDesk()
     /// The requests that have not reached their nodes, each with its line, by the number of the
@@ -72,8 +77,6 @@ public final class ProcessRun {
     var conversation = Conversation()
     /// The messages of clients that belong to the next events, by the number of the operation.
     var clientMessages: [Int: ClientMessage] = [:]
-    /// The times at which clients stop waiting, the next one first.
-    var deadlines = Deadlines()
     /// The number of values that clients have broadcast.
     var valueCount = 0
     /// The number of operations that clients have begun.
@@ -138,7 +141,7 @@ public final class ProcessRun {
         deliver()
         flush()
         var wait = limit
-        for next in [bench?.nextInstant, deadlines.next].compactMap(\.self) {
+        for next in [bench?.nextInstant, desk.nextDeadline].compactMap(\.self) {
             wait = min(wait, max(.zero, next - now))
         }
         let printing = waitForOutput(atMost: wait)
@@ -198,8 +201,7 @@ public final class ProcessRun {
         let waiting = desk.openPreparations
         if let call = waiting.first {
             if machine.time > preparationEnd || waiting.contains(where: { !isHeard($0.node) }) {
-                let silent = waiting.first { !isHeard($0.node) } ?? call
-                abandon(becauseOf: silent)
+                abandon(becauseOf: waiting.first { !isHeard($0.node) } ?? call)
             }
             return
         }
@@ -288,17 +290,14 @@ public final class ProcessRun {
         return machine.wait(forOutputOf: talking, roomAt: listening, atMost: limit)
     }
 
-    /// Gives a client's request to its node.
-    func tell(_ call: ClientDesk.OpenCall) {
-        tell(call, line(call.body.bytes, from: call.client, to: call.node))
-    }
-
-    func tell(_ call: ClientDesk.OpenCall, _ line: [UInt8]) {
+    /// Gives a client's request to its node, in the `line` that was made for it earlier, if any.
+    func tell(_ call: ClientDesk.OpenCall, _ line: [UInt8]? = nil) {
+        let (body, node) = (call.body, call.node)
+        let line = line ?? self.line(body.bytes, from: call.client, to: node)
         conversation.clients.insert(call.client)
         conversation.add(
-            call.body, call.body.bytes, from: call.client,
-            to: addresses[call.node.index], at: timeOfRun)
-        programs[call.node.index]?.write(line)
+            body, body.bytes, from: call.client, to: addresses[node.index], at: timeOfRun)
+        programs[node.index]?.write(line)
     }
 
     /// The time of the run; zero before the first operation.

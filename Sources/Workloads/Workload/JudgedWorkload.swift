@@ -265,3 +265,10 @@ public enum FieldKind: Sendable {
         }
     }
 }
+
+extension [JSONValue] {
+    /// Returns those values that clients have added, if they have added `count`.
+    package func ids(below count: Int) -> [ValueID] {
+        compactMap { $0.integer.flatMap { (0..<count).contains($0) ? ValueID($0) : nil } }
+    }
+}

@@ -14,40 +14,6 @@ public struct ForwardedMessage: Sendable {
     public let at: Instant
 }
 
-/// The messages that nodes have sent in the names of clients.
-struct ForwardedMessages {
-    /// The messages under way, by the numbers that the bench knows. They are negative, since
-    /// operations have the others.
-    private var underWay: [Int: ForwardedMessage] = [:]
-    private var count = 0
-    /// The latest message in the name of each client.
-    private var latest: [String: ForwardedMessage] = [:]
-
-    /// True if no such message is under way.
-    var isEmpty: Bool { underWay.isEmpty }
-
-    /// Adds a message, and returns its number.
-    mutating func add(_ message: ForwardedMessage) -> Int {
-        count += 1
-        underWay[-count] = message
-        latest[message.client] = message
-        return -count
-    }
-
-    /// Removes and returns a message that has arrived; nil if `number` is that of an operation.
-    mutating func remove(_ number: Int) -> ForwardedMessage? {
-        underWay.removeValue(forKey: number)
-    }
-
-    /// Returns the name of the node or the service to which the request was passed on; nil if it
-    /// was not.
-    func receiver(of call: ClientDesk.OpenCall) -> String? {
-        guard let message = latest[call.client], message.body["msg_id"]?.integer == call.messageID
-        else { return nil }
-        return message.receiver
-    }
-}
-
 /// Messages between nodes with a client as their sender. As in Maelstrom, they have no latency, and
 /// pass all partitions.
 extension ProcessRun {
@@ -59,7 +25,9 @@ extension ProcessRun {
         conversation.add(
             message.body, message.body.bytes, from: plan.names[place],
             signed: message.source, to: message.destination, at: timeOfRun)
-        let number = forwards.add(forwarded)
+        forwardCount += 1
+        let number = -forwardCount
+        (forwards[number], latestForwards[forwarded.client]) = (forwarded, forwarded)
         if bench == nil {
             arrive(number, at: destination)
         } else {
@@ -67,10 +35,17 @@ extension ProcessRun {
         }
     }
 
+    /// Returns the name of the node or the service to which a request was passed on; nil if it was
+    /// not.
+    func receiver(of call: ClientDesk.OpenCall) -> String? {
+        let message = latestForwards[call.client]
+        return message?.body["msg_id"]?.integer == call.messageID ? message?.receiver : nil
+    }
+
     /// Gives the message with this number to its receiver. Returns false if there is none.
     @discardableResult
     func arrive(_ number: Int, at destination: NodeID) -> Bool {
-        guard let message = forwards.remove(number) else { return false }
+        guard let message = forwards.removeValue(forKey: number) else { return false }
         guard destination.index >= plan.names.count else {
             write(message.body.bytes, from: message.client, to: destination)
             return true
@@ -80,7 +55,7 @@ extension ProcessRun {
         let place = plan.names.firstIndex(of: message.node) ?? 0
         // All else that the service notices is what the client wanted.
         if let remark, body == nil {
-            complain(.wrongCall, place, remark.finding, advice: remark.advice)
+            complain(.wrongCall, place, remark)
         }
         // Nobody minds an answer that the client does not wait for any more.
         if let body, case .reply = desk.receipt(of: body, by: message.client) {
