@@ -16,8 +16,7 @@ struct HistoryFile: ~Copyable {
 
     /// Opens the file at `path`, or the history in the folder at `path`.
     init(path: String) throws(InputFailure) {
-        self.path =
-            Self.names.map { "\(path)/\($0)" }.first { LineFile.exists(at: $0) } ?? path
+        self.path = Self.names.map { "\(path)/\($0)" }.first { LineFile.exists(at: $0) } ?? path
         do {
             reader = try LineReader(path: self.path)
         } catch {

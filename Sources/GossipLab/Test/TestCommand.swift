@@ -65,8 +65,7 @@ struct TestCommand: ParsableCommand {
     @Flag(inversion: .prefixedNo, help: .hidden)
     var skipIdle: Bool?
 
-    @Flag(
-        help: "Let time pass as usual. Otherwise it jumps whenever all nodes sleep, if it can.")
+    @Flag(help: "Let time pass as usual. Otherwise it jumps whenever all nodes sleep, if it can.")
     var realTime = false
 
     @Flag(help: "Show what nodes print to standard error.")
@@ -176,9 +175,7 @@ struct TestCommand: ParsableCommand {
     }
 
     /// Runs the test once. Returns nil, without a report, if the result is doubtful.
-    private func runOnce(
-        _ plan: TestPlan
-    ) throws -> Round? {
+    private func runOnce(_ plan: TestPlan) throws -> Round? {
         let run: JudgedRun
         do {
             run = try JudgedRun(plan, storingIn: store)

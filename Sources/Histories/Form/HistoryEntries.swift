@@ -37,8 +37,7 @@ struct HistoryEntries {
             self.type = type
             self.function = function
             value = fields[3]
-            nanoseconds = Int64(
-                clamping: milliseconds.multipliedReportingOverflow(by: 1_000_000).0)
+            nanoseconds = Int64(clamping: milliseconds.multipliedReportingOverflow(by: 1_000_000).0)
             isFinal = fields.dropFirst(4).contains("final")
         }
     }

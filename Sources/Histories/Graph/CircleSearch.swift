@@ -5,6 +5,7 @@
 struct CircleSearch {
     typealias Kinds = DependencyGraph.Kinds
     typealias Edge = DependencyGraph.Edge
+    typealias Components = Adjacency.Components
 
     /// Circles of one form.
     struct Finding {
@@ -74,9 +75,7 @@ struct CircleSearch {
         findMisses(in: all, order: reads)
     }
 
-    private mutating func findMisses(
-        in all: Adjacency.Components, order reads: Adjacency.Components
-    ) {
+    private mutating func findMisses(in all: Components, order reads: Components) {
         let separate = graph.componentsWithSeparateMisses(time.kinds)
         var starts = edges(.readWrite) { separate.joinsMiss($0) }
         let hasSeparateMisses = !starts.isEmpty
@@ -102,8 +101,7 @@ struct CircleSearch {
     ///
     /// Pass true for `isCertain` if there is such a circle for each of `starts`.
     private mutating func find(
-        _ form: Circle.Form, from starts: [Edge], in components: Adjacency.Components,
-        isCertain: Bool
+        _ form: Circle.Form, from starts: [Edge], in components: Components, isCertain: Bool
     ) -> Set<Int32> {
         guard !starts.isEmpty else { return [] }
         walker.effort = Self.effort
@@ -129,14 +127,13 @@ struct CircleSearch {
 
     private mutating func note(_ form: Circle.Form, count: Int, _ example: Circle?) {
         let type = example.map { name(of: $0, form) } ?? form.name + time.suffix
-        findings.append(
-            Finding(form: form, time: time, type: type, count: count, example: example))
+        findings.append(Finding(form: form, time: time, type: type, count: count, example: example))
     }
 
     /// Looks for circles with one miss, and notes what it finds. Returns true if there are any, and
     /// the components in which an example was found.
     private mutating func findOneMiss(
-        _ starts: [Edge], in components: Adjacency.Components, order: Adjacency.Components
+        _ starts: [Edge], in components: Components, order: Components
     ) -> (exists: Bool, components: Set<Int32>) {
         let found = find(.oneMiss, from: starts, in: components, isCertain: false)
         if !found.isEmpty { return (true, found) }

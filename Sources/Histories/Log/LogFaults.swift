@@ -2,7 +2,7 @@
 ///
 /// The offsets that replies show give each message of a key an index, without gaps.
 struct LogFaults {
-    /// The types of faults, causes before what follows from them, each with the rule that it breaks.
+    /// The types of faults, causes before what follows from them, with the rules that they break.
     private static let rules: KeyValuePairs = [
         "inconsistent-offsets":
             "Each offset of a key belongs to one message: take it and store the message in one step.",
@@ -39,7 +39,10 @@ struct LogFaults {
         self.log = log
         indices = Array(repeating: nil, count: log.messages.count)
         orders = Array(repeating: [], count: log.keys.values.count)
-        for (key, messages) in messagesByKey.enumerated() { checkOffsets(Int32(key), messages) }
+        let messages = Groups(Array(0..<Int32(indices.count)), count: orders.count) {
+            log.messages[Int($0)].key
+        }
+        for key in 0..<Int32(orders.count) { checkOffsets(key, messages[key]) }
         checkSequences()
         checkTime()
     }
@@ -60,12 +63,6 @@ struct LogFaults {
             // A later poll may show the message.
             anomaly.isCertain = !["lost-write", "unseen"].contains(anomaly.type)
             return anomaly
-        }
-    }
-
-    private var messagesByKey: [[Int32]] {
-        log.messages.indices.reduce(into: orders) { lists, message in
-            lists[Int(log.messages[message].key)].append(Int32(message))
         }
     }
 

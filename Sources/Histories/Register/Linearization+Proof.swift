@@ -26,8 +26,7 @@ extension Linearization {
         let start =
             starts.first { start in
                 let rest = candidates(in: operations, from: start, to: end)
-                return isImpossible(
-                    rest.map { operations[$0].asOpen(from: start, to: end) }, start)
+                return isImpossible(rest.map { operations[$0].asOpen(from: start, to: end) }, start)
             } ?? first
         // Writes are more telling than reads, so that reads are left out first.
         let places = candidates(in: operations, from: start, to: end)

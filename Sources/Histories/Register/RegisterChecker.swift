@@ -112,8 +112,7 @@ public struct RegisterChecker: HistoryChecker {
             }
             results.append(name.plainText, ["valid?": validity.json])
         }
-        let validity: Validity =
-            !anomalies.isEmpty ? .invalid : obstacle != nil ? .unknown : .valid
+        let validity: Validity = !anomalies.isEmpty ? .invalid : obstacle != nil ? .unknown : .valid
         let reason =
             anomalies.first?.summary ?? obstacle
             ?? (histories.count == 1

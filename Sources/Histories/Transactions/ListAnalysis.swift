@@ -62,7 +62,7 @@ struct ListAnalysis {
     // MARK: Within transactions
 
     /// The knowledge that a transaction has of a key's list.
-    fileprivate struct ListState {
+    private struct ListState {
         /// The whole list as the transaction must see it next; nil if others may have changed it.
         var expected: [Int32]?
         /// The elements that the transaction appended to an unknown list.
@@ -71,6 +71,11 @@ struct ListAnalysis {
         /// The list of the first read; nil before it.
         var firstRead: ArraySlice<Int32>?
         var hasUpdated = false
+
+        mutating func append(_ element: Int32) {
+            if wasNull, expected == nil { expected = [] }
+            if expected == nil { appended.append(element) } else { expected?.append(element) }
+        }
     }
 
     private struct Update: Hashable {
@@ -256,17 +261,5 @@ struct ListAnalysis {
             }
         }
         faults.graph.connect(.readWrite, from: complete, to: unseen)
-    }
-}
-
-extension ListAnalysis.ListState {
-    fileprivate mutating func append(_ element: Int32) {
-        if expected != nil {
-            expected?.append(element)
-        } else if wasNull {
-            expected = [element]
-        } else {
-            appended.append(element)
-        }
     }
 }

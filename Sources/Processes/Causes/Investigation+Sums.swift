@@ -208,9 +208,7 @@ struct SumModel {
 
     /// Returns the sums in a message. Each belongs to the node whose name is nearest to it, or else
     /// to the sender.
-    static func entries(
-        in body: JSONObject, from source: String, _ names: Set<String>
-    ) -> [Entry] {
+    static func entries(in body: JSONObject, from source: String, _ names: Set<String>) -> [Entry] {
         var entries: [Entry] = []
         func walk(_ value: JSONValue, _ field: String, _ owner: String) {
             switch value {

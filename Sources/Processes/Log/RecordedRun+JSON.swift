@@ -3,7 +3,8 @@ import Engine
 import Histories
 public import Maelstrom
 import Settings
-import Workloads
+import Traces
+public import Workloads
 
 /// The lines of a log: a head, the events, and an end. `docs/TRACE.md` describes them.
 extension TestPlan {
@@ -13,8 +14,7 @@ extension TestPlan {
     /// The first line.
     var json: JSONValue {
         // The engine draws the requests and the random faults from the seed.
-        var members: [(String, JSONValue)] = [("trace", 1)]
-        members += Origin.current.members
+        var members: [(String, JSONValue)] = [("trace", 1)] + Origin.current.members
         members += [
             ("nodes", .array(names.map { .string($0) })),
             ("command", .array(command.map { .string($0) })),
@@ -27,21 +27,15 @@ extension TestPlan {
             let names = options.consistencyModels.map { JSONValue.string($0.name) }
             members.append(("consistency-models", .array(names)))
         }
-        members += unusualOptions
-        members.append(("scenario", scenario.json))
-        return .object(JSONObject(members))
-    }
-
-    /// The options that matter only if the run is repeated, unless they have their defaults.
-    private var unusualOptions: [(String, JSONValue)] {
-        var members = options.unusualNumbers.map { ($0.name, JSONValue($0.value)) }
+        // The other options matter only if the run is repeated, and are left out if they are usual.
+        members += options.unusualNumbers.map { ($0.name, JSONValue($0.value)) }
         if isForgiving { members.append(("forgiving", true)) }
         if isSequential { members.append(("seq-kv", "correct")) }
         if valueKeys != workload.valueKeys {
             let keys = valueKeys.sorted().map { JSONValue.string($0) }
             members.append(("value-keys", .array(keys)))
         }
-        return members
+        return JSONValue(members: members + [("scenario", scenario.json)])
     }
 
     /// Reads the first line of a log. Throws a `ValidationError` if it is wrong.
@@ -97,7 +91,7 @@ extension Mistake {
 }
 
 extension ProcessRun.News {
-    /// The line of a mistake, of its withdrawal, or of a message that was passed on; nil for others.
+    /// The line of a mistake, its withdrawal, or a message that was passed on; nil for others.
     var json: JSONValue? {
         switch self {
         case .mistake(let mistake): mistake.json()
@@ -112,7 +106,7 @@ extension ProcessRun.News {
         }
     }
 
-    /// Reads such a line; nil if a part is missing, or if a mistake is of a kind that is not known here.
+    /// Reads such a line; nil if a part is missing, or for an unknown kind of mistake.
     init?(_ json: JSONValue) {
         let text = { (key: String) in json.value(at: key)?.string }
         guard let node = text("node"), let time = json.value(at: "at-us")?.integer else {
@@ -151,7 +145,7 @@ extension RecordedRun {
     }
 
     /// Takes the way in which the run ended from the last line of its log.
-    mutating func readEnd(_ line: JSONValue) {
+    fileprivate mutating func readEnd(_ line: JSONValue) {
         failure = line.value(at: "failure")?.string
         obstacleToJumps = line.value(at: "real-time")?.string
         skippedTime = .microseconds(Int64(line.value(at: "skipped-us")?.integer ?? 0))
@@ -170,8 +164,77 @@ extension RecordedRun {
         parts.append(("mistakes", .array(mistakes.map { $0.json() })))
         if let failure { parts.append(("failure", .string(failure))) }
         if !ends.isEmpty { parts.append(("ended-nodes", .array(ends.map { .string($0) }))) }
-        let validity = verdict.validity.json
-        parts.append(("valid?", isJudged ? validity : "unknown"))
-        return .object(JSONObject(parts))
+        parts.append(("valid?", isJudged ? verdict.validity.json : "unknown"))
+        return JSONValue(members: parts)
+    }
+}
+
+extension RecordedRun {
+    /// Reads a run again from the lines of its log.
+    public struct Reader: Sendable {
+        /// The run as far as its log has been read.
+        public private(set) var record: RecordedRun
+        private var trace: TraceReader
+        private var differences = ReadDifferences()
+
+        /// Returns true if `line` is the first one of such a log, and not of a simulated run's
+        /// trace.
+        public static func canRead(_ line: JSONValue) -> Bool { line.value(at: "nodes") != nil }
+
+        /// Creates a reader from the first line of a log. `change` may set other rules for the
+        /// verdict.
+        public init(
+            _ head: JSONValue, judgedBy change: (inout WorkloadOptions) -> Void = { _ in }
+        ) throws {
+            var plan = try TestPlan(head)
+            change(&plan.options)
+            record = RecordedRun(plan)
+            trace = TraceReader(names: record.plan.addresses, scenario: record.plan.scenario)
+        }
+
+        /// Adds the next line. Returns the news in it; nil if there is none, or none that is known
+        /// here.
+        public mutating func read(_ line: JSONValue) throws -> ProcessRun.News? {
+            switch line.value(at: "event") {
+            case "mistake", "withdrawn", "forwarded":
+                guard let news = ProcessRun.News(line) else { return nil }
+                record.record(news)
+                return news
+            case "end":
+                record.readEnd(line)
+                record.conclude()
+                return nil
+            default:
+                guard let entry = try trace.entry(line) else { return nil }
+                let message = message(of: entry.event, in: line)
+                _ = record.record(entry, message)
+                return .event(entry, text: text(of: entry.event, in: line), message)
+            }
+        }
+
+        /// Returns the text of a message that carries no values; nil for other events.
+        private func text(of event: TraceEvent, in line: JSONValue) -> [UInt8]? {
+            guard case .sent = event, record.plan.workload.valueKeys.isEmpty else { return nil }
+            return line.value(at: "body")?.object?.bytes
+        }
+
+        /// Returns the message of a client that belongs to an event; nil if there is none.
+        private mutating func message(of event: TraceEvent, in line: JSONValue) -> ClientMessage? {
+            guard case .object(let body) = line.value(at: "body") else { return nil }
+            switch event {
+            case .invoked(let operation):
+                let count = record.plan.clientCount
+                let client = line.value(at: "client")?.integer
+                return .request(
+                    body,
+                    client: client.map { (0..<count).contains($0) ? $0 : operation.node.index })
+            case .completed(let operation) where operation.action == .read:
+                return differences.restore(body, of: operation.node).map {
+                    .values($0.values, key: $0.key, in: body)
+                } ?? .reply(body)
+            case .completed, .failed: return .reply(body)
+            default: return nil
+            }
+        }
     }
 }

@@ -32,8 +32,8 @@ package final class WatchedProgram: Sendable {
         }
     }
 
-    /// Waits until a file has changed since the last call, and is whole. Returns its name; nil if `isWanted` returned
-    /// false before.
+    /// Waits until a file has changed since the last call, and is whole. Returns its name; nil if
+    /// `isWanted` returned false before.
     package func nextChange(while isWanted: () -> Bool) -> String? {
         let versions = state.withLock(\.versions)
         var former = versions

@@ -71,9 +71,7 @@ struct ClientDesk {
     private var deadlines: ArraySlice<(at: Instant, call: OpenCall)> = []
 
     /// Begins a request of an idle client, or of a new one.
-    mutating func begin(
-        _ call: Call, at node: NodeID, for job: Job? = nil
-    ) -> OpenCall {
+    mutating func begin(_ call: Call, at node: NodeID, for job: Job? = nil) -> OpenCall {
         let name = idleClient(at: job?.client ?? node.index) ?? newName()
         return open(call, by: name, at: node, for: job)
     }

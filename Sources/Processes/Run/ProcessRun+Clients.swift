@@ -36,29 +36,27 @@ extension ProcessRun {
         case .ask: break
         case .succeed(let result):
             clientMessages[job.operation.number] = .reply(result, from: node)
-            planNextFinalOperation(after: job)
+            goOn(after: job, isLost: false)
             let values = plan.workload.values(shownBy: result, to: job.operation.action)
             bench?.complete(
                 job.operation, showing: values.ids(below: valueCount),
                 by: node ?? job.operation.node)
         case .lose:
-            loseClient(of: job)
-            planNextFinalOperation(after: job)
+            goOn(after: job, isLost: true)
             bench?.fail(job.operation, .unclear)
         }
     }
 
-    /// Lets a client go on after the quiet time if it has more to do then. Must be called before
-    /// its operation ends, since the run ends with the last one.
-    private func planNextFinalOperation(after job: ClientDesk.Job) {
-        guard bench?.phase == .recovering, plan.workload.hasFinalReads, let client = job.client,
+    /// Lets a client go on after an operation: as another process if the operation `isLost`, and
+    /// after the quiet time if it has more to do then. Must be called before the operation ends,
+    /// since the run ends with the last one.
+    private func goOn(after job: ClientDesk.Job, isLost: Bool) {
+        guard let client = job.client else { return }
+        if isLost { clients.replace(client) }
+        guard bench?.phase == .recovering, plan.workload.hasFinalReads,
             let pause = clients.pause(afterFinalOperationOf: client, at: now)
         else { return }
         bench?.planFinalRead(after: job.operation, delay: pause)
-    }
-
-    private func loseClient(of job: ClientDesk.Job) {
-        if let client = job.client { clients.replace(client) }
     }
 
     /// The time that clients wait for a reply, as text.
@@ -184,7 +182,9 @@ extension ProcessRun {
     private func note(
         _ error: JSONObject, to call: Call, of job: ClientDesk.Job, _ place: Int, isDefinite: Bool
     ) {
-        if isUsual(error) { return }
+        // If operations must succeed, no error is usual.
+        let isUsual = error["code"]?.integer.map(plan.workload.usualErrors.contains) ?? false
+        if isUsual && plan.availability == nil { return }
         let code = (error["code"] ?? .null).summary
         let text = error["text"].map { ", \($0.summary)" } ?? ""
         let finding = "answered \(call.type) with error \(code)\(text)"
@@ -225,16 +225,8 @@ extension ProcessRun {
         plan.workload.harmlessTypes.contains(job.type)
     }
 
-    /// True if right nodes give this error, too. If operations must succeed, none is usual.
-    private func isUsual(_ error: JSONObject) -> Bool {
-        guard plan.availability == nil, let code = error["code"]?.integer else { return false }
-        return plan.workload.usualErrors.contains(code)
-    }
-
     /// Returns the meaning of an error for the result.
-    private func advice(
-        for job: ClientDesk.Job, _ code: JSONValue?, isDefinite: Bool
-    ) -> String {
+    private func advice(for job: ClientDesk.Job, _ code: JSONValue?, isDefinite: Bool) -> String {
         guard code?.integer != nil else {
             return "The code must be a number, such as 10: this one says nothing, and the outcome "
                 + "counts as unknown."
@@ -252,8 +244,7 @@ extension ProcessRun {
     private func fail(_ call: ClientDesk.OpenCall, of job: ClientDesk.Job, isCertain: Bool) {
         let isRefused = isCertain && plan.workload.trustsErrors
         desk.end(call, isReplaced: !isRefused && !clients.keepNames)
-        if !isRefused { loseClient(of: job) }
-        planNextFinalOperation(after: job)
+        goOn(after: job, isLost: !isRefused)
         bench?.fail(job.operation, isRefused ? .refused : .unclear)
     }
 
@@ -264,8 +255,7 @@ extension ProcessRun {
             requestsUnderWay[job.operation.number] = nil
             let isReplaced = !isHarmless(job) && !clients.keepNames
             desk.end(call, isReplaced: isReplaced, isMissed: true)
-            if !isHarmless(job) { loseClient(of: job) }
-            planNextFinalOperation(after: job)
+            goOn(after: job, isLost: !isHarmless(job))
             bench?.giveUp(job.operation)
             noteSilence(of: call)
             noteEvents()

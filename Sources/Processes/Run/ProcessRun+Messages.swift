@@ -1,4 +1,5 @@
 import Engine
+import Histories
 import Maelstrom
 import Workloads
 
@@ -14,16 +15,11 @@ extension ProcessRun {
             switch line {
             case .whole(let bytes):
                 do throws(PrintedLineError) {
-                    let message =
-                        if let long = longReply(bytes, outline) { long } else {
-                            try PrintedMessage(parsing: bytes)
-                        }
-                    receive(message, from: place, bytes)
+                    receive(try message(in: bytes, outline), from: place, bytes)
                 } catch {
                     reject(place, error, bytes)
                 }
-            case .tooLong(let count):
-                rejectLine(from: place, byteCount: count)
+            case .tooLong(let count): rejectLine(from: place, byteCount: count)
             }
             // With a buffer that is not flushed, the next line would have begun.
             if program.unfinishedLength == 0 { withdraw(.unfinishedLine, of: place) }
@@ -34,18 +30,20 @@ extension ProcessRun {
     /// sent so far fit into half of it, and in a usual run 25 times: Maelstrom accepts repetitions.
     var longestReply: Int { PrintedLines.longLength + 16 * operationCount }
 
-    /// Returns the outline of a message to a client if the line is too long for it; nil for any
-    /// other line.
-    private func longReply(_ line: ArraySlice<UInt8>, _ outline: [UInt8]?) -> PrintedMessage? {
-        guard let outline, line.count > longestReply,
-            let message = try? PrintedMessage(parsing: outline[...])
-        else { return nil }
-        return numbers[message.destination] == nil ? message : nil
+    /// Returns the message in a line, or only its outline if it is too long for a client.
+    private func message(
+        in line: ArraySlice<UInt8>, _ outline: [UInt8]?
+    ) throws(PrintedLineError) -> PrintedMessage {
+        if let outline, line.count > longestReply,
+            let message = try? PrintedMessage(parsing: outline[...]),
+            numbers[message.destination] == nil
+        {
+            return message
+        }
+        return try PrintedMessage(parsing: line)
     }
 
-    private func receive(
-        _ message: PrintedMessage, from place: Int, _ line: ArraySlice<UInt8>
-    ) {
+    private func receive(_ message: PrintedMessage, from place: Int, _ line: ArraySlice<UInt8>) {
         if message.hasRest && watch.mergedLines[place] == nil {
             watch.mergedLines[place] = Array(line)[...]
         }
@@ -76,9 +74,8 @@ extension ProcessRun {
             // A node may pass on what another has sent, but it answers clients itself.
             if numbers[message.destination] == nil {
                 complain(
-                    .unknownSender, place, "signed a message as \(source)",
-                    evidence: [line.excerpt()],
-                    advice: advice)
+                    .unknownSender, place, Remark("signed a message as \(source)", advice: advice),
+                    line)
             }
             return true
         }

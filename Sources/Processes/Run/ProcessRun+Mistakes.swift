@@ -140,9 +140,7 @@ extension ProcessRun {
     }
 
     /// Returns the cure for an error with which a program has ended.
-    private static func advice(
-        after error: ProgramError, _ last: Conversation.Message?
-    ) -> String {
+    private static func advice(after error: ProgramError, _ last: Conversation.Message?) -> String {
         if let last, last.isOk, error.words.contains(last.type) {
             return
                 "Nodes get answers to what they send to each other: ignore \(last.type), or use it."
@@ -184,8 +182,7 @@ extension ProcessRun {
         if isExcused(place, call) { return }
         let error = ProgramError(endingIn: NodeErrors.end(of: errorPath(of: place)))
         // A program may have caught the error, and printed it.
-        let evidence =
-            [call.call.body.bytes[...].excerpt(), error?.description].compactMap(\.self)
+        let evidence = [call.call.body.bytes[...].excerpt(), error?.description].compactMap(\.self)
         if let receiver = receiver(of: call) {
             if receiver == name {
                 return complain(

@@ -73,8 +73,8 @@ package final class RealRuns: Sendable {
         let work = DispatchGroup()
         let outcomes = Mutex([Outcome?](repeating: nil, count: plans.count))
         let places = Mutex(plans.indices.makeIterator())
-        /// Runs a plan. If the result is doubtful, another queue repeats it in real time, in which it
-        /// mostly sleeps; but not while something else keeps the machine busy.
+        /// Runs a plan. If the result is doubtful, another queue repeats it in real time, in which
+        /// it mostly sleeps; but not while something else keeps the machine busy.
         @Sendable func carryOut(_ plan: TestPlan, at place: Int) {
             guard let run = finishedRun(of: plan, while: isWanted) else { return }
             if !run.isDoubtful {

@@ -75,8 +75,7 @@ private struct SumChecker: HistoryChecker {
                 guard let last = merged.last, range.lowerBound <= last.upperBound + 1 else {
                     return merged.append(range)
                 }
-                merged[merged.count - 1] =
-                    last.lowerBound...max(last.upperBound, range.upperBound)
+                merged[merged.count - 1] = last.lowerBound...max(last.upperBound, range.upperBound)
             }
         }
     }

@@ -148,8 +148,7 @@ struct KafkaClients: WorkloadClients {
         case .crash:
             finalSteps[turn.client] = .assignment
             let keys = progress.allKeys
-            clients[turn.client].positions = Dictionary(
-                uniqueKeysWithValues: keys.map { ($0, 0) })
+            clients[turn.client].positions = Dictionary(uniqueKeysWithValues: keys.map { ($0, 0) })
             return (["type": "assign", "keys": Self.names(keys)], .succeed(JSONObject()))
         case .assignment, .poll:
             finalSteps[turn.client] = .poll
