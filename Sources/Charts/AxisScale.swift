@@ -113,8 +113,3 @@ package struct AxisScale {
         return power < 0 ? value / scale : value * scale
     }
 }
-
-extension Double {
-    /// The decimal logarithm of a positive number.
-    package var decimalLogarithm: Double { log10(self) }
-}

@@ -1,13 +1,19 @@
 extension Double {
-    /// The number with exactly `digits` digits after the point, rounded.
-    package func fixed(_ digits: Int) -> String {
-        var scale = 1.0
+    /// Returns the number with exactly `digits` digits after the point, rounded; with `isGrouped`,
+    /// also with commas between thousands. It must be small enough for an `Int`.
+    package func fixed(_ digits: Int, isGrouped: Bool = false) -> String {
+        var scale = 1
         for _ in 0..<digits { scale *= 10 }
-        let scaled = Int((self * scale).rounded())
-        guard digits > 0 else { return "\(scaled)" }
-        let (whole, rest) = scaled.magnitude.quotientAndRemainder(dividingBy: UInt(scale))
-        return (scaled < 0 ? "-" : "") + "\(whole)." + "\(UInt(scale) + rest)".dropFirst()
+        let scaled = Int((self * Double(scale)).rounded())
+        let (whole, rest) = abs(scaled).quotientAndRemainder(dividingBy: scale)
+        let start = (scaled < 0 ? "-" : "") + (isGrouped ? whole.grouped : "\(whole)")
+        return digits > 0 ? "\(start).\(String(scale + rest).dropFirst())" : start
     }
+
+    /// The forms on the screen: `1,240`, `1,240.5`, `1,240.50`.
+    package var whole: String { abs(self) < 1e12 ? fixed(0, isGrouped: true) : "no number" }
+    package var withOneDecimal: String { fixed(1, isGrouped: true) }
+    package var withTwoDecimals: String { fixed(2, isGrouped: true) }
 
     /// The number without a fraction if it is whole: `100`, `2.5`.
     package var plain: String { Int(exactly: self).map { "\($0)" } ?? "\(self)" }

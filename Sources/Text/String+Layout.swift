@@ -10,6 +10,18 @@ extension String {
         String(repeating: " ", count: max(0, width - columns)) + self
     }
 
+    /// Returns the text cut to `columns`; it ends in an ellipsis if it was longer.
+    package func shortened(to columns: Int) -> String {
+        guard self.columns > columns else { return self }
+        guard columns > 0 else { return "" }
+        var width = 0
+        let start = visible.unicodeScalars.prefix { scalar in
+            width += scalar.columns
+            return width < columns
+        }
+        return String(start) + "…"
+    }
+
     /// The text without spaces at its end.
     package var trimmingTrailingBlanks: String {
         String(prefix(upTo: lastIndex { $0 != " " }.map(index(after:)) ?? startIndex))

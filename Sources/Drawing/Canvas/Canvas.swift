@@ -1,4 +1,4 @@
-import Files
+import Text
 
 /// A place on the screen; the top left cell is (0, 0).
 package struct Point: Hashable, Sendable {

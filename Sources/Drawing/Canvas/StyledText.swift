@@ -1,4 +1,4 @@
-import Files
+import Text
 
 /// One line of text in several styles.
 package struct StyledText: Hashable {
@@ -79,19 +79,5 @@ extension Canvas {
                 line.shortened(to: area.columns), column: area.column, row: area.row + offset,
                 style: style)
         }
-    }
-}
-
-extension String {
-    /// Returns the text cut to `columns`; it ends in an ellipsis if it was longer.
-    package func shortened(to columns: Int) -> String {
-        guard self.columns > columns else { return self }
-        guard columns > 0 else { return "" }
-        var width = 0
-        let start = visible.unicodeScalars.prefix { scalar in
-            width += scalar.columns
-            return width < columns
-        }
-        return String(start) + "…"
     }
 }

@@ -1,5 +1,6 @@
 import Charts
 import Engine
+import Platform
 
 /// The scale of the latency axis.
 package enum LatencyScale: String, CaseIterable, Hashable, Sendable {
@@ -133,7 +134,7 @@ struct LogarithmicLatencyAxis: LatencyAxis {
         ticks = apart(
             AxisScale(
                 .logarithmic,
-                range: max(1, minimum.milliseconds)...max(2, maximum.milliseconds * 1.05)
+                range: max(1, minimum.inMilliseconds)...max(2, maximum.inMilliseconds * 1.05)
             ).ticks(atMost: 12).filter { $0 >= 1 }.map { Int($0) })
     }
 
@@ -144,7 +145,7 @@ struct LogarithmicLatencyAxis: LatencyAxis {
 
     /// Returns the number of the nearest bar; bar 0 is at one millisecond.
     private static func place(of latency: TimeSpan, _ barsPerDecade: Int) -> Int {
-        Int((max(1, latency.milliseconds).decimalLogarithm * Double(barsPerDecade)).rounded())
+        Int((log10(max(1, latency.inMilliseconds)) * Double(barsPerDecade)).rounded())
     }
 
     /// Removes ticks whose labels would touch the previous one.
@@ -159,8 +160,4 @@ struct LogarithmicLatencyAxis: LatencyAxis {
             return true
         }
     }
-}
-
-extension TimeSpan {
-    fileprivate var milliseconds: Double { Double(microseconds) / 1_000 }
 }

@@ -76,8 +76,7 @@ package struct ClusterCaption {
 
     private var warning: StyledText {
         if snapshot.buriedCount > 0 {
-            let count = snapshot.buriedCount
-            let words = count == 1 ? "1 live node is" : "\(count.grouped) live nodes are"
+            let words = snapshot.buriedCount.grouped("live node is", plural: "live nodes are")
             return StyledText("\(words) thought dead.", .fail)
         }
         let others = snapshot.recentValues.filter { $0.value != focus?.value }
@@ -86,9 +85,7 @@ package struct ClusterCaption {
             focus?.holders.contains(node) ?? true
                 || others.contains { !$0.holders.contains(node) }
         }
-        if count == 0 { return .empty }
-        return StyledText(
-            count == 1 ? "1 node lacks other values." : "\(count.grouped) nodes lack other values.",
-            .fail)
+        let words = count.grouped("node lacks", plural: "nodes lack")
+        return count == 0 ? .empty : StyledText("\(words) other values.", .fail)
     }
 }

@@ -44,7 +44,7 @@ extension ClusterPicture {
         let holders = focus.map { $0.holders.intersection(group.nodes).count }
         let notes =
             holders.map { ["\($0) of \(count) know it", "\($0) of \(count)", "\($0)/\(count)"] }
-            ?? ["\(count) node\(count == 1 ? "" : "s")", "\(count)"]
+            ?? [count.of("node"), "\(count)"]
         let room = PaneFrame.titleColumns(in: group.frame)
         return notes.map { "\(group.name) ── \($0)" }.first { $0.columns <= room }
             ?? group.name.shortened(to: group.frame.columns - 4)

@@ -177,12 +177,3 @@ package struct NewsMap: Hashable, Sendable {
         Style.heard[form == .digitsOnColors ? (age < usualEnds.count ? 0 : usualEnds.count) : age]
     }
 }
-
-extension TimeSpan {
-    /// The time in two or three digits: `340 ms`, `5.4 s`.
-    fileprivate var brief: String {
-        if self < .seconds(1) { return "\(wholeMilliseconds) ms" }
-        let tenths = (microseconds + 50_000) / 100_000
-        return tenths < 1_000 ? "\(tenths / 10).\(tenths % 10) s" : "\(tenths / 10) s"
-    }
-}

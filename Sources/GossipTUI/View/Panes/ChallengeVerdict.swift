@@ -55,14 +55,12 @@ struct WaitingValues {
 
     /// `87 values have not arrived everywhere, the oldest for 39 s`.
     var text: String {
-        subject + (count == 1 ? " has" : " have") + " not arrived everywhere,"
+        count.grouped("value has", plural: "values have") + " not arrived everywhere,"
             + (count == 1 ? "" : " the oldest") + " for \(Int(age.inSeconds).grouped) s"
     }
 
     /// The same at the end of a run: `87 values never arrived; stable counts them`.
-    var finalText: String { "\(subject) never arrived; stable counts them" }
-
-    private var subject: String { count.grouped("value") }
+    var finalText: String { "\(count.grouped("value")) never arrived; stable counts them" }
 }
 
 extension ClusterSnapshot {

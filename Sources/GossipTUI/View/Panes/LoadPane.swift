@@ -68,7 +68,7 @@ struct LoadPane: Pane {
         let mean = Double(total) / Double(loads.count)
         let ratio = Double(busiest.load.messageCount) / mean
         return .figure("\(snapshot.names[busiest.node]) \(busiest.load.messageCount.grouped)")
-            + .label(" · mean ") + .figure(Int(mean.rounded()).grouped)
+            + .label(" · mean ") + .figure(mean.whole)
             + .label(" · max/mean ") + .figure(ratio.withTwoDecimals)
     }
 

@@ -66,7 +66,7 @@ struct TradeOffPane: Pane {
     private static func figures(of place: TradeOff, _ base: String = "") -> [StyledText] {
         [
             .figure(place.messages.withTwoDecimals) + .label(" messages\(base)"),
-            .figure(Int(place.latency.rounded()).grouped) + .label(" ms"),
+            .figure(place.latency.whole) + .label(" ms"),
         ]
     }
 

@@ -110,8 +110,8 @@ struct TrafficPane: Pane {
             .figure(figure) + .label(unit)
         }
         let bytes = [
-            traffic.bytesPerOperation.map { ratio(Int($0.rounded()).grouped, "/op") },
-            traffic.bytesPerMessage.map { ratio(Int($0.rounded()).grouped, "/msg") },
+            traffic.bytesPerOperation.map { ratio($0.whole, "/op") },
+            traffic.bytesPerMessage.map { ratio($0.whole, "/msg") },
         ].compactMap(\.self)
         let values = traffic.valuesPerMessage.map { ratio($0.withTwoDecimals, "/msg") }
         return [

@@ -224,22 +224,3 @@ struct RaceScreen {
                 rows: area.rows))
     }
 }
-
-extension TimeSpan {
-    /// Returns the time from `earlier` to this one as two stopwatches show it.
-    func onStopwatch(after earlier: TimeSpan) -> String {
-        let hundredths = microseconds / 10_000 - earlier.microseconds / 10_000
-        return TimeSpan.milliseconds(10 * hundredths).onStopwatch
-    }
-
-    /// The seconds in three digits or more: `0.52`, `12.3`, `240`.
-    var onStopwatch: String {
-        let hundredths = microseconds / 10_000
-        func digits(_ number: Int64) -> String { "\(number / 10)\(number % 10)" }
-        return switch hundredths {
-        case ..<1_000: "\(hundredths / 100).\(digits(hundredths % 100))"
-        case ..<10_000: "\(hundredths / 100).\(hundredths / 10 % 10)"
-        default: "\(hundredths / 100)"
-        }
-    }
-}

@@ -82,7 +82,7 @@ struct Header {
     /// The actual speed, if the machine cannot keep up.
     private var held: StyledText {
         guard let held = state.heldSpeed else { return .empty }
-        let pace = held >= 10 ? Int(held.rounded()).grouped : held.withTwoDecimals
+        let pace = held >= 10 ? held.whole : held.withTwoDecimals
         return StyledText(" actual x\(pace)", .warning)
     }
 
