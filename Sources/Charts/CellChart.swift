@@ -104,17 +104,15 @@ package struct CellChart {
         for row in 0..<floor { draw("│", column: axis, row: row, .frame) }
         for column in axis..<end { draw("─", column: column, row: floor, .frame) }
         draw("└", column: axis, row: floor, .frame)
-        for tick in layout.messageTicks {
-            let row = Int(layout.place(of: TradeOff(latency: 0, messages: tick)).y)
-            let label = tick.grouped
+        for (tick, y) in layout.messageTicks {
+            let (label, row) = (tick.grouped, Int(y))
             draw("┤", column: axis, row: row, .frame)
             write(label, column: max(0, axis - label.count), row: row, .tickLabel)
         }
         write("ms", column: end - 2, row: floor + 1, .tickLabel)
         var free = 0
-        for tick in layout.latencyTicks {
-            let column = Int(layout.place(of: TradeOff(latency: tick, messages: 0)).x)
-            let label = tick.grouped
+        for (tick, x) in layout.latencyTicks {
+            let (label, column) = (tick.grouped, Int(x))
             let start = column - (label.count - 1) / 2
             draw("┬", column: column, row: floor, .frame)
             guard start >= free, start + label.count < end - 2 else { continue }
@@ -124,7 +122,7 @@ package struct CellChart {
     }
 
     private mutating func draw(_ limits: ChallengeLimits) {
-        let corner = layout.place(of: TradeOff(limits))
+        let corner = layout.corner(of: limits)
         let (column, row) = (Int(corner.x), Int(corner.y))
         for column in Self.margin..<column { draw("╌", column: column, row: row, .limit(limits)) }
         for row in row..<rows.count - 2 { draw("┊", column: column, row: row, .limit(limits)) }

@@ -92,12 +92,30 @@ struct ChartLayout {
         labelMarks()
     }
 
-    /// The round values beside the axes.
-    var latencyTicks: [Double] {
+    /// The round values beside the axes, with their places.
+    var latencyTicks: [(tick: Double, x: Double)] {
         chart.latencies.ticks(atMost: min(10, max(2, Int(plot.width / unit.letter.width / 8))))
+            .map { ($0, place(of: TradeOff(latency: $0, messages: 0)).x) }
     }
-    var messageTicks: [Double] {
+    var messageTicks: [(tick: Double, y: Double)] {
         chart.messages.ticks(atMost: min(8, max(2, Int(plot.height / unit.letter.height / 2))))
+            .map { ($0, place(of: TradeOff(latency: 0, messages: $0)).y) }
+    }
+
+    /// The line through the points of each series; empty if the chart has no lines.
+    var lines: [[Point]] {
+        chart.hasLines ? chart.series.map { $0.points.map { place(of: $0.place) } } : []
+    }
+
+    /// Returns the corner of the area that `limits` allow.
+    func corner(of limits: ChallengeLimits) -> Point { place(of: TradeOff(limits)) }
+
+    /// Returns the ends of the bar for an interval of `point`; none for a single run.
+    func latencyBar(of point: TradeOffChart.Point) -> [Point] {
+        point.latencyBounds.map { place(of: TradeOff(latency: $0, messages: point.place.messages)) }
+    }
+    func messagesBar(of point: TradeOffChart.Point) -> [Point] {
+        point.messagesBounds.map { place(of: TradeOff(latency: point.place.latency, messages: $0)) }
     }
 
     /// Returns the place of a point; at the nearest edge if it is outside.
@@ -113,7 +131,7 @@ struct ChartLayout {
 
     /// Names a challenge at the upper border of its area, near the corner if possible.
     private mutating func label(_ limits: ChallengeLimits) {
-        let corner = place(of: TradeOff(limits))
+        let corner = corner(of: limits)
         let name = chart.name(of: limits)
         let width = Double(name.count) * unit.letter.width
         // In pictures, the name is below the border, or else above it.
@@ -122,8 +140,7 @@ struct ChartLayout {
         let boxes = rows.flatMap { row in
             (1...5).map { count in
                 let left = right - Double(count) * width
-                return Box(
-                    x: left, y: corner.y + row, width: width, height: unit.letter.height)
+                return Box(x: left, y: corner.y + row, width: width, height: unit.letter.height)
             }
         }
         write(name, in: boxes, series: nil, isBold: true)
@@ -133,13 +150,13 @@ struct ChartLayout {
         var covers: [Point: Int] = [:]
         for (index, mark) in marks.enumerated() { covers[mark.place] = index }
         let shown = marks.indices.filter { covers[marks[$0].place] == $0 }.map { marks[$0] }
-        for (index, series) in chart.series.enumerated() where chart.hasLines {
-            let ends = [series.points.last, series.points.first].compactMap { end in
-                shown.first { $0.series == index && $0.place == end.map { place(of: $0.place) } }
+        for (index, line) in lines.enumerated() {
+            let name = chart.series[index].name
+            let ends = [line.last, line.first].compactMap { end in
+                shown.first { $0.series == index && $0.place == end }
             }
-            write(
-                series.name, in: ends.flatMap { boxes(for: series.name, beside: $0) },
-                series: index, isBold: true)
+            let boxes = ends.flatMap { self.boxes(for: name, beside: $0) }
+            write(name, in: boxes, series: index, isBold: true)
         }
         for claim in [TradeOffChart.Point.Claim.absolute, .high] {
             for mark in marks where mark.point.claim == claim {
@@ -222,24 +239,14 @@ struct ChartLayout {
     /// Keeps labels off the lines.
     private mutating func reserveLines() {
         for limits in chart.limits {
-            let corner = place(of: TradeOff(limits))
+            let corner = corner(of: limits)
             reserveLine(from: Point(x: plot.x, y: corner.y), to: corner)
             reserveLine(from: corner, to: Point(x: corner.x, y: plot.y + plot.height))
         }
         guard unit == .pixel else { return }
         for place in reference { reserveLine(from: place, to: place) }
-        for point in chart.points {
-            guard let interval = point.latencyInterval else { continue }
-            let ends = [interval.lowerBound, interval.upperBound].map {
-                place(of: TradeOff(latency: $0, messages: point.place.messages))
-            }
-            reserveLine(from: ends[0], to: ends[1])
-        }
-        for series in chart.series where chart.hasLines {
-            let places = series.points.map { place(of: $0.place) }
-            for (start, end) in zip(places, places.dropFirst()) {
-                reserveLine(from: start, to: end)
-            }
+        for line in chart.points.map(latencyBar) + lines {
+            for (start, end) in zip(line, line.dropFirst()) { reserveLine(from: start, to: end) }
         }
     }
 

@@ -1,5 +1,3 @@
-import Text
-
 /// The latency and the cost of clusters of different sizes, in two plots above each other.
 package struct GrowthChart {
     /// A cluster with its figures.
@@ -25,7 +23,7 @@ package struct GrowthChart {
         }
     }
 
-    private static let (width, left, right) = (960.0, 76.0, 936.0)
+    private static let (left, right) = (SVGDocument.left, SVGDocument.right)
     private static let (top, height, gap) = (104.0, 200.0, 66.0)
 
     package let series: [Series]
@@ -40,65 +38,39 @@ package struct GrowthChart {
 
     /// The chart as an SVG document.
     package var svg: String {
-        var elements = [
-            text(
-                "Latency and cost against the number of nodes", x: Self.left, y: 30, "title strong"),
-            text(subtitle, x: Self.left, y: 50),
-        ]
-        elements += plot("longest latency, ms", top: Self.top) { $0.latency }
-        elements += plot("messages per value", top: Self.top + Self.height + Self.gap) {
-            $0.messagesPerBroadcast
-        }
-        let floor = Self.top + 2 * Self.height + Self.gap
-        elements.append(text("nodes", x: Self.right, y: floor + 40, "end"))
+        var svg = SVGDocument(
+            title: "Latency and cost against the number of nodes", subtitle: subtitle)
+        let lower = Self.top + Self.height + Self.gap
+        plot("longest latency, ms", top: Self.top, in: &svg) { $0.latency }
+        plot("messages per value", top: lower, in: &svg) { $0.messagesPerBroadcast }
+        let floor = lower + Self.height
+        svg.write("nodes", at: ChartLayout.Point(x: Self.right, y: floor + 40), as: "end")
         for (index, series) in series.enumerated() where !series.name.isEmpty {
-            let y = floor + 62 + 18 * Double(index)
-            let marker = SVGChart.marker(
-                ofSeries: index, at: ChartLayout.Point(x: Self.left + 5, y: y - 4), radius: 5)
-            elements.append(#"<g fill="\#(Self.color(index))">\#(marker)</g>"#)
-            elements.append(text(series.name, x: Self.left + 14, y: y, "note"))
+            let start = ChartLayout.Point(x: Self.left, y: floor + 62 + 18 * Double(index))
+            svg.drawKey(series.name, ofSeries: index, at: start)
         }
-        let bottom = floor + 70 + 18 * Double(series.count)
-        return """
-            \(TradeOffChart.svgStart)xmlns="http://www.w3.org/2000/svg" width="\(Self.width)" \
-            height="\(bottom)" viewBox="0 0 \(Self.width) \(bottom)" fill="\(SVGChart.ink)" role="img" \
-            aria-label="Latency and cost against the number of nodes">
-            \(SVGChart.style)
-            \(elements.joined(separator: "\n"))
-            </svg>
-
-            """
+        return svg.text(height: floor + 70 + 18 * Double(series.count))
     }
 
-    /// Returns a plot of one figure, with its axes.
-    private func plot(_ title: String, top: Double, _ figure: (Point) -> Double) -> [String] {
+    /// Draws a plot of one figure, with its axes.
+    private func plot(
+        _ title: String, top: Double, in svg: inout SVGDocument, _ figure: (Point) -> Double
+    ) {
         let scale = AxisScale(.logarithmic, covering: series.flatMap(\.points).map(figure))
         let floor = top + Self.height
-        let place = { (point: Point) in
-            ChartLayout.Point(
-                x: x(of: Double(point.nodeCount)),
-                y: floor - scale.position(of: figure(point)) * Self.height)
-        }
-        var elements = [text(title, x: 30, y: top - 10)]
-        for tick in scale.ticks(atMost: 6) {
-            let y = floor - scale.position(of: tick) * Self.height
-            elements.append(path("M\(Self.left) \(y)H\(Self.right)", "grid"))
-            elements.append(text(tick.grouped, x: Self.left - 8, y: y + 4, "end"))
-        }
-        for tick in sizeTicks {
-            let x = x(of: tick)
-            elements.append(path("M\(x) \(top)V\(floor)", "grid"))
-            elements.append(text(tick.grouped, x: x, y: floor + 20, "middle"))
-        }
-        elements.append(path("M\(Self.left) \(top)V\(floor)H\(Self.right)", "axis"))
+        func y(of value: Double) -> Double { floor - scale.position(of: value) * Self.height }
+        svg.write(title, at: ChartLayout.Point(x: 30, y: top - 10))
+        svg.drawAxes(
+            top: top, floor: floor, rows: scale.ticks(atMost: 6).map { ($0, y(of: $0)) },
+            columns: sizeTicks.map { ($0, x(of: $0)) })
         for (index, series) in series.enumerated() {
-            let places = series.points.map(place)
-            let line = "M" + places.map { "\($0.x) \($0.y)" }.joined(separator: "L")
-            elements.append(path(line, "line", Self.color(index)))
-            let markers = places.map { SVGChart.marker(ofSeries: index, at: $0, radius: 4) }
-            elements.append(#"<g fill="\#(Self.color(index))">\#(markers.joined())</g>"#)
+            let places = series.points.map {
+                ChartLayout.Point(x: x(of: Double($0.nodeCount)), y: y(of: figure($0)))
+            }
+            let color = SVGDocument.color(ofSeries: index)
+            svg.draw(SVGDocument.line(places), as: "line", color: color)
+            svg.drawMarkers(ofSeries: index, at: places, radius: 4)
         }
-        return elements
     }
 
     /// The sizes of the clusters or, if these are too close to each other, round numbers.
@@ -112,15 +84,4 @@ package struct GrowthChart {
         Self.left + sizes.position(of: nodeCount) * (Self.right - Self.left)
     }
 
-    private static func color(_ index: Int) -> String {
-        SVGChart.colors[index % SVGChart.colors.count]
-    }
-
-    private func path(_ path: String, _ style: String, _ color: String = SVGChart.ink) -> String {
-        #"<path class="\#(style)" d="\#(path)" stroke="\#(color)"/>"#
-    }
-
-    private func text(_ text: String, x: Double, y: Double, _ style: String = "") -> String {
-        #"<text class="\#(style)" x="\#(x)" y="\#(y)">\#(text.escapedForXML)</text>"#
-    }
 }

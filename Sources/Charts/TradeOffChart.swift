@@ -41,9 +41,9 @@ package struct TradeOffChart {
         }
 
         package let place: TradeOff
-        /// The 95 % intervals of the two means; nil for a single run.
-        private(set) var latencyInterval: ClosedRange<Double>?
-        private(set) var messagesInterval: ClosedRange<Double>?
+        /// The bounds of the 95 % intervals of the two means; empty for a single run.
+        private(set) var latencyBounds: [Double] = []
+        private(set) var messagesBounds: [Double] = []
         /// The text beside the point, such as `50ms`; may be empty.
         package let label: String
         /// The difference from all other points, such as `tree4, 50ms`.
@@ -70,7 +70,8 @@ package struct TradeOffChart {
                 return nil
             }
             place = TradeOff(latency: latencyMean, messages: messagesMean)
-            (latencyInterval, messagesInterval) = (latency.interval, messages.interval)
+            latencyBounds = latency.interval.map { [$0.lowerBound, $0.upperBound] } ?? []
+            messagesBounds = messages.interval.map { [$0.lowerBound, $0.upperBound] } ?? []
             (self.label, self.name) = (label, name)
             if !combination.isComparable(by: figure) { rank = .incomparable }
         }

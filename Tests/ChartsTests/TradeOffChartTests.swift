@@ -137,7 +137,7 @@ import Testing
         return 0.2126 * parts[0] + 0.7152 * parts[1] + 0.0722 * parts[2]
     }
 
-    @Test(arguments: SVGChart.colors + [SVGChart.ink], ["#ffffff", "#0d1117", "#000000"])
+    @Test(arguments: SVGDocument.colors + [SVGDocument.ink], ["#ffffff", "#0d1117", "#000000"])
     func `Every colour is readable on white and on dark`(color: String, background: String) throws {
         let lights = try [color, background].map(Self.luminance).sorted()
         #expect((lights[1] + 0.05) / (lights[0] + 0.05) > 4)
@@ -146,8 +146,8 @@ import Testing
     @Test func `Sixteen series look different`() {
         let center = ChartLayout.Point(x: 0, y: 0)
         let looks = (0..<16).map { index in
-            SVGChart.colors[index % SVGChart.colors.count]
-                + SVGChart.marker(ofSeries: index, at: center, radius: 1)
+            SVGDocument.colors[index % SVGDocument.colors.count]
+                + SVGDocument.marker(ofSeries: index, at: center, radius: 1)
         }
         #expect(Set(looks).count == 16)
     }

@@ -1,0 +1,129 @@
+import Text
+
+/// The parts that all charts in SVG have: a heading, axes, lines, markers and text.
+///
+/// It has no background, and tones between light and dark, so that it looks right on white and on
+/// dark.
+struct SVGDocument {
+    typealias Point = ChartLayout.Point
+
+    /// The width of the document, and the edges of plots in it.
+    static let (width, left, right) = (960.0, 76.0, 936.0)
+
+    /// The colour of text and axes.
+    ///
+    /// This and `colors` have a relative luminance of 0.19, so their contrast is above 4 both on
+    /// white and on near black.
+    static let ink = "#787878"
+    /// The colours of the series; where they repeat, shapes differ.
+    static let colors = [
+        "#1577e0", "#ba5f02", "#048b3f", "#cd3f9b", "#8a5ce6", "#0c858b", "#dd3b33", "#7c7c02",
+    ]
+    /// A circle, a square, a diamond and a triangle of radius 1 around (0, 0).
+    private static let shapes = [
+        "M-1 0a1 1 0 1 0 2 0a1 1 0 1 0 -2 0Z", "M-.9 -.9h1.8v1.8h-1.8Z",
+        "M0 -1.3L1.3 0L0 1.3L-1.3 0Z", "M0 -1.2L1.2 1H-1.2Z",
+    ]
+
+    var elements: [String] = []
+    private let title: String
+    /// The colour that a text states unless it has its own; nil to inherit that of the document.
+    private let textColor: String?
+
+    init(title: String, subtitle: String, textColor: String? = nil) {
+        (self.title, self.textColor) = (title, textColor)
+        write(title, at: Point(x: Self.left, y: 30), as: "title strong")
+        write(subtitle, at: Point(x: Self.left, y: 50))
+    }
+
+    /// Returns the whole document.
+    func text(height: Double) -> String {
+        """
+        \(TradeOffChart.svgStart)xmlns="http://www.w3.org/2000/svg" width="\(Self.width)" \
+        height="\(height)" viewBox="0 0 \(Self.width) \(height)" fill="\(Self.ink)" role="img" \
+        aria-label="\(title)">
+        <style>
+        text { font: 13px system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif }
+        .title { font-size: 19px } .note { font-size: 12px } .strong { font-weight: 600 }
+        .end { text-anchor: end } .middle { text-anchor: middle }
+        .axis, .grid, .line { fill: none } .grid { stroke-opacity: 0.2 }
+        .line { stroke-width: 1.7 } .limit { fill-opacity: 0.09; stroke-dasharray: 5 4 }
+        </style>
+        \(elements.joined(separator: "\n"))
+        </svg>
+
+        """
+    }
+
+    /// Draws the axes of a plot, with a line of the grid at each tick.
+    mutating func drawAxes(
+        top: Double, floor: Double, rows: [(tick: Double, y: Double)],
+        columns: [(tick: Double, x: Double)]
+    ) {
+        for (tick, y) in rows {
+            draw("M\(Self.left) \(y)H\(Self.right)", as: "grid")
+            write(tick.grouped, at: Point(x: Self.left - 8, y: y + 4), as: "end")
+        }
+        for (tick, x) in columns {
+            draw("M\(x) \(top)V\(floor)", as: "grid")
+            write(tick.grouped, at: Point(x: x, y: floor + 20), as: "middle")
+        }
+        draw("M\(Self.left) \(top)V\(floor)H\(Self.right)", as: "axis")
+    }
+
+    /// Writes the name of a series after its marker.
+    mutating func drawKey(_ name: String, ofSeries index: Int, at start: Point) {
+        drawMarkers(ofSeries: index, at: [Point(x: start.x + 5, y: start.y - 4)], radius: 5)
+        write(name, at: Point(x: start.x + 14, y: start.y), as: "note")
+    }
+
+    mutating func drawMarkers(ofSeries index: Int, at places: [Point], radius: Double) {
+        let markers = places.map { Self.marker(ofSeries: index, at: $0, radius: radius) }
+        elements.append(#"<g fill="\#(Self.color(ofSeries: index))">\#(markers.joined())</g>"#)
+    }
+
+    mutating func draw(_ path: String, as style: String, color: String = ink) {
+        elements.append(#"<path class="\#(style)" d="\#(path)" stroke="\#(color)"/>"#)
+    }
+
+    mutating func write(
+        _ text: String, at start: Point, as style: String = "", color: String? = nil
+    ) {
+        let fill = (color ?? textColor).map { #" fill="\#($0)""# } ?? ""
+        let place = #"x="\#(start.x)" y="\#(start.y)""#
+        elements.append(#"<text class="\#(style)" \#(place)\#(fill)>\#(text.escapedForXML)</text>"#)
+    }
+
+    static func color(ofSeries index: Int) -> String { colors[index % colors.count] }
+
+    /// Returns a shape that, with the colour, tells a series from others.
+    static func marker(ofSeries index: Int, at center: Point, radius: Double) -> String {
+        let shape = shapes[(index + index / colors.count) % shapes.count]
+        let place = "translate(\(center.x) \(center.y)) scale(\(radius))"
+        return #"<path d="\#(shape)" transform="\#(place)" stroke="none"/>"#
+    }
+
+    /// Returns the path through `points`.
+    static func line(_ points: [Point]) -> String {
+        "M" + points.map { "\($0.x) \($0.y)" }.joined(separator: "L")
+    }
+}
+
+extension String {
+    /// The text for XML, between tags or within quotes, without characters that XML cannot hold.
+    package var escapedForXML: String {
+        var escaped = ""
+        for scalar in unicodeScalars {
+            switch scalar {
+            case "&": escaped += "&amp;"
+            case "<": escaped += "&lt;"
+            case ">": escaped += "&gt;"
+            case "\"": escaped += "&quot;"
+            case "\t", "\n": escaped += " "
+            case "\u{0}"..."\u{1F}", "\u{FFFE}", "\u{FFFF}": break
+            default: escaped.unicodeScalars.append(scalar)
+            }
+        }
+        return escaped
+    }
+}
