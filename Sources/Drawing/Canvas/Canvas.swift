@@ -1,61 +1,11 @@
 import Text
 
-/// A place on the screen; the top left cell is (0, 0).
-package struct Point: Hashable, Sendable {
-    package var column: Int
-    package var row: Int
-
-    package init(column: Int, row: Int) {
-        self.column = column
-        self.row = row
-    }
-}
-
-/// A rectangle of cells.
-package struct Rect: Hashable, Sendable {
-    package var column: Int
-    package var row: Int
-    package var columns: Int
-    package var rows: Int
-
-    package init(column: Int, row: Int, columns: Int, rows: Int) {
-        self.column = column
-        self.row = row
-        self.columns = columns
-        self.rows = rows
-    }
-
-    /// The rectangle without a border one cell wide.
-    package var inner: Rect {
-        Rect(
-            column: column + 1, row: row + 1, columns: max(0, columns - 2),
-            rows: max(0, rows - 2))
-    }
-
-    /// Returns the rectangle without its first rows.
-    package func droppingRows(_ count: Int) -> Rect {
-        let count = min(count, rows)
-        return Rect(column: column, row: row + count, columns: columns, rows: rows - count)
-    }
-
-    /// Returns the lowest rows of the rectangle, at most `count`.
-    package func lowest(_ count: Int) -> Rect { droppingRows(max(0, rows - count)) }
-
-    package func contains(_ point: Point) -> Bool {
-        (column..<column + columns).contains(point.column)
-            && (row..<row + rows).contains(point.row)
-    }
-}
-
 /// One glyph and its style. A glyph that is two columns wide is in the left one of two cells.
 package struct Cell: Hashable, Sendable {
     package var glyph: Unicode.Scalar
     package var style: Style
 
-    package init(glyph: Unicode.Scalar, style: Style) {
-        self.glyph = glyph
-        self.style = style
-    }
+    package init(glyph: Unicode.Scalar, style: Style) { (self.glyph, self.style) = (glyph, style) }
 
     package static let blank = Cell(glyph: " ", style: .plain)
     /// The glyph of a cell that the one to its left covers.
@@ -77,7 +27,7 @@ package struct Canvas: Hashable, Sendable {
         cells = [Cell](repeating: .blank, count: self.columns * self.rows)
     }
 
-    package var bounds: Rect { Rect(column: 0, row: 0, columns: columns, rows: rows) }
+    package var bounds: Rect { Rect(columns: columns, rows: rows) }
 
     /// The cell at a place; a write outside the canvas is dropped, a read there is blank.
     package subscript(column: Int, row: Int) -> Cell {
@@ -92,6 +42,11 @@ package struct Canvas: Hashable, Sendable {
             }
             cells[index] = newValue
         }
+    }
+
+    package subscript(point: Point) -> Cell {
+        get { self[point.column, point.row] }
+        set { self[point.column, point.row] = newValue }
     }
 
     /// The cells of row `row`, left to right.
@@ -117,58 +72,39 @@ package struct Canvas: Hashable, Sendable {
     }
 
     package mutating func fill(_ area: Rect, with cell: Cell) {
-        let columns = cleared(area)
-        let line = [Cell](repeating: cell, count: columns.count)
-        for row in (area.row..<area.row + max(0, area.rows)).clamped(to: 0..<rows) {
-            cells.replaceSubrange(
-                row * self.columns + columns.lowerBound..<row * self.columns + columns.upperBound,
-                with: line)
+        for row in area.rowRange.clamped(to: 0..<rows) {
+            let indices = clearedIndices(of: area, inRow: row)
+            cells.replaceSubrange(indices, with: repeatElement(cell, count: indices.count))
         }
     }
 
     /// Draws another canvas with its top left cell at a place.
     package mutating func draw(_ picture: Canvas, column: Int, row: Int) {
-        let columns = cleared(
-            Rect(column: column, row: row, columns: picture.columns, rows: picture.rows))
-        for target in (row..<row + picture.rows).clamped(to: 0..<rows) {
-            let start = (target - row) * picture.columns - column
-            cells.replaceSubrange(
-                target * self.columns + columns.lowerBound..<target * self.columns
-                    + columns.upperBound,
-                with: picture.cells[start + columns.lowerBound..<start + columns.upperBound])
+        let area = Rect(column: column, row: row, columns: picture.columns, rows: picture.rows)
+        for target in area.rowRange.clamped(to: 0..<rows) {
+            let indices = clearedIndices(of: area, inRow: target)
+            let line = picture.row(target - row).dropFirst(max(0, -column))
+            cells.replaceSubrange(indices, with: line.prefix(indices.count))
         }
     }
 
-    /// Returns the columns of `area` that are on the canvas. What would remain of wide glyphs
-    /// beside it becomes blank.
-    private mutating func cleared(_ area: Rect) -> Range<Int> {
-        let columns = (area.column..<area.column + max(0, area.columns))
-            .clamped(to: 0..<self.columns)
-        guard !columns.isEmpty else { return columns }
-        for row in (area.row..<area.row + max(0, area.rows)).clamped(to: 0..<rows) {
-            let (first, next) = (
-                row * self.columns + columns.lowerBound, row * self.columns + columns.upperBound
-            )
-            if cells[first].glyph == Cell.covered { cells[first - 1].glyph = " " }
-            if columns.upperBound < self.columns, cells[next].glyph == Cell.covered {
-                cells[next].glyph = " "
-            }
-        }
-        return columns
+    /// Returns the indices of the cells of `area` in a row, as far as they are on the canvas. What
+    /// would remain of wide glyphs beside them becomes blank.
+    private mutating func clearedIndices(of area: Rect, inRow row: Int) -> Range<Int> {
+        let shown = area.columnRange.clamped(to: 0..<columns)
+        let (first, end) = (row * columns + shown.lowerBound, row * columns + shown.upperBound)
+        guard first < end else { return first..<end }
+        if cells[first].glyph == Cell.covered { cells[first - 1].glyph = " " }
+        if shown.upperBound < columns, cells[end].glyph == Cell.covered { cells[end].glyph = " " }
+        return first..<end
     }
 
     /// Draws the border of `area` with round corners, and clears its inside.
     package mutating func drawBox(_ area: Rect, style: Style) {
-        let (right, bottom) = (area.column + area.columns - 1, area.row + area.rows - 1)
-        fill(area, with: .blank)
-        for column in area.column...max(area.column, right) {
-            self[column, area.row] = Cell(glyph: "─", style: style)
-            self[column, bottom] = Cell(glyph: "─", style: style)
-        }
-        for row in area.row...max(area.row, bottom) {
-            self[area.column, row] = Cell(glyph: "│", style: style)
-            self[right, row] = Cell(glyph: "│", style: style)
-        }
+        let (right, bottom) = (area.endColumn - 1, area.endRow - 1)
+        fill(area, with: Cell(glyph: "─", style: style))
+        fill(area.inset(columns: 0, rows: 1), with: Cell(glyph: "│", style: style))
+        fill(area.inner, with: .blank)
         self[area.column, area.row] = Cell(glyph: "╭", style: style)
         self[right, area.row] = Cell(glyph: "╮", style: style)
         self[area.column, bottom] = Cell(glyph: "╰", style: style)
@@ -178,9 +114,9 @@ package struct Canvas: Hashable, Sendable {
     /// The glyphs, one line per row, without trailing blanks.
     package var text: String { plane { $0.glyph } }
 
-    /// The styles, one letter per cell (`Style.code`), one line per row, without trailing plain
+    /// The styles, one letter per cell (its raw value), one line per row, without trailing plain
     /// cells.
-    package var styleText: String { plane { $0.style == .plain ? " " : $0.style.code } }
+    package var styleText: String { plane { $0.style == .plain ? " " : $0.style.rawValue } }
 
     private func plane(_ scalar: (Cell) -> Unicode.Scalar) -> String {
         (0..<rows).map { row in
@@ -193,5 +129,72 @@ package struct Canvas: Hashable, Sendable {
 
     private func holds(_ column: Int, _ row: Int) -> Bool {
         column >= 0 && column < columns && row >= 0 && row < rows
+    }
+}
+
+extension Canvas {
+    /// Neighbouring cells of a row that have all changed.
+    package struct Change: Hashable {
+        package let row: Int
+        /// The column of the first cell.
+        package let column: Int
+        package let cells: ArraySlice<Cell>
+    }
+
+    /// Returns the changes that turn `former` into this picture, row by row. Both have the same
+    /// size; nil is a blank screen.
+    package func changes(since former: Canvas?) -> [Change] {
+        let former = former ?? Canvas(columns: columns, rows: rows)
+        precondition(former.columns == columns && former.rows == rows, "different sizes")
+        var changes: [Change] = []
+        for row in 0..<rows {
+            let end = (row + 1) * columns
+            var index = row * columns
+            while index < end {
+                var start = index
+                while index < end && cells[index] != former.cells[index] { index += 1 }
+                if index > start {
+                    // A wide glyph is drawn as a whole.
+                    if cells[start].glyph == Cell.covered { start -= 1 }
+                    changes.append(
+                        Change(row: row, column: start % columns, cells: cells[start..<index]))
+                }
+                index += 1
+            }
+        }
+        return changes
+    }
+
+    /// Returns the text and escape sequences that turn `former` into this picture on a terminal.
+    /// Both have the same size; nil is a blank screen.
+    package func output(since former: Canvas?, in theme: Theme) -> String {
+        var output = ""
+        var style: Style?
+        for change in changes(since: former) {
+            output += "\u{1b}[\(change.row + 1);\(change.column + 1)H"
+            for cell in change.cells where cell.glyph != Cell.covered {
+                if cell.style != style {
+                    output += theme.look(of: cell.style).sequence
+                    style = cell.style
+                }
+                output.unicodeScalars.append(cell.glyph)
+            }
+        }
+        return output
+    }
+}
+
+extension Look {
+    /// The escape sequence for this look.
+    fileprivate var sequence: String {
+        let numbers: [(Attributes, Int)] = [(.bold, 1), (.dim, 2), (.underline, 4), (.reverse, 7)]
+        if let age {
+            let color = NewsColor.all[age]
+            return "\u{1b}[0;38;5;\(color.ink);48;5;\(color.number)m"
+        }
+        let codes =
+            [0] + numbers.filter { attributes.contains($0.0) }.map(\.1)
+            + [color.map { 30 + Int($0.rawValue) }].compactMap(\.self)
+        return "\u{1b}[" + codes.map { "\($0)" }.joined(separator: ";") + "m"
     }
 }

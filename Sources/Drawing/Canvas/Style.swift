@@ -1,99 +1,65 @@
-/// The meaning of a cell; a theme decides how the terminal shows it.
-package enum Style: CaseIterable, Hashable, Sendable {
-    case plain
+/// The meaning of a cell; a theme decides how the terminal shows it. The raw value stands for the
+/// style in a style plane.
+package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
+    case plain = "."
     /// The name of the program or of a pane.
-    case title
+    case title = "T"
     /// Borders, axes and other lines that frame the content.
-    case frame
+    case frame = "f"
     /// Text that explains a figure.
-    case label
+    case label = "l"
     /// Text of little interest: past, idle, not available.
-    case faint
+    case faint = "-"
     /// A figure.
-    case figure
+    case figure = "F"
     /// A key to press.
-    case key
+    case key = "k"
     /// A filled node with its name: it holds the value in focus.
-    case holder
+    case holder = "H"
     /// A filled node that made a mistake.
-    case outdated
+    case outdated = "O"
     /// A value that every node holds; an area whose nodes hold the value in focus.
-    case informed
+    case informed = "I"
     /// A value that some nodes hold.
-    case partlyInformed
+    case partlyInformed = "P"
     /// A node or a place where a value is missing.
-    case missing
+    case missing = "M"
     /// A node that is down, and messages to it.
-    case crashed
+    case crashed = "C"
     /// A node that is paused, and messages that wait for it.
-    case paused
+    case paused = "Z"
     /// A link between two nodes.
-    case link
+    case link = "L"
     /// A link over which the followed value spread.
-    case tree
+    case tree = "t"
     /// The followed value among others.
-    case followed
+    case followed = "v"
     /// A link that a partition blocks.
-    case cut
+    case cut = "X"
     /// A message that brings something new.
-    case useful
+    case useful = "u"
     /// A message that brings nothing new.
-    case redundant
+    case redundant = "r"
     /// Part of an exchange that repairs what was lost.
-    case repair
+    case repair = "R"
     /// A bar of a chart.
-    case bar
+    case bar = "b"
     /// The run as it was before the user changed its past.
-    case comparison
+    case comparison = "g"
     /// A limit that is met.
-    case pass
+    case pass = "p"
     /// A limit that is exceeded.
-    case fail
+    case fail = "!"
     /// Something that needs attention.
-    case warning
+    case warning = "w"
     /// The node or entry that keys act upon.
-    case selected
+    case selected = "s"
     /// The ground of a node by the time at which it heard the news, the earliest first.
-    case heard0, heard1, heard2, heard3, heard4, heard5, heard6, heard7, heard8, heard9
+    case heard0 = "0", heard1 = "1", heard2 = "2", heard3 = "3", heard4 = "4"
+    case heard5 = "5", heard6 = "6", heard7 = "7", heard8 = "8", heard9 = "9"
 
     /// The styles from `heard0` to `heard9`.
-    package static let heard: [Style] = [
-        .heard0, .heard1, .heard2, .heard3, .heard4, .heard5, .heard6, .heard7, .heard8, .heard9,
-    ]
-
-    /// The letter that stands for the style in a style plane.
-    package var code: Unicode.Scalar {
-        switch self {
-        case .plain: "."
-        case .title: "T"
-        case .frame: "f"
-        case .label: "l"
-        case .faint: "-"
-        case .figure: "F"
-        case .key: "k"
-        case .holder: "H"
-        case .outdated: "O"
-        case .informed: "I"
-        case .partlyInformed: "P"
-        case .missing: "M"
-        case .crashed: "C"
-        case .paused: "Z"
-        case .link: "L"
-        case .tree: "t"
-        case .followed: "v"
-        case .cut: "X"
-        case .useful: "u"
-        case .redundant: "r"
-        case .repair: "R"
-        case .bar: "b"
-        case .comparison: "g"
-        case .pass: "p"
-        case .fail: "!"
-        case .warning: "w"
-        case .selected: "s"
-        default: Style.heard.firstIndex(of: self).flatMap { "\($0)".unicodeScalars.first } ?? "?"
-        }
-    }
+    package static let heard = Array(allCases.drop { $0 != .heard0 })
 }
 
 /// The colours and attributes of all styles.
@@ -194,20 +160,14 @@ package struct Look: Hashable {
     package let color: Color?
     package let attributes: Attributes
     /// The place in `NewsColor.all` of the ground; nil for the terminal's own.
-    package let age: Int?
+    package private(set) var age: Int?
 
     package init(_ color: Color?, _ attributes: Attributes = []) {
-        self.color = color
-        self.attributes = attributes
-        age = nil
+        (self.color, self.attributes) = (color, attributes)
     }
 
     /// Creates the look of a node that heard the news early (0) or late (9).
-    init(age: Int) {
-        color = nil
-        attributes = []
-        self.age = age
-    }
+    init(age: Int) { (color, attributes, self.age) = (nil, [], age) }
 
     /// The colours of every colour terminal, numbered as the terminal numbers them.
     package enum Color: Int16, CaseIterable, Hashable {

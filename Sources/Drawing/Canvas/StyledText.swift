@@ -10,14 +10,6 @@ package struct StyledText: Hashable {
 
     package private(set) var spans: [Span]
 
-    package init(_ text: String, _ style: Style) {
-        spans = [Span(text: text, style: style)]
-    }
-
-    private init(spans: [Span]) {
-        self.spans = spans
-    }
-
     package static let empty = StyledText(spans: [])
 
     package static func label(_ text: String) -> StyledText { StyledText(text, .label) }
@@ -25,6 +17,25 @@ package struct StyledText: Hashable {
     package static func figure(_ text: String) -> StyledText { StyledText(text, .figure) }
 
     package static func faint(_ text: String) -> StyledText { StyledText(text, .faint) }
+
+    /// Returns a key and the words that explain it.
+    package static func key(_ key: String, _ words: String) -> StyledText {
+        StyledText(key, .key) + .label(" \(words)")
+    }
+
+    /// Returns `glyph`, once or `count` times.
+    package static func sign(_ glyph: Unicode.Scalar, _ style: Style, count: Int = 1) -> StyledText
+    {
+        StyledText(String(repeating: String(glyph), count: max(0, count)), style)
+    }
+
+    /// Returns a bar of `cells` cells, of which the first ones are filled; `isThin` for progress.
+    package static func bar(
+        _ filled: Int, of cells: Int, _ style: Style, isThin: Bool = false
+    ) -> StyledText {
+        sign(isThin ? "▰" : "█", style, count: filled)
+            + sign(isThin ? "▱" : "░", .faint, count: cells - filled)
+    }
 
     package static func + (left: StyledText, right: StyledText) -> StyledText {
         StyledText(spans: left.spans + right.spans)
@@ -36,19 +47,48 @@ package struct StyledText: Hashable {
     ///
     /// Empty parts are left out.
     package static func joining(
-        _ parts: [StyledText], by separator: String = "  ", within columns: Int = .max
+        _ parts: [StyledText], by separator: String = "  ", style: Style = .label,
+        within columns: Int = .max
     ) -> StyledText {
         var line = StyledText.empty
         for part in parts where part.columns > 0 {
-            let longer = line.columns == 0 ? part : line + .label(separator) + part
+            let longer = line.columns == 0 ? part : line + StyledText(separator, style) + part
             if longer.columns > columns { break }
             line = longer
         }
         return line
     }
 
+    /// Returns the line with blanks at its end, at least `width` cells wide.
+    package func padded(to width: Int, style: Style = .label) -> StyledText {
+        self + .sign(" ", style, count: width - columns)
+    }
+
     /// The width in cells.
     package var columns: Int { spans.reduce(0) { $0 + $1.text.columns } }
+}
+
+extension StyledText {
+    package init(_ text: String, _ style: Style) { spans = [Span(text: text, style: style)] }
+}
+
+extension [StyledText] {
+    /// Returns the index of the part at a column of a line in which the parts are `gap` cells
+    /// apart; nil if there is none.
+    package func index(atColumn column: Int, gap: Int) -> Int? {
+        var end = -gap
+        return firstIndex { part in
+            end += gap + part.columns
+            return (end - part.columns..<end).contains(column)
+        }
+    }
+}
+
+extension String {
+    /// Returns the text in lines of at most `width` cells.
+    package func wrapped(to width: Int, style: Style) -> [StyledText] {
+        wrapped(to: width).map { StyledText($0, style) }
+    }
 }
 
 extension Canvas {
@@ -64,15 +104,33 @@ extension Canvas {
         if isShortened && width > 0 { self[end, row] = Cell(glyph: "…", style: .label) }
     }
 
+    /// Writes a line in the first row of `area`, if it has one.
+    package mutating func writeLine(_ line: StyledText, in area: Rect) {
+        if area.rows > 0 { write(line, column: area.column, row: area.row, width: area.columns) }
+    }
+
+    /// Writes a whole line in the middle of `area`.
+    package mutating func write(_ line: StyledText, centeredIn area: Rect) {
+        let start = area.column + (area.columns - line.columns) / 2
+        write(line, column: start, row: area.middle.row, width: line.columns)
+    }
+
     /// Writes lines one below the other, as many as fit into `area`.
     package mutating func write(_ lines: [StyledText], in area: Rect) {
         for (offset, line) in lines.prefix(max(0, area.rows)).enumerated() {
-            write(line, column: area.column, row: area.row + offset, width: area.columns)
+            writeLine(line, in: area.line(offset))
         }
     }
 
-    /// Writes a sentence over as many rows of `area` as it needs.
-    package mutating func write(_ sentence: String, wrappedIn area: Rect, style: Style) {
+    /// Writes lines at the top of `area`, and removes their rows from it.
+    package mutating func append(_ lines: [StyledText], to area: inout Rect) {
+        write(lines, in: area)
+        area = area.droppingRows(lines.count)
+    }
+
+    /// Writes a sentence over as many rows of `area` as it needs; it is faint if it stands in for
+    /// content that is still to come.
+    package mutating func write(_ sentence: String, wrappedIn area: Rect, style: Style = .faint) {
         let lines = sentence.wrapped(to: area.columns).prefix(max(0, area.rows))
         for (offset, line) in lines.enumerated() {
             write(

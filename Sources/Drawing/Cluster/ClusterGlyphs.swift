@@ -2,67 +2,53 @@ package import Engine
 
 /// The symbols of the cluster's picture for a set of characters.
 package struct ClusterGlyphs {
-    /// A node that holds none, a quarter, half, three quarters or all of the newest values.
-    package let node: [Unicode.Scalar]
+    private let glyphs: GlyphSet
+
+    package init(_ glyphs: GlyphSet) { self.glyphs = glyphs }
+
+    /// A node without room for its name that lacks the value in focus, and one that holds it.
+    var emptyNode: Unicode.Scalar { pick("○", "○", "o") }
+    package var fullNode: Unicode.Scalar { pick("●", "█", "@") }
     /// A node that is down, and one that is paused.
-    package let down: Unicode.Scalar
-    package let paused: Unicode.Scalar
+    package var down: Unicode.Scalar { pick("⊗", "!", "!") }
+    package var paused: Unicode.Scalar { pick("‖", "║", "\"") }
     /// A real node that made a mistake.
-    package let mistake: Unicode.Scalar
+    package var mistake: Unicode.Scalar { pick("!", "?", "?") }
     /// A message with one new value, and one with several.
-    package let useful: Unicode.Scalar
-    package let batch: Unicode.Scalar
-    package let redundant: Unicode.Scalar
-    package let repair: Unicode.Scalar
+    package var useful: Unicode.Scalar { pick("•", "•", "*") }
+    package var batch: Unicode.Scalar { pick("■", "■", "#") }
+    package var redundant: Unicode.Scalar { pick("◦", "·", ".") }
+    package var repair: Unicode.Scalar { pick("◆", "♦", "+") }
     /// The middle of a link that a partition blocks.
-    package let cut: Unicode.Scalar
+    package var cut: Unicode.Scalar { pick("╳", "X", "X") }
     /// A link that loses, duplicates or delays messages.
-    package let loss: Unicode.Scalar
-    package let duplication: Unicode.Scalar
-    package let clog: Unicode.Scalar
+    package var loss: Unicode.Scalar { pick("%", "%", "$") }
+    package var duplication: Unicode.Scalar { pick("\"", "\"", "D") }
+    package var clog: Unicode.Scalar { pick("≈", "≈", "~") }
     /// A message that the network has just lost.
-    package let lost: Unicode.Scalar
+    package var lost: Unicode.Scalar { pick("✗", "×", "x") }
     /// Arrow heads: right, down, left, up.
-    let arrows: [Unicode.Scalar]
+    var arrows: [Unicode.Scalar] {
+        [pick("▸", "►", ">"), pick("▾", "▼", "v"), pick("◂", "◄", "<"), pick("▴", "▲", "^")]
+    }
     /// Lines: horizontal, vertical, falling and rising diagonal; nil if links are drawn in braille
     /// dots.
-    let lines: [Unicode.Scalar]?
-    /// The rule in a pane's title, after its name.
-    let rule: String
-}
+    var lines: [Unicode.Scalar]? {
+        glyphs == .braille
+            ? nil : glyphs == .blocks ? ["─", "│", "\\", "/"] : ["-", "|", "\\", "/"]
+    }
 
-extension ClusterGlyphs {
+    /// Returns the one of three characters that belongs to the set.
+    package func pick(
+        _ braille: Unicode.Scalar, _ blocks: Unicode.Scalar, _ ascii: Unicode.Scalar
+    ) -> Unicode.Scalar {
+        glyphs == .braille ? braille : glyphs == .blocks ? blocks : ascii
+    }
+
     /// Returns the digit for a number of values, from 1; more than nine have a plus sign.
     static func count(_ count: Int) -> Unicode.Scalar {
         Array("123456789+".unicodeScalars)[min(count, 10) - 1]
     }
-
-    package init(_ set: GlyphSet) {
-        self =
-            switch set {
-            case .braille: .braille
-            case .blocks: .blocks
-            case .ascii: .ascii
-            }
-    }
-
-    private static let braille = ClusterGlyphs(
-        node: ["○", "◔", "◑", "◕", "●"], down: "⊗", paused: "‖", mistake: "!", useful: "•",
-        batch: "■",
-        redundant: "◦", repair: "◆", cut: "╳", loss: "%", duplication: "\"", clog: "≈", lost: "✗",
-        arrows: ["▸", "▾", "◂", "▴"], lines: nil, rule: "──")
-
-    private static let blocks = ClusterGlyphs(
-        node: ["○", "░", "▒", "▓", "█"], down: "!", paused: "║", mistake: "?", useful: "•",
-        batch: "■",
-        redundant: "·", repair: "♦", cut: "X", loss: "%", duplication: "\"", clog: "≈", lost: "×",
-        arrows: ["►", "▼", "◄", "▲"], lines: ["─", "│", "\\", "/"], rule: "──")
-
-    private static let ascii = ClusterGlyphs(
-        node: ["o", ":", "=", "%", "@"], down: "!", paused: "\"", mistake: "?", useful: "*",
-        batch: "#",
-        redundant: ".", repair: "+", cut: "X", loss: "$", duplication: "D", clog: "~", lost: "x",
-        arrows: [">", "v", "<", "^"], lines: ["-", "|", "\\", "/"], rule: "--")
 }
 
 extension NodeState {

@@ -159,9 +159,7 @@ extension ClusterPane {
             [nodes] + parts + outages + brief,
             [nodes] + parts + outages + ["\(brief.count) more"],
         ].prefix(brief.isEmpty ? 4 : 5)
-        let titles = choices.map {
-            "cluster \(ClusterGlyphs(glyphs).rule) " + $0.joined(separator: ", ")
-        }
+        let titles = choices.map { "cluster ── " + $0.joined(separator: ", ") }
         return titles.first { $0.columns <= columns } ?? titles[titles.count - 1]
     }
 

@@ -13,9 +13,7 @@ extension ClusterPicture {
     }
 
     mutating func drawGroups(of layout: GroupLayout) {
-        for group in layout.groups {
-            PaneFrame(title: title(of: group), area: group.frame, isFirst: true).draw(on: &canvas)
-        }
+        for group in layout.groups { canvas.drawFrame(group.frame, title: title(of: group)) }
         for link in layout.links { draw(link, between: link.ends.map { layout.groups[$0] }) }
     }
 
@@ -131,7 +129,7 @@ extension ClusterPicture {
             }
             canvas.fill(layout.area(of: index), with: look.isFilled ? cell : .blank)
             if index == news?.origin.index && look.isFilled {
-                canvas[middle.column, middle.row].glyph = glyphs.node[4]
+                canvas[middle.column, middle.row].glyph = glyphs.fullNode
             } else if let sign = look.sign {
                 canvas[middle.column, middle.row].glyph = sign
                 if !look.isFilled { canvas[middle.column, middle.row].style = look.lineStyle }

@@ -15,8 +15,8 @@ extension ClusterPicture {
             let look = NodeLook(of: NodeID(index), in: self)
             if layout.size == .dot {
                 let point = layout.positions[index]
-                let filled: Unicode.Scalar = look.age == nil ? glyphs.node[4] : look.digit ?? " "
-                let sign = look.sign ?? (look.isFilled ? filled : glyphs.node[0])
+                let filled: Unicode.Scalar = look.age == nil ? glyphs.fullNode : look.digit ?? " "
+                let sign = look.sign ?? (look.isFilled ? filled : glyphs.emptyNode)
                 let style = look.isFilled && look.age != nil ? look.fillStyle : look.lineStyle
                 canvas[point.column, point.row] = Cell(
                     glyph: sign, style: index == selectedNode?.index ? .selected : style)

@@ -150,7 +150,7 @@ struct TerritoryPicture {
     private mutating func drawGossip() {
         if let news {
             let point = territory.middle(of: news.origin.index)
-            canvas[point.column, point.row].glyph = glyphs.node[4]
+            canvas[point.column, point.row].glyph = glyphs.fullNode
         }
         guard let news, 8 * news.gossiped.count < canvas.columns * canvas.rows else { return }
         for node in news.gossiped {

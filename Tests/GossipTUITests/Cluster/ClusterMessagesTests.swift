@@ -42,7 +42,7 @@ struct ClusterMessagesTests {
             let snapshot = pair.sending(role, from: 0, to: 1, hundredths: 50, values: values)
             let picture = snapshot.picture(40, 1, glyphs)
             return link.map { picture[$0, 0] }.filter { $0.style != .link }
-                .map { "\($0.glyph)\($0.style.code)" }.joined()
+                .map { "\($0.glyph)\($0.style.rawValue)" }.joined()
         }
         #expect(look(.useful, [1], .braille) == "•u")
         #expect(look(.useful, [1, 2], .braille) == "■u")

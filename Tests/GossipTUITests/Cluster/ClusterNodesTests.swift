@@ -119,7 +119,7 @@ struct ClusterNodesTests {
     func signsAreUnique(set: GlyphSet) {
         let glyphs = ClusterGlyphs(set)
         let others =
-            glyphs.node + glyphs.arrows + (glyphs.lines ?? [])
+            [glyphs.emptyNode, glyphs.fullNode] + glyphs.arrows + (glyphs.lines ?? [])
             + [glyphs.useful, glyphs.batch, glyphs.redundant, glyphs.repair, glyphs.cut]
         #expect(glyphs.down != glyphs.paused)
         #expect(!others.contains(glyphs.down) && !others.contains(glyphs.paused))

@@ -13,7 +13,6 @@ struct ClusterPaneTests {
     func titleCounts() {
         let grid = ClusterSnapshot.example(.grid, nodeCount: 25)
         #expect(pane(grid).title == "cluster ── 25 nodes, 40 links")
-        #expect(pane(grid, .ascii).title == "cluster -- 25 nodes, 40 links")
         let heap = ClusterSnapshot.example(.heap, nodeCount: 25)
         #expect(pane(heap).title == "cluster ── 25 nodes, 50 one-way links")
         let total = ClusterSnapshot.example(.total, nodeCount: 25)

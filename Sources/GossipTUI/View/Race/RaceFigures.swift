@@ -51,18 +51,13 @@ struct RaceFigures {
                     columns: side == 0 ? half : area.columns - half, rows: area.rows - top.rows)
             }
         }
-        PaneFrame(title: title(within: top.columns - 6), area: top, isFirst: true)
-            .draw(on: &canvas)
+        canvas.drawFrame(top, title: title(within: top.columns - 6))
         table.draw(on: &canvas, in: PaneFrame.inside(of: top))
         drawLargeFigures(
             on: &canvas, in: PaneFrame.inside(of: top).droppingRows(Self.tableRows.all + 1))
         for (side, frame) in charts.enumerated() {
-            PaneFrame(
-                title: "\(race.names[side]) ── how long the values took", area: frame,
-                isFirst: frame.row == area.row || frame.column == area.column
-                    || side == 1
-                        && frame.row == charts[0].row
-            ).draw(on: &canvas)
+            let title = "\(race.names[side]) ── how long the values took"
+            canvas.drawFrame(frame, title: title, isFirst: frame.row == charts[0].row)
             drawLatencies(side, on: &canvas, in: PaneFrame.inside(of: frame))
         }
     }

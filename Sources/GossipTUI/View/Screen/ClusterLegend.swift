@@ -64,7 +64,7 @@ struct ClusterLegend {
                     ["⁰", "¹", "²"].map { one($0, .informed) }.reduce(.empty, +),
                     "hop of the followed value"
                 )
-            case .origin: (one(signs.node[4], .plain), "the node that heard the value first")
+            case .origin: (one(signs.fullNode, .plain), "the node that heard the value first")
             case .unheard: (one("·", .frame), "a node that has not heard it")
             case .outage:
                 (

@@ -37,8 +37,7 @@ struct HelpOverlay {
             columns: columns, rows: rows)
         // Next to the edge of the screen, only a strip of the panes would be left.
         if box.column < Self.narrowestMargin { canvas.fill(canvas.bounds, with: .blank) }
-        PaneFrame(title: title(isLong: page.surplus > 0), area: box, isFirst: true)
-            .draw(on: &canvas)
+        canvas.drawFrame(box, title: title(isLong: page.surplus > 0))
         let first = min(max(0, skipped), page.surplus)
         for (index, text) in page.texts.enumerated() {
             let column = box.column + 2 + index * (page.columnWidth + 2)

@@ -26,8 +26,7 @@ struct ParameterMenuBox {
 
     func draw(on canvas: inout Canvas) {
         guard area.columns >= 8, area.rows >= 3 else { return }
-        PaneFrame(title: "menu ── ↑ ↓ choose  ← → change  Enter: type", area: area, isFirst: true)
-            .draw(on: &canvas)
+        canvas.drawFrame(area, title: "menu ── ↑ ↓ choose  ← → change  Enter: type")
         drawMore(on: &canvas)
         var last = ""
         for (offset, parameter) in shown.enumerated() {

@@ -115,7 +115,7 @@ struct Screen {
     ) {
         let pane = pane(slot.pane, in: layout)
         let title = pane.title(within: PaneFrame.titleColumns(in: slot.frame))
-        PaneFrame(title: title, area: slot.frame, isFirst: slot.isFirst).draw(on: &canvas)
+        canvas.drawFrame(slot.frame, title: title, isFirst: slot.isFirst)
         let isCluster = slot.pane == .cluster
         pane.draw(
             on: &canvas, in: isCluster ? slot.frame.inner : PaneFrame.inside(of: slot.frame))

@@ -1,0 +1,68 @@
+/// A place on the screen; the top left cell is (0, 0).
+package struct Point: Hashable, Sendable {
+    package var column: Int
+    package var row: Int
+
+    package init(column: Int, row: Int) { (self.column, self.row) = (column, row) }
+}
+
+/// A rectangle of cells.
+package struct Rect: Hashable, Sendable {
+    package var column: Int
+    package var row: Int
+    package var columns: Int
+    package var rows: Int
+
+    package init(column: Int = 0, row: Int = 0, columns: Int, rows: Int) {
+        (self.column, self.row, self.columns, self.rows) = (column, row, columns, rows)
+    }
+
+    /// The first column to the right of the rectangle, and the first row below it.
+    package var endColumn: Int { column + columns }
+    package var endRow: Int { row + rows }
+
+    var columnRange: Range<Int> { column..<max(column, endColumn) }
+    var rowRange: Range<Int> { row..<max(row, endRow) }
+    package var middle: Point { Point(column: column + columns / 2, row: row + rows / 2) }
+
+    /// The rectangle without a border one cell wide.
+    package var inner: Rect { inset(columns: 1, rows: 1) }
+
+    /// The left and the right half.
+    package var halves: [Rect] { [leftmost(columns / 2), droppingColumns(columns / 2)] }
+
+    /// Returns the rectangle without margins of this size on both sides.
+    package func inset(columns across: Int, rows down: Int = 0) -> Rect {
+        Rect(
+            column: column + across, row: row + down, columns: max(0, columns - 2 * across),
+            rows: max(0, rows - 2 * down))
+    }
+
+    /// Returns the rectangle without its first rows, or columns.
+    package func droppingRows(_ count: Int) -> Rect {
+        Rect(
+            column: column, row: row + min(count, rows), columns: columns,
+            rows: max(0, rows - count))
+    }
+    package func droppingColumns(_ count: Int) -> Rect {
+        Rect(column: column + count, row: row, columns: max(0, columns - count), rows: rows)
+    }
+
+    /// Returns a part at an edge of the rectangle, at most `count` rows high or columns wide.
+    package func highest(_ count: Int) -> Rect {
+        Rect(column: column, row: row, columns: columns, rows: max(0, min(count, rows)))
+    }
+    package func lowest(_ count: Int) -> Rect { droppingRows(max(0, rows - count)) }
+    package func leftmost(_ count: Int) -> Rect {
+        Rect(column: column, row: row, columns: max(0, min(count, columns)), rows: rows)
+    }
+
+    /// Returns the single row that is `offset` below the first one.
+    package func line(_ offset: Int) -> Rect {
+        Rect(column: column, row: row + offset, columns: columns, rows: 1)
+    }
+
+    package func contains(_ point: Point) -> Bool {
+        columnRange.contains(point.column) && rowRange.contains(point.row)
+    }
+}
