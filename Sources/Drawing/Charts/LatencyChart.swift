@@ -1,4 +1,6 @@
+import Charts
 package import Engine
+import Platform
 
 /// A histogram of latencies, with the challenge's limits as vertical lines.
 ///
@@ -17,16 +19,14 @@ package struct LatencyChart {
     /// Latencies to compare with, drawn as an outline; nil for none.
     let comparison: LatencyHistogram?
     /// False if they have a chart of their own, and only share the axes.
-    package var drawsComparison = true
+    let drawsComparison: Bool
 
     package init(
-        latencies: LatencyHistogram, hasLimits: Bool = false, scale: LatencyScale,
-        comparison: LatencyHistogram?
+        latencies: LatencyHistogram, hasLimits: Bool = false, scale: LatencyScale = .linear,
+        comparison: LatencyHistogram? = nil, drawsComparison: Bool = true
     ) {
-        self.latencies = latencies
-        self.hasLimits = hasLimits
-        self.scale = scale
-        self.comparison = comparison
+        (self.latencies, self.hasLimits, self.scale) = (latencies, hasLimits, scale)
+        (self.comparison, self.drawsComparison) = (comparison, drawsComparison)
     }
 
     /// The smallest size of a readable chart.
@@ -51,29 +51,29 @@ package struct LatencyChart {
             on: &canvas)
         ColumnChart(heights: bars, peak: peak, barColumns: axis.barColumns)
             .draw(on: &canvas, in: plot, style: .bar)
-        if drawsComparison {
-            drawOutline(comparisonBars, peak: peak, of: axis, on: &canvas, in: plot)
+        if drawsComparison && plot.rows > 0 {
+            // The outline marks the tops of the other bars.
+            for (bar, height) in comparisonBars.enumerated() where height > 0 {
+                let up = min(plot.rows - 1, Int(height / Double(peak) * Double(plot.rows)))
+                let place = plot.droppingColumns(bar * axis.barColumns).leftmost(axis.barColumns)
+                canvas.fill(place.line(plot.rows - 1 - up), with: .comparison)
+            }
         }
+        let unit = "values"
         canvas.write(unit, column: area.column, row: area.row, style: .label)
-        if hasLimits {
-            drawMarks(
-                marks, along: axis, on: &canvas, over: plot,
-                from: area.column + unit.columns + 1)
-        }
+        guard hasLimits else { return }
+        let marks = ChallengeLimits.all.flatMap { self.marks(for: $0, along: axis, over: plot) }
+        draw(marks, on: &canvas, over: plot, from: area.column + unit.columns + 1)
     }
 
-    private let unit = "values"
-
     private func axis(columns: Int) -> any LatencyAxis {
-        let maximum =
-            [latencies.maximum, comparison?.maximum].compactMap(\.self).max() ?? .zero
-        switch scale {
-        case .linear: return LinearLatencyAxis(upTo: maximum, columns: columns)
-        case .logarithmic:
-            let minimum =
-                [latencies.minimum, comparison?.minimum].compactMap(\.self).min() ?? .zero
-            return LogarithmicLatencyAxis(from: minimum, upTo: maximum, columns: columns)
+        let both = [latencies, comparison]
+        let maximum = both.compactMap { $0?.maximum }.max() ?? .zero
+        guard scale == .logarithmic else {
+            return LinearLatencyAxis(upTo: maximum, columns: columns)
         }
+        let minimum = both.compactMap { $0?.minimum }.min() ?? .zero
+        return LogarithmicLatencyAxis(from: minimum, upTo: maximum, columns: columns)
     }
 
     /// Returns the heights of the other latencies' bars, scaled to the same total; empty if there
@@ -84,72 +84,200 @@ package struct LatencyChart {
         return axis.bars(of: comparison).map { scale * Double($0) }
     }
 
-    /// Marks the tops of the other latencies' bars.
-    private func drawOutline(
-        _ bars: [Double], peak: Int, of axis: some LatencyAxis, on canvas: inout Canvas,
-        in plot: Rect
-    ) {
-        guard plot.rows > 0, peak > 0 else { return }
-        for (bar, height) in bars.enumerated() where height > 0 {
-            let share = min(1, height / Double(peak))
-            let up = min(plot.rows - 1, Int(share * Double(plot.rows)))
-            let row = plot.row + plot.rows - 1 - up
-            for column in bar * axis.barColumns..<(bar + 1) * axis.barColumns
-            where column < plot.columns {
-                canvas[plot.column + column, row] = .comparison
-            }
-        }
-    }
-
-    /// Draws a line for each limit, styled by whether it is met, with its name if there is room.
-    private func drawMarks(
-        _ marks: [Mark], along axis: some LatencyAxis, on canvas: inout Canvas, over plot: Rect,
-        from left: Int
-    ) {
-        let marks = marks.compactMap { mark in
-            axis.column(at: Int(mark.limit.microseconds / 1_000)).map { (mark, plot.column + $0) }
-        }
-        let ends = marks.dropFirst().map(\.1) + [plot.column + plot.columns]
-        // All names have the same length.
-        let length = (0..<2).first { length in
-            zip(marks, ends).allSatisfy { $0.1 + 1 + $0.0.names[length].columns <= $1 }
-        }
-        for ((mark, column), end) in zip(marks, ends) {
-            for row in plot.row..<plot.row + plot.rows where canvas[column, row] == .blank {
-                canvas[column, row] = Cell(glyph: "┊", style: mark.style)
-            }
-            guard column >= left else { continue }
-            canvas[column, plot.row - 1] = Cell(glyph: "┊", style: mark.style)
-            let name = mark.names[length ?? 1]
-            guard column + 1 + name.columns <= end else { continue }
-            canvas.write(name, column: column + 1, row: plot.row - 1, style: mark.style)
-        }
-    }
-
     /// A limit on the axis.
     private struct Mark {
         /// The possible names, longest first.
-        var names: [String]
-        var limit: TimeSpan
-        var style: Style
+        let names: [String]
+        let column: Int
+        let style: Style
     }
 
-    /// The limits of both challenges, smallest first.
-    private var marks: [Mark] {
-        ChallengeLimits.all.flatMap { limits in
-            [
-                mark("p50", of: limits, at: limits.median, measured: latencies.quantile(0.5)),
-                mark("max", of: limits, at: limits.maximum, measured: latencies.maximum),
-            ]
+    /// Returns the limits of a challenge that are on the axis, styled by whether they are met.
+    private func marks(
+        for limits: ChallengeLimits, along axis: some LatencyAxis, over plot: Rect
+    ) -> [Mark] {
+        let figures = [
+            ("p50", limits.median, latencies.quantile(0.5)),
+            ("max", limits.maximum, latencies.maximum),
+        ]
+        return figures.compactMap { name, limit, measured in
+            guard let column = axis.column(at: Int(limit.inMilliseconds)) else { return nil }
+            return Mark(
+                names: ["\(name) \(limits.name)", "\(name) \(limits.shortName)"],
+                column: plot.column + column,
+                style: measured.map { $0 < limit ? .pass : .fail } ?? .label)
         }
     }
 
-    private func mark(
-        _ name: String, of limits: ChallengeLimits, at limit: TimeSpan, measured: TimeSpan?
-    ) -> Mark {
-        let style: Style = measured.map { $0 < limit ? .pass : .fail } ?? .label
-        return Mark(
-            names: [limits.name, limits.shortName].map { "\(name) \($0)" }, limit: limit,
-            style: style)
+    /// Draws a line for each limit, with its name if there is room; `marks` are ascending.
+    private func draw(_ marks: [Mark], on canvas: inout Canvas, over plot: Rect, from left: Int) {
+        let ends = marks.dropFirst().map(\.column) + [plot.endColumn]
+        // All names have the same length.
+        let areLong = zip(marks, ends).allSatisfy { $0.column + $0.names[0].columns < $1 }
+        for (mark, end) in zip(marks, ends) {
+            let (column, line) = (mark.column, Cell(glyph: "┊", style: mark.style))
+            for row in plot.rowRange where canvas[column, row] == .blank {
+                canvas[column, row] = line
+            }
+            guard column >= left else { continue }
+            canvas[column, plot.row - 1] = line
+            let name = mark.names[areLong ? 0 : 1]
+            guard column + name.columns < end else { continue }
+            canvas.write(name, column: column + 1, row: plot.row - 1, style: mark.style)
+        }
+    }
+}
+
+/// The scale of the latency axis.
+package enum LatencyScale: String, CaseIterable, Hashable, Sendable {
+    case linear
+    case logarithmic
+}
+
+/// An axis of latencies, divided into bars of equal width.
+protocol LatencyAxis {
+    /// The width of a bar in cells.
+    var barColumns: Int { get }
+    var barCount: Int { get }
+    /// The labelled latencies in whole milliseconds, ascending, far enough apart for their labels.
+    var ticks: [Int] { get }
+    /// The unit and the scale, as shown below the axis.
+    var unit: String { get }
+    /// Returns the bar for `latency`; nil beyond the last one.
+    func bar(of latency: TimeSpan) -> Int?
+    /// Returns the cell for `milliseconds`; nil beyond the last bar.
+    func column(at milliseconds: Int) -> Int?
+}
+
+extension LatencyAxis {
+    /// The middle of the bar.
+    func column(at milliseconds: Int) -> Int? {
+        bar(of: .milliseconds(Int64(milliseconds))).map { $0 * barColumns + (barColumns - 1) / 2 }
+    }
+
+    /// Returns the number of latencies in each bar; the last one includes all that are longer.
+    func bars(of latencies: LatencyHistogram) -> [Int] {
+        latencies.bars(count: barCount) { bar(of: $0) ?? barCount - 1 }
+    }
+}
+
+/// A linear axis whose bars and ticks are round numbers of milliseconds.
+///
+/// The round number is the middle of its bar, so that multiples of a constant latency (whole hops)
+/// do not fall on the edge between two bars.
+struct LinearLatencyAxis: LatencyAxis, Hashable {
+    /// The width of a bar; the middle of bar i is i times this.
+    let barMilliseconds: Int
+    let barColumns: Int
+    let barCount: Int
+    /// The distance between two ticks, a multiple of a bar.
+    let tickMilliseconds: Int
+
+    /// Creates an axis for latencies up to `maximum` in `columns` cells, 1 or more.
+    init(upTo maximum: TimeSpan, columns: Int) {
+        let widestBar = 6
+        var bar = 1
+        while Self.bars(upTo: maximum, each: bar) > max(1, columns / 2) {
+            bar = Self.rounder(than: bar)
+        }
+        barMilliseconds = bar
+        barColumns = max(1, min(widestBar, columns / Self.bars(upTo: maximum, each: bar)))
+        barCount = max(1, columns / barColumns)
+
+        let labelColumns = (bar * barCount).grouped.columns + 2
+        var tick = bar
+        while tick % bar != 0 || tick / bar * barColumns < labelColumns {
+            tick = Self.rounder(than: tick)
+        }
+        tickMilliseconds = tick
+    }
+
+    var ticks: [Int] {
+        Array(stride(from: 0, to: barMilliseconds * barCount, by: tickMilliseconds))
+    }
+
+    let unit = "ms"
+
+    func column(at milliseconds: Int) -> Int? {
+        let column = milliseconds * barColumns / barMilliseconds + (barColumns - 1) / 2
+        return column < barCount * barColumns ? column : nil
+    }
+
+    func bar(of latency: TimeSpan) -> Int? {
+        let bar = (Int(latency.microseconds) / (barMilliseconds * 500) + 1) / 2
+        return bar < barCount ? bar : nil
+    }
+
+    private static func bars(upTo maximum: TimeSpan, each milliseconds: Int) -> Int {
+        (Int(maximum.microseconds) / (milliseconds * 500) + 1) / 2 + 1
+    }
+
+    /// The next number in the series 1, 2, 5, 10, 20, 50 …
+    private static func rounder(than number: Int) -> Int {
+        var power = 1
+        while power * 10 <= number { power *= 10 }
+        return switch number / power {
+        case 1: 2 * power
+        case 2...4: 5 * power
+        default: 10 * power
+        }
+    }
+}
+
+/// A logarithmic axis, on which single hops and a long tail both fit.
+///
+/// A decade has 20 bars, or fewer if there is little room. The middles of the bars are powers of
+/// 10^(1/20), which are within 0.3 % of 1, 2, 5, 10 …; so multiples of a constant latency up to
+/// nine lie in bars of their own, away from the edges.
+struct LogarithmicLatencyAxis: LatencyAxis {
+    let barColumns: Int
+    let barCount: Int
+    private(set) var ticks: [Int] = []
+    let unit = "log ms"
+
+    /// The number of bars for a factor of ten.
+    private let barsPerDecade: Int
+    /// Bar i stands for about 10^((first + i) / barsPerDecade) milliseconds.
+    private let first: Int
+
+    /// Creates an axis for latencies from `minimum` to `maximum` in `columns` cells, 1 or more;
+    /// anything below a millisecond counts as one.
+    init(from minimum: TimeSpan, upTo maximum: TimeSpan, columns: Int) {
+        let widestBar = 6
+        // One more bar at each end, so that equal latencies do not fill the picture.
+        func bars(_ perDecade: Int) -> ClosedRange<Int> {
+            (Self.place(of: minimum, perDecade) - 1)...(Self.place(of: maximum, perDecade) + 1)
+        }
+        barsPerDecade = [20, 10, 5, 3, 2].first { 2 * bars($0).count <= columns } ?? 1
+        let range = bars(barsPerDecade)
+        first = range.lowerBound
+        barColumns = max(1, min(widestBar, columns / range.count))
+        barCount = min(range.count, max(1, columns))
+        let shown = max(1, minimum.inMilliseconds)...max(2, maximum.inMilliseconds * 1.05)
+        let round = AxisScale(.logarithmic, range: shown).ticks(atMost: 12)
+        ticks = apart(round.filter { $0 >= 1 }.map { Int($0) })
+    }
+
+    func bar(of latency: TimeSpan) -> Int? {
+        let bar = max(0, Self.place(of: latency, barsPerDecade) - first)
+        return bar < barCount ? bar : nil
+    }
+
+    /// Returns the number of the nearest bar; bar 0 is at one millisecond.
+    private static func place(of latency: TimeSpan, _ barsPerDecade: Int) -> Int {
+        Int((log10(max(1, latency.inMilliseconds)) * Double(barsPerDecade)).rounded())
+    }
+
+    /// Removes ticks whose labels would touch the previous one.
+    private func apart(_ ticks: [Int]) -> [Int] {
+        var free = 0
+        return ticks.filter { tick in
+            guard let column = column(at: tick) else { return false }
+            let width = tick.grouped.columns
+            let start = column - (width - 1) / 2
+            guard start >= free else { return false }
+            free = start + width + 1
+            return true
+        }
     }
 }

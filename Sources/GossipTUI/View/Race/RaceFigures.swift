@@ -112,9 +112,9 @@ struct RaceFigures {
                 wrappedIn: area, style: .faint)
             return
         }
-        var chart = LatencyChart(
-            latencies: latencies[side], scale: state.latencyScale, comparison: latencies[1 - side])
-        chart.drawsComparison = false
-        chart.draw(on: &canvas, in: area)
+        LatencyChart(
+            latencies: latencies[side], scale: state.latencyScale, comparison: latencies[1 - side],
+            drawsComparison: false
+        ).draw(on: &canvas, in: area)
     }
 }
