@@ -16,9 +16,7 @@ package struct CoverageChart {
     let comparison: ValueArrivals?
 
     package init(arrivals: ValueArrivals, snapshot: ClusterSnapshot, comparison: ValueArrivals?) {
-        self.arrivals = arrivals
-        self.snapshot = snapshot
-        self.comparison = comparison
+        (self.arrivals, self.snapshot, self.comparison) = (arrivals, snapshot, comparison)
     }
 
     /// The smallest size of a readable chart.
@@ -27,46 +25,47 @@ package struct CoverageChart {
     private static let margin = 5
 
     package func draw(on canvas: inout Canvas, in area: Rect) {
-        let plot = Rect(
-            column: area.column + Self.margin, row: area.row,
-            columns: max(1, area.columns - Self.margin), rows: max(1, area.rows - 2))
+        let plot = area.droppingColumns(Self.margin).highest(area.rows - 2)
         let end = end
-        // The rest is in the future.
-        let age = snapshot.now - arrivals.acceptedAt
-        let shares = shares(of: arrivals, columns: plot.columns, upTo: end).enumerated()
-            .map { Self.time(ofColumn: $0, of: plot.columns, upTo: end) <= age ? $1 : 0 }
-        ColumnChart(heights: shares, peak: 1_000).draw(on: &canvas, in: plot, style: .informed)
-        if let comparison {
-            drawLine(of: comparison, upTo: end, on: &canvas, in: plot)
+        let times = (0..<Int64(plot.columns)).map { column in
+            TimeSpan.microseconds(end.microseconds * column / Int64(max(1, plot.columns - 1)))
         }
-        drawAxes(upTo: end, on: &canvas, around: plot)
+        // The rest is in the future.
+        ColumnChart(heights: shares(of: arrivals, after: times.filter { $0 <= age }), peak: 1_000)
+            .draw(on: &canvas, in: plot, style: .informed)
+        // The earlier run is a line behind the bars.
+        let earlier = comparison.map { shares(of: $0, after: times) } ?? []
+        for (column, share) in zip(plot.columnRange, earlier) {
+            let row = plot.endRow - 1 - min(plot.rows - 1, share * plot.rows / 1_000)
+            if canvas[column, row] == .blank { canvas[column, row] = .comparison }
+        }
+        let axis = AxisScale(.linear, range: 0...end.inMilliseconds)
+        let ticks = axis.ticks(atMost: max(2, plot.columns / 8)).map { tick in
+            (Int(axis.position(of: tick) * Double(plot.columns - 1)), tick.grouped)
+        }
+        ChartAxes(plot: plot).draw(
+            vertical: [(0, "100%")], horizontal: ticks, unit: "ms", on: &canvas)
     }
+
+    private var age: TimeSpan { snapshot.now - arrivals.acceptedAt }
 
     /// The end of the time axis.
     private var end: TimeSpan {
-        let spans = [arrivals, comparison].compactMap { $0?.span }
-        let age = snapshot.now - arrivals.acceptedAt
+        let span = max(arrivals.duration ?? .zero, comparison?.duration ?? .zero)
         // If no other node has learned the value yet, its age counts.
-        let longest = max(
-            spans.max() ?? .zero, spans.max() == .zero ? age : .zero, .milliseconds(1))
+        let longest = max(span == .zero ? age : span, .milliseconds(1))
         return .microseconds(longest.microseconds * 11 / 10)
     }
 
-    private static func time(ofColumn column: Int, of columns: Int, upTo end: TimeSpan) -> TimeSpan
-    {
-        .microseconds(end.microseconds * Int64(column) / Int64(max(1, columns - 1)))
-    }
-
-    /// Returns the share of live nodes, in thousandths, that knew the value at the time of each
-    /// column. O(nodes + columns).
-    private func shares(of arrivals: ValueArrivals, columns: Int, upTo end: TimeSpan) -> [Int] {
+    /// Returns the share of live nodes, in thousandths, that knew the value after each of `times`,
+    /// which are ascending. O(nodes + times).
+    private func shares(of arrivals: ValueArrivals, after times: [TimeSpan]) -> [Int] {
         let live = max(1, snapshot.liveCount)
         var isKnown = snapshot.nodeStates.map { $0 == .down }
         var knownCount = 0
         var rest = arrivals.arrivals[...]
-        return (0..<columns).map { column in
-            let time = arrivals.acceptedAt + Self.time(ofColumn: column, of: columns, upTo: end)
-            while let arrival = rest.first, arrival.at <= time {
+        return times.map { time in
+            while let arrival = rest.first, arrival.at <= arrivals.acceptedAt + time {
                 rest.removeFirst()
                 if !isKnown[arrival.node.index] { knownCount += 1 }
                 isKnown[arrival.node.index] = true
@@ -75,31 +74,4 @@ package struct CoverageChart {
         }
     }
 
-    /// Draws the share of nodes over time in the earlier run as a line behind the bars.
-    private func drawLine(
-        of arrivals: ValueArrivals, upTo end: TimeSpan, on canvas: inout Canvas, in plot: Rect
-    ) {
-        let shares = shares(of: arrivals, columns: plot.columns, upTo: end)
-        for (column, share) in shares.enumerated() {
-            let up = min(plot.rows - 1, share * plot.rows / 1_000)
-            let place = (column: plot.column + column, row: plot.row + plot.rows - 1 - up)
-            if canvas[place.column, place.row] == .blank {
-                canvas[place.column, place.row] = .comparison
-            }
-        }
-    }
-
-    private func drawAxes(upTo end: TimeSpan, on canvas: inout Canvas, around plot: Rect) {
-        let axis = AxisScale(.linear, range: 0...Double(end.microseconds) / 1_000)
-        let ticks = axis.ticks(atMost: max(2, plot.columns / 8)).map { tick in
-            (Int(axis.position(of: tick) * Double(plot.columns - 1)), tick.grouped)
-        }
-        ChartAxes(plot: plot).draw(
-            vertical: [(0, "100%")], horizontal: ticks, unit: "ms", on: &canvas)
-    }
-}
-
-extension ValueArrivals {
-    /// From the first arrival to the last.
-    fileprivate var span: TimeSpan { (arrivals.last?.at ?? acceptedAt) - acceptedAt }
 }

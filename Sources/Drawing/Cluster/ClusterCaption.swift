@@ -13,16 +13,14 @@ package struct ClusterCaption {
     /// True if random gossip brought it to nodes that had missed it.
     let isRepaired: Bool
     /// False if a stopwatch beside the picture has the time.
-    package var hasTime = true
+    let hasTime: Bool
 
     package init(
         snapshot: ClusterSnapshot, focus: ValueSpread?, latency: TimeSpan? = nil,
-        isRepaired: Bool = false
+        isRepaired: Bool = false, hasTime: Bool = true
     ) {
-        self.isRepaired = isRepaired
-        self.snapshot = snapshot
-        self.focus = focus
-        self.latency = latency
+        (self.snapshot, self.focus, self.latency) = (snapshot, focus, latency)
+        (self.isRepaired, self.hasTime) = (isRepaired, hasTime)
     }
 
     /// Returns as much of the sentence as fits into `columns`.
@@ -45,8 +43,7 @@ package struct ClusterCaption {
         guard focus.holderCount < live else {
             let time = hasAge && hasTime ? latency : nil
             return StyledText("\(isRepaired ? "Repaired: all" : "All") \(live.grouped)", .pass)
-                + .label(" nodes know value ")
-                + .figure("\(focus.value)")
+                + .label(" nodes know value ") + .figure("\(focus.value)")
                 + .label(time.map { " after \($0.wholeMilliseconds) ms." } ?? ".")
         }
         let audience = snapshot.blockedLinks.isEmpty ? live : snapshot.audience(of: focus).count
@@ -66,9 +63,7 @@ package struct ClusterCaption {
     /// The answers of nodes that collect no values.
     private func gist(of answers: NodeAnswers) -> StyledText {
         let total = answers.counts.reduce(0, +)
-        guard answers.hasNumbers else {
-            return .label(total.grouped("answer") + " so far.")
-        }
+        guard answers.hasNumbers else { return .label(total.grouped("answer") + " so far.") }
         let current = snapshot.neighbors.indices.count { answers.isCurrent(at: NodeID($0)) }
         return .label("The sum is ") + .figure("\(answers.sum)") + .label(", and ")
             + .figure("\(current) of \(snapshot.neighbors.count)") + .label(" nodes show it.")

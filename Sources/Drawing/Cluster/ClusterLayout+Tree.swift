@@ -5,8 +5,8 @@ extension ClusterLayout.Room {
         let layers = Self.layers(nodeCount: nodeCount, arity: arity)
         let across = columnsOfTree(layers, arity: arity)
         let down = Self.evenly(layers.count, over: rows)
-        return layers.enumerated().flatMap { depth, layer in
-            layer.map { Point(column: across[$0], row: down[depth]) }
+        return zip(layers, down).flatMap { layer, row in
+            layer.map { Point(column: across[$0], row: row) }
         }
     }
 
@@ -29,7 +29,7 @@ extension ClusterLayout.Room {
         let longest = layers.map(\.count).max() ?? 1
         let isWide = Double(columns - 1) >= tree.width * Double(separation)
         return isWide || longest == 1 || columns - 1 < (longest - 1) * separation
-            ? tree.columns(0...(columns - 1)) : squeezed(tree, layers, arity: arity)
+            ? tree.columns(over: columns) : squeezed(tree, layers, arity: arity)
     }
 
     /// Spreads the widest layer from end to end, and moves nodes of the others inwards where they
@@ -80,9 +80,7 @@ struct TidyTree {
             let first = arity * node + 1
             let children = min(first, nodeCount)..<min(first + arity, nodeCount)
             var merged = Contour(left: [], right: [])
-            for child in children {
-                offsets[child] = merged.append(contours[child])
-            }
+            for child in children { offsets[child] = merged.append(contours[child]) }
             let middle = (offsets[children].max() ?? 0) / 2
             for child in children { offsets[child] -= middle }
             contours[node].left += merged.left.map { $0 - middle }
@@ -94,13 +92,9 @@ struct TidyTree {
         width = positions.max() ?? 0
     }
 
-    /// Returns the columns of all nodes when the whole tree spans `columns`.
-    func columns(_ columns: ClosedRange<Int>) -> [Int] {
-        let length = Double(columns.count - 1)
-        return positions.map { position in
-            let share = width > 0 ? position / width : 0.5
-            return columns.lowerBound + Int((share * length).rounded())
-        }
+    /// Returns the columns of all nodes when the whole tree spans `count` columns.
+    func columns(over count: Int) -> [Int] {
+        positions.map { Int(((width > 0 ? $0 / width : 0.5) * Double(count - 1)).rounded()) }
     }
 
     /// The ends of a subtree's layers, from the root down.

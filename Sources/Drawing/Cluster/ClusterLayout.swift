@@ -29,15 +29,13 @@ package struct ClusterLayout: Hashable {
     /// True if the cluster is drawn as a territory, in which each node has an area. Then
     /// `positions` are the middles of these areas.
     package let isTerritory: Bool
-    /// The middle cells of the services below the nodes; empty if there is no room for them.
-    private(set) var services: [Point] = []
+    /// The cells of the services below the nodes; empty if there is no room for them.
+    private(set) var services: [Rect] = []
     /// The groups of nodes of the latency map; nil if there is none, or no room for it.
     private(set) var groups: GroupLayout?
 
     private init(size: NodeSize, positions: [Point], isTerritory: Bool = false) {
-        self.size = size
-        self.positions = positions
-        self.isTerritory = isTerritory
+        (self.size, self.positions, self.isTerritory) = (size, positions, isTerritory)
     }
 
     /// Lays out `nodeCount` nodes in a picture of `columns` by `rows` cells, at least one each. The
@@ -45,10 +43,9 @@ package struct ClusterLayout: Hashable {
     ///
     /// The places depend on nothing that changes during a run, so that nodes do not jump.
     package init(shape: Shape, nodeCount: Int, columns: Int, rows: Int) {
-        let area = Rect(column: 0, row: 0, columns: max(1, columns), rows: max(1, rows))
+        let area = Rect(columns: max(1, columns), rows: max(1, rows))
         let isSmall = shape.outline != .square || nodeCount <= Self.largestNamedGrid
-        let sizes =
-            isSmall ? NodeSize.named(NodeID(nodeCount - 1).description.columns) : []
+        let sizes = isSmall ? NodeSize.named(NodeID(nodeCount - 1).description.columns) : []
         for size in sizes where nodeCount * size.columns * size.rows < area.columns * area.rows {
             guard let room = Room(nodeCount: nodeCount, size: size, area: area) else { continue }
             let positions = room.positions(of: shape.outline)
@@ -64,67 +61,35 @@ package struct ClusterLayout: Hashable {
             return
         }
         let territory = Territory(nodeCount: nodeCount, columns: area.columns, rows: area.rows)
-        self.init(
-            size: .dot, positions: (0..<nodeCount).map(territory.middle), isTerritory: true)
+        self.init(size: .dot, positions: (0..<nodeCount).map(territory.middle), isTerritory: true)
     }
 
-    private init(_ groups: GroupLayout) {
-        self.init(
-            size: groups.nodeSize ?? .dot,
-            positions: groups.nodeAreas.map { area in
-                Point(column: area.column + area.columns / 2, row: area.row + area.rows / 2)
-            }, isTerritory: groups.nodeSize == nil)
-        self.groups = groups
-    }
-
-    /// Lays out a cluster with services below it, and with the groups of `map` if there is room.
-    ///
-    /// `neighbors` are the nodes that each node sends values to; nil if it may be any.
-    package init(
-        shape: Shape, nodeCount: Int, serviceCount: Int, map: LatencyMap? = nil,
-        neighbors: [[NodeID]]? = nil, columns: Int, rows: Int
-    ) {
-        let hasRoom =
-            rows >= Self.fewestRowsWithServices
-            && columns >= serviceCount * (Self.serviceSize.columns + 1)
-        let nodeRows = rows - (serviceCount > 0 && hasRoom ? Self.serviceSize.rows + 1 : 0)
-        let groups = map.flatMap {
-            GroupLayout(
-                $0, nodeCount: nodeCount, neighbors: neighbors, columns: columns, rows: nodeRows)
-        }
-        if let groups {
-            self.init(groups)
-        } else {
-            self.init(shape: shape, nodeCount: nodeCount, columns: columns, rows: nodeRows)
-        }
-        guard nodeRows < rows else { return }
-        services = Room.evenly(serviceCount, over: columns - Self.serviceSize.columns + 1).map {
-            Point(
-                column: $0 + Self.serviceSize.columns / 2, row: rows - 1 - Self.serviceSize.rows / 2
-            )
-        }
-    }
-
-    /// Lays out the cluster of a snapshot.
+    /// Lays out the cluster of a snapshot, with its services below it and the groups of its latency
+    /// map, if there is room for these.
     package init(_ snapshot: ClusterSnapshot, columns: Int, rows: Int) {
-        let isForAll = snapshot.ignoresLinks || snapshot.shape == .total
-        self.init(
-            shape: snapshot.shape, nodeCount: snapshot.neighbors.count,
-            serviceCount: snapshot.services.count, map: snapshot.scenario.network.latencyMap,
-            neighbors: isForAll ? nil : snapshot.neighbors, columns: columns, rows: rows)
+        let (serviceCount, service) = (snapshot.services.count, Self.serviceSize)
+        let hasServices =
+            serviceCount > 0 && rows >= Self.fewestRowsWithServices
+            && columns >= serviceCount * (service.columns + 1)
+        let nodeRows = rows - (hasServices ? service.rows + 1 : 0)
+        if let groups = GroupLayout(snapshot, in: Rect(columns: columns, rows: nodeRows)) {
+            self.init(
+                size: groups.nodeSize ?? .dot, positions: groups.nodeAreas.map(\.middle),
+                isTerritory: groups.nodeSize == nil)
+            self.groups = groups
+        } else {
+            let nodeCount = snapshot.neighbors.count
+            self.init(shape: snapshot.shape, nodeCount: nodeCount, columns: columns, rows: nodeRows)
+        }
+        guard hasServices else { return }
+        services = Room.evenly(serviceCount, over: columns - service.columns + 1).map {
+            Rect(column: $0, row: rows - service.rows, columns: service.columns, rows: service.rows)
+        }
     }
 
     /// The size of a service, whose name has at most seven characters.
     private static let serviceSize = NodeSize(columns: 11, rows: 3)
     private static let fewestRowsWithServices = 9
-
-    /// Returns the cells of the service at `place`.
-    func serviceArea(at place: Int) -> Rect {
-        Rect(
-            column: services[place].column - Self.serviceSize.columns / 2,
-            row: services[place].row - Self.serviceSize.rows / 2,
-            columns: Self.serviceSize.columns, rows: Self.serviceSize.rows)
-    }
 
     /// The largest grid that is drawn with names; a larger one is a territory.
     private static let largestNamedGrid = 225
@@ -141,28 +106,19 @@ package struct ClusterLayout: Hashable {
     /// them, so that their links can be seen.
     private static func areApart(_ positions: [Point], size: NodeSize, in area: Rect) -> Bool {
         guard positions.count <= area.columns * area.rows else { return false }
-        var isTaken = [Bool](repeating: false, count: area.columns * area.rows)
+        var isTaken = CellMap(false, columns: area.columns, rows: area.rows)
         let layout = ClusterLayout(size: size, positions: positions)
         let gap = size == .dot ? (columns: 0, rows: 0) : (columns: 1, rows: size.rows > 1 ? 2 : 0)
         for node in positions.indices {
             let cells = layout.area(of: node)
-            guard cells.column >= 0, cells.column + cells.columns <= area.columns, cells.row >= 0,
-                cells.row + cells.rows <= area.rows
+            guard cells.column >= 0, cells.endColumn <= area.columns, cells.row >= 0,
+                cells.endRow <= area.rows
             else { return false }
-            let rows =
-                max(0, cells.row - gap.rows)..<min(area.rows, cells.row + cells.rows + gap.rows)
-            let columns =
-                max(
-                    0, cells.column - gap.columns)..<min(
-                    area.columns, cells.column + cells.columns + gap.columns)
-            for row in rows {
-                for column in columns where isTaken[row * area.columns + column] { return false }
+            let around = cells.inset(columns: -gap.columns, rows: -gap.rows)
+            for row in around.rowRange {
+                for column in around.columnRange where isTaken[column, row] { return false }
             }
-            for row in cells.row..<cells.row + cells.rows {
-                for column in cells.column..<cells.column + cells.columns {
-                    isTaken[row * area.columns + column] = true
-                }
-            }
+            isTaken.fill(cells, with: true)
         }
         return true
     }
@@ -170,13 +126,9 @@ package struct ClusterLayout: Hashable {
     /// Returns the nearest node whose cells are at most `reach` from `point`; nil if there is none.
     package func node(near point: Point, reach: (columns: Int, rows: Int)) -> NodeID? {
         let distances = positions.indices.map { node in
-            let area = area(of: node)
-            return (
-                node: node,
-                columns: max(
-                    0, area.column - point.column, point.column - area.column - area.columns + 1),
-                rows: max(0, area.row - point.row, point.row - area.row - area.rows + 1)
-            )
+            let nearest = area(of: node).nearest(to: point)
+            let (columns, rows) = (abs(nearest.column - point.column), abs(nearest.row - point.row))
+            return (node: node, columns: columns, rows: rows)
         }
         let near = distances.filter { $0.columns <= reach.columns && $0.rows <= reach.rows }
         return near.min { ($0.rows, $0.columns) < ($1.rows, $1.columns) }.map { NodeID($0.node) }
@@ -189,8 +141,7 @@ package struct ClusterLayout: Hashable {
         var nearest = node
         var shortest = (rows: Int.max, columns: Int.max)
         for (index, point) in positions.enumerated() {
-            let right = point.column - from.column
-            let down = point.row - from.row
+            let (right, down) = (point.column - from.column, point.row - from.row)
             let isThere =
                 switch direction {
                 case .up: down < 0
@@ -233,8 +184,7 @@ extension ClusterLayout {
 
         /// Nil if the area has no room for a single node.
         init?(nodeCount: Int, size: NodeSize, area: Rect) {
-            self.nodeCount = nodeCount
-            self.size = size
+            (self.nodeCount, self.size) = (nodeCount, size)
             columns = area.columns - size.columns + 1
             rows = area.rows - size.rows + 1
             if columns < 1 || rows < 1 { return nil }
@@ -315,8 +265,5 @@ package struct Morph: Hashable, Sendable {
     /// The part of the movement that is done, 0...1.
     package var share: Double
 
-    package init(from: Shape, share: Double) {
-        self.from = from
-        self.share = share
-    }
+    package init(from: Shape, share: Double) { (self.from, self.share) = (from, share) }
 }

@@ -33,27 +33,17 @@ package struct ClusterPane {
         snapshot: ClusterSnapshot, glyphs: GlyphSet, selectedNode: NodeID? = nil,
         focus: ValueSpread? = nil
     ) {
-        self.snapshot = snapshot
-        self.glyphs = glyphs
-        self.selectedNode = selectedNode
-        self.focus = focus
+        (self.snapshot, self.glyphs) = (snapshot, glyphs)
+        (self.selectedNode, self.focus) = (selectedNode, focus)
     }
 
     /// Draws the cluster and the text below it into all of `area`.
     package func draw(on canvas: inout Canvas, in area: Rect) {
         let picture = caption == nil ? area : Self.pictureArea(in: area)
-        guard picture.columns > 0 && picture.rows > 0 else { return }
-        let layout = ClusterLayout(snapshot, columns: picture.columns, rows: picture.rows)
-        draw(layout, on: &canvas, in: picture)
-        guard let caption, picture.rows < area.rows else { return }
-        if picture.rows < area.rows - 1 {
-            canvas.write(
-                legend(of: layout, within: area.columns - 2),
-                column: area.column + 1, row: area.row + area.rows - 2, width: area.columns - 2)
-        }
-        canvas.write(
-            caption, column: area.column + 1, row: area.row + area.rows - 1,
-            width: max(0, area.columns - 2))
+        guard let layout = drawPicture(on: &canvas, in: picture), let caption else { return }
+        let below = area.droppingRows(picture.rows).inset(columns: 1)
+        if below.rows > 1 { canvas.writeLine(legend(of: layout, within: below.columns), in: below) }
+        canvas.writeLine(caption, in: below.lowest(1))
     }
 
     /// Returns the scale of the news for a picture in `area`, at most `columns` wide.
@@ -68,11 +58,22 @@ package struct ClusterPane {
         scale == .digitsOnColors && layout.isTerritory ? .colors : scale
     }
 
-    /// Draws the cluster without any text below it.
-    package func drawPicture(on canvas: inout Canvas, in area: Rect) {
-        guard area.columns > 0 && area.rows > 0 else { return }
-        draw(
-            ClusterLayout(snapshot, columns: area.columns, rows: area.rows), on: &canvas, in: area)
+    /// Draws the cluster without any text below it, and returns its layout; nil if `area` is empty.
+    @discardableResult
+    package func drawPicture(on canvas: inout Canvas, in area: Rect) -> ClusterLayout? {
+        let (columns, rows) = (area.columns, area.rows)
+        guard columns > 0 && rows > 0 else { return nil }
+        var layout = ClusterLayout(snapshot, columns: columns, rows: rows)
+        // Groups stay where they are.
+        if let morph, !layout.isGrouped {
+            layout = layout.comingFrom(morph, columns: columns, rows: rows)
+        }
+        let drawn =
+            layout.isTerritory && !layout.isGrouped
+            ? TerritoryPicture(self, columns: columns, rows: rows).canvas
+            : ClusterPicture(self, layout: layout, columns: columns, rows: rows).canvas
+        canvas.draw(drawn, column: area.column, row: area.row)
+        return layout
     }
 
     /// The scale of the news, and the number of links between groups that have no room.
@@ -89,24 +90,10 @@ package struct ClusterPane {
         return lines.first { $0.columns <= columns } ?? scale
     }
 
-    private func draw(_ settled: ClusterLayout, on canvas: inout Canvas, in area: Rect) {
-        let (columns, rows) = (area.columns, area.rows)
-        // Groups stay where they are.
-        let former = settled.groups == nil ? morph : nil
-        let layout = former.map { settled.comingFrom($0, columns: columns, rows: rows) } ?? settled
-        let drawn =
-            layout.isTerritory && layout.groups == nil
-            ? TerritoryPicture(self, columns: columns, rows: rows).canvas
-            : ClusterPicture(self, layout: layout, columns: columns, rows: rows).canvas
-        canvas.draw(drawn, column: area.column, row: area.row)
-    }
-
     /// The area of the picture inside the pane's frame: all but a row for the caption and one for
     /// the scale of the news, if there is room.
     package static func pictureArea(in area: Rect) -> Rect {
-        var picture = area
-        picture.rows -= area.rows >= 11 ? 2 : area.rows >= 6 ? 1 : 0
-        return picture
+        area.highest(area.rows - (area.rows >= 11 ? 2 : area.rows >= 6 ? 1 : 0))
     }
 
     /// The cluster in one line, for screens without room for a picture.
@@ -114,32 +101,20 @@ package struct ClusterPane {
         let flight = snapshot.messages.count.grouped("message") + " in flight"
         return ([size] + partition + outages + [flight]).joined(separator: ", ")
     }
-}
 
-/// A message of random gossip that brings the value in focus to a node that lacks it, or has just
-/// done so.
-struct GossipLeap: Hashable {
-    let source: NodeID
-    let destination: NodeID
-}
-
-extension ClusterPane {
-    /// The gossip to draw: messages under way, and those that arrived within the last few hops, so
-    /// that the eye can catch them.
-    var leaps: [GossipLeap] {
+    /// The random gossip to draw: messages that bring the value in focus to a node that lacks it,
+    /// and those that did so within the last few hops, so that the eye can catch them.
+    var leaps: [(source: NodeID, destination: NodeID)] {
         guard let focus else { return [] }
         let hop = TimeSpan.milliseconds(Int64(snapshot.scenario.network.latency.meanMilliseconds))
         let coming = snapshot.messages.filter {
-            $0.role == .repair && $0.fate == .arrives && $0.content.carries(focus.value)
-                && !focus.holders.contains($0.destination)
-        }.map { GossipLeap(source: $0.source, destination: $0.destination) }
-        let recent = (arrivals?.arrivals ?? []).filter {
-            $0.kind.map { $0 != .dissemination } ?? false && $0.at + hop * 4 > snapshot.now
+            $0.role == .repair && $0.brings(focus.value) && !focus.holders.contains($0.destination)
         }
-        return coming
-            + recent.compactMap { arrival in
-                arrival.source.map { GossipLeap(source: $0, destination: arrival.node) }
-            }
+        let recent = (arrivals?.arrivals ?? []).filter {
+            $0.isByGossip && $0.at + hop * 4 > snapshot.now
+        }
+        return coming.map { ($0.source, $0.destination) }
+            + recent.compactMap { arrival in arrival.source.map { ($0, arrival.node) } }
     }
 }
 
@@ -165,21 +140,21 @@ extension ClusterPane {
 
     package var size: String {
         if snapshot.ignoresLinks { return nodes }
-        let isUndirected = snapshot.shape.isUndirected
         let arcs = snapshot.neighbors.reduce(0) { $0 + $1.count }
         // Such nodes need not talk to each other.
         if arcs == 0 && snapshot.answers != nil {
             let services = snapshot.services.map { snapshot.names[$0.service] }
             return ([nodes] + services).joined(separator: " and ")
         }
-        let links = isUndirected ? (arcs / 2).grouped("link") : arcs.grouped("one-way link")
+        let links =
+            snapshot.shape.isUndirected ? (arcs / 2).grouped("link") : arcs.grouped("one-way link")
         return "\(nodes), \(links)"
     }
 
     private var nodes: String { snapshot.neighbors.count.grouped("node") }
 
     /// The parts of the cluster with their sizes if there are few; empty if there is only one.
-    package var partition: [String] {
+    private var partition: [String] {
         let sizes = Dictionary(grouping: snapshot.sides) { $0 }.values.map(\.count).sorted(by: >)
             .map(\.grouped)
         guard (2...4).contains(sizes.count) else { return parts }
@@ -195,7 +170,7 @@ extension ClusterPane {
     }
 
     /// The numbers of nodes that are down and paused; empty if all run.
-    package var outages: [String] {
+    private var outages: [String] {
         [(NodeState.down, "down"), (.paused, "paused")].compactMap { state, word in
             let count = snapshot.nodeStates.count { $0 == state }
             return count > 0 ? "\(count) \(word)" : nil
@@ -205,13 +180,14 @@ extension ClusterPane {
     /// Faults that lose, duplicate or delay messages, with their links and without.
     private var impairments: [(full: String, brief: String)] {
         snapshot.faults.compactMap { fault in
-            switch fault {
-            case .loss(_, let share): (snapshot.names.naming("\(fault)"), "loss \(share)")
-            case .duplication(_, let share):
-                (snapshot.names.naming("\(fault)"), "duplicate \(share)")
-            case .clog(_, let delay): (snapshot.names.naming("\(fault)"), "clog \(delay)")
-            case .partition, .cut, .kill, .pause: nil
-            }
+            let brief: String? =
+                switch fault {
+                case .loss(_, let share): "loss \(share)"
+                case .duplication(_, let share): "duplicate \(share)"
+                case .clog(_, let delay): "clog \(delay)"
+                case .partition, .cut, .kill, .pause: nil
+                }
+            return brief.map { (snapshot.names.naming("\(fault)"), $0) }
         }
     }
 }

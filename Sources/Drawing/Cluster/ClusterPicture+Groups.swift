@@ -22,16 +22,14 @@ extension ClusterPicture {
         for link in layout.links {
             let groups = link.ends.map { layout.groups[$0].nodes }
             let middle = link.cells[link.cells.count / 2]
-            for fault in snapshot.faults {
-                guard let sign = sign(of: fault), fault.affects(groups[0], groups[1]) else {
-                    continue
+            for fault in snapshot.faults where fault.affects(groups[0], groups[1]) {
+                if let sign = sign(of: fault) {
+                    canvas[middle] = Cell(glyph: sign, style: .warning)
                 }
-                canvas[middle.column, middle.row] = Cell(glyph: sign, style: .warning)
             }
             let isCut = condition(of: snapshot.blockedLinks, between: groups) != .whole
-            if isCut || condition(of: formerCut, between: groups) != .whole {
-                canvas[middle.column, middle.row] = Cell(
-                    glyph: glyphs.cut, style: isCut ? .cut : .faint)
+            if isCut || condition(of: pane.formerCut, between: groups) != .whole {
+                canvas[middle] = Cell(glyph: glyphs.cut, style: isCut ? .cut : .faint)
             }
         }
     }
@@ -39,7 +37,7 @@ extension ClusterPicture {
     /// The name of a group and the number of its nodes that know the value in focus.
     private func title(of group: GroupLayout.Group) -> String {
         let count = group.nodes.count
-        let holders = focus.map { $0.holders.intersection(group.nodes).count }
+        let holders = pane.focus.map { $0.holders.intersection(group.nodes).count }
         let notes =
             holders.map { ["\($0) of \(count) know it", "\($0) of \(count)", "\($0)/\(count)"] }
             ?? [count.of("node"), "\(count)"]
@@ -51,8 +49,7 @@ extension ClusterPicture {
     private mutating func draw(_ link: GroupLink, between groups: [GroupLayout.Group]) {
         let isCut = condition(of: snapshot.blockedLinks, between: groups.map(\.nodes)) == .cut
         for (place, cell) in link.cells.enumerated() where !isCut || place.isMultiple(of: 2) {
-            canvas[cell.column, cell.row] = Cell(
-                glyph: link.glyph(at: place), style: isCut ? .cut : .link)
+            canvas[cell] = Cell(glyph: link.glyph(at: place), style: isCut ? .cut : .link)
         }
         if let place = link.labelPlace {
             canvas.write(
@@ -80,25 +77,18 @@ extension ClusterPicture {
     /// lines that could be cut, from the largest part.
     static func strays(in snapshot: ClusterSnapshot, _ layout: ClusterLayout) -> NodeSet {
         let sides = snapshot.sides
-        var strays = NodeSet()
-        guard sides.contains(where: { $0 > 0 }) else { return strays }
+        guard sides.contains(where: { $0 > 0 }) else { return NodeSet() }
         if let groups = layout.groups?.groups {
-            for group in groups {
-                var counts: [Int: Int] = [:]
-                for node in group.nodes { counts[sides[node.index], default: 0] += 1 }
-                for node in group.nodes
-                where 2 * counts[sides[node.index], default: 0] < group.nodes.count {
-                    strays.insert(node)
-                }
+            let strays = groups.flatMap { group in
+                Dictionary(grouping: group.nodes) { sides[$0.index] }.values
+                    .filter { 2 * $0.count < group.nodes.count }.joined()
             }
-        } else if snapshot.ignoresLinks {
-            let counts = Dictionary(grouping: sides) { $0 }.mapValues(\.count)
-            let largest = counts.max { ($0.value, -$0.key) < ($1.value, -$1.key) }?.key
-            for (index, side) in sides.enumerated() where side != largest {
-                strays.insert(NodeID(index))
-            }
+            return NodeSet(strays)
         }
-        return strays
+        guard snapshot.ignoresLinks else { return NodeSet() }
+        let counts = Dictionary(grouping: sides) { $0 }.mapValues(\.count)
+        let largest = counts.max { ($0.value, -$0.key) < ($1.value, -$1.key) }?.key
+        return NodeSet(sides.indices.filter { sides[$0] != largest }.map(NodeID.init))
     }
 
     /// Returns the place of a message between two groups; nil if it stays in one, or if they have
@@ -123,21 +113,20 @@ extension ClusterPicture {
         }
         for (index, look) in looks.filter(\.look.isFilled) + looks.filter({ !$0.look.isFilled }) {
             let middle = layout.positions[index]
-            var cell = Cell(glyph: look.isPresumed ? "░" : "█", style: look.lineStyle)
-            if let age = look.age {
-                cell = NewsMap.cell(age: age, scale)
-            }
+            let cell =
+                look.age.map { NewsMap.cell(age: $0, scale) }
+                ?? Cell(glyph: look.isPresumed ? "░" : "█", style: look.lineStyle)
             canvas.fill(layout.area(of: index), with: look.isFilled ? cell : .blank)
-            if index == news?.origin.index && look.isFilled {
-                canvas[middle.column, middle.row].glyph = glyphs.fullNode
+            if index == pane.news?.origin.index && look.isFilled {
+                canvas[middle].glyph = glyphs.fullNode
             } else if let sign = look.sign {
-                canvas[middle.column, middle.row].glyph = sign
-                if !look.isFilled { canvas[middle.column, middle.row].style = look.lineStyle }
+                canvas[middle].glyph = sign
+                if !look.isFilled { canvas[middle].style = look.lineStyle }
             } else if !look.isFilled {
-                canvas[middle.column, middle.row] = Cell(glyph: "·", style: .frame)
+                canvas[middle] = Cell(glyph: "·", style: .frame)
             }
-            if index == selectedNode?.index {
-                canvas[middle.column, middle.row] = Cell(glyph: "+", style: .selected)
+            if index == pane.selectedNode?.index {
+                canvas[middle] = Cell(glyph: "+", style: .selected)
             }
         }
     }

@@ -6,7 +6,7 @@ extension ClusterPicture {
         let source: NodeID
         let destination: NodeID
         let way: Way
-        let isCut: Bool
+        var isCut = false
         /// True if it works again, but was cut while the value in focus spread.
         var wasCut = false
         /// True for an arc of a heap that is not a part of its tree. Such arcs are faint, because
@@ -26,7 +26,10 @@ extension ClusterPicture {
         let arcCount = snapshot.neighbors.reduce(0) { $0 + $1.count }
         guard arcCount <= Self.mostArcs else {
             leavesLinksOut = true
-            return selectedNode.map(links) ?? []
+            guard let node = pane.selectedNode, node.index < snapshot.neighbors.count else {
+                return []
+            }
+            return snapshot.neighbors[node.index].compactMap { link(from: node, to: $0) }
         }
         let isUndirected = snapshot.shape.isUndirected
         var links: [Link] = []
@@ -41,23 +44,15 @@ extension ClusterPicture {
         guard density > mostStepsPerCell else { return links }
         leavesLinksOut = true
         return links.filter { link in
-            isOfSelection(link) || isOfTree(link)
+            link.source == pane.selectedNode || link.destination == pane.selectedNode
+                || isOfTree(link)
                 || (snapshot.shape.hasMinorLinks ? !link.isMinor : isExample(link))
         }
     }
 
-    private func links(of node: NodeID) -> [Link] {
-        guard snapshot.neighbors.indices.contains(node.index) else { return [] }
-        return snapshot.neighbors[node.index].compactMap { link(from: node, to: $0) }
-    }
-
-    private func isOfSelection(_ link: Link) -> Bool {
-        link.source == selectedNode || link.destination == selectedNode
-    }
-
     /// True if the followed value spread over the link.
     private func isOfTree(_ link: Link) -> Bool {
-        followed?.cameOver(link.source, link.destination) ?? false
+        pane.followed?.cameOver(link.source, link.destination) ?? false
     }
 
     /// True if the link is drawn for many others: along the outline and, if everyone has a link to
@@ -78,13 +73,10 @@ extension ClusterPicture {
         guard source != destination, let way = way(from: source, to: destination) else {
             return nil
         }
-        let (isCut, wasCut) = (
-            snapshot.blockedLinks.isBetween(source, destination),
-            formerCut.isBetween(source, destination)
-        )
+        let isCut = snapshot.blockedLinks.isBetween(source, destination)
         return Link(
             source: source, destination: destination, way: way, isCut: isCut,
-            wasCut: wasCut && !isCut,
+            wasCut: !isCut && pane.formerCut.isBetween(source, destination),
             isMinor: snapshot.shape.isMinor(from: source, to: destination))
     }
 
@@ -101,22 +93,17 @@ extension ClusterPicture {
             }
         }
         guard let (column, row) = free, bottom > 0, right > 0 else { return }
-        for (offset, line) in lines.enumerated() {
-            canvas.write(line, column: column, row: row + offset, style: .faint)
-        }
+        let corner = Rect(column: column, row: row, columns: lines[0].count, rows: lines.count)
+        canvas.write(lines.map(StyledText.faint), in: corner)
     }
 
     /// Draws whole links first, then cut ones as broken lines.
     mutating func drawLines(of links: [Link]) {
-        for link in links where !link.isCut && !link.isMinor && !isOfTree(link) {
-            drawDots(of: link) { _ in true }
-        }
-        for link in links where !link.isCut && isOfTree(link) {
-            drawDots(of: link) { _ in true }
-        }
+        for link in links where !link.isCut && !link.isMinor && !isOfTree(link) { draw(link) }
+        for link in links where !link.isCut && isOfTree(link) { draw(link) }
         for link in links where link.isCut && !link.isMinor {
             let cross = cross(of: link)
-            drawDots(of: link) { cell in
+            draw(link) { cell in
                 let distance = max(abs(cell.column - cross.column), 2 * abs(cell.row - cross.row))
                 return distance / 2 % 2 == 1
             }
@@ -128,12 +115,11 @@ extension ClusterPicture {
     private mutating func drawFaintly(_ link: Link) {
         for step in link.way.visible where step.isMultiple(of: grain == .braille ? 4 : 3) {
             let cell = link.way.path.cell(at: step)
-            let former = canvas[cell.column, cell.row]
+            let former = canvas[cell]
             guard former == .blank || former.style == .link else { continue }
-            let glyph =
-                glyphs.lines == nil
-                ? Self.adding(link.way.path.dot(at: step), to: former.glyph) : glyphs.redundant
-            canvas[cell.column, cell.row] = Cell(glyph: glyph, style: .link)
+            let dot = link.way.path.dot(at: step)
+            let glyph = grain == .braille ? Self.adding(dot, to: former.glyph) : glyphs.redundant
+            canvas[cell] = Cell(glyph: glyph, style: .link)
         }
     }
 
@@ -154,37 +140,24 @@ extension ClusterPicture {
         return cells[cells.count / 2]
     }
 
-    /// True if every second dot is enough, because many links meet or cross.
-    private func isThin(_ link: Link) -> Bool {
-        switch snapshot.shape {
-        case .star, .total: true
-        default: false
-        }
-    }
-
-    /// Draws arrow heads on directed links and marks on cut ones.
+    /// Draws arrow heads on directed links, and marks on impaired and cut ones.
     mutating func drawMarks(of links: [Link]) {
-        let isDirected = !snapshot.shape.isUndirected
-        for link in links where isDirected && !link.isMinor {
-            let arrow = glyphs.arrows[link.way.path.heading.rawValue]
-            drawMark(arrow, on: link, at: link.way.cell(at: 1))
+        let arrows = glyphs.arrows
+        for link in links where !snapshot.shape.isUndirected && !link.isMinor {
+            let arrow = arrows[link.way.path.heading.rawValue]
+            canvas[link.way.cell(at: 1)] = Cell(glyph: arrow, style: style(of: link))
         }
-        drawImpairments(of: links)
-        for link in links where (link.isCut || link.wasCut) && !isAtWall(link) {
-            let style: Style = link.isCut ? .cut : .faint
-            let cell = cross(of: link)
-            canvas[cell.column, cell.row] = Cell(glyph: glyphs.cut, style: style)
-        }
-    }
-
-    /// Marks links that lose, duplicate or delay messages.
-    private mutating func drawImpairments(of links: [Link]) {
         for fault in snapshot.faults {
-            guard let sign = sign(of: fault) else { continue }
-            for link in links where fault.affects(link) {
-                let cell = cross(of: link)
-                canvas[cell.column, cell.row] = Cell(glyph: sign, style: .warning)
+            guard let sign = sign(of: fault), let impaired = fault.links else { continue }
+            for link in links
+            where impaired.contains(from: link.source, to: link.destination)
+                || impaired.contains(from: link.destination, to: link.source)
+            {
+                canvas[cross(of: link)] = Cell(glyph: sign, style: .warning)
             }
+        }
+        for link in links where (link.isCut || link.wasCut) && !isAtWall(link) {
+            canvas[cross(of: link)] = Cell(glyph: glyphs.cut, style: link.isCut ? .cut : .faint)
         }
     }
 
@@ -198,24 +171,19 @@ extension ClusterPicture {
         }
     }
 
-    private mutating func drawMark(_ glyph: Unicode.Scalar, on link: Link, at cell: Point) {
-        canvas[cell.column, cell.row] = Cell(glyph: glyph, style: style(of: link))
-    }
-
-    private mutating func drawDots(of link: Link, in isDrawn: (Point) -> Bool) {
-        let path = link.way.path
-        let style = style(of: link)
-        let stride = isThin(link) && !isOfTree(link) && grain == .braille ? 2 : 1
+    /// Draws the line of a link, as far as `isDrawn` accepts its cells.
+    private mutating func draw(_ link: Link, where isDrawn: (Point) -> Bool = { _ in true }) {
+        let (path, style, lines) = (link.way.path, style(of: link), glyphs.lines)
+        // Every second dot is enough where many links meet or cross.
+        let isCrowded = snapshot.shape.outline == .star || snapshot.shape == .total
+        let stride = isCrowded && !isOfTree(link) && grain == .braille ? 2 : 1
         for step in link.way.visible where step.isMultiple(of: stride) {
             let cell = path.cell(at: step)
             guard isDrawn(cell) else { continue }
             let glyph =
-                if let lines = glyphs.lines {
-                    lines[Self.lineIndex(path, step)]
-                } else {
-                    Self.adding(path.dot(at: step), to: canvas[cell.column, cell.row].glyph)
-                }
-            canvas[cell.column, cell.row] = Cell(glyph: glyph, style: style)
+                lines?[Self.lineIndex(path, step)]
+                ?? Self.adding(path.dot(at: step), to: canvas[cell].glyph)
+            canvas[cell] = Cell(glyph: glyph, style: style)
         }
     }
 
@@ -246,15 +214,6 @@ extension BlockedLinks {
     /// True if messages between two nodes are dropped in either direction.
     fileprivate func isBetween(_ one: NodeID, _ other: NodeID) -> Bool {
         contains(from: one, to: other) || contains(from: other, to: one)
-    }
-}
-
-extension Fault {
-    /// True if the fault affects messages over the link, in either direction.
-    fileprivate func affects(_ link: ClusterPicture.Link) -> Bool {
-        guard let links else { return false }
-        return links.contains(from: link.source, to: link.destination)
-            || links.contains(from: link.destination, to: link.source)
     }
 }
 

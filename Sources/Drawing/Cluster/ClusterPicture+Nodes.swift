@@ -14,12 +14,11 @@ extension ClusterPicture {
         for index in layout.positions.indices {
             let look = NodeLook(of: NodeID(index), in: self)
             if layout.size == .dot {
-                let point = layout.positions[index]
                 let filled: Unicode.Scalar = look.age == nil ? glyphs.fullNode : look.digit ?? " "
                 let sign = look.sign ?? (look.isFilled ? filled : glyphs.emptyNode)
                 let style = look.isFilled && look.age != nil ? look.fillStyle : look.lineStyle
-                canvas[point.column, point.row] = Cell(
-                    glyph: sign, style: index == selectedNode?.index ? .selected : style)
+                canvas[layout.positions[index]] = Cell(
+                    glyph: sign, style: index == pane.selectedNode?.index ? .selected : style)
             } else {
                 drawBody(of: index, look)
             }
@@ -28,11 +27,10 @@ extension ClusterPicture {
 
     private mutating func drawBody(of index: Int, _ look: NodeLook) {
         let area = layout.area(of: index)
-        let middle = area.row + area.rows / 2
+        let middle = area.middle.row
         if look.isPresumed {
-            canvas.fill(
-                area,
-                with: Cell(glyph: "░", style: look.age == nil ? look.lineStyle : look.fillStyle))
+            let style = look.age == nil ? look.lineStyle : look.fillStyle
+            canvas.fill(area, with: Cell(glyph: "░", style: style))
         } else if look.isFilled {
             canvas.fill(area, with: Cell(glyph: " ", style: look.fillStyle))
         } else if area.rows > 1 {
@@ -46,7 +44,7 @@ extension ClusterPicture {
         let start = area.column + (area.columns - name.columns) / 2
         canvas.write(
             name, column: start, row: middle,
-            style: index == selectedNode?.index ? .selected : textStyle)
+            style: index == pane.selectedNode?.index ? .selected : textStyle)
         // The narrowest nodes have room for their names only.
         if let sign = look.sign, start > area.column || !look.isFilled || area.columns > 2 {
             canvas[max(area.column, start - 1), middle] = Cell(glyph: sign, style: textStyle)
@@ -55,7 +53,7 @@ extension ClusterPicture {
             draw(digit, in: area, afterName: start + name.columns, style: textStyle)
         }
         let mark = lacked(at: index) ?? hop(of: index)
-        if start + name.columns < area.column + area.columns, let mark {
+        if start + name.columns < area.endColumn, let mark {
             canvas[start + name.columns, middle] = Cell(glyph: mark, style: textStyle)
         }
         drawWaiting(at: index, in: area)
@@ -72,8 +70,8 @@ extension ClusterPicture {
         guard snapshot.waitingCounts.indices.contains(index), snapshot.waitingCounts[index] > 0
         else { return }
         // A node with one row has no room behind its name.
-        let column = area.column + area.columns - (area.rows > 1 ? 2 : 0)
-        let row = area.row + area.rows - 1
+        let column = area.endColumn - (area.rows > 1 ? 2 : 0)
+        let row = area.endRow - 1
         let hasRoom = (0...2).allSatisfy { offset in
             let cell = Point(column: column + offset, row: row)
             return cell.column < canvas.columns && !isCovered(cell)
@@ -91,7 +89,7 @@ extension ClusterPicture {
     ) {
         // Beside a number, the digit would look like a part of it.
         guard area.columns > 2 else { return }
-        let last = area.column + area.columns - 1
+        let last = area.endColumn - 1
         if area.rows > 1 {
             canvas[last - 1, area.row] = Cell(glyph: digit, style: style)
         } else {
@@ -107,11 +105,11 @@ extension ClusterPicture {
         let node = NodeID(index)
         guard snapshot.outdatedNodes.contains(node) else { return nil }
         let count = snapshot.recentValues.count {
-            $0.value != focus?.value && !$0.holders.contains(node)
+            $0.value != pane.focus?.value && !$0.holders.contains(node)
         }
-        guard count > 0 || focus?.holders.contains(node) ?? true else { return nil }
+        guard count > 0 || pane.focus?.holders.contains(node) ?? true else { return nil }
         // The last sign stands for more than nine, and for values that are no longer listed.
-        let signs = Array((glyphs.lines == nil ? "₁₂₃₄₅₆₇₈₉₊" : "123456789+").unicodeScalars)
+        let signs = Array((pane.glyphs == .braille ? "₁₂₃₄₅₆₇₈₉₊" : "123456789+").unicodeScalars)
         return signs[(1..<signs.count).contains(count) ? count - 1 : signs.count - 1]
     }
 
@@ -119,9 +117,9 @@ extension ClusterPicture {
     /// value is followed, or if the terminal has no raised digits: others would look like a part of
     /// the name.
     private func hop(of index: Int) -> Unicode.Scalar? {
-        guard glyphs.lines == nil else { return nil }
+        guard pane.glyphs == .braille else { return nil }
         let digits = Array("⁰¹²³⁴⁵⁶⁷⁸⁹".unicodeScalars)
-        return followed?.hops[index].map { $0 < digits.count ? digits[$0] : "⁺" }
+        return pane.followed?.hops[index].map { $0 < digits.count ? digits[$0] : "⁺" }
     }
 }
 
@@ -147,31 +145,25 @@ struct NodeLook {
     init(of node: NodeID, in picture: ClusterPicture) {
         let snapshot = picture.snapshot
         let holds =
-            picture.focus.map { $0.holders.contains(node) }
+            picture.pane.focus.map { $0.holders.contains(node) }
             ?? snapshot.answers.map { $0.isCurrent(at: node) } ?? (snapshot.valueCount > 0)
-        isPresumed = picture.focus?.presumedHolders.contains(node) ?? false
+        isPresumed = picture.pane.focus?.presumedHolders.contains(node) ?? false
         lineStyle = holds ? .informed : .frame
-        if holds, let age = picture.news?.age(at: node.index) {
+        if holds, let age = picture.pane.news?.age(at: node.index) {
             self.age = age
             fillStyle = NewsMap.ground(age: age, picture.scale)
             if picture.scale != .colors { digit = "\(age)".unicodeScalars.first }
-            if picture.news?.gossiped.contains(node) ?? false { sign = picture.glyphs.repair }
+            if picture.pane.news?.gossiped.contains(node) ?? false { sign = picture.glyphs.repair }
         }
-        if picture.mistaken.contains(node) {
+        if picture.pane.mistaken.contains(node) {
             (fillStyle, lineStyle, textStyle, age) = (.outdated, .fail, .fail, nil)
             sign = picture.glyphs.mistake
         }
         if picture.strays.contains(node) {
             (lineStyle, textStyle, sign) = (.cut, .cut, picture.glyphs.cut)
         }
-        switch snapshot.nodeStates[node.index] {
-        case .running: isFilled = holds
-        case .paused:
-            isFilled = false
-            (lineStyle, textStyle, sign) = (.paused, .paused, picture.glyphs.paused)
-        case .down:
-            isFilled = false
-            (lineStyle, textStyle, sign) = (.crashed, .crashed, picture.glyphs.down)
-        }
+        let outage = snapshot.nodeStates[node.index].sign(in: picture.glyphs)
+        isFilled = holds && outage == nil
+        if let outage { (lineStyle, textStyle, sign) = (outage.style, outage.style, outage.glyph) }
     }
 }

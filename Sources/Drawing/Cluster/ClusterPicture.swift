@@ -2,52 +2,38 @@ import Engine
 
 /// The picture of the cluster. From bottom to top: links, messages, cuts, nodes.
 struct ClusterPicture {
+    let pane: ClusterPane
     let snapshot: ClusterSnapshot
     let glyphs: ClusterGlyphs
-    let selectedNode: NodeID?
-    /// The value that the picture is about; nil if it is about all values.
-    let focus: ValueSpread?
-    let followed: FollowedValue?
-    let news: NewsMap?
     let scale: NewsScale
-    let formerCut: BlockedLinks
-    /// Real nodes that made mistakes.
-    let mistaken: NodeSet
     /// The line between the sides of a cut; nil if there is none.
     let wall: CutWall?
     /// Nodes that a cut without a line separates from most of their group, or of the cluster.
     let strays: NodeSet
-    /// The time in which a message must be on the way to be seen.
-    private let glimpse: TimeSpan
     let layout: ClusterLayout
     /// The picture so far.
     var canvas: Canvas
     /// True if there are too many links, so that only some are drawn.
     var leavesLinksOut = false
-    /// Entry `row * columns + column` is true if a node covers that cell.
-    private let isCovered: [Bool]
+    /// True for the cells of nodes, groups and services.
+    private var covered: CellMap<Bool>
 
     init(_ pane: ClusterPane, layout: ClusterLayout, columns: Int, rows: Int) {
-        snapshot = pane.snapshot
-        glyphs = ClusterGlyphs(pane.glyphs)
-        selectedNode = pane.selectedNode
-        focus = pane.focus
-        followed = pane.followed
-        (news, scale) = (pane.news, pane.scale(in: layout))
-        (mistaken, formerCut) = (pane.mistaken, pane.formerCut)
-        glimpse = pane.glimpse
-        self.layout = layout
+        (self.pane, self.layout, snapshot) = (pane, layout, pane.snapshot)
+        (glyphs, scale) = (ClusterGlyphs(pane.glyphs), pane.scale(in: layout))
         wall = Self.wall(in: pane, layout, columns: columns, rows: rows)
         strays = wall == nil ? Self.strays(in: pane.snapshot, layout) : NodeSet()
         canvas = Canvas(columns: columns, rows: rows)
-        isCovered = Self.coveredCells(of: layout, in: canvas)
-        let links = layout.groups == nil ? links() : []
+        covered = CellMap(false, columns: columns, rows: rows)
+        let nodes = layout.groups?.groups.map(\.frame) ?? layout.positions.indices.map(layout.area)
+        for area in nodes + layout.services { covered.fill(area, with: true) }
+        let links = layout.isGrouped ? [] : links()
         drawLinksToServices()
         if let groups = layout.groups { drawGroups(of: groups) }
         drawLines(of: links)
-        if layout.groups == nil { drawLeaps(pane.leaps) }
+        if !layout.isGrouped { drawLeaps() }
         drawMessages()
-        drawLosses(pane.losses)
+        drawLosses()
         drawWall()
         drawMarks(of: links)
         if let groups = layout.groups { drawMarks(of: groups) }
@@ -56,26 +42,11 @@ struct ClusterPicture {
         drawNote()
     }
 
-    private static func coveredCells(of layout: ClusterLayout, in canvas: Canvas) -> [Bool] {
-        var isCovered = [Bool](repeating: false, count: canvas.columns * canvas.rows)
-        let nodes =
-            layout.groups?.groups.map(\.frame) ?? layout.positions.indices.map(layout.area(of:))
-        for area in nodes + layout.services.indices.map(layout.serviceArea(at:)) {
-            for row in max(0, area.row)..<min(canvas.rows, area.row + area.rows) {
-                for column in max(0, area.column)..<min(canvas.columns, area.column + area.columns)
-                {
-                    isCovered[row * canvas.columns + column] = true
-                }
-            }
-        }
-        return isCovered
-    }
-
     /// True if a node covers the cell.
-    func isCovered(_ cell: Point) -> Bool { isCovered[cell.row * canvas.columns + cell.column] }
+    func isCovered(_ cell: Point) -> Bool { covered[cell.column, cell.row] }
 
     /// The number of dots in a cell of a line.
-    var grain: LinkPath.Grain { glyphs.lines == nil ? .braille : .cell }
+    var grain: LinkPath.Grain { pane.glyphs == .braille ? .braille : .cell }
 
     /// Returns the visible path between two nodes, without the part below the nodes; nil if nothing
     /// is left. Services are at the end of paths, too.
@@ -109,20 +80,18 @@ extension ClusterPicture {
     /// Draws the messages in flight. If several share a cell, the most useful one wins.
     mutating func drawMessages() {
         let copied = copiedNumbers
-        var ranks = [Int](repeating: -1, count: canvas.columns * canvas.rows)
-        for message in snapshot.messages + snapshot.serviceMessages.filter(isUnderWay)
-            + quickMessages
-        {
+        var ranks = CellMap(-1, columns: canvas.columns, rows: canvas.rows)
+        let calls = snapshot.serviceMessages.filter { $0.arrivesAt >= snapshot.now }
+        for message in snapshot.messages + calls + quickMessages {
             guard let cell = cell(of: message) else { continue }
             var look = look(of: message)
             if copied.contains(message.number) { look.cell.glyph = glyphs.duplication }
-            let index = cell.row * canvas.columns + cell.column
-            guard look.rank > ranks[index] else { continue }
-            ranks[index] = look.rank
-            if look.rank == 0 && canvas[cell.column, cell.row] != .blank {
-                canvas[cell.column, cell.row].style = .redundant
+            guard look.rank > ranks[cell.column, cell.row] else { continue }
+            ranks[cell.column, cell.row] = look.rank
+            if look.rank == 0 && canvas[cell] != .blank {
+                canvas[cell].style = .redundant
             } else {
-                canvas[cell.column, cell.row] = look.cell
+                canvas[cell] = look.cell
             }
         }
     }
@@ -131,48 +100,41 @@ extension ClusterPicture {
     /// way for a moment.
     private var quickMessages: [InFlightMessage] {
         (snapshot.arrivedMessages + snapshot.serviceMessages).compactMap { message in
-            let isQuick = (message.arrivesAt - message.sentAt) * 4 < glimpse
-            guard isQuick, message.sentAt + glimpse > snapshot.now else { return nil }
+            let isQuick = (message.arrivesAt - message.sentAt) * 4 < pane.glimpse
+            guard isQuick, message.sentAt + pane.glimpse > snapshot.now else { return nil }
             var slow = message
-            slow.arrivesAt = message.sentAt + glimpse
+            slow.arrivesAt = message.sentAt + pane.glimpse
             return slow
         }
     }
 
-    private func isUnderWay(_ message: InFlightMessage) -> Bool {
-        message.arrivesAt >= snapshot.now
-    }
-
     /// Draws a line for gossip, which needs no link.
-    private mutating func drawLeaps(_ leaps: [GossipLeap]) {
-        for leap in leaps {
+    private mutating func drawLeaps() {
+        for leap in pane.leaps {
             guard let way = way(from: leap.source, to: leap.destination) else { continue }
             // A few dots are enough for a long line.
             let stride = (grain == .braille ? 4 : 2) * (way.visible.count > 60 ? 2 : 1)
             for step in way.visible where step.isMultiple(of: stride) {
-                let cell = way.path.cell(at: step)
-                canvas[cell.column, cell.row] = Cell(glyph: glyphs.redundant, style: .repair)
+                canvas[way.path.cell(at: step)] = Cell(glyph: glyphs.redundant, style: .repair)
             }
         }
     }
 
     /// The numbers of messages with two copies in flight.
     private var copiedNumbers: Set<Int> {
-        let isPossible = snapshot.faults.contains { fault in
-            if case .duplication = fault { true } else { false }
-        }
-        guard isPossible else { return [] }
+        guard snapshot.faults.contains(where: { if case .duplication = $0 { true } else { false } })
+        else { return [] }
         var seen: Set<Int> = []
         return Set(snapshot.messages.map(\.number).filter { !seen.insert($0).inserted })
     }
 
     /// Marks lost messages near their sender.
-    mutating func drawLosses(_ losses: [Message]) {
-        for message in losses where message.source != message.destination {
+    mutating func drawLosses() {
+        for message in pane.losses where message.source != message.destination {
             guard let cell = cell(from: message.source, to: message.destination, at: 0.25) else {
                 continue
             }
-            canvas[cell.column, cell.row] = Cell(glyph: glyphs.lost, style: .warning)
+            canvas[cell] = Cell(glyph: glyphs.lost, style: .warning)
         }
     }
 
@@ -182,10 +144,9 @@ extension ClusterPicture {
     /// terminal.
     private func cell(of message: InFlightMessage) -> Point? {
         guard message.source != message.destination, message.fate != .cut else { return nil }
-        let pause = message.role == .redundant ? max(1, glimpse.microseconds) : 1
+        let pause = message.role == .redundant ? max(1, pane.glimpse.microseconds) : 1
         let time = Instant(microseconds: snapshot.now.microseconds / pause * pause)
-        return cell(
-            from: message.source, to: message.destination, at: message.progress(at: time))
+        return cell(from: message.source, to: message.destination, at: message.progress(at: time))
     }
 
     /// Returns the cell at this part of the way between two nodes, 0...1; nil if it is hidden.
@@ -199,7 +160,7 @@ extension ClusterPicture {
     /// Returns the symbol of a message and its rank; the highest rank wins. Messages that will be
     /// lost or do not carry the value in focus have rank 0: they only colour their link.
     private func look(of message: InFlightMessage) -> (cell: Cell, rank: Int) {
-        let isInFocus = focus.map { message.content.carries($0.value) } ?? true
+        let isInFocus = pane.focus.map { message.content.carries($0.value) } ?? true
         guard isInFocus && message.fate != .lost else {
             return (Cell(glyph: glyphs.redundant, style: .faint), 0)
         }
@@ -212,6 +173,34 @@ extension ClusterPicture {
         case .redundant: return (cell, 1)
         case .repair: return (cell, 2)
         case .useful: return (cell, message.content.valueCount > 1 ? 4 : 3)
+        }
+    }
+}
+
+// MARK: Services
+
+/// The services below the cluster, with lines from the nodes that have called them.
+extension ClusterPicture {
+    /// Returns the middle cell of a node or a service; nil if it is not in the picture.
+    private func middle(of node: NodeID) -> Point? {
+        if node.index < layout.positions.count { return layout.positions[node.index] }
+        return zip(snapshot.services, layout.services).first { $0.0.service == node }?.1.middle
+    }
+
+    private mutating func drawLinksToServices() {
+        for service in snapshot.services {
+            for node in service.users {
+                guard let way = way(from: node, to: service.service) else { continue }
+                drawLines(of: [Link(source: node, destination: service.service, way: way)])
+            }
+        }
+    }
+
+    private mutating func drawServices() {
+        for (service, area) in zip(snapshot.services, layout.services) {
+            let name = snapshot.names[service.service].shortened(to: area.columns - 2)
+            canvas.drawBox(area, style: .title)
+            canvas.write(StyledText(name, .title), centeredIn: area)
         }
     }
 }

@@ -29,15 +29,6 @@ extension ClusterSnapshot {
         return reached
     }
 
-    /// The same moment without marks for nodes that missed something.
-    package var withoutOutdatedNodes: ClusterSnapshot {
-        var copy = self
-        copy.outdatedNodes = NodeSet()
-        return copy
-    }
-}
-
-extension ClusterSnapshot {
     /// True if values take other ways than the links of the topology: to random nodes, to all, or
     /// through a hub.
     package var ignoresLinks: Bool {
@@ -47,4 +38,27 @@ extension ClusterSnapshot {
         case .random: true
         }
     }
+}
+
+extension InFlightMessage {
+    /// True if the message will arrive with `value`, and may be of use for its receiver.
+    package func brings(_ value: ValueID) -> Bool {
+        role != .redundant && fate == .arrives && content.carries(value)
+    }
+}
+
+extension ValueArrivals {
+    /// The time until the latest arrival; nil if there is none.
+    package var duration: TimeSpan? { arrivals.last.map { $0.at - acceptedAt } }
+
+    /// Returns the latest arrival at each node; nil if it has none, or has lost the value because
+    /// it is down.
+    package func held(by nodeStates: [NodeState]) -> [(arrival: Arrival, hop: Int)?] {
+        zip(latest(nodeCount: nodeStates.count), nodeStates).map { $1 == .down ? nil : $0 }
+    }
+}
+
+extension ValueArrivals.Arrival {
+    /// True if random gossip brought the value.
+    var isByGossip: Bool { kind != nil && kind != .dissemination }
 }

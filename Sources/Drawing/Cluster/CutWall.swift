@@ -9,7 +9,7 @@ import Engine
 /// ```
 struct CutWall {
     /// The cells of the line with their glyphs.
-    private(set) var cells: [(place: Point, glyph: Unicode.Scalar)] = []
+    let cells: [(place: Point, glyph: Unicode.Scalar)]
     private let sides: [Int]
 
     /// The sign for each set of neighbours in the line: 1 above, 2 to the right, 4 below, 8 to the
@@ -25,40 +25,31 @@ struct CutWall {
         guard sides.contains(where: { $0 > 0 }), columns > 1, rows > 1 else { return nil }
         self.sides = sides
         let nearest = Self.nearestNodes(to: positions, columns: columns, rows: rows)
-        let side = nearest.map { $0 < 0 ? 0 : sides[$0] }
-        var isWall = [Bool](repeating: false, count: columns * rows)
-        var count = 0
+        var side = CellMap(0, columns: columns, rows: rows)
+        for row in 0..<rows {
+            for column in 0..<columns where nearest[column, row] >= 0 {
+                side[column, row] = sides[nearest[column, row]]
+            }
+        }
+        var isWall = CellMap(false, columns: columns, rows: rows)
+        var places: [Point] = []
         for row in 0..<rows {
             for column in 0..<columns {
-                let own = side[row * columns + column]
-                let isBorder = (max(0, row - 1)...min(rows - 1, row + 1)).contains { row in
-                    (max(0, column - 1)...min(columns - 1, column + 1)).contains {
-                        side[row * columns + $0] > own
-                    }
+                let own = side[column, row]
+                isWall[column, row] = (row - 1...row + 1).contains { row in
+                    (column - 1...column + 1).contains { side[$0, row] > own }
                 }
-                if isBorder {
-                    isWall[row * columns + column] = true
-                    count += 1
-                }
+                if isWall[column, row] { places.append(Point(column: column, row: row)) }
             }
         }
-        guard count <= 2 * (columns + rows) else { return nil }
-        func bit(_ column: Int, _ row: Int, _ value: Int) -> Int {
-            (0..<columns).contains(column) && (0..<rows).contains(row)
-                && isWall[row * columns + column] ? value : 0
-        }
-        for row in 0..<rows {
-            for column in 0..<columns where isWall[row * columns + column] {
-                let links =
-                    bit(column, row - 1, 1) + bit(column + 1, row, 2) + bit(column, row + 1, 4)
-                    + bit(column - 1, row, 8)
-                let isUpright = links & 5 != 0
-                cells.append(
-                    (
-                        Point(column: column, row: row),
-                        isBroken ? (isUpright ? "┊" : "┄") : Self.glyphs[links]
-                    ))
+        guard places.count <= 2 * (columns + rows) else { return nil }
+        cells = places.map { place in
+            func bit(_ across: Int, _ down: Int, _ value: Int) -> Int {
+                isWall[place.column + across, place.row + down] ? value : 0
             }
+            let links = bit(0, -1, 1) + bit(1, 0, 2) + bit(0, 1, 4) + bit(-1, 0, 8)
+            let isUpright = links & 5 != 0
+            return (place, isBroken ? (isUpright ? "┊" : "┄") : Self.glyphs[links])
         }
     }
 
@@ -69,12 +60,10 @@ struct CutWall {
 
     /// Returns for each cell the node that is nearest, or nearly so. Two passes hand the nodes on
     /// from cell to cell.
-    private static func nearestNodes(to positions: [Point], columns: Int, rows: Int) -> [Int] {
-        var nearest = [Int](repeating: -1, count: columns * rows)
-        for (node, point) in positions.enumerated()
-        where (0..<columns).contains(point.column) && (0..<rows).contains(point.row) {
-            nearest[point.row * columns + point.column] = node
-        }
+    private static func nearestNodes(to positions: [Point], columns: Int, rows: Int) -> CellMap<Int>
+    {
+        var nearest = CellMap(-1, columns: columns, rows: rows)
+        for (node, point) in positions.enumerated() { nearest[point.column, point.row] = node }
         /// The square of the distance; a cell is twice as high as wide.
         func distance(_ node: Int, _ column: Int, _ row: Int) -> Int {
             let across = positions[node].column - column
@@ -82,18 +71,11 @@ struct CutWall {
             return across * across + down * down
         }
         func adopt(from steps: [(Int, Int)], at column: Int, _ row: Int) {
-            let cell = row * columns + column
             for (across, down) in steps {
-                let (otherColumn, otherRow) = (column + across, row + down)
-                guard (0..<columns).contains(otherColumn), (0..<rows).contains(otherRow) else {
-                    continue
-                }
-                let other = nearest[otherRow * columns + otherColumn]
-                guard other >= 0, other != nearest[cell] else { continue }
-                if nearest[cell] < 0
-                    || distance(other, column, row) < distance(nearest[cell], column, row)
-                {
-                    nearest[cell] = other
+                let (own, other) = (nearest[column, row], nearest[column + across, row + down])
+                guard other >= 0, other != own else { continue }
+                if own < 0 || distance(other, column, row) < distance(own, column, row) {
+                    nearest[column, row] = other
                 }
             }
         }
@@ -118,7 +100,7 @@ extension ClusterPicture {
     mutating func drawWall() {
         let isCut = !snapshot.blockedLinks.isEmpty
         for (place, glyph) in wall?.cells ?? [] where !isCovered(place) {
-            canvas[place.column, place.row] = Cell(glyph: glyph, style: isCut ? .cut : .label)
+            canvas[place] = Cell(glyph: glyph, style: isCut ? .cut : .label)
         }
     }
 

@@ -13,12 +13,14 @@ import Engine
 ///              ╰─────────────────────╯
 /// ```
 struct GroupLayout: Hashable {
+    typealias NodeSize = ClusterLayout.NodeSize
+
     /// A group with at least one node.
     struct Group: Hashable {
         let name: String
         let nodes: NodeSet
         /// The border around the nodes.
-        var frame = Rect(column: 0, row: 0, columns: 0, rows: 0)
+        var frame = Rect(columns: 0, rows: 0)
         /// The place of the group in the picture: rows of groups, and groups in a row.
         var place = Point(column: 0, row: 0)
     }
@@ -28,7 +30,7 @@ struct GroupLayout: Hashable {
     let groupOfNode: [Int]
     /// The size of nodes with names; nil if there is no room for these. Then the nodes of a group
     /// share its area.
-    let nodeSize: ClusterLayout.NodeSize?
+    let nodeSize: NodeSize?
     /// Entry i has the cells of node i.
     let nodeAreas: [Rect]
     /// The links between groups; not all if some would lead through other groups.
@@ -41,20 +43,22 @@ struct GroupLayout: Hashable {
     /// The smallest frame, which has room for a short name and one row of nodes.
     private static let smallestFrame = (columns: 8, rows: 3)
 
-    /// Lays out the groups of `map` in a picture; nil if there is only one, or no room for all.
-    ///
-    /// `neighbors` are the nodes that each node sends values to; nil if it may be any.
-    init?(_ map: LatencyMap, nodeCount: Int, neighbors: [[NodeID]]?, columns: Int, rows: Int) {
-        guard map.nodeCount == nodeCount else { return nil }
+    /// Lays out the groups of the latency map in a picture; nil if there is none or only one, or no
+    /// room for all.
+    init?(_ snapshot: ClusterSnapshot, in picture: Rect) {
+        let nodeCount = snapshot.neighbors.count
+        guard let map = snapshot.scenario.network.latencyMap, map.nodeCount == nodeCount else {
+            return nil
+        }
         let groups = map.groups.compactMap { name in
             map.division.nodes(of: name).flatMap { $0.isEmpty ? nil : Group(name: name, nodes: $0) }
         }
         guard groups.count > 1 else { return nil }
-        let latencies = GroupLink.latencies(between: groups, in: map)
+        let pairs = GroupLink.all(between: groups, in: map)
         let nameColumns = NodeID(nodeCount - 1).description.columns
         func place(isLinked: Bool) -> [Group]? {
-            let gap = isLinked ? (latencies.values.map(\.columns).max() ?? 0) + 2 : 1
-            return Self.placed(groups, columns: columns, rows: rows, gap: gap, isLinked: isLinked)
+            let gap = isLinked ? (pairs.map(\.label.columns).max() ?? 0) + 2 : 1
+            return Self.placed(groups, in: picture, gap: gap, isLinked: isLinked)
         }
         var isLinked = groups.count <= Self.mostLinkedGroups
         var choice = place(isLinked: isLinked)
@@ -67,27 +71,20 @@ struct GroupLayout: Hashable {
         }
         guard let placed = choice else { return nil }
         self.groups = placed
+        let size = Self.nodeSize(in: placed, nameColumns: nameColumns)
         var groupOfNode = [Int](repeating: 0, count: nodeCount)
+        var areas = [Rect](repeating: picture, count: nodeCount)
         for (index, group) in placed.enumerated() {
-            for node in group.nodes { groupOfNode[node.index] = index }
-        }
-        self.groupOfNode = groupOfNode
-        let insides = placed.map { PaneFrame.inside(of: $0.frame) }
-        nodeSize = Self.nodeSize(in: placed, nameColumns: nameColumns)
-        var areas = [Rect](repeating: placed[0].frame, count: nodeCount)
-        for (group, inside) in zip(placed, insides) {
+            let count = group.nodes.count
             let cells =
-                nodeSize.map { Self.areas(of: group.nodes.count, $0, in: inside) }
-                ?? Self.shares(of: group.nodes.count, in: group.frame.inner)
-            for (node, area) in zip(group.nodes, cells) { areas[node.index] = area }
+                size.map { Self.areas(of: count, $0, in: PaneFrame.inside(of: group.frame)) }
+                ?? Self.shares(of: count, in: group.frame.inner)
+            for (node, area) in zip(group.nodes, cells) {
+                (groupOfNode[node.index], areas[node.index]) = (index, area)
+            }
         }
-        nodeAreas = areas
-        guard isLinked else { return }
-        // The links of few groups all have room.
-        let loads =
-            placed.count > 4
-            ? GroupLink.loads(between: placed, groupOfNode: groupOfNode, neighbors: neighbors) : [:]
-        links = GroupLink.links(between: placed, latencies, loads: loads, within: (columns, rows))
+        (self.groupOfNode, nodeAreas, nodeSize) = (groupOfNode, areas, size)
+        if isLinked { links = GroupLink.routed(pairs, between: placed, of: snapshot, in: picture) }
     }
 
     /// The number of pairs of groups without a line.
@@ -97,8 +94,9 @@ struct GroupLayout: Hashable {
 
     /// Returns the groups with their frames, all of one size; nil if there is no room for them.
     private static func placed(
-        _ groups: [Group], columns: Int, rows: Int, gap: Int, isLinked: Bool
+        _ groups: [Group], in picture: Rect, gap: Int, isLinked: Bool
     ) -> [Group]? {
+        let (columns, rows) = (picture.columns, picture.rows)
         for lengths in rowLengths(of: groups.count, isLinked: isLinked) {
             let longest = lengths.max() ?? 1
             let isWide = isLinked && groups.count <= mostDistantGroups
@@ -141,10 +139,8 @@ struct GroupLayout: Hashable {
     // MARK: Nodes
 
     /// Returns the size of nodes with names in all groups; nil if there is no room for these.
-    private static func nodeSize(
-        in groups: [Group], nameColumns: Int
-    ) -> ClusterLayout.NodeSize? {
-        ClusterLayout.NodeSize.named(nameColumns).first { size in
+    private static func nodeSize(in groups: [Group], nameColumns: Int) -> NodeSize? {
+        NodeSize.named(nameColumns).first { size in
             groups.allSatisfy { group in
                 rowCount(of: group.nodes.count, size, in: PaneFrame.inside(of: group.frame)) != nil
             }
@@ -153,9 +149,7 @@ struct GroupLayout: Hashable {
 
     /// Returns the number of rows for `count` nodes, as few as possible without gaps at the end;
     /// nil if there is no room.
-    private static func rowCount(
-        of count: Int, _ size: ClusterLayout.NodeSize, in area: Rect
-    ) -> Int? {
+    private static func rowCount(of count: Int, _ size: NodeSize, in area: Rect) -> Int? {
         let longest = (area.columns + 1) / (size.columns + 1)
         // High nodes would run together.
         let gap = size.rows > 1 ? 1 : 0
@@ -169,9 +163,7 @@ struct GroupLayout: Hashable {
     }
 
     /// Returns the cells of `count` nodes with names, in rows.
-    private static func areas(
-        of count: Int, _ size: ClusterLayout.NodeSize, in area: Rect
-    ) -> [Rect] {
+    private static func areas(of count: Int, _ size: NodeSize, in area: Rect) -> [Rect] {
         let rowCount = rowCount(of: count, size, in: area) ?? 1
         let length = (count + rowCount - 1) / rowCount
         let across = ClusterLayout.Room.evenly(length, over: area.columns - size.columns + 1)
@@ -190,12 +182,11 @@ struct GroupLayout: Hashable {
         let ideal = (2 * Double(area.rows * count) / Double(area.columns)).squareRoot()
         let rowCount = min(max(1, Int(ideal.rounded())), area.rows, count)
         return (0..<rowCount).flatMap { row in
-            let nodes = count * row / rowCount..<count * (row + 1) / rowCount
+            let length = count * (row + 1) / rowCount - count * row / rowCount
             let (top, bottom) = (area.rows * row / rowCount, area.rows * (row + 1) / rowCount)
-            return nodes.indices.map { node in
-                let place = node - nodes.lowerBound
-                let left = area.columns * place / nodes.count
-                let right = max(left + 1, area.columns * (place + 1) / nodes.count)
+            return (0..<length).map { place in
+                let left = area.columns * place / length
+                let right = max(left + 1, area.columns * (place + 1) / length)
                 return Rect(
                     column: area.column + left, row: area.row + top, columns: right - left,
                     rows: bottom - top)

@@ -4,78 +4,61 @@ package import Engine
 struct GroupLink: Hashable {
     /// The places of both groups in the layout, the lower one first.
     let ends: [Int]
-    /// The cells of the line, from the first group to the second.
-    let cells: [Point]
-    /// The cells of both frames at which the line ends.
-    private let anchors: [Point]
     /// The latency, such as `80 ms`, or `80–95 ms` if it differs by direction.
     let label: String
+    /// The cells of the line, from the first group to the second.
+    private(set) var cells: [Point] = []
+    /// The cells of both frames at which the line ends.
+    private(set) var anchors: [Point] = []
     /// The first cell of the label; nil if there is no room for it.
     private(set) var labelPlace: Point?
 
-    /// Returns the latencies between groups as text, by the places of both.
-    static func latencies(
-        between groups: [GroupLayout.Group], in map: LatencyMap
-    ) -> [[Int]: String] {
+    /// Returns a link for each pair of groups, still without a line.
+    static func all(between groups: [GroupLayout.Group], in map: LatencyMap) -> [GroupLink] {
         let nodes = groups.map { $0.nodes.min() ?? NodeID(0) }
-        var latencies: [[Int]: String] = [:]
-        for one in groups.indices {
-            for other in groups.indices where one < other {
+        return groups.indices.flatMap { one in
+            (one + 1..<groups.count).map { other in
                 let there = map.meanMilliseconds(from: nodes[one], to: nodes[other])
                 let back = map.meanMilliseconds(from: nodes[other], to: nodes[one])
-                latencies[[one, other]] =
-                    there == back ? "\(there) ms" : "\(min(there, back))–\(max(there, back)) ms"
+                let time = there == back ? "\(there)" : "\(min(there, back))–\(max(there, back))"
+                return GroupLink(ends: [one, other], label: "\(time) ms")
             }
         }
-        return latencies
     }
 
-    /// Returns the share of the cluster's messages between groups, in any unit, by the places of
-    /// both.
-    ///
-    /// `neighbors` are the nodes that each node sends values to; nil if it may be any.
-    static func loads(
-        between groups: [GroupLayout.Group], groupOfNode: [Int], neighbors: [[NodeID]]?
-    ) -> [[Int]: Int] {
-        var loads: [[Int]: Int] = [:]
-        guard let neighbors else {
-            for one in groups.indices {
-                for other in groups.indices where one < other {
-                    loads[[one, other]] = groups[one].nodes.count * groups[other].nodes.count
-                }
-            }
-            return loads
-        }
-        for (group, destinations) in zip(groupOfNode, neighbors) {
-            for node in destinations where groupOfNode[node.index] != group {
-                let other = groupOfNode[node.index]
-                loads[[min(group, other), max(group, other)], default: 0] += 1
+    /// Returns the share of the cluster's messages that pass between two groups, in any unit.
+    private static func load(
+        between one: NodeSet, _ other: NodeSet, of snapshot: ClusterSnapshot
+    ) -> Int {
+        if snapshot.ignoresLinks || snapshot.shape == .total { return one.count * other.count }
+        func arcs(from sources: NodeSet, to destinations: NodeSet) -> Int {
+            sources.reduce(0) {
+                $0 + snapshot.neighbors[$1.index].count(where: destinations.contains)
             }
         }
-        return loads
+        return arcs(from: one, to: other) + arcs(from: other, to: one)
     }
 
-    /// Returns the links that lead neither through groups nor over other links. Those with the
-    /// largest loads come first.
-    static func links(
-        between groups: [GroupLayout.Group], _ latencies: [[Int]: String], loads: [[Int]: Int],
-        within size: (columns: Int, rows: Int)
+    /// Returns those of `pairs` that can have a line which leads neither through groups nor over
+    /// other lines. Those with the largest loads come first.
+    static func routed(
+        _ pairs: [GroupLink], between groups: [GroupLayout.Group], of snapshot: ClusterSnapshot,
+        in screen: Rect
     ) -> [GroupLink] {
-        let screen = Rect(column: 0, row: 0, columns: size.columns, rows: size.rows)
-        var links: [GroupLink] = []
         // With equal loads, neighbours come first, and links over other groups last.
-        func order(_ ends: [Int]) -> (Int, Int, Int, Int) {
-            let (one, other) = (groups[ends[0]].place, groups[ends[1]].place)
-            let isAbove = one.row == other.row && other.column - one.column > 1
-            return (
-                -loads[ends, default: 0], isAbove ? groups.count : other.row - one.row, ends[0],
-                ends[1]
-            )
+        func order(_ link: GroupLink) -> [Int] {
+            let (one, other) = (groups[link.ends[0]], groups[link.ends[1]])
+            // The links of few groups all have room.
+            let load = groups.count > 4 ? load(between: one.nodes, other.nodes, of: snapshot) : 0
+            let down = other.place.row - one.place.row
+            let isAbove = down == 0 && other.place.column - one.place.column > 1
+            return [-load, isAbove ? groups.count : down] + link.ends
         }
-        let pairs = latencies.keys.sorted { order($0) < order($1) }
-        for ends in pairs {
-            let ways = ways(from: groups[ends[0]], to: groups[ends[1]], among: groups)
-            let free = ways.first { way in
+        let ranked = zip(pairs.map(order), pairs).sorted { $0.0.lexicographicallyPrecedes($1.0) }
+        var links: [GroupLink] = []
+        for var link in ranked.map(\.1) {
+            let (one, other) = (groups[link.ends[0]], groups[link.ends[1]])
+            let free = ways(from: one, to: other, among: groups).first { way in
                 !way.isEmpty
                     && way.allSatisfy { cell in
                         screen.contains(cell) && !groups.contains { $0.frame.contains(cell) }
@@ -83,17 +66,14 @@ struct GroupLink: Hashable {
                     }
             }
             guard let free, let first = free.first, let last = free.last else { continue }
-            let anchors = [
-                groups[ends[0]].frame.nearest(to: first), groups[ends[1]].frame.nearest(to: last),
-            ]
-            links.append(
-                GroupLink(ends: ends, cells: free, anchors: anchors, label: latencies[ends] ?? ""))
+            link.cells = free
+            link.anchors = [one.frame.nearest(to: first), other.frame.nearest(to: last)]
+            links.append(link)
         }
         for index in links.indices {
             let place = links[index].placesForLabel.first { place in
                 let label = links[index].labelArea(at: place)
-                return screen.contains(place)
-                    && screen.contains(Point(column: place.column + label.columns, row: place.row))
+                return screen.contains(place) && label.endColumn < screen.endColumn
                     && !groups.contains { $0.frame.touches(label) }
                     && !links.contains { other in
                         other.cells.contains(where: label.contains)
@@ -147,15 +127,10 @@ struct GroupLink: Hashable {
         return order.flatMap { index in
             let cell = cells[index]
             let middle = cell.column - label.columns / 2
+            let beside = [cell.column - label.columns - 1, cell.column + 2]
             return isLevel
-                ? [
-                    Point(column: middle, row: cell.row - 1),
-                    Point(column: middle, row: cell.row + 1),
-                ]
-                : [
-                    Point(column: cell.column - label.columns - 1, row: cell.row),
-                    Point(column: cell.column + 2, row: cell.row),
-                ]
+                ? [cell.row - 1, cell.row + 1].map { Point(column: middle, row: $0) }
+                : beside.map { Point(column: $0, row: cell.row) }
         }
     }
 
@@ -167,31 +142,24 @@ struct GroupLink: Hashable {
         among groups: [GroupLayout.Group]
     ) -> [[Point]] {
         let (one, other) = (first.frame, second.frame)
-        let middle = one.column + one.columns / 2
+        let middle = one.middle.column
         if first.place.row == second.place.row {
-            let row = one.row + one.rows / 2
-            let above = middle...other.column + other.columns / 2
             return [
-                (one.column + one.columns..<other.column).map { Point(column: $0, row: row) },
-                above.map { Point(column: $0, row: one.row - 1) },
+                (one.endColumn..<other.column).map { Point(column: $0, row: one.middle.row) },
+                (middle...other.middle.column).map { Point(column: $0, row: one.row - 1) },
             ]
         }
-        let (top, bottom) = (one.row + one.rows, other.row + other.rows / 2)
-        let down = (top...bottom).map { Point(column: middle, row: $0) }
+        let bottom = other.middle.row
+        let down = (one.endRow...bottom).map { Point(column: middle, row: $0) }
         // Down and to the side, or straight down where one group is below the other.
         let across =
             middle < other.column
-            ? Array(middle + 1..<max(middle + 1, other.column))
-            : Array(
-                (other.column + other.columns..<max(middle, other.column + other.columns))
-                    .reversed())
-        let shared =
-            (max(one.column, other.column)
-                + min(one.column + one.columns, other.column + other.columns)) / 2
-        let straight = (top..<other.row).map { Point(column: shared, row: $0) }
-        let isBelow =
-            other.column < shared && shared < other.column + other.columns - 1
-            && one.column < shared && shared < one.column + one.columns - 1
+            ? Array(middle + 1..<other.column)
+            : Array(stride(from: middle - 1, through: other.endColumn, by: -1))
+        let (left, right) = (max(one.column, other.column), min(one.endColumn, other.endColumn))
+        let shared = (left + right) / 2
+        let straight = (one.endRow..<other.row).map { Point(column: shared, row: $0) }
+        let isBelow = left < shared && shared < right - 1
         return (across.isEmpty ? [] : [down + across.map { Point(column: $0, row: bottom) }])
             + (isBelow ? [straight] : []) + detours(from: first, to: second, among: groups)
     }
@@ -205,11 +173,10 @@ struct GroupLink: Hashable {
         guard second.place.row == first.place.row + 1 else { return [] }
         func exit(of group: GroupLayout.Group, to other: GroupLayout.Group) -> Int {
             let count = groups.count { $0.place.row == other.place.row }
-            return group.frame.column
-                + group.frame.columns * (other.place.column + 1) / (count + 1)
+            return group.frame.column + group.frame.columns * (other.place.column + 1) / (count + 1)
         }
         let (start, end) = (exit(of: first, to: second), exit(of: second, to: first))
-        let gap = first.frame.row + first.frame.rows..<second.frame.row
+        let gap = first.frame.endRow..<second.frame.row
         let ways = gap.map { row in
             let across = start <= end ? Array(start...end) : Array((end...start).reversed())
             return (gap.lowerBound..<row).map { Point(column: start, row: $0) }
@@ -238,15 +205,15 @@ extension ClusterLayout {
 
 extension Rect {
     /// Returns the cell of the area that is nearest to `point`.
-    fileprivate func nearest(to point: Point) -> Point {
+    func nearest(to point: Point) -> Point {
         Point(
-            column: min(max(point.column, column), column + columns - 1),
-            row: min(max(point.row, row), row + rows - 1))
+            column: min(max(point.column, column), endColumn - 1),
+            row: min(max(point.row, row), endRow - 1))
     }
 
     /// True if the areas share a cell, or are side by side in a row.
     fileprivate func touches(_ other: Rect) -> Bool {
-        column <= other.column + other.columns && other.column <= column + columns
-            && row < other.row + other.rows && other.row < row + rows
+        column <= other.endColumn && other.column <= endColumn && row < other.endRow
+            && other.row < endRow
     }
 }

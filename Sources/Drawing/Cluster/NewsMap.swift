@@ -50,7 +50,7 @@ package struct NewsMap: Hashable, Sendable {
         // A node that lost the value in a crash heard it again.
         for arrival in arrivals.arrivals {
             times[arrival.node.index] = arrival.at - arrivals.acceptedAt
-            if arrival.kind.map({ $0 != .dissemination }) ?? false {
+            if arrival.isByGossip {
                 gossiped.insert(arrival.node)
             } else {
                 gossiped.remove(arrival.node)
@@ -75,15 +75,12 @@ package struct NewsMap: Hashable, Sendable {
         let hopCount = Int64(max(8, side, stepCount))
         // Half of a batch's interval passes before a value is sent.
         let batch = scenario.broadcastProtocol.batching.interval ?? .zero
-        var hop = TimeSpan.microseconds(batch.microseconds / 2)
-        var detour = TimeSpan.zero
-        if let means = scenario.network.latencyMap?.meanMilliseconds {
-            // Most hops are short, and hardly any way has more than three long ones.
-            hop = hop + .milliseconds(Int64(means.lowerBound))
-            detour = .milliseconds(Int64(3 * means.upperBound))
-        } else {
-            hop = hop + .milliseconds(Int64(scenario.network.latency.meanMilliseconds))
-        }
+        let network = scenario.network
+        // With a map, most hops are short, and hardly any way has more than three long ones.
+        let means = network.latencyMap?.meanMilliseconds
+        let latency = Int64(means?.lowerBound ?? network.latency.meanMilliseconds)
+        let hop = TimeSpan.microseconds(batch.microseconds / 2) + .milliseconds(latency)
+        let detour = TimeSpan.milliseconds(Int64(3 * (means?.upperBound ?? 0)))
         // Real nodes take some time even if their messages take none.
         return max(hop * hopCount + detour, .milliseconds(10) * hopCount)
     }
@@ -93,8 +90,7 @@ package struct NewsMap: Hashable, Sendable {
     package static func usualTime(
         ofRealNodes snapshot: ClusterSnapshot, _ arrivals: ValueArrivals?
     ) -> TimeSpan {
-        let latest = arrivals.flatMap { path in path.arrivals.last.map { $0.at - path.acceptedAt } }
-        let measured = snapshot.figures.propagation.quantile(0.5) ?? latest ?? .zero
+        let measured = snapshot.figures.propagation.quantile(0.5) ?? arrivals?.duration ?? .zero
         var usual = usualTime(in: snapshot.scenario)
         // In large steps, so that nodes seldom change their colours.
         while usual < measured * 2 { usual = usual * 2 }
@@ -146,7 +142,7 @@ package struct NewsMap: Hashable, Sendable {
     private func scale(width: Int, _ form: NewsScale, hasWords: Bool = true) -> [StyledText] {
         let steps = Style.heard.indices.map { age in
             let cell = Self.cell(age: age, form)
-            return StyledText(String(repeating: String(cell.glyph), count: width), cell.style)
+            return StyledText.sign(cell.glyph, cell.style, count: width)
         }
         let count = Self.usualEnds.count
         let early =

@@ -5,36 +5,30 @@ import Engine
 ///
 /// A partition is a wall, and gossip that brings the value to a node is a dotted line.
 struct TerritoryPicture {
-    private let snapshot: ClusterSnapshot
+    private let pane: ClusterPane
     private let glyphs: ClusterGlyphs
-    private let focus: ValueSpread?
     private let territory: Territory
     private(set) var canvas: Canvas
     /// True for each node that a message is about to bring the value.
     private var isArriving: [Bool]
-    private let leaps: [GossipLeap]
-    private let news: NewsMap?
-    private let scale: NewsScale
     /// The side of each node on which it is or, if all are on one, was while the value spread.
     private let sides: [Int]
     /// True if these sides are connected again.
     private let isHealed: Bool
 
     init(_ pane: ClusterPane, columns: Int, rows: Int) {
-        snapshot = pane.snapshot
-        glyphs = ClusterGlyphs(pane.glyphs)
-        focus = pane.focus
+        let (snapshot, nodeCount) = (pane.snapshot, pane.snapshot.neighbors.count)
+        (self.pane, glyphs) = (pane, ClusterGlyphs(pane.glyphs))
         canvas = Canvas(columns: columns, rows: rows)
-        territory = Territory(
-            nodeCount: snapshot.neighbors.count, columns: columns, rows: rows)
-        leaps = pane.leaps
-        isArriving = Array(repeating: false, count: snapshot.neighbors.count)
-        (news, scale) = (pane.news, pane.scale == .digitsOnColors ? .colors : pane.scale)
+        territory = Territory(nodeCount: nodeCount, columns: columns, rows: rows)
         isHealed = !snapshot.sides.contains { $0 > 0 }
-        sides =
-            isHealed
-            ? pane.formerCut.sides(nodeCount: snapshot.neighbors.count) : snapshot.sides
-        for message in arrivingMessages { isArriving[message.destination.index] = true }
+        sides = isHealed ? pane.formerCut.sides(nodeCount: nodeCount) : snapshot.sides
+        isArriving = Array(repeating: false, count: nodeCount)
+        if let focus = pane.focus {
+            for message in snapshot.messages where message.brings(focus.value) {
+                isArriving[message.destination.index] = !focus.holders.contains(message.destination)
+            }
+        }
         for row in 0..<rows {
             for column in 0..<columns { canvas[column, row] = cell(column, row) }
         }
@@ -42,19 +36,11 @@ struct TerritoryPicture {
         drawWalls()
         drawLeaps()
         drawGossip()
-        drawOutages()
-        if let node = pane.selectedNode {
-            let point = territory.middle(of: node.index)
-            canvas[point.column, point.row] = Cell(glyph: "+", style: .selected)
+        for (index, state) in snapshot.nodeStates.enumerated() {
+            if let sign = state.sign(in: glyphs) { canvas[territory.middle(of: index)] = sign }
         }
-    }
-
-    /// The messages that bring the value in focus to a node that lacks it.
-    private var arrivingMessages: [InFlightMessage] {
-        guard let focus else { return [] }
-        return snapshot.messages.filter {
-            $0.role != .redundant && $0.fate == .arrives && $0.content.carries(focus.value)
-                && !focus.holders.contains($0.destination)
+        if let node = pane.selectedNode {
+            canvas[territory.middle(of: node.index)] = Cell(glyph: "+", style: .selected)
         }
     }
 
@@ -69,9 +55,9 @@ struct TerritoryPicture {
                 let index = nodeRow * territory.side + nodeColumn
                 guard index < territory.nodeCount else { continue }
                 nodeCount += 1
-                if focus.map({ $0.holders.contains(NodeID(index)) }) ?? (snapshot.valueCount > 0) {
+                if pane.focus?.holders.contains(NodeID(index)) ?? (pane.snapshot.valueCount > 0) {
                     holderCount += 1
-                    age = max(age, news?.age(at: index) ?? -1)
+                    age = max(age, pane.news?.age(at: index) ?? -1)
                 }
                 if isArriving[index] { isExpected = true }
             }
@@ -80,7 +66,7 @@ struct TerritoryPicture {
             return isExpected ? Cell(glyph: "░", style: .frame) : .blank
         }
         guard age >= 0 else { return Cell(glyph: "█", style: .informed) }
-        return NewsMap.cell(age: age, scale)
+        return NewsMap.cell(age: age, pane.scale == .digits ? .digits : .colors)
     }
 
     // MARK: Above the areas
@@ -90,9 +76,7 @@ struct TerritoryPicture {
         guard 2 * canvas.columns * canvas.rows >= 5 * territory.nodeCount else { return }
         for index in 0..<territory.nodeCount {
             let point = territory.middle(of: index)
-            if canvas[point.column, point.row] == .blank {
-                canvas[point.column, point.row] = Cell(glyph: "·", style: .frame)
-            }
+            if canvas[point] == .blank { canvas[point] = Cell(glyph: "·", style: .frame) }
         }
     }
 
@@ -105,42 +89,37 @@ struct TerritoryPicture {
             for column in 0..<canvas.columns {
                 guard let side = side(column, row) else { continue }
                 if let right = self.side(column + 1, row), right != side {
-                    walls.append((Point(column: column, row: row), "┃"))
+                    walls.append((Point(column: column, row: row), isHealed ? "┊" : "┃"))
                 } else if let below = self.side(column, row + 1), below != side {
-                    walls.append((Point(column: column, row: row), "━"))
+                    walls.append((Point(column: column, row: row), isHealed ? "┄" : "━"))
                 }
             }
         }
         guard 3 * walls.count < canvas.columns * canvas.rows else { return }
         for (point, glyph) in walls {
-            let broken: Unicode.Scalar = glyph == "┃" ? "┊" : "┄"
-            canvas[point.column, point.row] = Cell(
-                glyph: isHealed ? broken : glyph, style: isHealed ? .label : .cut)
+            canvas[point] = Cell(glyph: glyph, style: isHealed ? .label : .cut)
         }
     }
 
     /// Returns the side of the partition of the last node in a cell; nil if there is none.
     private func side(_ column: Int, _ row: Int) -> Int? {
-        guard column < canvas.columns, row < canvas.rows,
-            let nodeRow = territory.nodeRows(at: row).last,
-            let nodeColumn = territory.nodeColumns(at: column).first
-        else { return nil }
-        let index = nodeRow * territory.side + nodeColumn
+        guard column < canvas.columns, row < canvas.rows else { return nil }
+        let nodeRow = territory.nodeRows(at: row).upperBound
+        let index = nodeRow * territory.side + territory.nodeColumns(at: column).lowerBound
         return index < territory.nodeCount ? sides[index] : nil
     }
 
     /// Draws the ways of gossip that has just brought the value to a node, or is about to, over the
     /// nodes that lack the value.
     private mutating func drawLeaps() {
-        for leap in leaps {
+        for leap in pane.leaps {
             let path = LinkPath(
                 from: territory.middle(of: leap.source.index),
                 to: territory.middle(of: leap.destination.index), grain: .cell)
             for step in 0...path.lastStep {
                 let cell = path.cell(at: step)
-                let former = canvas[cell.column, cell.row]
-                guard former == .blank || former.glyph == "·" else { continue }
-                canvas[cell.column, cell.row] = Cell(glyph: glyphs.useful, style: .repair)
+                guard canvas[cell] == .blank || canvas[cell].glyph == "·" else { continue }
+                canvas[cell] = Cell(glyph: glyphs.useful, style: .repair)
             }
         }
     }
@@ -148,22 +127,50 @@ struct TerritoryPicture {
     /// Marks the node that heard the value first, and those that random gossip brought it, unless
     /// these are all over.
     private mutating func drawGossip() {
-        if let news {
-            let point = territory.middle(of: news.origin.index)
-            canvas[point.column, point.row].glyph = glyphs.fullNode
-        }
-        guard let news, 8 * news.gossiped.count < canvas.columns * canvas.rows else { return }
-        for node in news.gossiped {
-            let point = territory.middle(of: node.index)
-            canvas[point.column, point.row].glyph = glyphs.repair
-        }
+        guard let news = pane.news else { return }
+        canvas[territory.middle(of: news.origin.index)].glyph = glyphs.fullNode
+        guard 8 * news.gossiped.count < canvas.columns * canvas.rows else { return }
+        for node in news.gossiped { canvas[territory.middle(of: node.index)].glyph = glyphs.repair }
+    }
+}
+
+/// A large cluster as a territory of square shape, in which each node has an area of about the same
+/// size. The nodes are in rows, as in a grid.
+struct Territory {
+    let nodeCount: Int
+    /// The number of nodes in a row.
+    let side: Int
+    let columns: Int
+    let rows: Int
+
+    init(nodeCount: Int, columns: Int, rows: Int) {
+        (self.nodeCount, self.columns, self.rows) = (nodeCount, columns, rows)
+        side = Shape.gridSide(nodeCount: nodeCount)
     }
 
-    private mutating func drawOutages() {
-        for (index, state) in snapshot.nodeStates.enumerated() {
-            guard let sign = state.sign(in: glyphs) else { continue }
-            let point = territory.middle(of: index)
-            canvas[point.column, point.row] = sign
-        }
+    /// The number of rows of nodes.
+    var sideRows: Int { (nodeCount + side - 1) / side }
+
+    /// Returns the columns of nodes in a column of cells.
+    func nodeColumns(at column: Int) -> ClosedRange<Int> {
+        Self.nodes(at: column, of: columns, count: side)
+    }
+
+    /// Returns the rows of nodes in a row of cells.
+    func nodeRows(at row: Int) -> ClosedRange<Int> {
+        Self.nodes(at: row, of: rows, count: sideRows)
+    }
+
+    private static func nodes(at place: Int, of length: Int, count: Int) -> ClosedRange<Int> {
+        let first = place * count / length
+        return first...max(first, ((place + 1) * count - 1) / length)
+    }
+
+    /// Returns the middle cell of a node's area.
+    func middle(of node: Int) -> Point {
+        let (row, column) = node.quotientAndRemainder(dividingBy: side)
+        return Point(
+            column: (2 * column + 1) * columns / (2 * side),
+            row: (2 * row + 1) * rows / (2 * sideRows))
     }
 }

@@ -90,12 +90,12 @@ import Testing
     func `Services stand below the nodes if there is room`(
         columns: Int, rows: Int, hasRoom: Bool
     ) {
-        let layout = ClusterLayout(
-            shape: .grid, nodeCount: 4, serviceCount: 2, columns: columns, rows: rows)
+        var snapshot = ClusterSnapshot.example(.grid, nodeCount: 4)
+        snapshot.services = [4, 5].map { UsedService(NodeID($0), users: NodeSet()) }
+        let layout = ClusterLayout(snapshot, columns: columns, rows: rows)
         #expect(layout.services.count == (hasRoom ? 2 : 0))
         let nodes = layout.positions.indices.map(layout.area(of:))
-        for place in layout.services.indices {
-            let area = layout.serviceArea(at: place)
+        for area in layout.services {
             #expect(area.column >= 0 && area.column + area.columns <= columns)
             #expect(area.row + area.rows <= rows)
             #expect(nodes.allSatisfy { $0.row + $0.rows <= area.row })

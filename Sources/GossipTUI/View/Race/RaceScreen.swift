@@ -102,8 +102,6 @@ struct RaceScreen {
         return true
     }
 
-    private var snapshots: [ClusterSnapshot] { [state.snapshot, race.rival] }
-
     private var heat: RaceCourse.Heat? { race.course?.heats.last }
 
     /// True if the cluster was first, or as fast as the other one.
@@ -148,14 +146,11 @@ struct RaceScreen {
     }
 
     /// The picture of a cluster.
-    func clusterPane(_ side: Int) -> ClusterPane {
-        let focus = snapshots[side].spread(of: state.focus)
-        var pane = ClusterPane(
-            snapshot: snapshots[side].withoutOutdatedNodes, glyphs: state.glyphs,
-            selectedNode: state.marksSelection ? state.selectedNode : nil, focus: focus)
-        pane.formerCut = side == 0 ? state.details.formerCut : state.details.rivalFormerCut
-        (pane.news, pane.scale) = (state.newsMaps[side], state.newsScale)
-        (pane.glimpse, pane.caption) = (state.pictureSpeed.glimpse, nil)
+    private func clusterPane(_ side: Int) -> ClusterPane {
+        var pane = ClusterPane(state, side: side)
+        pane.selectedNode = state.marksSelection ? state.selectedNode : nil
+        if side == 1 { pane.formerCut = state.details.rivalFormerCut }
+        pane.glimpse = state.pictureSpeed.glimpse
         return pane
     }
 

@@ -69,26 +69,20 @@ struct LessonScreen {
     // MARK: Pictures
 
     private func drawPictures(on canvas: inout Canvas, in area: Rect) {
-        let runs = [state.snapshot] + [state.race?.rival].compactMap(\.self)
-        let width = area.columns / runs.count
-        let maps = state.newsMaps
-        for (index, run) in runs.enumerated() {
-            var part = Rect(
-                column: index * width + 2, row: area.row, columns: width - 4, rows: area.rows)
-            if runs.count > 1 {
-                canvas.write(
-                    StyledText(chapter.scenes[index].name, .title)
-                        + cost(of: run, isShort: part.columns < 48),
-                    column: part.column, row: part.row, width: part.columns)
+        let count = state.race == nil ? 1 : 2
+        let width = area.columns / count
+        for side in 0..<count {
+            var part = area.droppingColumns(side * width).leftmost(width).inset(columns: 2)
+            var pane = ClusterPane(state, side: side)
+            if count > 1 {
+                let cost = cost(of: pane.snapshot, isShort: part.columns < 48)
+                canvas.writeLine(
+                    StyledText(chapter.scenes[side].name, .title) + cost, in: part.line(0))
                 part = part.droppingRows(2)
             }
-            let focus = run.spread(of: state.focus)
-            var pane = ClusterPane(
-                snapshot: run.withoutOutdatedNodes, glyphs: state.glyphs, focus: focus)
-            pane.arrivals = index == 0 ? state.details.arrivals : nil
-            (pane.news, pane.scale) = (maps[index], state.newsScale)
-            (pane.losses, pane.formerCut) = (state.details.losses, state.details.formerCut)
-            pane.caption = ClusterCaption(snapshot: pane.snapshot, focus: focus)
+            pane.arrivals = side == 0 ? state.details.arrivals : nil
+            pane.losses = state.details.losses
+            pane.caption = ClusterCaption(snapshot: pane.snapshot, focus: pane.focus)
                 .text(within: part.columns - 2)
             state.deathStory?.show(in: &pane)
             pane.draw(on: &canvas, in: part)

@@ -7,31 +7,19 @@ struct OpeningScreen {
 
     func draw(on canvas: inout Canvas) {
         let words = Opening.caption(for: state.snapshot).wrapped(to: max(1, canvas.columns - 4))
-        let textRows = words.count + (canvas.rows >= 12 ? 3 : 0)
-        var pane = ClusterPane(
-            snapshot: state.snapshot.withoutOutdatedNodes, glyphs: state.glyphs,
-            focus: state.snapshot.recentValues.last)
-        pane.arrivals = state.details.arrivals
-        (pane.news, pane.scale) = (state.newsMaps[0], state.newsScale)
-        (pane.formerCut, pane.caption) = (state.details.formerCut, nil)
-        let picture = Rect(
-            column: 0, row: 0, columns: canvas.columns, rows: max(0, canvas.rows - textRows))
-        pane.draw(on: &canvas, in: picture)
-        if textRows > words.count {
-            let legend = pane.legend(ofPictureIn: picture, within: canvas.columns)
-            canvas.write(
-                legend, column: (canvas.columns - legend.columns) / 2, row: canvas.rows - textRows,
-                width: legend.columns)
+        // With enough room, the scale is above the words, and the keys are below them.
+        let isHigh = canvas.rows >= 12
+        let (screen, top) = (canvas.bounds, canvas.rows - words.count - (isHigh ? 3 : 0))
+        var pane = ClusterPane(state)
+        (pane.focus, pane.arrivals) = (state.snapshot.recentValues.last, state.details.arrivals)
+        pane.drawPicture(on: &canvas, in: screen.highest(top))
+        var lines = words.map(StyledText.figure)
+        if isHigh {
+            let legend = pane.legend(ofPictureIn: screen.highest(top), within: screen.columns)
+            lines = [legend] + lines + [.empty, .faint("any key: try it yourself   q: quit")]
         }
-        let first = canvas.rows - textRows + (textRows > words.count ? 1 : 0)
-        for (offset, line) in words.enumerated() {
-            canvas.write(
-                line, column: (canvas.columns - line.columns) / 2, row: first + offset,
-                style: .figure)
+        for (offset, line) in lines.enumerated() {
+            canvas.write(line, centeredIn: screen.line(top + offset))
         }
-        let hint = "any key: try it yourself   q: quit"
-        guard textRows > words.count else { return }
-        canvas.write(
-            hint, column: (canvas.columns - hint.columns) / 2, row: canvas.rows - 1, style: .faint)
     }
 }

@@ -1,4 +1,5 @@
 import Drawing
+import Engine
 
 /// A part of the screen with a title.
 protocol Pane {
@@ -17,6 +18,16 @@ extension Pane {
 }
 
 extension ClusterPane: Pane {
+    /// Creates the picture of the value in focus, without marks for nodes that lack other values.
+    /// Side 1 is the second cluster of a race.
+    init(_ state: DashboardState, side: Int = 0) {
+        let cluster = side == 0 ? state.snapshot : state.race?.rival ?? state.snapshot
+        self.init(snapshot: cluster, glyphs: state.glyphs, focus: cluster.spread(of: state.focus))
+        snapshot.outdatedNodes = NodeSet()
+        (news, scale) = (state.newsMaps[side], state.newsScale)
+        formerCut = state.details.formerCut
+    }
+
     func summary(within columns: Int) -> StyledText { .label(summary.shortened(to: columns)) }
 }
 

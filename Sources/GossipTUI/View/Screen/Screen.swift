@@ -87,12 +87,9 @@ struct Screen {
         if let race = state.race {
             return RaceScreen(state: state, race: race).drawMotion(on: &canvas, in: layout.body)
         }
-        guard let frame = layout.slots.first(where: { $0.pane == .cluster })?.frame else {
-            return false
-        }
+        guard let frame = layout.frame(of: .cluster) else { return false }
         // The text below the picture has the same figures as the other panes.
-        clusterPane().drawPicture(
-            on: &canvas, in: ClusterPane.pictureArea(in: frame.inner))
+        clusterPane(in: nil).drawPicture(on: &canvas, in: ClusterPane.pictureArea(in: frame.inner))
         return true
     }
 
@@ -137,41 +134,24 @@ struct Screen {
         }
     }
 
-    /// Returns the picture of the cluster with the sentence below it.
-    private func clusterPane(in layout: ScreenLayout) -> ClusterPane {
-        let width = layout.slots.first { $0.pane == .cluster }?.frame.inner.columns ?? 0
-        var pane = valuePane()
-        let latency = pane.arrivals.flatMap { arrivals in
-            arrivals.arrivals.last.map { $0.at - arrivals.acceptedAt }
-        }
-        var caption = ClusterCaption(
-            snapshot: state.snapshot, focus: pane.focus, latency: latency,
-            isRepaired: pane.news?.isRepaired ?? false)
-        caption.hasTime = !layout.slots.contains { $0.pane == .figures }
-        pane.caption = caption.text(within: width - 2)
-        state.deathStory?.show(in: &pane)
-        return pane
-    }
-
-    /// Returns the picture of the cluster, without a sentence.
-    private func clusterPane() -> ClusterPane {
-        var pane = valuePane()
-        state.deathStory?.show(in: &pane)
-        return pane
-    }
-
-    /// Returns the picture of the value in focus.
-    private func valuePane() -> ClusterPane {
+    /// Returns the picture of the cluster with the sentence below it; without a layout, there is no
+    /// sentence.
+    private func clusterPane(in layout: ScreenLayout?) -> ClusterPane {
+        var pane = ClusterPane(state)
         let focus = state.awaitedValue ?? state.snapshot.spread(of: state.shownValue)
-        let arrivals = state.details.arrivals.flatMap { $0.value == focus?.value ? $0 : nil }
-        var pane = ClusterPane(
-            snapshot: state.snapshot, glyphs: state.glyphs,
-            selectedNode: state.marksSelection ? state.selectedNode : nil, focus: focus)
-        (pane.arrivals, pane.followed) = (arrivals, state.followed)
-        (pane.news, pane.scale) = (state.newsMaps[0], state.newsScale)
-        (pane.losses, pane.formerCut) = (state.details.losses, state.details.formerCut)
+        (pane.snapshot, pane.focus) = (state.snapshot, focus)
+        pane.selectedNode = state.marksSelection ? state.selectedNode : nil
+        pane.arrivals = state.details.arrivals.flatMap { $0.value == focus?.value ? $0 : nil }
+        (pane.followed, pane.losses) = (state.followed, state.details.losses)
         pane.mistaken = state.realNodes?.mistaken ?? NodeSet()
         (pane.glimpse, pane.morph) = (state.pictureSpeed.glimpse, state.morph)
+        if let layout {
+            pane.caption = ClusterCaption(
+                snapshot: state.snapshot, focus: focus, latency: pane.arrivals?.duration,
+                isRepaired: pane.news?.isRepaired ?? false, hasTime: !layout.shows(.figures)
+            ).text(within: (layout.frame(of: .cluster)?.inner.columns ?? 0) - 2)
+        }
+        state.deathStory?.show(in: &pane)
         return pane
     }
 
@@ -214,7 +194,7 @@ struct Screen {
                 snapshot: state.snapshot, glyphs: state.glyphs, value: state.shownValue,
                 stopwatch: state.deathStory?.stopwatch(
                     step: state.speed.clusterTime(of: .milliseconds(400))) ?? state.stopwatch,
-                signs: layout.slots.contains { $0.pane == .values } ? [] : state.signs,
+                signs: layout.shows(.values) ? [] : state.signs,
                 isJudged: state.realNodes?.verdict != nil)
         case .details: details
         case .story: storyPane ?? details

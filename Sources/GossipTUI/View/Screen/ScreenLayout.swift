@@ -89,7 +89,7 @@ struct ScreenLayout: Hashable {
     /// The area for menus, which hides as little of the cluster as possible: the panes beside it,
     /// or else the lower part of the screen.
     fileprivate var overlayArea: Rect {
-        guard let cluster = slots.first(where: { $0.pane == .cluster })?.frame else {
+        guard let cluster = frame(of: .cluster) else {
             return bodyRows >= Self.fewestMenuRows
                 ? body : Rect(column: 0, row: 0, columns: columns, rows: rows)
         }
@@ -109,16 +109,17 @@ struct ScreenLayout: Hashable {
 
     private static let fewestMenuRows = 6
 
+    /// Returns the frame of a pane; nil if it has only a line, or is left out.
+    func frame(of pane: PaneKind) -> Rect? { slots.first { $0.pane == pane }?.frame }
+
+    /// True if the pane has more than a line.
+    func shows(_ pane: PaneKind) -> Bool { frame(of: pane) != nil }
+
+    var showsDetails: Bool { shows(.details) }
+    var showsVerdict: Bool { shows(.challenge) }
+
     /// True if the times that values take are beside the values.
-    var hasChartBesideValues: Bool {
-        slots.contains { $0.pane == .figures } && !slots.contains { $0.pane == .latency }
-    }
-
-    /// True if the open tab has more than a line.
-    var showsDetails: Bool { slots.contains { $0.pane == .details } }
-
-    /// True if the verdict has more than a line.
-    var showsVerdict: Bool { slots.contains { $0.pane == .challenge } }
+    var hasChartBesideValues: Bool { shows(.figures) && !shows(.latency) }
 
     /// The row of the footer; nil if the screen is too low.
     var footerRow: Int? { rows >= 4 ? rows - 1 : nil }

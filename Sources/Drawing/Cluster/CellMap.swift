@@ -1,0 +1,27 @@
+/// A value for each cell of a picture. Cells outside of it keep the value that all had at first.
+struct CellMap<Value> {
+    private let columns: Int
+    private let rows: Int
+    private let initial: Value
+    private var values: [Value]
+
+    init(_ initial: Value, columns: Int, rows: Int) {
+        (self.initial, self.columns, self.rows) = (initial, columns, rows)
+        values = Array(repeating: initial, count: columns * rows)
+    }
+
+    subscript(column: Int, row: Int) -> Value {
+        get { holds(column, row) ? values[row * columns + column] : initial }
+        set { if holds(column, row) { values[row * columns + column] = newValue } }
+    }
+
+    mutating func fill(_ area: Rect, with value: Value) {
+        for row in area.rowRange {
+            for column in area.columnRange { self[column, row] = value }
+        }
+    }
+
+    private func holds(_ column: Int, _ row: Int) -> Bool {
+        column >= 0 && column < columns && row >= 0 && row < rows
+    }
+}
