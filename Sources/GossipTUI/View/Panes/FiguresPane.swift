@@ -23,7 +23,7 @@ struct FiguresPane: Pane {
     /// The time of that value; nil to show the slowest one of all.
     var stopwatch: Stopwatch?
     /// The symbols of the cluster's picture to explain.
-    var signs: [ClusterLegend.Sign] = []
+    var signs: [HelpOverlay.Entry] = []
     /// True if the verdict on the run is beside it, which tells of lost values.
     var isJudged = false
 
@@ -174,10 +174,12 @@ struct FiguresPane: Pane {
         area = area.droppingRows(3)
     }
 
-    /// Draws the legend of the cluster's symbols at the bottom.
+    /// Draws as many whole entries of the legend as fit at the bottom.
     private func drawLegend(on canvas: inout Canvas, in area: Rect) {
-        let lines = ClusterLegend(glyphs: glyphs).lines(
-            for: signs, width: area.columns, rows: area.rows)
+        let choices = signs.indices.reversed().lazy.map { last in
+            HelpOverlay.lines(of: Array(signs[...last]), width: area.columns)
+        }
+        let lines = choices.first { $0.count <= area.rows } ?? []
         canvas.write(lines, in: area.lowest(lines.count))
     }
 }

@@ -1,147 +1,113 @@
 import Drawing
 import Engine
 
-/// The symbols of the cluster's picture with their meanings.
+/// The symbols of the cluster's picture with their meanings; other panes use some of them, too.
 struct ClusterLegend {
-    /// A symbol, or several with one meaning.
-    enum Sign: CaseIterable {
-        case heard
-        case lacking
-        case presumed
-        case mistake
-        case hop
-        /// Those of large clusters, whose messages are not drawn.
-        case origin
-        case unheard
-        case outage
-        case useful
-        case batch
-        case redundant
-        case repair
-        case cut
-        /// The same in clusters without links.
-        case apart
-        /// The same in large clusters.
-        case wall
-        case impairment
-        case duplicate
-        case lost
+    private(set) var entries: [HelpOverlay.Entry] = []
+    private let state: DashboardState
+    private let signs: ClusterGlyphs
+    /// The layout of the picture; nil to explain all symbols.
+    private let layout: ClusterLayout?
+
+    /// Creates the legend of all symbols or, with a `layout`, of those that this picture has or has
+    /// had in this run, so that the legend stays as it is.
+    init(_ state: DashboardState, of layout: ClusterLayout? = nil) {
+        (self.state, self.layout, signs) = (state, layout, ClusterGlyphs(state.glyphs))
+        addNodes()
+        addMessages()
+        addFaults()
     }
 
-    let glyphs: GlyphSet
+    private var isTerritory: Bool { layout?.isTerritory ?? false }
 
-    /// Returns the lines for `signs`, at most `rows`, and only whole entries.
-    func lines(for signs: [Sign], width: Int, rows: Int) -> [StyledText] {
-        let wholes = signs.indices.reversed().lazy.map { last in
-            HelpOverlay.lines(of: signs[...last].map(entry), width: width)
+    private var isGrouped: Bool { layout?.isGrouped ?? false }
+
+    /// False for large clusters, whose links and messages are not drawn.
+    private var hasMessages: Bool { !isTerritory || isGrouped }
+
+    /// The faults and changes so far.
+    private var past: [TraceEvent] {
+        state.timeLine.marks.filter { $0.instant <= state.snapshot.now }.map(\.event)
+    }
+
+    private mutating func add(_ label: StyledText, _ summary: String, if isInPicture: Bool) {
+        guard layout == nil || isInPicture else { return }
+        entries.append(HelpOverlay.Entry(label: label, summary: summary))
+    }
+
+    private mutating func addNodes() {
+        // The scale below the picture explains the colours.
+        add(
+            StyledText(" n1 ", .heard0) + StyledText(" n2 ", .heard8),
+            "nodes that heard the value below the picture early, and late", if: false)
+        let traffic = state.snapshot.figures.traffic
+        let mayLack =
+            !state.snapshot.outdatedNodes.isEmpty || traffic.cutCount + traffic.lostCount > 0
+        add(
+            StyledText(state.glyphs == .braille ? " n1₂" : " n12", .heard3),
+            "the small number: other values that the node lacks", if: mayLack && !isTerritory)
+        if let nodes = state.realNodes {
+            add(
+                StyledText("░n1░", .informed),
+                "a node that got the value, but has not shown it yet", if: true)
+            add(
+                .sign(signs.mistake, .fail), "a node that made a mistake",
+                if: !nodes.mistaken.isEmpty)
         }
-        return wholes.first { $0.count <= rows } ?? []
+        if state.glyphs == .braille {
+            let hasHops = state.selectedValue != nil && !isTerritory
+            add(StyledText("⁰¹²", .informed), "hop of the followed value", if: hasHops)
+        }
+        add(.sign(signs.fullNode, .plain), "the node that heard the value first", if: isTerritory)
+        add(.sign("·", .frame), "a node that has not heard it", if: isTerritory)
+        add(
+            .sign(signs.down, .crashed) + .label(" ") + .sign(signs.paused, .paused),
+            "a node that is down, or paused",
+            if: past.contains { if case .nodes = $0 { true } else { false } })
     }
 
-    /// Returns the symbol and its meaning.
-    func entry(for sign: Sign) -> HelpOverlay.Entry {
-        let signs = ClusterGlyphs(glyphs)
-        let (label, summary): (StyledText, String) =
-            switch sign {
-            case .heard:
-                (
-                    StyledText(" n1 ", .heard0) + StyledText(" n2 ", .heard8),
-                    "nodes that heard the value below the picture early, and late"
-                )
-            case .lacking:
-                (
-                    StyledText(glyphs == .braille ? " n1₂" : " n12", .heard3),
-                    "the small number: other values that the node lacks"
-                )
-            case .presumed:
-                (
-                    StyledText("░n1░", .informed),
-                    "a node that got the value, but has not shown it yet"
-                )
-            case .mistake: (one(signs.mistake, .fail), "a node that made a mistake")
-            case .hop:
-                (
-                    ["⁰", "¹", "²"].map { one($0, .informed) }.reduce(.empty, +),
-                    "hop of the followed value"
-                )
-            case .origin: (one(signs.fullNode, .plain), "the node that heard the value first")
-            case .unheard: (one("·", .frame), "a node that has not heard it")
-            case .outage:
-                (
-                    one(signs.down, .crashed) + .label(" ") + one(signs.paused, .paused),
-                    "a node that is down, or paused"
-                )
-            case .useful: (one(signs.useful, .useful), "a message with a new value")
-            case .batch:
-                (
-                    one("3", .useful) + .label(" ") + one(signs.batch, .useful),
-                    "so many new values in one message, or waiting at a node"
-                )
-            case .redundant: (one(signs.redundant, .redundant), "a message with nothing new")
-            case .repair:
-                (one(signs.repair, .repair), "told by random gossip, or such a message")
-            case .cut:
-                (one(signs.cut, .cut) + one(signs.cut, .faint), "a link that is cut, or was cut")
-            case .apart: (one(signs.cut, .cut), "a node that is cut off from most others")
-            case .wall:
-                (one("┃", .cut) + one("┊", .label), "a cut, or the place of a former one")
-            case .impairment:
-                (
-                    [signs.loss, signs.duplication, signs.clog].map { one($0, .warning) }
-                        .reduce(.empty, +), "a link that loses, doubles or delays"
-                )
-            case .duplicate: (one(signs.duplication, .useful), "a duplicated message")
-            case .lost: (one(signs.lost, .warning), "a lost message")
-            }
-        return HelpOverlay.Entry(label: label, summary: summary)
+    private mutating func addMessages() {
+        let spreading = state.snapshot.scenario.broadcastProtocol
+        let repairs = spreading.repairsLosses && state.realNodes == nil
+        add(.sign(signs.useful, .useful), "a message with a new value", if: hasMessages)
+        add(
+            .sign("3", .useful) + .label(" ") + .sign(signs.batch, .useful),
+            "so many new values in one message, or waiting at a node",
+            if: hasMessages && (repairs || spreading.batching != .eager))
+        add(
+            .sign(signs.redundant, .redundant), "a message with nothing new",
+            if: hasMessages && (repairs || !state.snapshot.shape.isTree))
+        add(.sign(signs.repair, .repair), "told by random gossip, or such a message", if: repairs)
     }
 
-    private func one(_ glyph: Unicode.Scalar, _ style: Style) -> StyledText {
-        StyledText(String(glyph), style)
+    private mutating func addFaults() {
+        // An entry for each cut so far, true if it is drawn as a line between its sides.
+        let walls: [Bool] = past.compactMap { event in
+            guard layout != nil, case .cut(let links) = event, !links.isEmpty else { return nil }
+            let nodeCount = state.snapshot.neighbors.count
+            return !isGrouped && links.sides(nodeCount: nodeCount).contains { $0 > 0 }
+        }
+        let hasLinks = isGrouped || !state.snapshot.ignoresLinks
+        let (cut, hasMarks) = (StyledText.sign(signs.cut, .cut), walls.contains(false))
+        add(
+            cut + .sign(signs.cut, .faint), "a link that is cut, or was cut",
+            if: hasMarks && hasLinks)
+        add(cut, "a node that is cut off from most others", if: hasMarks && !hasLinks)
+        add(
+            .sign("┃", .cut) + .sign("┊", .label), "a cut, or the place of a former one",
+            if: walls.contains(true))
+        let isImpaired =
+            hasMessages && past.contains { if case .impaired = $0 { true } else { false } }
+        add(
+            StyledText("\(signs.loss)\(signs.duplication)\(signs.clog)", .warning),
+            "a link that loses, doubles or delays", if: isImpaired)
+        add(.sign(signs.duplication, .useful), "a duplicated message", if: isImpaired)
+        let hasLosses = hasMessages && state.snapshot.figures.traffic.lostCount > 0
+        add(.sign(signs.lost, .warning), "a lost message", if: hasLosses)
     }
 }
 
 extension DashboardState {
-    /// The symbols that the picture has, or has had in this run, so that the legend stays as it is.
-    ///
-    /// The scale below the picture explains the colours.
-    var signs: [ClusterLegend.Sign] {
-        let layout = clusterLayout
-        let isTerritory = layout.isTerritory
-        let hidesLinks = isTerritory && !layout.isGrouped
-        let hasLinks = layout.isGrouped || !snapshot.ignoresLinks
-        let traffic = snapshot.figures.traffic
-        let spreading = snapshot.scenario.broadcastProtocol
-        let repairs = spreading.repairsLosses && realNodes == nil
-        let isTree = snapshot.shape.isTree
-        let past = timeLine.marks.filter { $0.instant <= snapshot.now }.map(\.event)
-        return ClusterLegend.Sign.allCases.filter { sign in
-            switch sign {
-            case .heard: false
-            case .lacking:
-                !isTerritory
-                    && (!snapshot.outdatedNodes.isEmpty || traffic.cutCount + traffic.lostCount > 0)
-            case .presumed: realNodes != nil
-            case .mistake: realNodes?.mistaken.isEmpty == false
-            case .hop: selectedValue != nil && glyphs == .braille && !isTerritory
-            case .origin, .unheard: isTerritory
-            case .outage: past.contains { if case .nodes = $0 { true } else { false } }
-            case .useful: !hidesLinks
-            case .batch: !hidesLinks && (repairs || spreading.batching != .eager)
-            case .redundant: !hidesLinks && (repairs || !isTree)
-            case .repair: repairs
-            case .cut, .apart, .wall:
-                past.contains {
-                    guard case .cut(let links) = $0, !links.isEmpty else { return false }
-                    let divides = links.sides(nodeCount: snapshot.neighbors.count)
-                        .contains { $0 > 0 }
-                    return sign
-                        == (divides && !layout.isGrouped ? .wall : hasLinks ? .cut : .apart)
-                }
-            case .impairment, .duplicate:
-                !hidesLinks && past.contains { if case .impaired = $0 { true } else { false } }
-            case .lost: !hidesLinks && traffic.lostCount > 0
-            }
-        }
-    }
+    /// The legend of the picture on the screen.
+    var signs: [HelpOverlay.Entry] { ClusterLegend(self, of: clusterLayout).entries }
 }

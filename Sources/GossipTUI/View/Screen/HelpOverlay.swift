@@ -3,14 +3,7 @@ import Engine
 
 /// The help: all keys by group, and the legend of symbols.
 struct HelpOverlay {
-    let glyphs: GlyphSet
-    var keys = KeyTable.standard
-    /// The text that entries must contain; nil for all entries.
-    var search: String?
-    /// True to explain the symbols of real nodes as well.
-    var hasRealNodes = false
-    /// The wishes without a meaning at the moment, whose keys are left out.
-    var idleWishes: [Wish] = []
+    let state: DashboardState
 
     /// The number of columns beside the help from which the panes behind it can be seen.
     private static let narrowestMargin = 8
@@ -29,29 +22,26 @@ struct HelpOverlay {
 
     /// Draws the help, scrolled by `skipped` lines or as far as possible.
     func draw(on canvas: inout Canvas, skipping skipped: Int = 0) {
-        guard let page = Page(of: self, in: canvas.bounds) else { return }
-        let columns = page.texts.count * (page.columnWidth + 2) + 2
-        let rows = page.shownRows + 2
+        guard let page = page(in: canvas.bounds) else { return }
+        let columns = page.texts.count * (page.width + 2) + 2
+        let rows = min(canvas.rows, page.height + 2)
         let box = Rect(
             column: (canvas.columns - columns) / 2, row: (canvas.rows - rows) / 2,
             columns: columns, rows: rows)
         // Next to the edge of the screen, only a strip of the panes would be left.
         if box.column < Self.narrowestMargin { canvas.fill(canvas.bounds, with: .blank) }
-        canvas.drawFrame(box, title: title(isLong: page.surplus > 0))
-        let first = min(max(0, skipped), page.surplus)
+        let surplus = page.height + 2 - rows
+        canvas.drawFrame(box, title: title(isLong: surplus > 0))
         for (index, text) in page.texts.enumerated() {
-            let column = box.column + 2 + index * (page.columnWidth + 2)
-            canvas.write(
-                Array(text.dropFirst(first)),
-                in: Rect(
-                    column: column, row: box.row + 1, columns: page.columnWidth,
-                    rows: page.shownRows))
+            let area = PaneFrame.inside(of: box).droppingColumns(index * (page.width + 2))
+            let shown = text.dropFirst(min(max(0, skipped), surplus))
+            canvas.write(Array(shown), in: area.leftmost(page.width))
         }
     }
 
     private func title(isLong: Bool) -> String {
         let scrolling = isLong ? ", ↑ ↓ scroll" : ""
-        guard let search else {
+        guard let search = state.helpSearch else {
             return "help ── \(keys.label(for: .close)) closes, / searches\(scrolling)"
         }
         return "help ── /\(search) (Esc shows all)\(scrolling)"
@@ -59,39 +49,30 @@ struct HelpOverlay {
 
     /// Returns the number of lines that do not fit on a screen of this size.
     func surplus(columns: Int, rows: Int) -> Int {
-        let screen = Rect(column: 0, row: 0, columns: columns, rows: rows)
-        return Page(of: self, in: screen)?.surplus ?? 0
+        page(in: Rect(columns: columns, rows: rows)).map { max(0, $0.height + 2 - rows) } ?? 0
     }
 
-    /// The help laid out for a screen, in one to three columns.
-    private struct Page {
-        let texts: [[StyledText]]
-        let columnWidth: Int
-        let shownRows: Int
-        /// The number of lines that do not fit.
-        let surplus: Int
-
-        /// Nil if the screen has no room at all.
-        init?(of help: HelpOverlay, in screen: Rect) {
-            let room = screen.inner
-            let columnCount = room.columns >= 116 ? 3 : room.columns >= 70 ? 2 : 1
-            let width = min(52, (room.columns - 2 - 2 * (columnCount - 1)) / columnCount)
-            guard width >= 12, room.rows >= 1 else { return nil }
-            let blocks = help.sections.map { help.lines(of: $0, width: width) }
-            let pages = HelpOverlay.balanced(blocks, over: columnCount)
-            texts = pages.map { Array($0.joined(separator: [.empty])) }
-            columnWidth = width
-            let needed = texts.map(\.count).max() ?? 0
-            shownRows = min(room.rows, needed)
-            surplus = needed - shownRows
+    /// Returns the help in one to three columns, with the width of each and the height of the
+    /// longest; nil if the screen has no room at all.
+    private func page(in screen: Rect) -> (texts: [[StyledText]], width: Int, height: Int)? {
+        let room = screen.inner
+        let columnCount = room.columns >= 116 ? 3 : room.columns >= 70 ? 2 : 1
+        let width = min(52, (room.columns - 2 * columnCount) / columnCount)
+        guard width >= 12, room.rows >= 1 else { return nil }
+        let blocks = sections.map { section in
+            [StyledText(section.heading, .title)] + Self.lines(of: section.entries, width: width)
         }
+        let texts = Self.balanced(blocks, over: columnCount)
+        return (texts, width, texts.map(\.count).max() ?? 0)
     }
 
-    /// The groups of the key table, then the legend. A search includes the commands.
+    private var keys: KeyTable { state.keys }
+
+    /// The groups of the key table without keys that have no meaning at the moment, then the
+    /// legend. A search includes the commands.
     var sections: [Section] {
-        let bindings = (keys.watching + keys.partitionMenu).filter {
-            !idleWishes.contains($0.wish)
-        }
+        let idleWishes = state.idleWishes
+        let bindings = (keys.watching + keys.partitionMenu).filter { !idleWishes.contains($0.wish) }
         let groups = KeyBinding.Group.allCases.map { group in
             Section(
                 heading: group == .partition
@@ -103,7 +84,8 @@ struct HelpOverlay {
                         otherWords: Self.otherWords(for: $0))
                 })
         }
-        let all = groups + [legend] + (search == nil ? [] : [commands])
+        let legend = Section(heading: "Symbols", entries: ClusterLegend(state).entries)
+        let all = groups + [legend] + (state.helpSearch == nil ? [] : [commands])
         let found = all.map { section in
             let entries = section.entries.filter(isFound)
             // Entries with the text in their name come before those that only mention it.
@@ -141,63 +123,34 @@ struct HelpOverlay {
     }
 
     private func isSearched(_ text: String) -> Bool {
-        guard let search, !search.isEmpty else { return true }
+        guard let search = state.helpSearch, !search.isEmpty else { return true }
         return text.lowercased().contains(search.lowercased())
-    }
-
-    /// The symbols of the cluster's picture, some of which other panes use too.
-    private var legend: Section {
-        let signs = ClusterLegend.Sign.allCases.filter { sign in
-            switch sign {
-            case .presumed, .mistake: hasRealNodes
-            case .hop: glyphs == .braille
-            default: true
-            }
-        }
-        return Section(
-            heading: "Symbols", entries: signs.map(ClusterLegend(glyphs: glyphs).entry))
-    }
-
-    private func lines(of section: Section, width: Int) -> [StyledText] {
-        [StyledText(section.heading, .title)] + Self.lines(of: section.entries, width: width)
     }
 
     /// Returns each entry in lines of at most `width` columns.
     static func lines(of entries: [Entry], width: Int) -> [StyledText] {
-        let labelColumns = entries.map(\.label.columns).max() ?? 0
-        let blank = StyledText(String(repeating: " ", count: labelColumns + 2), .plain)
-        var lines: [StyledText] = []
-        for entry in entries {
-            let gap = String(repeating: " ", count: labelColumns + 2 - entry.label.columns)
-            for (index, text) in entry.summary.wrapped(to: width - labelColumns - 2).enumerated() {
-                let lead = index == 0 ? entry.label + StyledText(gap, .plain) : blank
-                lines.append(lead + StyledText(text, .plain))
+        let indent = (entries.map(\.label.columns).max() ?? 0) + 2
+        return entries.flatMap { entry in
+            entry.summary.wrapped(to: width - indent, style: .plain).enumerated().map { row, line in
+                (row == 0 ? entry.label : .empty).padded(to: indent, style: .plain) + line
             }
         }
-        return lines
     }
 
     /// Distributes the blocks over the columns, in order, so that the longest column is as short as
     /// possible.
-    private static func balanced(
-        _ blocks: [[StyledText]], over columnCount: Int
-    ) -> [[[StyledText]]] {
-        let height = { (part: [[StyledText]]) in part.reduce(-1) { $0 + $1.count + 1 } }
-        guard columnCount > 1, blocks.count > 1 else { return [blocks] }
+    private static func balanced(_ blocks: [[StyledText]], over count: Int) -> [[StyledText]] {
+        let column = { (part: ArraySlice<[StyledText]>) in Array(part.joined(separator: [.empty])) }
+        guard count > 1, blocks.count > 1 else { return [column(blocks[...])] }
         let choices = (1..<blocks.count).map { split in
-            [Array(blocks[..<split])]
-                + balanced(Array(blocks[split...]), over: columnCount - 1)
+            [column(blocks[..<split])] + balanced(Array(blocks[split...]), over: count - 1)
         }
-        let highest = { (columns: [[[StyledText]]]) in columns.map(height).max() ?? 0 }
-        return choices.min { highest($0) < highest($1) } ?? [blocks]
+        let height = { (columns: [[StyledText]]) in columns.map(\.count).max() ?? 0 }
+        return choices.min { height($0) < height($1) } ?? []
     }
 }
 
 extension DashboardState {
     /// The help for the cluster on the screen.
-    var help: HelpOverlay {
-        HelpOverlay(
-            glyphs: glyphs, keys: keys, search: helpSearch, hasRealNodes: realNodes != nil,
-            idleWishes: idleWishes)
-    }
+    var help: HelpOverlay { HelpOverlay(state: self) }
 }
