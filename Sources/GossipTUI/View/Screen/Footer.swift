@@ -16,63 +16,41 @@ struct Footer {
     private static let indispensable: [Wish] = [.quit, .toggleHelp]
     /// The next ones, most important first; the rest follows in the order of the table.
     private static let important: [Wish] = [
-        .takeBack, .findShortest, .togglePause, .nextTopology, .toggleCut,
-        .broadcast(at: nil),
-        .openMenu, .lesson(nil),
-        .cycleBatchInterval, .nextDetail, .toggle(.projector),
+        .takeBack, .findShortest, .togglePause, .nextTopology, .toggleCut, .broadcast(at: nil),
+        .openMenu, .lesson(nil), .cycleBatchInterval, .nextDetail, .toggle(.projector),
     ]
 
     func draw(on canvas: inout Canvas, row: Int) {
         let width = max(0, canvas.columns - 1)
-        canvas.fill(
-            Rect(column: 0, row: row, columns: canvas.columns, rows: 1), with: .blank)
+        canvas.fill(canvas.bounds.line(row), with: .blank)
         if let commandLine {
             draw(commandLine, on: &canvas, row: row, width: width)
-            return
-        }
-        if let notice {
-            write(notice.wrapped(to: width), style: .warning, on: &canvas, endingAt: row)
-            return
-        }
-        for (column, binding) in entries(within: width) {
-            canvas.write(binding.label, column: column, row: row, style: .key)
-            canvas.write(
-                binding.footer ?? "", column: column + binding.label.columns + 1, row: row,
-                style: .label)
-        }
-    }
-
-    /// The keys that fit, each with its first column.
-    private func entries(within width: Int) -> [(column: Int, binding: KeyBinding)] {
-        var next = 1
-        return fitting(within: width).map { binding in
-            defer { next += Self.columns(for: binding) }
-            return (next, binding)
+        } else if let notice {
+            write(notice.wrapped(to: width, style: .warning), on: &canvas, endingAt: row)
+        } else {
+            let line = StyledText.joining(fitting(within: width).map(Self.entry), style: .plain)
+            canvas.write(line, column: 1, row: row, width: width)
         }
     }
 
     /// Returns the wish of the key at a column of the line; nil if there is none.
     func wish(atColumn column: Int, of columns: Int) -> Wish? {
-        entries(within: max(0, columns - 1)).first { first, binding in
-            (first..<first + Self.columns(for: binding) - 2).contains(column)
-        }?.binding.wish
+        let shown = fitting(within: max(0, columns - 1))
+        return shown.map(Self.entry).index(atColumn: column - 1, gap: 2).map { shown[$0].wish }
     }
 
-    /// The columns for a key, its word and the gap after it.
-    private static func columns(for binding: KeyBinding) -> Int {
-        binding.label.columns + 1 + (binding.footer ?? "").columns + 2
+    /// Returns a key with its word.
+    private static func entry(for binding: KeyBinding) -> StyledText {
+        StyledText(binding.label, .key) + StyledText(" ", .plain) + .label(binding.footer ?? "")
     }
 
     /// Draws the end of the line with its cursor, and the possible completions; these go above the
     /// line if they are too long.
-    private func draw(
-        _ line: CommandLine, on canvas: inout Canvas, row: Int, width: Int
-    ) {
+    private func draw(_ line: CommandLine, on canvas: inout Canvas, row: Int, width: Int) {
         canvas.write(":", column: 1, row: row, style: .key, width: width)
         let room = max(0, width - 2)
         let skipped = max(0, line.cursor - room)
-        canvas.write(
-            String(line.text.dropFirst(skipped)), column: 2, row: row, width: room + 1)
+        canvas.write(String(line.text.dropFirst(skipped)), column: 2, row: row, width: room + 1)
         let cursor = 2 + line.cursor - skipped
         canvas[cursor, row].style = .selected
         let candidates = line.candidates
@@ -82,27 +60,19 @@ struct Footer {
         let parts = next.map(StyledText.faint)
         let all = StyledText.joining(parts)
         if all.columns <= space || row == 0 {
-            let shown =
-                all.columns <= space
-                ? all : .joining(parts, within: space - 3) + .faint("  …")
-            canvas.write(shown, column: start, row: row, width: space)
+            let some = StyledText.joining(parts, within: space - 3) + .faint("  …")
+            canvas.write(all.columns <= space ? all : some, column: start, row: row, width: space)
         } else {
-            let lines = next.joined(separator: "  ").wrapped(to: width)
-            write(lines, style: .label, on: &canvas, endingAt: row - 1)
+            let lines = next.joined(separator: "  ").wrapped(to: width, style: .label)
+            write(lines, on: &canvas, endingAt: row - 1)
         }
     }
 
     /// Writes lines upwards from `row`, at most half the screen.
-    private func write(
-        _ lines: [String], style: Style, on canvas: inout Canvas, endingAt row: Int
-    ) {
-        let shown = lines.prefix(max(1, min(row + 1, canvas.rows / 2)))
-        let first = row - shown.count + 1
-        canvas.fill(
-            Rect(column: 0, row: first, columns: canvas.columns, rows: shown.count), with: .blank)
-        canvas.write(
-            shown.map { StyledText($0, style) },
-            in: Rect(column: 1, row: first, columns: canvas.columns - 1, rows: shown.count))
+    private func write(_ lines: [StyledText], on canvas: inout Canvas, endingAt row: Int) {
+        let area = canvas.bounds.highest(row + 1).lowest(min(lines.count, max(1, canvas.rows / 2)))
+        canvas.fill(area, with: .blank)
+        canvas.write(lines, in: area.droppingColumns(1))
     }
 
     /// Returns the keys that fit, in the order of the table.
@@ -114,7 +84,7 @@ struct Footer {
         var room = width + 2
         var kept: [Int] = []
         for place in important + shown.indices.filter({ !important.contains($0) }) {
-            let needed = Self.columns(for: shown[place])
+            let needed = Self.entry(for: shown[place]).columns + 2
             guard needed <= room else { continue }
             room -= needed
             kept.append(place)

@@ -29,20 +29,14 @@ struct Header {
                 right = ending + gap + right
             }
         }
-        var left = StyledText.empty
         let brief = state.realNodes?.briefWords ?? self.parts(in: \.briefWords)
-        let lines = [parts[...]] + brief.indices.reversed().map { brief[...$0] }
-        for line in lines + [[]] {
-            let words = StyledText.label(line.joined(separator: " · "))
-            let candidate = line.isEmpty ? topology : title + gap + words
-            guard fits(candidate + gap + right) else { continue }
-            left = candidate
-            break
-        }
+        let scenarios = [parts[...]] + brief.indices.reversed().map { brief[...$0] }
+        let choices = scenarios.filter { !$0.isEmpty }
+            .map { title + gap + .label($0.joined(separator: " · ")) }
+        let left = (choices + [topology]).first { fits($0 + gap + right) } ?? .empty
         let margin = width > right.columns ? 1 : 0
         canvas.write(left, column: margin, row: 0, width: left.columns)
-        canvas.write(
-            right, column: max(0, width - right.columns - margin), row: 0, width: width)
+        canvas.write(right, column: max(0, width - right.columns - margin), row: 0, width: width)
     }
 
     /// The scenario, without a topology whose links are not used; in a race, the part that both
@@ -97,9 +91,8 @@ struct Header {
 
     /// The keys that start another run.
     private var again: StyledText {
-        let again = StyledText(state.keys.label(for: .again), .key) + .label(" again")
+        let again = StyledText.key(state.keys.label(for: .again), "again")
         guard state.objection(to: .newSeed) == nil else { return again }
-        return again + .label(" · ") + StyledText(state.keys.label(for: .newSeed), .key)
-            + .label(" new seed")
+        return again + .label(" · ") + .key(state.keys.label(for: .newSeed), "new seed")
     }
 }

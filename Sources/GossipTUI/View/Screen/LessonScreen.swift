@@ -37,27 +37,21 @@ struct LessonScreen {
     }
 
     func draw(on canvas: inout Canvas) {
+        let number = StyledText.label("\(progress.index + 1) of \(Lesson.chapters.count)  ")
         canvas.write(
-            .label("\(progress.index + 1) of \(Lesson.chapters.count)  ")
-                + StyledText(chapter.title, .title), column: margin, row: 0, width: width)
-        drawPictures(
-            on: &canvas, in: Rect(column: 0, row: 2, columns: canvas.columns, rows: text.row - 3))
-        canvas.write(lines(width: width), in: text)
-        canvas.write(
-            .joining(keys.map(\.text), by: Self.gap, within: width), column: margin,
-            row: canvas.rows - 1, width: width)
+            number + StyledText(chapter.title, .title), column: margin, row: 0, width: width)
+        drawPictures(on: &canvas, in: Rect(row: 2, columns: canvas.columns, rows: text.row - 3))
+        canvas.write(lines, in: text)
+        let footer = StyledText.joining(keys.map(\.text), by: Self.gap, within: width)
+        canvas.write(footer, column: margin, row: canvas.rows - 1, width: width)
     }
 
     /// Returns the key that a click at this place stands for: one in the last line, or the number
     /// of an answer. Nil if there is none.
     func key(at point: Point) -> Key? {
         if point.row == state.rows - 1 {
-            var end = margin
-            for (key, text) in keys {
-                if (end..<end + text.columns).contains(point.column) { return key }
-                end += text.columns + Self.gap.columns
-            }
-            return nil
+            let index = keys.map(\.text).index(atColumn: point.column - margin, gap: Self.gap.count)
+            return index.flatMap { keys[$0].key }
         }
         let first = text.row + chapter.question.wrapped(to: width).count
         guard progress.stage(at: state.now) == .asking, text.contains(point),
@@ -98,23 +92,20 @@ struct LessonScreen {
 
     // MARK: Text
 
-    private func lines(width: Int) -> [StyledText] {
-        if progress.showsMore {
-            return chapter.more.wrapped(to: width).map { StyledText($0, .plain) }
-        }
-        let question = chapter.question.wrapped(to: width).map(StyledText.figure)
-        switch progress.stage(at: state.now) {
-        case .watching: return chapter.watch.wrapped(to: width).map(StyledText.figure)
-        case .asking: return question + chapter.choices.indices.map { choice($0, .plain) }
+    private var lines: [StyledText] {
+        if progress.showsMore { return chapter.more.wrapped(to: width, style: .plain) }
+        let question = chapter.question.wrapped(to: width, style: .figure)
+        return switch progress.stage(at: state.now) {
+        case .watching: chapter.watch.wrapped(to: width, style: .figure)
+        case .asking: question + chapter.choices.indices.map(choice)
         case .answering:
-            let chosen = progress.choice.map { [choice($0, .plain)] } ?? []
-            return question + chosen + [.label("Watch …")]
-        case .answered: return verdict + explanation(width: width)
+            question + (progress.choice.map { [choice($0)] } ?? []) + [.label("Watch …")]
+        case .answered: verdict + (progress.finding?.text ?? "").wrapped(to: width, style: .plain)
         }
     }
 
-    private func choice(_ index: Int, _ style: Style) -> StyledText {
-        StyledText("\(index + 1)", .key) + StyledText("  \(chapter.choices[index])", style)
+    private func choice(_ index: Int) -> StyledText {
+        StyledText("\(index + 1)", .key) + StyledText("  \(chapter.choices[index])", .plain)
     }
 
     /// The user's choice if it was wrong, and the right one.
@@ -123,10 +114,6 @@ struct LessonScreen {
         let answer = StyledText("✓ \(chapter.choices[right])", .pass)
         guard let choice = progress.choice, choice != right else { return [answer] }
         return [StyledText("✗ \(chapter.choices[choice])", .fail), answer]
-    }
-
-    private func explanation(width: Int) -> [StyledText] {
-        (progress.finding?.text ?? "").wrapped(to: width).map { StyledText($0, .plain) }
     }
 
     private static let gap = "   "
@@ -143,8 +130,6 @@ struct LessonScreen {
             stage == .answered ? ("m", "m", progress.showsMore ? "less" : "more") : nil,
             (.escape, "Esc", "leave"), ("R", "R", "again"), ("L", "L", "keep this cluster"),
         ]
-        return entries.compactMap(\.self).map { key, label, word in
-            (key, StyledText(label, .key) + .label(" \(word)"))
-        }
+        return entries.compactMap(\.self).map { key, label, word in (key, .key(label, word)) }
     }
 }

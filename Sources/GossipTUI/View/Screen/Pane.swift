@@ -53,17 +53,15 @@ struct TabStrip {
     /// The tabs, left to right; empty if they do not all fit.
     var tabs: [Tab] {
         var column = frame.column + 3
-        var tabs: [Tab] = []
-        for detail in state.tabs {
-            let tab = Tab(
-                detail: detail, key: state.keys.label(for: .show(detail)), column: column)
-            tabs.append(tab)
+        let tabs = state.tabs.map { detail in
+            let tab = Tab(detail: detail, key: state.keys.label(for: .show(detail)), column: column)
             column += tab.columns + 1
+            return tab
         }
-        return column <= frame.column + frame.columns - 1 ? tabs : []
+        return column < frame.endColumn ? tabs : []
     }
 
-    private var row: Int { frame.row + frame.rows - 1 }
+    private var row: Int { frame.endRow - 1 }
 
     /// Returns the tab at a place; nil if there is none.
     func detail(at point: Point) -> Detail? {
@@ -72,17 +70,12 @@ struct TabStrip {
     }
 
     func draw(on canvas: inout Canvas) {
-        let tabs = tabs
-        guard let first = tabs.first, let last = tabs.last else { return }
-        let shown = state.detail
-        canvas[first.column - 1, row] = .blank
+        let blank = StyledText(" ", .plain)
         for tab in tabs {
-            canvas.write(tab.key, column: tab.column, row: row, style: .key)
-            canvas.write(
-                tab.detail.tabName, column: tab.column + tab.key.columns, row: row,
-                style: tab.detail == shown ? .selected : .label)
-            canvas[tab.column + tab.columns, row] = .blank
+            let name = StyledText(
+                tab.detail.tabName, tab.detail == state.detail ? .selected : .label)
+            let text = blank + StyledText(tab.key, .key) + name + blank
+            canvas.write(text, column: tab.column - 1, row: row, width: text.columns)
         }
-        canvas[last.column + last.columns, row] = .blank
     }
 }

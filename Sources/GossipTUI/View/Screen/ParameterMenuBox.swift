@@ -27,15 +27,18 @@ struct ParameterMenuBox {
     func draw(on canvas: inout Canvas) {
         guard area.columns >= 8, area.rows >= 3 else { return }
         canvas.drawFrame(area, title: "menu ── ↑ ↓ choose  ← → change  Enter: type")
-        drawMore(on: &canvas)
-        var last = ""
-        for (offset, parameter) in shown.enumerated() {
-            let group = parameter.group == last ? "" : parameter.group
-            last = parameter.group
-            canvas.write(
-                line(for: parameter, of: group), column: area.column + 2,
-                row: area.row + 1 + offset, width: area.columns - 4)
+        let shown = shown
+        // Arrows at the right end of the border tell of more lines above or below.
+        if shown.first != state.usefulParameters.first {
+            canvas[area.endColumn - 3, area.row] = Cell(glyph: "↑", style: .key)
         }
+        if shown.last != state.usefulParameters.last {
+            canvas[area.endColumn - 3, area.endRow - 1] = Cell(glyph: "↓", style: .key)
+        }
+        let lines = zip(shown, [""] + shown.map(\.group)).map { parameter, groupAbove in
+            line(for: parameter, of: parameter.group == groupAbove ? "" : parameter.group)
+        }
+        canvas.write(lines, in: PaneFrame.inside(of: area))
     }
 
     /// Returns the parameter whose line is at this place; nil if there is none.
@@ -56,17 +59,6 @@ struct ParameterMenuBox {
     /// The columns for names and a space; fewer if values would have no room.
     private var nameColumns: Int { area.columns >= 30 ? 21 : max(6, area.columns - 14) }
 
-    /// Draws arrows at the right end of the border if there are more lines above or below.
-    private func drawMore(on canvas: inout Canvas) {
-        let column = area.column + area.columns - 3
-        if shown.first != state.usefulParameters.first {
-            canvas[column, area.row] = Cell(glyph: "↑", style: .key)
-        }
-        if shown.last != state.usefulParameters.last {
-            canvas[column, area.row + area.rows - 1] = Cell(glyph: "↓", style: .key)
-        }
-    }
-
     private func line(for parameter: Parameter, of group: String) -> StyledText {
         let isChosen = parameter == state.parameter
         let hasGroups = area.columns - 4 >= Self.fullColumns
@@ -75,23 +67,17 @@ struct ParameterMenuBox {
         let name = StyledText(
             parameter.label.shortened(to: nameColumns - 1),
             isChosen ? .selected : idleness == nil ? .label : .faint)
-        let gap = String(repeating: " ", count: max(1, nameColumns - name.columns))
-        let start = lead + name + .label(gap)
+        let start = lead + name.padded(to: nameColumns)
         if let idleness { return start + .faint(idleness) }
-        let value = state.value(of: parameter)
-        guard isChosen else { return start + .figure(state.phrase(of: parameter)) }
-        let isTopology = parameter == .topology
-        let (former, next) = (
-            parameter.value(-1, after: value).map {
-                "\(isTopology ? parameter.phrase(for: $0) : $0) "
-            } ?? "",
-            parameter.value(1, after: value).map {
-                " \(isTopology ? parameter.phrase(for: $0) : $0)"
-            } ?? ""
-        )
-        return start + .faint(former) + .label("‹ ") + .figure(state.phrase(of: parameter))
-            + .label(" ›")
-            + .faint(next)
+        let phrase = StyledText.figure(state.phrase(of: parameter))
+        guard isChosen else { return start + phrase }
+        func value(_ step: Int) -> String? {
+            parameter.value(step, after: state.value(of: parameter))
+                .map { parameter == .topology ? parameter.phrase(for: $0) : $0 }
+        }
+        let (former, next) = (value(-1).map { "\($0) " } ?? "", value(1).map { " \($0)" } ?? "")
+        let choice = StyledText.faint(former) + .label("‹ ") + phrase + .label(" ›") + .faint(next)
+        return start + choice
             + (parameter.startsOver ? .label(" ") + StyledText("restarts", .warning) : .empty)
     }
 }

@@ -24,9 +24,8 @@ struct PartitionMenu {
         let widest = (full.map(\.columns).max() ?? 0) + Self.gap
         let perLine = max(1, (columns + Self.gap) / widest)
         let fullLines = stride(from: 0, to: full.count, by: perLine).map { first in
-            full[first...].prefix(perLine).reduce(StyledText.empty) { line, entry in
-                let start = (line.columns + widest - 1) / widest * widest
-                return line + .label(String(repeating: " ", count: start - line.columns)) + entry
+            full[first...].prefix(perLine).enumerated().reduce(StyledText.empty) { line, entry in
+                line.padded(to: entry.offset * widest) + entry.element
             }
         }
         let isFull = fullLines.count + 2 <= area.rows
@@ -39,8 +38,8 @@ struct PartitionMenu {
     private static func packed(_ bindings: [KeyBinding], within columns: Int) -> [StyledText] {
         var lines: [StyledText] = []
         for binding in bindings {
-            let word = binding.summary.prefix { $0 != ":" && $0 != " " }
-            let entry = StyledText(binding.label, .key) + .label(" \(word)")
+            let entry = StyledText.key(
+                binding.label, String(binding.summary.prefix { $0 != ":" && $0 != " " }))
             if let last = lines.last, last.columns + 1 + entry.columns <= columns {
                 lines[lines.count - 1] += .label(" ") + entry
             } else {

@@ -54,8 +54,8 @@ struct Screen {
         }
         let layout = ScreenLayout(state)
         Header(state: state).draw(on: &canvas)
-        OutcomeBar(outcomes: state.outcomes, hint: state.shortestHint).draw(
-            on: &canvas, in: layout.outcome)
+        OutcomeBar(outcomes: state.outcomes, hint: state.shortestHint)
+            .draw(on: &canvas, in: layout.outcome)
         if let race = state.race {
             RaceScreen(state: state, race: race).draw(on: &canvas, in: layout.body)
         } else {
@@ -98,36 +98,29 @@ struct Screen {
         let nameColumns = layout.lines.map { name(of: $0.pane).columns }.max() ?? 0
         for line in layout.lines {
             let name = StyledText(name(of: line.pane).padded(to: nameColumns + 2), .title)
-            let width = max(0, canvas.columns - 2)
+            let area = canvas.bounds.line(line.row).inset(columns: 1)
             let pane = pane(line.pane, in: layout)
-            let brief = pane.summary(within: max(12, width - name.columns))
+            let brief = pane.summary(within: max(12, area.columns - name.columns))
             // The start of a long summary is better than nothing.
             let summary = brief.columns > 0 ? brief : pane.summary(within: .max)
-            canvas.write(name + summary, column: 1, row: line.row, width: width)
+            canvas.writeLine(name + summary, in: area)
         }
     }
 
-    private func draw(
-        _ slot: ScreenLayout.Slot, of layout: ScreenLayout, on canvas: inout Canvas
-    ) {
+    private func draw(_ slot: ScreenLayout.Slot, of layout: ScreenLayout, on canvas: inout Canvas) {
         let pane = pane(slot.pane, in: layout)
         let title = pane.title(within: PaneFrame.titleColumns(in: slot.frame))
         canvas.drawFrame(slot.frame, title: title, isFirst: slot.isFirst)
-        let isCluster = slot.pane == .cluster
-        pane.draw(
-            on: &canvas, in: isCluster ? slot.frame.inner : PaneFrame.inside(of: slot.frame))
-        if slot.pane == .details {
-            TabStrip(frame: slot.frame, state: state).draw(on: &canvas)
-        }
+        let inside = slot.pane == .cluster ? slot.frame.inner : PaneFrame.inside(of: slot.frame)
+        pane.draw(on: &canvas, in: inside)
+        if slot.pane == .details { TabStrip(frame: slot.frame, state: state).draw(on: &canvas) }
     }
 
     private func drawOverlay(on canvas: inout Canvas) {
         switch state.mode {
         case .watching, .commandLine: break
-        case .menu:
-            ParameterMenuBox(state: state, in: state.menuArea).draw(on: &canvas)
-        case .help:
-            state.help.draw(on: &canvas, skipping: state.helpOffset)
+        case .menu: ParameterMenuBox(state: state, in: state.menuArea).draw(on: &canvas)
+        case .help: state.help.draw(on: &canvas, skipping: state.helpOffset)
         case .partitionMenu:
             PartitionMenu(bindings: state.keys.partitionMenu, in: state.menuArea)
                 .draw(on: &canvas)

@@ -19,6 +19,7 @@ struct ScreenLayout: Hashable {
 
     let columns: Int
     let rows: Int
+    private let nodeCount: Int
     /// The rows for the outcome below the header; 0 if the run has none.
     private let outcomeRows: Int
     /// The rows for the reasons of the outcome if there are two columns.
@@ -43,32 +44,27 @@ struct ScreenLayout: Hashable {
         outcomeRows: Int = 0, verdictRows: Int = 4, hasAdvice: Bool = false,
         answerRows: Int? = nil, hasKeys: Bool = false, hasStory: Bool = false
     ) {
-        self.answerRows = answerRows
-        self.hasKeys = hasKeys
-        self.verdictRows = verdictRows
-        self.outcomeRows = outcomeRows
+        (self.columns, self.rows, self.nodeCount) = (columns, rows, nodeCount)
+        (self.outcomeRows, self.verdictRows) = (outcomeRows, verdictRows)
+        (self.answerRows, self.hasKeys) = (answerRows, hasKeys)
         lastLine = hasAdvice ? .challenge : .details
-        self.columns = columns
-        self.rows = rows
-        if arrangement != .everything && columns >= 20 && bodyRows >= 4 {
-            let insideRows = bodyRows - 2
-            if arrangement == .details {
-                stack([(.details, insideRows)], column: 0, columns: columns)
-                return
-            }
-            layOutFirstScreen(nodeCount: nodeCount)
-        } else if hasStory && columns >= 20 && bodyRows >= 4 {
+        let hasFrames = columns >= 20 && bodyRows >= 4
+        if arrangement == .details && hasFrames {
+            stack([(.details, bodyRows - 2)], in: body)
+        } else if arrangement == .projector && hasFrames {
+            layOutFirstScreen()
+        } else if hasStory && hasFrames {
             layOutStory()
         } else if columns >= 150 && (16..<30).contains(bodyRows) {
-            layOutThreeColumns(nodeCount: nodeCount)
+            layOutThreeColumns()
         } else if columns >= 96 && bodyRows >= 28 {
-            layOutTwoColumns(nodeCount: nodeCount)
-        } else if columns >= 96 && (16..<28).contains(bodyRows) {
+            layOutTwoColumns()
+        } else if columns >= 96 && bodyRows >= 16 {
             layOutShortColumns()
         } else if columns >= Self.smallestCluster.columns + 2
             && bodyRows >= Self.smallestCluster.rows + 3
         {
-            layOutOneColumn(nodeCount: nodeCount)
+            layOutOneColumn()
         } else {
             addLines([.latency, .traffic, .values, .details, .cluster], row: top)
         }
@@ -90,16 +86,13 @@ struct ScreenLayout: Hashable {
     /// or else the lower part of the screen.
     fileprivate var overlayArea: Rect {
         guard let cluster = frame(of: .cluster) else {
-            return bodyRows >= Self.fewestMenuRows
-                ? body : Rect(column: 0, row: 0, columns: columns, rows: rows)
+            return bodyRows >= Self.fewestMenuRows ? body : Rect(columns: columns, rows: rows)
         }
-        let beside = slots.map(\.frame).filter { $0.column == cluster.column + cluster.columns }
+        let beside = slots.map(\.frame).filter { $0.column == cluster.endColumn }
         guard let first = beside.first, let last = beside.last, first.columns >= 46 else {
             return lowerPart
         }
-        var area = first
-        area.rows = last.row + last.rows - first.row
-        return area
+        return body.droppingColumns(first.column).leftmost(first.columns).highest(last.endRow - top)
     }
 
     /// The lower part of the screen, without the time line and the footer.
@@ -128,25 +121,28 @@ struct ScreenLayout: Hashable {
     var timeLineRow: Int? { rows >= 24 && columns >= 40 ? rows - 2 : nil }
 
     /// The area of the outcome.
-    var outcome: Rect { Rect(column: 0, row: 1, columns: columns, rows: outcomeRows) }
+    var outcome: Rect { Rect(row: 1, columns: columns, rows: outcomeRows) }
 
     /// The area between the outcome and the time line or footer.
-    var body: Rect { Rect(column: 0, row: top, columns: columns, rows: bodyRows) }
+    var body: Rect { Rect(row: top, columns: columns, rows: bodyRows) }
 
     /// The first row of the panes.
     private var top: Int { 1 + outcomeRows }
 
     private var bodyRows: Int { max(0, (timeLineRow ?? footerRow ?? rows) - top) }
 
+    /// The width of the left one of two columns.
+    private var leftColumns: Int { columns - min(max(48, columns * 42 / 100), 84) }
+
     /// The cluster beside the figures, the times and the values; without enough room, only the
     /// cluster. The times may find room beside the values.
-    private mutating func layOutFirstScreen(nodeCount: Int) {
+    private mutating func layOutFirstScreen() {
         let height = bodyRows - 2
         guard columns >= 76 && bodyRows >= 16 else {
-            return stack([(.cluster, height)], column: 0, columns: columns)
+            return stack([(.cluster, height)], in: body)
         }
         let right = min(max(38, columns * 3 / 10), 60)
-        stack([(.cluster, height)], column: 0, columns: columns - right)
+        stack([(.cluster, height)], in: body.leftmost(columns - right))
         var panes: [(PaneKind, Int)] = [(.figures, height)]
         if answerRows == nil {
             let fewest = (figures: 5, latency: 7)
@@ -163,7 +159,7 @@ struct ScreenLayout: Hashable {
                     (.values, valueRows),
                 ] : [(.figures, rest), (.values, valueRows)]
         }
-        stack(panes, column: columns - right, columns: right)
+        stack(panes, in: body.droppingColumns(columns - right))
     }
 
     /// Cluster over details beside the story; without enough room, less of the cluster.
@@ -174,26 +170,23 @@ struct ScreenLayout: Hashable {
             let isHigh = height >= 2 * smallest.rows + 1
             let above = isHigh ? [(PaneKind.cluster, smallest.rows)] : []
             let rest = isHigh ? height - smallest.rows - 1 : height
-            stack(above + [(.story, rest)], column: 0, columns: columns)
+            stack(above + [(.story, rest)], in: body)
             return
         }
         let left = max(smallest.columns + 2, columns * 2 / 5)
         let below = height >= 24 ? [(PaneKind.details, height / 2)] : []
         let rest = below.isEmpty ? height : height - height / 2 - 1
-        stack([(.cluster, rest)] + below, column: 0, columns: left)
-        stack([(.story, height)], column: left, columns: columns - left)
+        stack([(.cluster, rest)] + below, in: body.leftmost(left))
+        stack([(.story, height)], in: body.droppingColumns(left))
     }
 
     /// Cluster over values; latency over traffic over details.
-    private mutating func layOutTwoColumns(nodeCount: Int) {
-        let right = min(max(48, columns * 42 / 100), 84)
-        let valueRows =
-            hasKeys
-            ? min(13, (bodyRows - 3) * 2 / 5)
-            : Self.valueRows(nodeCount: nodeCount, of: bodyRows - 3)
-        stack(
-            [(.cluster, bodyRows - 3 - valueRows), (.values, valueRows)],
-            column: 0, columns: columns - right)
+    private mutating func layOutTwoColumns() {
+        let (rows, large) = (bodyRows - 3, 30)
+        // A row for each node or two, if that leaves the cluster large; a few for bars otherwise.
+        let nodeRows = [nodeCount, (nodeCount + 1) / 2].first { rows - $0 >= large }
+        let valueRows = hasKeys ? min(13, rows * 2 / 5) : nodeRows ?? min(5, rows / 4)
+        stack([(.cluster, rows - valueRows), (.values, valueRows)], in: body.leftmost(leftColumns))
         let challengeRows = outcomeRows > 0 ? verdictRows : -1
         let rest = bodyRows - 5 - challengeRows
         let trafficRows = Self.fullTraffic + (rest >= 32 ? 2 : 0) + (rest >= 48 ? 2 : 0)
@@ -203,14 +196,13 @@ struct ScreenLayout: Hashable {
             [
                 (.latency, latencyRows), (.traffic, trafficRows),
                 (.challenge, challengeRows), (.details, rest - latencyRows - trafficRows),
-            ].filter { $0.1 > 0 },
-            column: columns - right, columns: right)
+            ], in: body.droppingColumns(leftColumns))
     }
 
     /// Cluster; values over details; latency over traffic.
-    private mutating func layOutThreeColumns(nodeCount: Int) {
+    private mutating func layOutThreeColumns() {
         let side = columns * 31 / 100
-        stack([(.cluster, bodyRows - 2)], column: 0, columns: columns - 2 * side)
+        stack([(.cluster, bodyRows - 2)], in: body.leftmost(columns - 2 * side))
         let rest = bodyRows - 3
         let valueRows = min(5, rest / 3)
         let challengeRows = outcomeRows > 0 ? 3 : -1
@@ -218,28 +210,23 @@ struct ScreenLayout: Hashable {
             [
                 (.values, valueRows), (.challenge, challengeRows),
                 (.details, rest - valueRows - challengeRows - 1),
-            ].filter { $0.1 > 0 },
-            column: columns - 2 * side, columns: side)
+            ], in: body.droppingColumns(columns - 2 * side).leftmost(side))
         stack(
             [(.latency, rest - Self.fullTraffic), (.traffic, Self.fullTraffic)],
-            column: columns - side, columns: side)
+            in: body.droppingColumns(columns - side))
     }
 
     /// Cluster beside latency over traffic; a line each for the others.
     private mutating func layOutShortColumns() {
-        let side = min(max(48, columns * 42 / 100), 84)
         let height = bodyRows - 2
-        stack([(.cluster, height - 2)], column: 0, columns: columns - side)
-        stack(
-            [
-                (hasKeys ? .values : .latency, height - 3 - Self.fullTraffic),
-                (.traffic, Self.fullTraffic),
-            ], column: columns - side, columns: side)
+        stack([(.cluster, height - 2)], in: body.leftmost(leftColumns))
+        let upper = (hasKeys ? PaneKind.values : .latency, height - 3 - Self.fullTraffic)
+        stack([upper, (.traffic, Self.fullTraffic)], in: body.droppingColumns(leftColumns))
         addLines([hasKeys ? .latency : .values, lastLine], row: top + height)
     }
 
     /// The cluster over as many panes as possible; a line each for the others.
-    private mutating func layOutOneColumn(nodeCount: Int) {
+    private mutating func layOutOneColumn() {
         let isTight = bodyRows < Self.smallestCluster.rows + 6
         var asLines: [PaneKind] =
             isTight
@@ -256,17 +243,18 @@ struct ScreenLayout: Hashable {
             below.append((pane, paneRows))
             asLines.removeAll { $0 == pane }
         }
-        stack([(.cluster, clusterRows)] + below, column: 0, columns: columns)
+        stack([(.cluster, clusterRows)] + below, in: body)
         addLines(asLines, row: top + bodyRows - asLines.count)
     }
 
-    /// Stacks panes with these heights (without frames) from the first row of the body down.
-    private mutating func stack(_ panes: [(PaneKind, Int)], column: Int, columns: Int) {
+    /// Stacks panes with these heights (without frames) from the first row of the body down;
+    /// those without a height are left out.
+    private mutating func stack(_ panes: [(PaneKind, Int)], in area: Rect) {
         var row = top
-        for (pane, insideRows) in panes {
-            let frame = Rect(column: column, row: row, columns: columns, rows: insideRows + 2)
+        for (pane, rows) in panes where rows > 0 {
+            let frame = Rect(column: area.column, row: row, columns: area.columns, rows: rows + 2)
             slots.append(Slot(pane: pane, frame: frame, isFirst: row == top))
-            row += insideRows + 1
+            row += rows + 1
         }
     }
 
@@ -277,12 +265,6 @@ struct ScreenLayout: Hashable {
         }
     }
 
-    /// The rows for the values: one for each node or two, if that leaves the cluster enough; a few
-    /// for bars otherwise.
-    private static func valueRows(nodeCount: Int, of rows: Int) -> Int {
-        let large = 30
-        return [nodeCount, (nodeCount + 1) / 2].first { rows - $0 >= large } ?? min(5, rows / 4)
-    }
 }
 
 extension DashboardState {

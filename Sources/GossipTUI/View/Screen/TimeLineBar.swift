@@ -23,7 +23,7 @@ struct TimeLineBar {
             // terminal.
             ? .faint("live")
             : .figure(state.now.fineClock) + .label(" of \(end)  ")
-                + StyledText(state.keys.label(for: .goLive), .key) + .label(" back to now")
+                + .key(state.keys.label(for: .goLive), "back to now")
         length = max(0, columns - start - words.columns - 4)
     }
 
@@ -32,10 +32,9 @@ struct TimeLineBar {
         canvas[start - 1, row] = Cell(glyph: "◀", style: .frame)
         canvas[start + length, row] = Cell(glyph: "▶", style: .frame)
         let here = column(of: state.now)
-        for column in 0..<length {
-            canvas[start + column, row] = Cell(
-                glyph: column <= here ? "━" : "─", style: column <= here ? .label : .frame)
-        }
+        let line = Rect(column: start, row: row, columns: length, rows: 1)
+        canvas.fill(line, with: Cell(glyph: "─", style: .frame))
+        canvas.fill(line.leftmost(here + 1), with: Cell(glyph: "━", style: .label))
         for broadcast in state.timeLine.broadcasts {
             canvas[start + column(of: broadcast), row] = Cell(glyph: "b", style: .key)
         }
