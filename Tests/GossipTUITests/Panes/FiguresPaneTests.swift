@@ -9,7 +9,7 @@ import Testing
     @Test func `A large number is drawn in blocks`() {
         var canvas = Canvas(columns: 20, rows: 5)
         let number = LargeText("7.1")
-        number.draw(on: &canvas, column: 0, row: 0, style: .figure)
+        number.draw(on: &canvas, in: canvas.bounds, style: .figure)
         #expect(number.columns == 18)
         #expect(
             canvas.text == """

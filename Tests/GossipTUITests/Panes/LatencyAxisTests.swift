@@ -106,7 +106,7 @@ import Testing
     // MARK: In the pane
 
     private func pane(_ scale: LatencyScale) -> LatencyPane {
-        LatencyPane(snapshot: Scene.busy(), glyphs: .braille, scale: scale)
+        LatencyPane(snapshot: Scene.busy(), scale: scale)
     }
 
     @Test func `The axis says that it is logarithmic`() {

@@ -13,13 +13,13 @@ import Testing
     @Test func `The challenge's limits are marked only in runs that they are meant for`() {
         var snapshot = Scene.busy()
         func text() -> String {
-            drawn(LatencyPane(snapshot: snapshot, glyphs: .braille), columns: 60, rows: 14).text
+            drawn(LatencyPane(snapshot: snapshot), columns: 60, rows: 14).text
         }
         #expect(text().contains("3d"))
         // The limits are for the estimate, and so is the chart: no value took 750 ms.
         snapshot.figures.stable.record(.milliseconds(1_500))
         #expect(text().contains(" 1,000 "))
-        #expect(LatencyPane(snapshot: snapshot, glyphs: .braille).title.contains("as Maelstrom"))
+        #expect(LatencyPane(snapshot: snapshot).title.contains("as Maelstrom"))
         snapshot.scenario.workload.rate = 10
         #expect(!text().contains(" 1,000 "))
         #expect(!text().contains("3d") && !text().contains("┊"))
@@ -34,7 +34,7 @@ import Testing
         snapshot.figures.oldestIncompleteAge = .seconds(29)
         snapshot.figures.incompleteCount = 57
         snapshot.phase = .finished
-        let text = drawn(LatencyPane(snapshot: snapshot, glyphs: .braille), columns: 48, rows: 14)
+        let text = drawn(LatencyPane(snapshot: snapshot), columns: 48, rows: 14)
             .text
         #expect(text.contains("57 values never arrived; stable counts them"))
     }
@@ -42,7 +42,7 @@ import Testing
     @Test func `Without a stable latency there is no line for it`() {
         var snapshot = Scene.busy()
         snapshot.figures.stable = LatencyHistogram()
-        let text = drawn(LatencyPane(snapshot: snapshot, glyphs: .braille), columns: 60, rows: 14)
+        let text = drawn(LatencyPane(snapshot: snapshot), columns: 60, rows: 14)
             .text
         #expect(text.contains("\ntrue "))
         #expect(!text.contains("\nstable "))
@@ -53,7 +53,7 @@ import Testing
         var snapshot = Scene.busy()
         snapshot.figures.stable = snapshot.figures.propagation
         let canvas = drawn(
-            LatencyPane(snapshot: snapshot, glyphs: .braille), columns: 48, rows: 13)
+            LatencyPane(snapshot: snapshot), columns: 48, rows: 13)
         let lines = canvas.text.split(separator: "\n", omittingEmptySubsequences: false)
         let axis = try #require(lines.firstIndex { $0.contains("▔▔▔") })
         #expect(lines[1].hasPrefix("80┤"))
@@ -71,10 +71,10 @@ import Testing
 
     @Test func `The title says since when figures count`() {
         var snapshot = Scene.busy()
-        #expect(!LatencyPane(snapshot: snapshot, glyphs: .braille).title.contains("since"))
+        #expect(!LatencyPane(snapshot: snapshot).title.contains("since"))
         snapshot.figures.since = Instant(microseconds: 72_000_000)
         snapshot.scenario.workload.rate = 10
-        let pane = LatencyPane(snapshot: snapshot, glyphs: .braille)
+        let pane = LatencyPane(snapshot: snapshot)
         #expect(pane.title == "latency ── to the last node, since 1:12")
     }
 }

@@ -15,7 +15,7 @@ import Testing
             let panes: [any Pane] = [
                 ValuesPane(snapshot: snapshot, glyphs: .braille),
                 InFlightPane(snapshot: snapshot, glyphs: .ascii),
-                LatencyPane(snapshot: snapshot, glyphs: .braille),
+                LatencyPane(snapshot: snapshot),
                 TrafficPane(snapshot: snapshot),
             ]
             for pane in panes {
@@ -37,7 +37,7 @@ import Testing
             let panes: [any Pane] = [
                 ValuesPane(snapshot: snapshot, glyphs: .braille),
                 InFlightPane(snapshot: snapshot, glyphs: .braille),
-                LatencyPane(snapshot: snapshot, glyphs: .braille),
+                LatencyPane(snapshot: snapshot),
                 TrafficPane(snapshot: snapshot),
             ]
             for pane in panes {
@@ -53,7 +53,7 @@ import Testing
         let expectations: [(any Pane, String)] = [
             (ValuesPane(snapshot: quiet, glyphs: .braille), "No value yet."),
             (InFlightPane(snapshot: quiet, glyphs: .braille), "No messages in flight."),
-            (LatencyPane(snapshot: quiet, glyphs: .braille), "No value has reached"),
+            (LatencyPane(snapshot: quiet), "No value has reached"),
             (TrafficPane(snapshot: quiet), "This pane will show the messages"),
         ]
         for (pane, words) in expectations {

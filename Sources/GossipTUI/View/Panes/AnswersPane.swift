@@ -28,30 +28,20 @@ struct AnswersPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard total > 0 else {
-            canvas.write(
-                "No answer yet. Each node will have a line.", wrappedIn: area, style: .faint)
-            return
+            return canvas.write("No answer yet. Each node will have a line.", wrappedIn: area)
         }
-        let entries = snapshot.neighbors.indices.map(entry)
+        let names = snapshot.neighbors.indices.map { snapshot.names[NodeID($0)] }
+        let nameColumns = (names.map(\.columns).max() ?? 0) + 2
+        let entries = names.indices.map { node in
+            let start = StyledText.label(names[node].padded(to: nameColumns)) + number(of: node)
+            return StyledText.joining([start, .label(answers.counts[node].grouped("answer"))])
+        }
         let width = (entries.map(\.columns).max() ?? 0) + 3
         let across = max(1, (area.columns + 3) / width)
         for (place, entry) in entries.prefix(across * max(0, area.rows)).enumerated() {
-            canvas.write(
-                entry, column: area.column + place % across * width,
-                row: area.row + place / across, width: min(width, area.columns))
+            canvas.writeLine(
+                entry, in: area.line(place / across).droppingColumns(place % across * width))
         }
-    }
-
-    private func entry(of node: Int) -> StyledText {
-        let nameColumns = snapshot.neighbors.indices.map { snapshot.names[NodeID($0)].columns }
-            .max()
-        let name = snapshot.names[NodeID(node)].padded(to: (nameColumns ?? 0) + 2)
-        let count = answers.counts[node]
-        return .joining(
-            [
-                .label(name) + number(of: node),
-                .label(count.grouped("answer")),
-            ])
     }
 
     /// `57 of 60, -3`; empty if the node is no counter.

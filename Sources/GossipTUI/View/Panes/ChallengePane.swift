@@ -9,18 +9,10 @@ import Settings
 /// ```
 struct ChallengePane: Pane {
     let snapshot: ClusterSnapshot
-    private let verdicts: [ChallengeVerdict]
 
     let title = "challenge"
 
-    init(snapshot: ClusterSnapshot) {
-        self.snapshot = snapshot
-        verdicts = ChallengeLimits.all.map { ChallengeVerdict(limits: $0, snapshot: snapshot) }
-    }
-
-    func summary(within columns: Int) -> StyledText {
-        .label(text.shortened(to: columns))
-    }
+    func summary(within columns: Int) -> StyledText { .label(text.shortened(to: columns)) }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         canvas.write(text, wrappedIn: area, style: .label)
@@ -33,15 +25,14 @@ struct ChallengePane: Pane {
                     ? ". Gossip brings the values later."
                     : ", and nothing repairs that: try :gossip-mode push.")
         }
-        let causes = verdicts.compactMap { verdict in
-            verdict.excesses.first.map { excess in
-                (
-                    challenge: verdict.limits.shortName,
-                    text: excess.cause(
-                        in: snapshot.scenario,
-                        messagesPerBroadcast: snapshot.figures.traffic.messagesPerBroadcast)
-                )
-            }
+        let verdicts = ChallengeLimits.all.map { ChallengeVerdict(limits: $0, snapshot: snapshot) }
+        let cost = snapshot.figures.traffic.messagesPerBroadcast
+        let causes: [(challenge: String, text: String)] = verdicts.compactMap { verdict in
+            guard let excess = verdict.excesses.first else { return nil }
+            return (
+                verdict.limits.shortName,
+                excess.cause(in: snapshot.scenario, messagesPerBroadcast: cost)
+            )
         }
         guard let first = causes.first else {
             return verdicts.contains { $0.status == .unmeasured }

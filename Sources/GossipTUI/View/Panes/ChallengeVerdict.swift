@@ -5,14 +5,9 @@ struct ChallengeVerdict {
     let limits: ChallengeLimits
     /// The run to judge.
     let snapshot: ClusterSnapshot
-    /// The figures that are not below their limits.
-    let excesses: [ChallengeLimits.Excess]
 
-    init(limits: ChallengeLimits, snapshot: ClusterSnapshot) {
-        self.limits = limits
-        self.snapshot = snapshot
-        excesses = limits.excesses { $0.value(in: snapshot.figures) }
-    }
+    /// The figures that are not below their limits.
+    var excesses: [ChallengeLimits.Excess] { limits.excesses { $0.value(in: snapshot.figures) } }
 
     /// The largest difference between true and stable latency: about the time between two reads of
     /// a node.
@@ -69,4 +64,9 @@ extension ClusterSnapshot {
     var stableLatencies: LatencyHistogram? {
         figures.stable.maximum.map { $0 > .zero } ?? false ? figures.stable : nil
     }
+}
+
+extension RunFigures {
+    /// The end of a title if figures count from a change: `, since 1:12`.
+    var sinceNote: String { since > .zero ? ", since \(since.briefClock)" : "" }
 }

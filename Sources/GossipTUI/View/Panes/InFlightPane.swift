@@ -25,51 +25,35 @@ struct InFlightPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard !snapshot.messages.isEmpty else {
-            canvas.write("No messages in flight.", wrappedIn: area, style: .faint)
-            return
+            return canvas.write("No messages in flight.", wrappedIn: area)
         }
-        let names =
-            snapshot.scenario.nodeCount > 0
-            ? snapshot.names[NodeID(snapshot.scenario.nodeCount - 1)].columns : 2
-        for (offset, message) in messages(atMost: max(0, area.rows)).enumerated() {
-            draw(
-                message, routeColumns: 2 * names + glyphs.arrow.columns,
-                on: &canvas,
-                in: Rect(
-                    column: area.column, row: area.row + offset, columns: area.columns, rows: 1))
-        }
+        let lines = messages(atMost: max(0, area.rows)).map { line(for: $0, columns: area.columns) }
+        canvas.write(lines, in: area)
     }
 
-    private func draw(
-        _ message: InFlightMessage, routeColumns: Int, on canvas: inout Canvas, in line: Rect
-    ) {
-        let signs = ClusterGlyphs(glyphs)
+    private func line(for message: InFlightMessage, columns: Int) -> StyledText {
+        let (signs, names) = (ClusterGlyphs(glyphs), snapshot.names)
         let hindrance = message.fate.hindrance(in: signs)
         let sign = hindrance?.sign ?? message.sign(in: signs)
-        let isWaiting = message.fate == .waits
-        let style = isWaiting ? .label : sign.style
-        let route =
-            snapshot.names[message.source] + glyphs.arrow + snapshot.names[message.destination]
+        let route = names[message.source] + glyphs.arrow + names[message.destination]
+        let longestName = names[NodeID(max(0, snapshot.scenario.nodeCount - 1))]
+        let routeColumns = 2 * longestName.columns + glyphs.arrow.columns
         let head =
-            StyledText("\(sign.glyph)", sign.style)
-            + .label(" \(route.padded(to: routeColumns))  ")
-        canvas.write(head, column: line.column, row: line.row, width: line.columns)
+            StyledText.sign(sign.glyph, sign.style) + .label(" \(route.padded(to: routeColumns))  ")
 
-        let time = (hindrance?.word ?? timeLeft(of: message)).rightAligned(to: 8)
-        let bar = progressBar(of: message, in: line.columns, style: style)
-        var tail =
-            (isWaiting ? .label(String(repeating: " ", count: bar.columns)) : bar) + .figure(time)
-        let payloadColumns = line.columns - head.columns - tail.columns - 1
-        if payloadColumns < 6 { tail = .empty }
-        let payload = Self.text(
-            of: message.content,
-            columns: max(0, line.columns - head.columns - tail.columns - 1))
-        canvas.write(
-            payload, column: line.column + head.columns, row: line.row, style: style,
-            width: max(0, line.columns - head.columns))
-        canvas.write(
-            tail, column: line.column + line.columns - tail.columns, row: line.row,
-            width: tail.columns)
+        let isWaiting = message.fate == .waits
+        let cells = columns >= 70 ? 20 : columns >= 36 ? 10 : 0
+        let done = Int(message.progress(at: snapshot.now) * Double(cells))
+        let bar: StyledText =
+            isWaiting
+            ? .sign(" ", .label, count: cells) : .bar(done, of: cells, sign.style, isThin: true)
+        var tail = bar + .figure((hindrance?.word ?? timeLeft(of: message)).rightAligned(to: 8))
+        // The values matter more.
+        if columns - head.columns - tail.columns - 1 < 6 { tail = .empty }
+        let end = columns - tail.columns
+        let payload = Self.text(of: message.content, columns: max(0, end - head.columns - 1))
+        let start = head + StyledText(payload, isWaiting ? .label : sign.style)
+        return start.padded(to: end, style: .plain) + tail
     }
 
     /// Waiting messages come last, because they may wait for long.
@@ -79,22 +63,9 @@ struct InFlightPane: Pane {
         return moving + waiting.prefix(count - moving.count)
     }
 
-    /// The progress of a message; empty if the line is too short.
-    private func progressBar(of message: InFlightMessage, in columns: Int, style: Style)
-        -> StyledText
-    {
-        guard columns >= 36 else { return .empty }
-        let cells = columns >= 70 ? 20 : 10
-        let done = Int(message.progress(at: snapshot.now) * Double(cells))
-        return StyledText(String(repeating: "▰", count: done), style)
-            + .faint(String(repeating: "▱", count: cells - done))
-    }
-
     /// Returns the carried values after the verb of the protocol, if it has one: `graft {17}`.
     static func text(of content: Message.Content, columns: Int) -> String {
-        guard let clause = content.clause else {
-            return payload(content.payload, columns: columns)
-        }
+        guard let clause = content.clause else { return payload(content.payload, columns: columns) }
         if let words = clause.memberWords {
             let rest = max(0, columns - words.columns - 1)
             let values =
@@ -109,22 +80,27 @@ struct InFlightPane: Pane {
     /// Returns the carried values, as many as fit: `{1236 1238}`, `{1236 1238 …}`, `{}`, `all 812`,
     /// or the size of a digest: `digest 812`.
     static func payload(_ payload: Message.Payload, columns: Int) -> String {
-        switch payload {
-        case .one(let value): return "{\(value)}".shortened(to: columns)
-        case .all(let values): return "all \(values.count.grouped)".shortened(to: columns)
-        case .digest(let values): return "digest \(values.count.grouped)".shortened(to: columns)
-        case .batch(let values), .difference(let values, _):
-            var text = "{"
-            for (index, value) in values.enumerated() {
-                let next = (index > 0 ? " " : "") + value.description
-                let closing = index == values.count - 1 ? 1 : 3
-                if text.columns + next.columns + closing > columns {
-                    return (text + (index > 0 ? " …}" : "…}")).shortened(to: columns)
-                }
-                text += next
+        let text =
+            switch payload {
+            case .one(let value): "{\(value)}"
+            case .all(let values): "all \(values.count.grouped)"
+            case .digest(let values): "digest \(values.count.grouped)"
+            case .batch(let values), .difference(let values, _): list(values, columns: columns)
             }
-            return (text + "}").shortened(to: columns)
+        return text.shortened(to: columns)
+    }
+
+    private static func list(_ values: [ValueID], columns: Int) -> String {
+        var text = "{"
+        for (index, value) in values.enumerated() {
+            let next = (index > 0 ? " " : "") + value.description
+            let closing = index == values.count - 1 ? 1 : 3
+            if text.columns + next.columns + closing > columns {
+                return text + (index > 0 ? " …}" : "…}")
+            }
+            text += next
         }
+        return text + "}"
     }
 
     private var count: String {

@@ -1,21 +1,22 @@
 import Drawing
 
-/// Letters and digits that can be read across a room: five rows high, or three with half blocks.
+/// Letters and digits that can be read across a room.
 struct LargeText {
-    private static let rows = 5
-    static let halfRows = 3
+    /// The heights in rows; the lowest one has half blocks.
+    enum Size: Int {
+        case half = 3
+        case full = 5
+        case double = 10
+    }
+
+    static let halfRows = Size.half.rawValue
 
     /// Capitals, digits, the lower case letters of challenges, and some signs. Other characters are
     /// left out.
     let text: String
-    let isHalf: Bool
-    /// True for ten rows instead of five.
-    let isDouble: Bool
+    let size: Size
 
-    init(_ text: String, isHalf: Bool = false, isDouble: Bool = false) {
-        self.text = text
-        (self.isHalf, self.isDouble) = (isHalf, isDouble)
-    }
+    init(_ text: String, size: Size = .full) { (self.text, self.size) = (text, size) }
 
     /// The rows of each character; `#` is filled.
     private static let figures: [Character: [String]] = [
@@ -52,50 +53,37 @@ struct LargeText {
     var isComplete: Bool { text.allSatisfy { Self.figures[$0] != nil } }
 
     /// The number of cells for a dot, side by side.
-    private var scale: Int { isHalf ? 1 : isDouble ? 4 : 2 }
+    private var scale: Int { size == .half ? 1 : size == .full ? 2 : 4 }
 
     /// The height in cells.
-    var height: Int { isHalf ? Self.halfRows : isDouble ? 2 * Self.rows : Self.rows }
+    var height: Int { size.rawValue }
 
     /// The width in cells.
-    var columns: Int {
-        shapes.reduce(0) { $0 + scale * (($1.first ?? "").count + 1) }
-            - (shapes.isEmpty ? 0 : scale)
-    }
+    var columns: Int { scale * max(0, shapes.reduce(-1) { $0 + $1[0].count + 1 }) }
 
-    /// Draws the text, filled with `fill` unless it has half blocks.
-    func draw(
-        on canvas: inout Canvas, column: Int, row: Int, style: Style, fill: Unicode.Scalar = "█"
-    ) {
-        var start = column
-        for shape in shapes {
-            let dots = shape.map { $0.map { $0 == "#" } }
-            for (across, _) in (dots.first ?? []).enumerated() {
-                for down in 0..<height {
-                    let glyph =
-                        isHalf
-                        ? Self.half(
-                            dots[2 * down][across],
-                            2 * down + 1 < dots.count && dots[2 * down + 1][across])
-                        : dots[isDouble ? down / 2 : down][across] ? fill : nil
-                    guard let glyph else { continue }
-                    for cell in 0..<scale {
-                        canvas[start + scale * across + cell, row + down] = Cell(
-                            glyph: glyph, style: style)
-                    }
+    /// Draws the whole text from the top left cell of `area`, filled with `fill` unless it has half
+    /// blocks.
+    func draw(on canvas: inout Canvas, in area: Rect, style: Style, fill: Unicode.Scalar = "█") {
+        let shapes = shapes
+        let dots = (0..<Size.full.rawValue).map { row in
+            shapes.map { $0[row] }.joined(separator: " ").map { $0 == "#" }
+        }
+        for down in 0..<height {
+            for across in dots[0].indices {
+                let glyph =
+                    size == .half
+                    ? Self.half(dots[2 * down][across], down < 2 && dots[2 * down + 1][across])
+                    : dots[down * dots.count / height][across] ? fill : nil
+                guard let glyph else { continue }
+                for column in scale * across..<scale * (across + 1) {
+                    canvas[area.column + column, area.row + down] = Cell(glyph: glyph, style: style)
                 }
             }
-            start += scale * ((dots.first ?? []).count + 1)
         }
     }
 
     /// Returns the character for a dot above another one; nil if both are empty.
-    private static func half(_ upper: Bool, _ lower: Bool) -> Unicode.Scalar? {
-        switch (upper, lower) {
-        case (true, true): "█"
-        case (true, false): "▀"
-        case (false, true): "▄"
-        case (false, false): nil
-        }
+    static func half(_ upper: Bool, _ lower: Bool) -> Unicode.Scalar? {
+        upper ? (lower ? "█" : "▀") : (lower ? "▄" : nil)
     }
 }

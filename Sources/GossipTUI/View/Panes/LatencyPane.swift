@@ -14,7 +14,6 @@ import Engine
 /// ```
 struct LatencyPane: Pane {
     let snapshot: ClusterSnapshot
-    let glyphs: GlyphSet
     var scale = LatencyScale.linear
     /// The run before the user changed its past; nil if there is none.
     var earlierRun: EarlierRun?
@@ -22,10 +21,8 @@ struct LatencyPane: Pane {
     var isJudged = false
 
     var title: String {
-        let since = snapshot.figures.since
-        return "latency ── "
-            + (measured == nil ? "to the last node" : "as Maelstrom measures it")
-            + (isSinceChange ? ", since \(since.briefClock)" : "")
+        "latency ── " + (measured == nil ? "to the last node" : "as Maelstrom measures it")
+            + snapshot.figures.sinceNote
     }
 
     func title(within columns: Int) -> String {
@@ -35,55 +32,37 @@ struct LatencyPane: Pane {
     private var isSinceChange: Bool { snapshot.figures.since > .zero }
 
     func summary(within columns: Int) -> StyledText {
-        let earlier = earlierRun.map {
-            StyledText("═ ", .comparison) + .label("earlier ")
-                + quantiles(["p50", "max"], of: $0.figures.propagation)
-        }
+        let earlier = StyledText.joining(earlierRun.map(figures) ?? [], by: "")
         guard propagation.count > 0 else {
-            return .joining(
-                [.faint("no value complete yet"), earlier ?? .empty], within: columns)
+            return .joining([.faint("no value complete yet"), earlier], within: columns)
         }
         let stable = snapshot.figures.stable
-        return .joining(
-            [
-                quantiles(["p50", "max"], of: propagation),
-                earlier ?? .empty,
-                areLimitsMeant && stable.count > 0
-                    ? .label("stable ") + quantiles(["p50", "max"], of: stable) : .empty,
-            ], within: columns)
+        let estimate =
+            areLimitsMeant && stable.count > 0 ? .label("stable ") + quantiles(of: stable) : .empty
+        return .joining([quantiles(of: propagation), earlier, estimate], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard propagation.count > 0 else {
-            canvas.write(
+            let start =
                 "No value\(isSinceChange ? " since the last change" : "") has reached every node"
-                    + (snapshot.phase == .finished
-                        ? "."
-                        : " yet. This pane will show how long values take from the client to the "
-                            + "last node."),
-                wrappedIn: area, style: .faint)
-            if let earlierRun, area.rows > 0 {
-                canvas.write(
-                    line(of: earlierRun, width: area.columns), column: area.column,
-                    row: area.row + area.rows - 1, width: area.columns)
-            }
-            return
+            let promise =
+                "This pane will show how long values take from the client to the last node."
+            canvas.write(
+                start + (snapshot.phase == .finished ? "." : " yet. \(promise)"), wrappedIn: area)
+            return canvas.writeLine(earlierLine(width: area.columns) ?? .empty, in: area.lowest(1))
         }
         let lines = lines(width: area.columns, rows: area.rows)
-        var chart = area
-        chart.rows -= lines.count
-        let hasChart =
-            chart.rows >= LatencyChart.smallest.rows
-            && chart.columns >= LatencyChart.smallest.columns
-        if hasChart {
-            LatencyChart(
-                latencies: measured ?? propagation, hasLimits: measured != nil, scale: scale,
-                comparison: measured == nil
-                    ? earlierRun?.figures.propagation : earlierRun?.figures.stable
-            )
-            .draw(on: &canvas, in: chart)
+        let (chart, smallest) = (area.highest(area.rows - lines.count), LatencyChart.smallest)
+        guard chart.rows >= smallest.rows && chart.columns >= smallest.columns else {
+            return canvas.write(lines, in: area)
         }
-        canvas.write(lines, in: area.droppingRows(hasChart ? chart.rows : 0))
+        LatencyChart(
+            latencies: measured ?? propagation, hasLimits: measured != nil, scale: scale,
+            comparison: measured == nil
+                ? earlierRun?.figures.propagation : earlierRun?.figures.stable
+        ).draw(on: &canvas, in: chart)
+        canvas.write(lines, in: area.lowest(lines.count))
     }
 
     private var propagation: LatencyHistogram { snapshot.figures.propagation }
@@ -95,18 +74,14 @@ struct LatencyPane: Pane {
 
     /// The lines below the chart, the most important ones if there are few rows.
     private func lines(width: Int, rows: Int) -> [StyledText] {
+        let earlier = earlierLine(width: width)
         // Only for the challenges there are two kinds of latencies.
         guard areLimitsMeant || isJudged else {
-            let rest = [earlierRun.map { line(of: $0, width: width) }, waiting]
-            return [named("", propagation, width: width)] + rest.compactMap(\.self)
+            return [named("", propagation, width: width), earlier, waiting].compactMap(\.self)
         }
-        var lines = [named("true", propagation, width: width)]
-        if let stable = snapshot.stableLatencies, rows >= 3 {
-            lines.append(named("stable", stable, width: width))
-        }
-        if let earlierRun, rows >= 4 { lines.append(line(of: earlierRun, width: width)) }
-        if let waiting { lines.append(waiting) }
-        return lines
+        let stable = snapshot.stableLatencies.map { named("stable", $0, width: width) }
+        let rest = [rows >= 3 ? stable : nil, rows >= 4 ? earlier : nil, waiting]
+        return [named("true", propagation, width: width)] + rest.compactMap(\.self)
     }
 
     /// A warning about values that should have reached every node by now; nil if there are none.
@@ -122,40 +97,36 @@ struct LatencyPane: Pane {
         snapshot.phase == .finished && !isSinceChange && snapshot.stableLatencies != nil
     }
 
-    /// The figures of the run before the user changed its past.
-    private func line(of run: EarlierRun, width: Int) -> StyledText {
-        .joining(
-            [
-                StyledText("═ ", .comparison) + .label("earlier "),
-                quantiles(["p50", "max"], of: run.figures.propagation),
-                .label(", Esc hides"),
-            ], by: "", within: width)
+    /// The figures of the run before the user changed its past; nil if there is none.
+    private func earlierLine(width: Int) -> StyledText? {
+        earlierRun.map {
+            .joining(figures(of: $0) + [.label(", Esc hides")], by: "", within: width)
+        }
     }
 
+    private func figures(of run: EarlierRun) -> [StyledText] {
+        [
+            StyledText("═ ", .comparison) + .label("earlier "),
+            quantiles(of: run.figures.propagation),
+        ]
+    }
+
+    /// Returns as many quantiles as fit after `name`.
     private func named(_ name: String, _ latencies: LatencyHistogram, width: Int) -> StyledText {
-        let choices = [
-            ["p50", "p95", "p99", "max"], ["p50", "p95", "max"], ["p50", "max"], ["max"],
-        ]
-        var line = StyledText.empty
-        for choice in choices {
-            line = .label(name.isEmpty ? "" : name.padded(to: 8)) + quantiles(choice, of: latencies)
-            if line.columns <= width { break }
+        let start = StyledText.label(name.isEmpty ? "" : name.padded(to: 8))
+        let choices = [[50, 95, 99], [50, 95], [50]].lazy.map {
+            start + quantiles($0, of: latencies)
         }
-        return line
+        return choices.first { $0.columns <= width } ?? start + quantiles([], of: latencies)
     }
 
-    private func quantiles(_ names: [String], of latencies: LatencyHistogram) -> StyledText {
-        let meanings = [
-            "p50": (0.5, "half"), "p95": (0.95, "95 %"), "p99": (0.99, "99 %"),
-            "max": (1, "slowest"),
-        ]
-        var text = StyledText.empty
-        for name in names {
-            guard let (share, words) = meanings[name] else { continue }
-            text += .label("\(words) ")
-            text += .figure(latencies.quantile(share)?.wholeMilliseconds ?? "—")
-            text += .label(name == "max" ? " ms" : "  ")
+    /// Returns the latencies at these percentages, and the longest one.
+    private func quantiles(_ percents: [Int] = [50], of latencies: LatencyHistogram) -> StyledText {
+        let parts = (percents + [100]).map { percent -> StyledText in
+            let name = percent == 50 ? "half" : percent == 100 ? "slowest" : "\(percent) %"
+            let latency = latencies.quantile(Double(percent) / 100)
+            return .label("\(name) ") + .figure(latency?.wholeMilliseconds ?? "—")
         }
-        return text
+        return .joining(parts) + .label(" ms")
     }
 }

@@ -37,22 +37,18 @@ struct LogPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard !entries.isEmpty else {
-            canvas.write(
+            return canvas.write(
                 "No such events yet. Press \(keys.label(for: .log(nil))) for other kinds, or type "
-                    + ":log messages n3 for those of one node.", wrappedIn: area, style: .faint)
-            return
+                    + ":log messages n3 for those of one node.", wrappedIn: area)
         }
         let lines = entries.suffix(max(0, area.rows)).map(line)
         let timeColumns = lines.map(\.time.columns).max() ?? 0
         let placeColumns = lines.map(\.place.columns).max() ?? 0
-        for (offset, line) in lines.enumerated() {
-            let gap = String(repeating: " ", count: placeColumns - line.place.columns + 2)
-            let text =
-                StyledText.faint(line.time.padded(to: timeColumns + 2)) + line.place
-                + .label(gap) + line.text
-            canvas.write(
-                text, column: area.column, row: area.row + offset, width: area.columns)
+        let texts = lines.map { line in
+            StyledText.faint(line.time.padded(to: timeColumns + 2))
+                + line.place.padded(to: placeColumns + 2) + line.text
         }
+        canvas.write(texts, in: area)
     }
 
     private func line(for entry: Journal.Entry) -> LogLine {

@@ -24,21 +24,15 @@ struct LogsPane: Pane {
     func summary(within columns: Int) -> StyledText {
         guard let newest = logs.last else { return .faint("no messages yet") }
         let contested = logs.reduce(0) { $0 + $1.places.count(where: \.isContested) }
-        return .joining(
-            [
-                .label("key \(newest.key): ") + ends(of: newest),
-                contested == 0
-                    ? .empty
-                    : StyledText("\(contested.grouped) offsets given out twice", .fail),
-            ], within: columns)
+        let warning = contested == 0 ? "" : "\(contested.grouped) offsets given out twice"
+        let start = StyledText.label("key \(newest.key): ") + ends(of: newest)
+        return .joining([start, StyledText(warning, .fail)], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard !logs.isEmpty else {
-            canvas.write(
-                "No message yet. Each key will have a row, with a place for each offset.",
-                wrappedIn: area, style: .faint)
-            return
+            let text = "No message yet. Each key will have a row, with a place for each offset."
+            return canvas.write(text, wrappedIn: area)
         }
         let keyColumns = max(3, logs.map { "\($0.key)".count }.max() ?? 0) + 2
         let hasLegend = area.rows >= 7
@@ -85,7 +79,7 @@ struct LogsPane: Pane {
         ]
         return .joining(
             signs.filter { fates.contains($0.fate) }.map { fate, words in
-                StyledText("\(sign(of: fate).glyph)", sign(of: fate).style) + .faint(" \(words)")
+                StyledText.sign(sign(of: fate).glyph, sign(of: fate).style) + .faint(" \(words)")
             }, within: columns)
     }
 

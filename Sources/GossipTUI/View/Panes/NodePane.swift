@@ -24,19 +24,18 @@ struct NodePane: Pane {
     var title: String { "node ── \(name) and its messages" }
 
     func summary(within columns: Int) -> StyledText {
-        .joining(
-            [.figure(name), state, holdings(within: max(8, columns - 14))], within: columns)
+        .joining([.figure(name), state, holdings(within: max(8, columns - 14))], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        let lines =
-            [
-                state + .label("  ") + holdings(within: area.columns - state.columns - 2),
-                neighborLine(within: area.columns),
-            ] + beliefs(within: area.columns) + notes(within: area.columns) + [.empty]
-        canvas.write(lines, in: area)
-        InFlightPane(snapshot: ownMessages, glyphs: glyphs)
-            .draw(on: &canvas, in: area.droppingRows(lines.count))
+        var rest = area
+        let first = state + .label("  ") + holdings(within: area.columns - state.columns - 2)
+        canvas.append([first, neighborLine(within: area.columns)], to: &rest)
+        canvas.append(
+            beliefs(within: area.columns) + notes(within: area.columns) + [.empty], to: &rest)
+        var own = snapshot
+        own.messages.removeAll { $0.source != node && $0.destination != node }
+        InFlightPane(snapshot: own, glyphs: glyphs).draw(on: &canvas, in: rest)
     }
 
     /// The node's list of the others, its own health, and the node that it probes.
@@ -67,19 +66,12 @@ struct NodePane: Pane {
         guard let realNodes else { return [] }
         var mistakes: [StyledText] = []
         for mistake in realNodes.mistakes where mistake.node == snapshot.names[node] {
-            mistakes += mistake.brief.wrapped(to: columns).map { StyledText($0, .fail) }
+            mistakes += mistake.brief.wrapped(to: columns, style: .fail)
             if !mistake.evidenceLine.isEmpty { mistakes.append(.figure(mistake.evidenceLine)) }
-            mistakes += mistake.adviceLine.wrapped(to: columns).map(StyledText.label)
+            mistakes += mistake.adviceLine.wrapped(to: columns, style: .label)
         }
         let errors = realNodes.errors.map { StyledText.label("stderr: ") + .figure($0) }
         return mistakes + errors
-    }
-
-    /// The cluster with only the messages of this node.
-    private var ownMessages: ClusterSnapshot {
-        var own = snapshot
-        own.messages.removeAll { $0.source != node && $0.destination != node }
-        return own
     }
 
     private var state: StyledText {
@@ -103,9 +95,8 @@ struct NodePane: Pane {
             StyledText.label("knows ")
             + .figure(lacked.isEmpty ? "all" : "\(recent.count - lacked.count)")
             + .label(" of the newest \(recent.count)")
-        guard !lacked.isEmpty else { return start }
         let room = columns - start.columns - 8
-        guard room >= 5 else { return start }
+        guard !lacked.isEmpty, room >= 5 else { return start }
         return start + .label(", lacks ")
             + StyledText(InFlightPane.payload(.batch(lacked), columns: room), .missing)
     }

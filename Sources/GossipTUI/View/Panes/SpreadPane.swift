@@ -27,12 +27,9 @@ struct SpreadPane: Pane {
         values.draw(on: &canvas, in: left)
         guard let right, let latencies else { return }
         guard latencies.count > 0 else {
-            canvas.write(
-                "The time that values take will be here.", wrappedIn: right, style: .faint)
-            return
+            return canvas.write("The time that values take will be here.", wrappedIn: right)
         }
-        LatencyChart(latencies: latencies, scale: .linear, comparison: nil)
-            .draw(on: &canvas, in: right)
+        LatencyChart(latencies: latencies).draw(on: &canvas, in: right)
     }
 
     /// Returns the areas of the values and of the chart; nil without one, or without room for it.
@@ -41,11 +38,7 @@ struct SpreadPane: Pane {
         guard hasChart, area.columns >= smallest.columns + 10, area.rows >= smallest.rows else {
             return (area, nil)
         }
-        var (left, right) = (area, area)
-        left.columns = area.columns - smallest.columns - 1
-        right.column += left.columns + 1
-        right.columns = smallest.columns
-        right.rows = min(area.rows, 9)
-        return (left, right)
+        let start = area.columns - smallest.columns
+        return (area.leftmost(start - 1), area.droppingColumns(start).highest(9))
     }
 }

@@ -46,16 +46,17 @@ struct TradeOffPane: Pane {
     /// only a run with the challenge's load has a comparable one. For others it is the true one.
     private var place: TradeOff? {
         let figures = snapshot.figures
-        return TradeOff(
-            latency: isChallenge && showsLimits
-                ? figures.stable.maximum : figures.propagation.maximum,
-            messages: figures.traffic.messagesPerOperation)
+        let latencies = isChallenge && showsLimits ? figures.stable : figures.propagation
+        guard let latency = latencies.maximum, latency > .zero,
+            let messages = figures.traffic.messagesPerOperation, messages > 0
+        else { return nil }
+        return TradeOff(latency: latency.inMilliseconds, messages: messages)
     }
 
     func summary(within columns: Int) -> StyledText {
         guard let place else { return .faint("nothing measured yet") }
         let verdicts = (isChallenge ? ChallengeLimits.all : []).map { limits in
-            let status = status(limits)
+            let status = ChallengeVerdict(limits: limits, snapshot: snapshot).status
             return .label("\(limits.name) ") + StyledText(status.glyph, status.style)
         }
         let long = StyledText.joining(Self.figures(of: place, " per operation") + verdicts)
@@ -70,22 +71,13 @@ struct TradeOffPane: Pane {
         ]
     }
 
-    /// Returns the result of comparing the run with all limits of a challenge.
-    private func status(_ limits: ChallengeLimits) -> LimitStatus {
-        guard place != nil else { return .unmeasured }
-        return ChallengeVerdict(limits: limits, snapshot: snapshot).status
-    }
-
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard area.columns >= Self.smallest.columns, area.rows >= Self.smallest.rows else {
-            canvas.write(
-                summary(within: area.columns), column: area.column, row: area.row,
-                width: area.rows > 0 ? area.columns : 0)
-            return
+            return canvas.writeLine(summary(within: area.columns), in: area)
         }
         let chart = CellChart(
-            chart(columns: area.columns), columns: area.columns,
-            rows: area.rows - 1, isASCII: false)
+            chart(columns: area.columns), columns: area.columns, rows: area.rows - 1, isASCII: false
+        )
         for (row, cells) in chart.rows.enumerated() {
             for (column, cell) in cells.enumerated() {
                 guard let cell, let glyph = cell.character.unicodeScalars.first else { continue }
@@ -93,33 +85,20 @@ struct TradeOffPane: Pane {
                     glyph: glyph, style: style(of: cell.part))
             }
         }
-        canvas.write(
-            line(within: area.columns), column: area.column, row: area.row + area.rows - 1,
-            width: area.columns)
+        canvas.writeLine(line(within: area.columns), in: area.lowest(1))
     }
 
     // MARK: The chart
 
-    /// The series of the chart, from the back to the front.
-    private enum Layer: Int, CaseIterable {
-        case others
-        case front
-        case best
-        case choice
-        case now
-    }
+    /// The styles of the series of the chart, in their order.
+    private static let styles: [Style] = [.faint, .figure, .tree, .selected, .partlyInformed]
 
     /// Returns the chart for this width; a narrow one has no room for the name of the best
     /// combination unless it is the chosen one.
     private func chart(columns: Int) -> TradeOffChart {
-        let isNarrow = columns < 60
         let latency = showsLimits ? "stable latency" : "true latency"
         let captions = ["messages per operation, \(latency) in ms", "messages per operation"]
-        let series = Layer.allCases.map { layer in
-            TradeOffChart.Series(
-                sign: sign(of: layer), points: points(of: layer, isNarrow: isNarrow),
-                isBackground: layer == .others)
-        }
+        let series = series(isNarrow: columns < 60)
         let places = series.flatMap(\.points).map(\.place)
         let ranges =
             showsLimits
@@ -127,57 +106,43 @@ struct TradeOffPane: Pane {
             : (places.map(\.latency).wholeDecades, places.map(\.messages).wholeDecades)
         return TradeOffChart(
             series, isChallenge: showsLimits, latencies: ranges.latencies,
-            messages: ranges.messages,
-            caption: captions.first { $0.count < columns - 8 } ?? "")
+            messages: ranges.messages, caption: captions.first { $0.count < columns - 8 } ?? "")
     }
 
-    private func points(of layer: Layer, isNarrow: Bool) -> [TradeOffChart.Point] {
-        let (best, choice) = (front.best, front.choice)
-        switch layer {
-        case .others: return front.others.map { TradeOffChart.Point($0) }
-        case .front:
-            return front.combinations.filter { $0 != best && $0 != choice }
-                .map { Self.point($0.place, $0.label, .usual) }
-        case .best:
-            return best.flatMap { best in
-                let name = isNarrow ? "best" : "best: \(best.label)"
-                return best == choice ? nil : [Self.point(best.place, name, .high)]
-            } ?? []
-        case .now:
-            let nodeCount = snapshot.scenario.nodeCount
-            let isSameSize = front.choice == nil || nodeCount == front.plan.subject.nodeCount
-            let name = isSameSize ? "now" : "now, \(nodeCount) nodes"
-            return place.map { [Self.point($0, name, .high)] } ?? []
-        case .choice:
-            return choice.map { choice in
-                let name = choice == best ? "best: \(choice.label)" : choice.label
-                return [Self.point(choice.place, name, .absolute)]
-            } ?? []
+    /// Returns the series from the back to the front: the beaten combinations, those on the front,
+    /// the best one, the chosen one, and the run.
+    private func series(isNarrow: Bool) -> [TradeOffChart.Series] {
+        let (best, choice, signs) = (front.best, front.choice, ClusterGlyphs(glyphs))
+        let (dot, star) = (signs.pick("●", "•", "o"), signs.pick("★", "*", "*"))
+        let usual = front.combinations.filter { $0 != best && $0 != choice }
+        let unchosenBest = [best].compactMap { $0 == choice ? nil : $0 }
+        let chosen = choice.map { [($0.place, $0 == best ? "best: \($0.label)" : $0.label)] } ?? []
+        let nodeCount = snapshot.scenario.nodeCount
+        let isSameSize = choice == nil || nodeCount == front.plan.subject.nodeCount
+        let now = place.map { [($0, isSameSize ? "now" : "now, \(nodeCount) nodes")] } ?? []
+        return [
+            TradeOffChart.Series(
+                sign: Character(signs.pick("◦", "°", ".")),
+                points: front.others.map { TradeOffChart.Point($0) }, isBackground: true),
+            Self.series(dot, usual.map { ($0.place, $0.label) }, .usual),
+            Self.series(
+                star, unchosenBest.map { ($0.place, isNarrow ? "best" : "best: \($0.label)") },
+                .high),
+            Self.series(choice == best ? star : dot, chosen, .absolute),
+            Self.series(signs.pick("◆", "♦", "@"), now, .high),
+        ]
+    }
+
+    /// Returns a series of labelled points on the front.
+    private static func series(
+        _ sign: Unicode.Scalar, _ places: [(TradeOff, String)], _ claim: TradeOffChart.Point.Claim
+    ) -> TradeOffChart.Series {
+        let points = places.map { place, label in
+            var point = TradeOffChart.Point(place, label: label)
+            (point.rank, point.claim) = (.front, claim)
+            return point
         }
-    }
-
-    private static func point(
-        _ place: TradeOff, _ label: String, _ claim: TradeOffChart.Point.Claim
-    ) -> TradeOffChart.Point {
-        var point = TradeOffChart.Point(place, label: label)
-        (point.rank, point.claim) = (.front, claim)
-        return point
-    }
-
-    private func sign(of layer: Layer) -> Character {
-        let signs: [Character] =
-            switch glyphs {
-            case .braille: ["◦", "●", "★", "◆"]
-            case .blocks: ["°", "•", "*", "♦"]
-            case .ascii: [".", "o", "*", "@"]
-            }
-        return switch layer {
-        case .others: signs[0]
-        case .front: signs[1]
-        case .best: signs[2]
-        case .now: signs[3]
-        case .choice: signs[front.choice == front.best ? 2 : 1]
-        }
+        return TradeOffChart.Series(sign: Character(sign), points: points)
     }
 
     private func style(of part: CellChart.Part) -> Style {
@@ -186,14 +151,7 @@ struct TradeOffPane: Pane {
         case .tickLabel: .label
         case .reference: .faint
         case .limit: .pass
-        case .series(let index):
-            switch Layer(rawValue: index) {
-            case .front: .figure
-            case .best: .tree
-            case .now: .partlyInformed
-            case .choice: .selected
-            case .others, nil: .faint
-            }
+        case .series(let index): Self.styles[index]
         }
     }
 
@@ -204,7 +162,7 @@ struct TradeOffPane: Pane {
         let progress = front.isSearching ? [progress] : []
         guard let choice = front.choice else {
             return .joining(
-                progress.isEmpty ? hints : progress, by: " ", within: columns)
+                progress.isEmpty ? hints.map(StyledText.faint) : progress, by: " ", within: columns)
         }
         let verdicts = (front.isChallenge ? ChallengeLimits.all : []).map { limits in
             let status = choice.passed.contains(limits) ? LimitStatus.kept : .broken
@@ -218,23 +176,16 @@ struct TradeOffPane: Pane {
     }
 
     /// The key for a search, or the reason why the last one found nothing.
-    private var hints: [StyledText] {
-        let isAbout = front.plan.isAbout(snapshot.scenario)
-        if front.hasFailed && isAbout {
+    private var hints: [String] {
+        if front.hasFailed && front.plan.isAbout(snapshot.scenario) {
             return snapshot.scenario.broadcastProtocol.repairsLosses
-                ? [.faint("no settings bring every value"), .faint("to every node within 10 s")]
-                : [.faint("every choice loses values:"), .faint("turn on repair in the menu")]
+                ? ["no settings bring every value", "to every node within 10 s"]
+                : ["every choice loses values:", "turn on repair in the menu"]
         }
         let key = keys.label(for: .searchFront)
         return FrontPlan.isChallenge(snapshot.scenario)
-            ? [
-                .faint("\(key) finds the best combinations"),
-                .faint("for the challenge, in a few seconds"),
-            ]
-            : [
-                .faint("\(key) finds the best settings"), .faint("for this cluster,"),
-                .faint("in a few seconds"),
-            ]
+            ? ["\(key) finds the best combinations", "for the challenge, in a few seconds"]
+            : ["\(key) finds the best settings", "for this cluster,", "in a few seconds"]
     }
 
     /// The key for a search on the running cluster, if the front is for another one.
@@ -245,10 +196,7 @@ struct TradeOffPane: Pane {
     }
 
     private var progress: StyledText {
-        let room = 8
-        let full = Int(front.share * Double(room))
-        return StyledText(String(repeating: "▰", count: full), .bar)
-            + .faint(String(repeating: "▱", count: room - full))
+        .bar(Int(front.share * 8), of: 8, .bar, isThin: true)
             + .figure(" \(Int(front.share * 100))") + .label(" %")
     }
 }
@@ -271,13 +219,5 @@ extension [Double] {
         var upper = lower * 10
         while upper < greatest { upper *= 10 }
         return lower...upper
-    }
-}
-
-extension TradeOff {
-    /// Creates a place; nil if a figure is missing or 0.
-    fileprivate init?(latency: TimeSpan?, messages: Double?) {
-        guard let latency, latency > .zero, let messages, messages > 0 else { return nil }
-        self.init(latency: latency.inMilliseconds, messages: messages)
     }
 }

@@ -14,10 +14,7 @@ struct TrafficPane: Pane {
 
     private var figures: RunFigures { snapshot.figures }
 
-    var title: String {
-        "traffic ── messages between nodes"
-            + (figures.since > .zero ? ", since \(figures.since.briefClock)" : "")
-    }
+    var title: String { "traffic ── messages between nodes" + figures.sinceNote }
 
     func summary(within columns: Int) -> StyledText {
         guard let headline else { return .faint("after a few values") }
@@ -25,26 +22,19 @@ struct TrafficPane: Pane {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        guard area.rows > 0 else { return }
         guard let headline else {
-            canvas.write(
-                "This pane will show the messages per client operation, after a few values.",
-                wrappedIn: area, style: .faint)
-            return
+            let text = "This pane will show the messages per client operation, after a few values."
+            return canvas.write(text, wrappedIn: area)
         }
-        canvas.write(headline, column: area.column, row: area.row, width: area.columns)
-        var rest = area.droppingRows(1)
+        var rest = area
+        canvas.append([headline], to: &rest)
         if ChallengeLimits.areMeant(for: snapshot.scenario), rest.rows > 2 {
             drawGauge(on: &canvas, in: rest)
             rest = rest.droppingRows(1)
         }
         // The payload gets a line if two rows are left for the rate.
-        for line in area.rows >= 6 ? [costs, payload] : [costs] where rest.rows > 0 {
-            canvas.write(
-                .joining(line, by: "   ", within: rest.columns), column: rest.column,
-                row: rest.row, width: rest.columns)
-            rest = rest.droppingRows(1)
-        }
+        let lines = area.rows >= 6 ? [costs, payload] : [costs]
+        canvas.append(lines.map { .joining($0, by: "   ", within: area.columns) }, to: &rest)
         drawRate(on: &canvas, in: rest)
     }
 
@@ -52,13 +42,9 @@ struct TrafficPane: Pane {
 
     /// `27.8 messages per operation   1,015 lost`; nil before there are enough values.
     private var headline: StyledText? {
-        cost.map {
-            .joining(
-                [
-                    .figure($0.text) + .label(" messages per operation"),
-                    lostCount == 0 ? .empty : StyledText("\(lostCount.grouped) lost", .cut),
-                ], by: "   ")
-        }
+        let lost =
+            lostCount == 0 ? .empty : .label("   ") + StyledText("\(lostCount.grouped) lost", .cut)
+        return cost.map { .figure($0.text) + .label(" messages per operation") + lost }
     }
 
     /// The messages that never arrived: at cut links, by the network, or at nodes that are down.
@@ -77,11 +63,7 @@ struct TrafficPane: Pane {
         // At its limit, a bar ends at the mark.
         let filled = min(columns, Int(value * cellsPerMessage))
         let style: Style = value < limits[0] ? .pass : value < most ? .partlyInformed : .fail
-        for column in 0..<columns {
-            canvas[area.column + column, area.row] =
-                column < filled
-                ? Cell(glyph: "█", style: style) : Cell(glyph: "░", style: .faint)
-        }
+        canvas.writeLine(.bar(filled, of: columns, style), in: area)
         for limit in limits {
             canvas[area.column + Int(limit * cellsPerMessage), area.row] = Cell(
                 glyph: "┃", style: .figure)
@@ -106,45 +88,28 @@ struct TrafficPane: Pane {
     /// The bytes and values in messages.
     private var payload: [StyledText] {
         let traffic = figures.traffic
-        func ratio(_ figure: String, _ unit: String) -> StyledText {
-            .figure(figure) + .label(unit)
+        let bytes = [(traffic.bytesPerOperation, "/op"), (traffic.bytesPerMessage, "/msg")]
+            .compactMap { count, unit in count.map { StyledText.figure($0.whole) + .label(unit) } }
+        let values = traffic.valuesPerMessage.map {
+            StyledText.label("values ") + .figure($0.withTwoDecimals) + .label("/msg")
         }
-        let bytes = [
-            traffic.bytesPerOperation.map { ratio($0.whole, "/op") },
-            traffic.bytesPerMessage.map { ratio($0.whole, "/msg") },
-        ].compactMap(\.self)
-        let values = traffic.valuesPerMessage.map { ratio($0.withTwoDecimals, "/msg") }
-        return [
-            .label("bytes ") + .joining(bytes, by: ", "),
-            values.map { .label("values ") + $0 } ?? .empty,
-        ]
+        return [.label("bytes ") + .joining(bytes, by: ", "), values ?? .empty]
     }
 
+    /// The messages in the last second of the cluster's time; empty in the first quarter of one.
     private var rateText: StyledText {
-        guard let perSecond = figures.sentInLastSecond else { return .empty }
-        return .figure(perSecond.grouped) + .label("/s")
+        let last = figures.sentPerQuarterSecond.suffix(4)
+        guard !last.isEmpty else { return .empty }
+        return .figure((last.reduce(0, +) * 4 / last.count).grouped) + .label("/s")
     }
 
     /// Draws the current rate, and a bar for each quarter of a second, newest last.
     private func drawRate(on canvas: inout Canvas, in area: Rect) {
-        guard area.rows > 0, figures.sentInLastSecond != nil else { return }
         let rate = rateText
-        canvas.write(
-            rate, column: area.column, row: area.row + area.rows - 1, width: area.columns)
-        var chart = area
-        chart.column += max(9, rate.columns + 1)
-        chart.columns -= max(9, rate.columns + 1)
-        guard chart.columns > 0 else { return }
+        canvas.writeLine(rate, in: area.lowest(1))
+        let chart = area.droppingColumns(max(9, rate.columns + 1))
         let newest = Array(figures.sentPerQuarterSecond.suffix(chart.columns))
-        ColumnChart(heights: newest, peak: newest.max() ?? 0)
-            .draw(on: &canvas, in: chart, style: .bar)
-    }
-}
-
-extension RunFigures {
-    /// The messages in the last second of the cluster's time; nil in the first quarter of a second.
-    var sentInLastSecond: Int? {
-        let last = sentPerQuarterSecond.suffix(4)
-        return last.isEmpty ? nil : last.reduce(0, +) * 4 / last.count
+        ColumnChart(heights: newest, peak: newest.max() ?? 0).draw(
+            on: &canvas, in: chart, style: .bar)
     }
 }

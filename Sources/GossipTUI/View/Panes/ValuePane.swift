@@ -31,28 +31,22 @@ struct ValuePane: Pane {
     /// The nodes that got the value at this hop.
     private struct Hop {
         let number: Int
-        let nodes: [NodeID]
+        var nodes: [NodeID] = []
         /// The time until the last of them had it.
-        let latency: TimeSpan
+        var latency = TimeSpan.zero
     }
 
-    var title: String {
-        guard let value else { return "value" }
-        return "value \(value) ── how it spread"
-    }
+    var title: String { value.map { "value \($0) ── how it spread" } ?? "value" }
 
     func summary(within columns: Int) -> StyledText {
         guard let arrivals else { return .label(absence.shortened(to: columns)) }
-        let gist = gist(of: arrivals, lackingNodes: lackingNodes.count)
+        let gist = gist(of: arrivals, lackingNodes: lackingNodes(of: arrivals).count)
         return .joining([.figure("\(arrivals.value)"), gist], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        guard let arrivals else {
-            canvas.write(absence, wrappedIn: area, style: .faint)
-            return
-        }
-        let lacking = lackingNodes
+        guard let arrivals else { return canvas.write(absence, wrappedIn: area) }
+        let lacking = lackingNodes(of: arrivals)
         var lines = [gist(of: arrivals, lackingNodes: lacking.count)]
         let path = pathLines(of: arrivals, within: area.columns)
             .prefix(area.rows >= Self.fullRows ? 3 : 1)
@@ -62,15 +56,12 @@ struct ValuePane: Pane {
         let chartRows = hasComparison ? smallest.rows + 1 : 0
         let room = area.rows - lines.count - (lacking.isEmpty ? 0 : 1) - path.count - chartRows
         lines += hopLines(hops(of: arrivals), columns: area.columns, rows: room)
-        if !lacking.isEmpty { lines.append(lackLine(lacking, columns: area.columns)) }
+        if !lacking.isEmpty { lines.append(line("lacks", lacking, nil, columns: area.columns)) }
         lines += path
-        let rest = Rect(
-            column: area.column, row: area.row + lines.count + 1, columns: area.columns,
-            rows: area.rows - lines.count - 1)
+        let rest = area.droppingRows(lines.count + 1)
         if rest.rows >= smallest.rows && rest.columns >= smallest.columns {
-            CoverageChart(
-                arrivals: arrivals, snapshot: snapshot, comparison: comparison
-            ).draw(on: &canvas, in: rest)
+            CoverageChart(arrivals: arrivals, snapshot: snapshot, comparison: comparison)
+                .draw(on: &canvas, in: rest)
         }
         canvas.write(lines, in: area)
     }
@@ -78,9 +69,8 @@ struct ValuePane: Pane {
     private var absence: String {
         let key = keys.label(for: .toggleValue)
         guard let value else {
-            return
-                "Press \(key) to follow the newest value, or click on another one. This tab then shows "
-                + "its path: the nodes of each hop, and those that lack it."
+            return "Press \(key) to follow the newest value, or click on another one. This tab "
+                + "then shows its path: the nodes of each hop, and those that lack it."
         }
         return value.index < snapshot.valueCount
             ? "The path of value \(value) is unknown: it is too old, or no node accepted it."
@@ -99,85 +89,48 @@ struct ValuePane: Pane {
             + .label(", from \(snapshot.names[arrivals.origin])")
     }
 
-    /// Returns the latest arrival at each node that holds the value now.
-    private func latest(
-        _ arrivals: ValueArrivals
-    ) -> [(arrival: ValueArrivals.Arrival, hop: Int)?] {
-        arrivals.latest(nodeCount: snapshot.neighbors.count)
-            .enumerated().map { index, entry in
-                snapshot.nodeStates[index] == .down ? nil : entry
-            }
-    }
-
-    /// The live nodes that lack the value.
-    private var lackingNodes: [NodeID] {
-        guard let arrivals else { return [] }
-        let latest = latest(arrivals)
-        return latest.indices.filter {
-            latest[$0] == nil && snapshot.nodeStates[$0] != .down
-        }.map(NodeID.init)
+    /// Returns the live nodes that lack the value.
+    private func lackingNodes(of arrivals: ValueArrivals) -> [NodeID] {
+        let held = arrivals.held(by: snapshot.nodeStates)
+        return held.indices.filter { held[$0] == nil && snapshot.nodeStates[$0] != .down }.map(
+            NodeID.init)
     }
 
     private func hops(of arrivals: ValueArrivals) -> [Hop] {
-        var nodes: [[NodeID]] = []
-        var latencies: [TimeSpan] = []
-        for (index, entry) in latest(arrivals).enumerated() {
-            guard let entry else { continue }
-            while nodes.count <= entry.hop {
-                nodes.append([])
-                latencies.append(.zero)
-            }
-            nodes[entry.hop].append(NodeID(index))
-            latencies[entry.hop] = max(
-                latencies[entry.hop], entry.arrival.at - arrivals.acceptedAt)
+        var hops: [Hop] = []
+        for case let (arrival, hop)? in arrivals.held(by: snapshot.nodeStates) {
+            while hops.count <= hop { hops.append(Hop(number: hops.count)) }
+            hops[hop].nodes.append(arrival.node)
+            hops[hop].latency = max(hops[hop].latency, arrival.at - arrivals.acceptedAt)
         }
-        return nodes.indices.map {
-            Hop(number: $0, nodes: nodes[$0], latency: latencies[$0])
-        }.filter { !$0.nodes.isEmpty }
+        return hops.filter { !$0.nodes.isEmpty }
     }
 
     /// Returns a line for each hop; if there are too many, the last line sums up the rest.
     private func hopLines(_ hops: [Hop], columns: Int, rows: Int) -> [StyledText] {
-        guard rows > 0 else { return [] }
-        var shown = hops
-        if hops.count > rows {
-            let rest = hops[(rows - 1)...]
-            shown = Array(hops[..<(rows - 1)])
-            shown.append(
-                Hop(
-                    number: rest.first?.number ?? 0, nodes: rest.flatMap(\.nodes),
-                    latency: rest.map(\.latency).max() ?? .zero))
-        }
-        return shown.enumerated().map { place, hop in
-            let isRest = place == rows - 1 && hops.count > rows
-            let name = "hop \(hop.number)\(isRest ? "+" : "")".padded(to: 7)
-            return line(
-                name, hop.nodes, "\(hop.latency.wholeMilliseconds) ms", .informed, columns)
+        hops.indices.prefix(max(0, rows)).map { place in
+            let part = place == rows - 1 ? hops[place...] : hops[place...place]
+            let name = "hop \(hops[place].number)\(part.count > 1 ? "+" : "")"
+            return line(name, part.flatMap(\.nodes), part.map(\.latency).max(), columns: columns)
         }
     }
 
-    private func lackLine(_ nodes: [NodeID], columns: Int) -> StyledText {
-        line("lacks  ", nodes, "", .missing, columns)
-    }
-
-    /// `hop 1  ▇▇▇▇     4  100 ms  n2 n6 n8 n12`.
-    private func line(
-        _ name: String, _ nodes: [NodeID], _ time: String, _ style: Style, _ columns: Int
-    ) -> StyledText {
+    /// `hop 1  ▇▇▇▇     4  100 ms  n2 n6 n8 n12`; `latency` is nil for nodes that lack the value.
+    private func line(_ name: String, _ nodes: [NodeID], _ latency: TimeSpan?, columns: Int)
+        -> StyledText
+    {
         let barColumns = columns >= 44 ? 10 : 0
         let share = Double(nodes.count) / Double(max(1, snapshot.neighbors.count))
         let filled = min(barColumns, Int((share * Double(barColumns)).rounded(.up)))
-        let bar = String(repeating: style == .missing ? "░" : "■", count: filled)
+        let bar = String(repeating: latency == nil ? "░" : "■", count: filled).padded(
+            to: barColumns)
+        let time = latency.map { "\($0.wholeMilliseconds) ms" } ?? ""
         let start =
-            .label(name) + StyledText(bar.padded(to: barColumns), style)
+            .label(name.padded(to: 7)) + StyledText(bar, latency == nil ? .missing : .informed)
             + .figure(nodes.count.grouped.rightAligned(to: 4))
-            + .label(time.rightAligned(to: 9)) + .label("  ")
-        return start + .label(names(nodes, within: columns - start.columns))
-    }
-
-    private func names(_ nodes: [NodeID], within columns: Int) -> String {
-        nodes.prefix(40).map { snapshot.names[$0] }.joined(separator: " ").shortened(
-            to: max(0, columns))
+            + .label(time.rightAligned(to: 9) + "  ")
+        let names = nodes.prefix(40).map { snapshot.names[$0] }.joined(separator: " ")
+        return start + .label(names.shortened(to: max(0, columns - start.columns)))
     }
 
     /// Returns the route to the last node, `last n16: n7→n12→n17→n16`, and the longest step unless
@@ -198,20 +151,19 @@ struct ValuePane: Pane {
             .label("longest step: ") + .figure(step)
             + .label(", \(longest.duration.wholeMilliseconds) ms, until ")
             + .figure(longest.arrival.at.fineClock)
-        return [pathLine, stepLine, Self.sendingLine(of: longest.arrival, since: longest.start)]
+        return [pathLine, stepLine, Self.sendingLine(of: longest)]
     }
 
-    /// Returns when the value was sent, which could have happened at `start`: `gossiped at 0:05.63,
-    /// after 2,102 ms`.
-    private static func sendingLine(
-        of arrival: ValueArrivals.Arrival, since start: Instant
-    ) -> StyledText {
-        guard let sentAt = arrival.sentAt, let kind = arrival.kind else { return .empty }
-        let wait = max(.zero, sentAt - start)
-        return .label(kind == .dissemination ? "passed on at " : "gossiped at ")
+    /// Returns when the value was sent, and how long after the start of the step: `gossiped at
+    /// 0:05.63, after 2,102 ms`.
+    private static func sendingLine(of step: Step) -> StyledText {
+        guard let sentAt = step.arrival.sentAt, let kind = step.arrival.kind else { return .empty }
+        let wait = sentAt - step.start
+        let start =
+            StyledText.label(kind == .dissemination ? "passed on at " : "gossiped at ")
             + .figure(sentAt.fineClock)
-            + .label(wait < .milliseconds(1) ? ", at once" : ", after ")
-            + .figure(wait < .milliseconds(1) ? "" : "\(wait.wholeMilliseconds) ms")
+        guard wait >= .milliseconds(1) else { return start + .label(", at once") }
+        return start + .label(", after ") + .figure("\(wait.wholeMilliseconds) ms")
     }
 
     private var arrow: String { glyphs == .ascii ? ">" : "→" }

@@ -35,9 +35,6 @@ struct ValuesPane: Pane {
         return "values ── who knows the last \(shown(in: columns + 1).count)"
     }
 
-    /// True if there are too few rows for two nodes each.
-    private func hasBars(in rows: Int) -> Bool { 2 * rows < nodeCount }
-
     /// The values that fit into `columns`, oldest first.
     private func shown(in columns: Int) -> ArraySlice<ValueSpread> {
         (older ?? snapshot.recentValues).suffix(max(0, columns - nameColumns))
@@ -86,69 +83,53 @@ struct ValuesPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard !snapshot.recentValues.isEmpty else {
-            canvas.write(
-                "No value yet. Each value will be a column, and each node a row.",
-                wrappedIn: area, style: .faint)
-            return
+            let text = "No value yet. Each value will be a column, and each node a row."
+            return canvas.write(text, wrappedIn: area)
         }
         guard area.rows > 0, nodeCount > 0 else { return }
-        if hasBars(in: area.rows) { return drawBars(on: &canvas, in: area) }
         let nodesPerRow = (nodeCount + area.rows - 1) / area.rows
-        let rowCount = (nodeCount + nodesPerRow - 1) / nodesPerRow
-        let values = shown(in: area.columns)
-        let liveCount = snapshot.liveCount
-        let nameColumns = nameColumns
-        let valueColumns = valueColumns(in: area.columns)
-        for row in 0..<rowCount {
-            let nodes = row * nodesPerRow..<min((row + 1) * nodesPerRow, nodeCount)
-            let line = Rect(
-                column: area.column, row: area.row + row, columns: area.columns, rows: 1)
-            drawName(of: nodes, nameColumns: nameColumns, on: &canvas, in: line)
+        guard nodesPerRow <= 2 else { return drawBars(on: &canvas, in: area) }
+        let columns = columns(in: area)
+        for (row, first) in stride(from: 0, to: nodeCount, by: nodesPerRow).enumerated() {
+            let nodes = first..<min(first + nodesPerRow, nodeCount)
+            drawName(of: nodes, on: &canvas, in: area.line(row))
             let isDown = nodes.allSatisfy { snapshot.nodeStates[$0] == .down }
-            for (offset, value) in values.enumerated() {
-                let style: Style =
-                    value.value == selected
-                    ? .followed : value.holderCount == liveCount ? .informed : .partlyInformed
+            for (value, place, style) in columns {
                 let cell =
                     isDown
                     ? Cell(glyph: "─", style: .crashed)
                     : cell(of: value, at: nodes, nodesPerRow: nodesPerRow, style: style)
-                let first = line.column + nameColumns + offset * valueColumns
-                for column in first..<first + max(1, valueColumns - 1) {
-                    canvas[column, line.row] = cell
-                }
+                canvas.fill(place.line(row), with: cell)
             }
+        }
+    }
+
+    /// Returns the values in `area` with their cells, and a style that shows if they are complete.
+    private func columns(in area: Rect) -> [(value: ValueSpread, place: Rect, style: Style)] {
+        let (live, step) = (snapshot.liveCount, valueColumns(in: area.columns))
+        let rest = area.droppingColumns(nameColumns)
+        return shown(in: area.columns).enumerated().map { offset, value in
+            let isComplete = value.holderCount >= max(1, live)
+            let style: Style =
+                value.value == selected ? .followed : isComplete ? .informed : .partlyInformed
+            return (value, rest.droppingColumns(offset * step).leftmost(max(1, step - 1)), style)
         }
     }
 
     /// Draws a bar for each value, as high as the share of live nodes that know it.
     private func drawBars(on canvas: inout Canvas, in area: Rect) {
         let live = max(1, snapshot.liveCount)
-        canvas.write(
-            "all", column: area.column, row: area.row, style: .label, width: area.columns)
-        let first = area.column + nameColumns
-        let width = valueColumns(in: area.columns)
-        for (offset, value) in shown(in: area.columns).enumerated() {
-            let column = Rect(
-                column: first + offset * width, row: area.row, columns: max(1, width - 1),
-                rows: area.rows)
-            let style: Style =
-                value.value == selected
-                ? .followed : value.holderCount >= live ? .informed : .partlyInformed
-            ColumnChart(
-                heights: [value.holderCount], peak: live, barColumns: max(1, width - 1)
-            )
-            .draw(on: &canvas, in: column, style: style)
+        canvas.write("all", column: area.column, row: area.row, style: .label, width: area.columns)
+        for (value, place, style) in columns(in: area) {
+            ColumnChart(heights: [value.holderCount], peak: live, barColumns: place.columns)
+                .draw(on: &canvas, in: place, style: style)
         }
     }
 
     /// Draws the name of a row, and a symbol if a node of it is down or paused.
-    private func drawName(
-        of nodes: Range<Int>, nameColumns: Int, on canvas: inout Canvas, in line: Rect
-    ) {
+    private func drawName(of nodes: Range<Int>, on canvas: inout Canvas, in line: Rect) {
         let states = snapshot.nodeStates
-        let ailing =
-            nodes.first { states[$0] == .down } ?? nodes.first { states[$0] == .paused }
+        let ailing = nodes.first { states[$0] == .down } ?? nodes.first { states[$0] == .paused }
         let sign = ailing.flatMap { states[$0].sign(in: ClusterGlyphs(glyphs)) }
         canvas.write(
             snapshot.names[NodeID(ailing ?? nodes.lowerBound)], column: line.column, row: line.row,
@@ -162,26 +143,13 @@ struct ValuesPane: Pane {
     private func cell(
         of value: ValueSpread, at nodes: Range<Int>, nodesPerRow: Int, style: Style
     ) -> Cell {
-        let holders = nodes.count { value.holders.contains(NodeID($0)) }
-        guard holders > 0 else {
-            return Cell(glyph: lacks, style: style == .followed ? style : .missing)
+        let holds = { (node: Int) in nodes.contains(node) && value.holders.contains(NodeID(node)) }
+        guard let halves = LargeText.half(holds(nodes.lowerBound), holds(nodes.lowerBound + 1))
+        else {
+            return Cell(
+                glyph: glyphs == .ascii ? "." : "·", style: style == .followed ? style : .missing)
         }
-        let arePresumed = nodes.contains { value.presumedHolders.contains(NodeID($0)) }
-        return Cell(
-            glyph: nodesPerRow == 1
-                ? (arePresumed ? "□" : "■") : Self.halves(value, at: nodes, holders: holders),
-            style: style)
+        let isPresumed = value.presumedHolders.contains(NodeID(nodes.lowerBound))
+        return Cell(glyph: nodesPerRow == 2 ? halves : isPresumed ? "□" : "■", style: style)
     }
-
-    /// Returns half blocks for two nodes, one above the other; a single last node is the upper
-    /// half.
-    private static func halves(_ value: ValueSpread, at nodes: Range<Int>, holders: Int)
-        -> Unicode.Scalar
-    {
-        if holders == 2 { return "█" }
-        return value.holders.contains(NodeID(nodes.lowerBound)) ? "▀" : "▄"
-    }
-
-    /// The character for a missing value.
-    private var lacks: Unicode.Scalar { glyphs == .ascii ? "." : "·" }
 }

@@ -17,8 +17,7 @@ struct RaceCommentary {
         heats = race.course?.heats ?? []
         now = max(own.now, race.rival.now)
         outcomes = race.course?.outcomes(at: now) ?? []
-        // A name of several words would run into the sentence.
-        names = race.names.map { $0.contains(" ") ? "'\($0)'" : $0 }
+        names = race.names.map(\.inSentence)
     }
 
     // MARK: One cluster
@@ -136,14 +135,12 @@ struct RaceCommentary {
 
     /// The reason why a value does not arrive everywhere; nil if it does, or may.
     private func stop(of heat: RaceCourse.Heat) -> String? {
-        let stopped = (0...1).filter { side in
-            heat.runs[side].time == nil
-                && !clusters[side].messages.contains {
-                    $0.role != .redundant && $0.fate == .arrives && $0.content.carries(heat.value)
-                }
+        let stopped = (0...1).filter { heat.runs[$0].time == nil }
+        let isOnItsWay = stopped.contains {
+            clusters[$0].messages.contains { $0.brings(heat.value) }
         }
-        guard stopped.count == (0...1).count(where: { heat.runs[$0].time == nil }),
-            !stopped.isEmpty, now > heat.latest + clusters.map(\.patience).reduce(.zero, max)
+        guard !stopped.isEmpty, !isOnItsWay,
+            now > heat.latest + clusters.map(\.patience).reduce(.zero, max)
         else { return nil }
         let isCut = clusters.contains { $0.sides.contains { $0 > 0 } }
         let counts = stopped.map { side in
@@ -153,4 +150,9 @@ struct RaceCommentary {
         return (isCut ? "The cut stops the value: " : "The value does not get further: ")
             + counts.joined(separator: ", ") + "."
     }
+}
+
+extension String {
+    /// The name of a cluster within a sentence, into which one of several words would run.
+    var inSentence: String { contains(" ") ? "'\(self)'" : self }
 }

@@ -18,38 +18,23 @@ struct RaceFigures {
     /// The rows of the whole table, and of one with the main figures.
     private static let tableRows = (all: 10, main: 7)
 
-    private var table: RaceTable {
-        RaceTable(
-            names: race.names, snapshots: race.trials, glyphs: state.glyphs)
-    }
-
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard race.trials.count == 2 else { return }
-        var top = area
-        var charts: [Rect]
+        let table = RaceTable(names: race.names, snapshots: race.trials, glyphs: state.glyphs)
+        let top: Rect
+        let charts: [Rect]
         if area.columns >= 110 && area.rows >= 2 * LatencyChart.smallest.rows + 3 {
             // One above the other, the histograms are compared at a glance.
-            top.columns = area.columns / 2
-            let half = area.rows / 2
-            charts = [0, 1].map { side in
-                Rect(
-                    column: area.column + top.columns, row: area.row + side * half,
-                    columns: area.columns - top.columns,
-                    rows: side == 0 ? half + 1 : area.rows - half)
-            }
+            let right = area.halves[1]
+            top = area.halves[0]
+            charts = [right.highest(area.rows / 2 + 1), right.droppingRows(area.rows / 2)]
         } else {
             let spare = area.rows - 3 - LatencyChart.smallest.rows
             guard area.columns >= 60, spare >= Self.tableRows.main else {
-                table.draw(on: &canvas, in: area)
-                return
+                return table.draw(on: &canvas, in: area)
             }
-            top.rows = min(spare - 1, Self.tableRows.all) + 2
-            let half = area.columns / 2
-            charts = [0, 1].map { side in
-                Rect(
-                    column: area.column + side * half, row: area.row + top.rows,
-                    columns: side == 0 ? half : area.columns - half, rows: area.rows - top.rows)
-            }
+            top = area.highest(min(spare - 1, Self.tableRows.all) + 2)
+            charts = area.droppingRows(top.rows).halves
         }
         canvas.drawFrame(top, title: title(within: top.columns - 6))
         table.draw(on: &canvas, in: PaneFrame.inside(of: top))
@@ -65,29 +50,25 @@ struct RaceFigures {
     /// Draws the two figures that matter, to be read across a room, as far as there is room below
     /// the table.
     private func drawLargeFigures(on canvas: inout Canvas, in area: Rect) {
-        let figures: [(title: String, texts: [String?])] = [
+        let figures = [
             (
                 "slowest value, ms",
-                race.trials.map { $0.figures.propagation.maximum?.wholeMilliseconds }
+                race.trials.map(\.figures.propagation.maximum?.wholeMilliseconds)
             ),
             (
                 "messages for one value",
-                race.trials.map { $0.figures.traffic.messagesPerBroadcast?.whole }
+                race.trials.map(\.figures.traffic.messagesPerBroadcast?.whole)
             ),
         ]
+        let width = area.columns / 2 - 2
         var rest = area
         for (title, texts) in figures {
             let numbers = texts.map { LargeText($0 ?? "") }
-            guard rest.rows >= 8, numbers.allSatisfy({ $0.columns <= area.columns / 2 - 2 }) else {
-                return
-            }
+            guard rest.rows >= 8, numbers.allSatisfy({ $0.columns <= width }) else { return }
             canvas.write(title, column: rest.column, row: rest.row + 1, style: .title)
-            for (side, number) in numbers.enumerated() {
-                let column = rest.column + side * area.columns / 2
-                number.draw(on: &canvas, column: column, row: rest.row + 2, style: .figure)
-                canvas.write(
-                    race.names[side].shortened(to: area.columns / 2 - 2), column: column,
-                    row: rest.row + 7, style: .label)
+            for (side, half) in rest.halves.enumerated() {
+                numbers[side].draw(on: &canvas, in: half.line(2), style: .figure)
+                canvas.writeLine(.label(race.names[side].shortened(to: width)), in: half.line(7))
             }
             rest = rest.droppingRows(9)
         }
@@ -107,10 +88,8 @@ struct RaceFigures {
     private func drawLatencies(_ side: Int, on canvas: inout Canvas, in area: Rect) {
         let latencies = race.trials.map(\.figures.propagation)
         guard latencies[side].count > 0 else {
-            canvas.write(
-                "The time that values take to reach every node will show here.",
-                wrappedIn: area, style: .faint)
-            return
+            let text = "The time that values take to reach every node will show here."
+            return canvas.write(text, wrappedIn: area)
         }
         LatencyChart(
             latencies: latencies[side], scale: state.latencyScale, comparison: latencies[1 - side],

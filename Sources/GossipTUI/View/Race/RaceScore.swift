@@ -18,8 +18,6 @@ struct RaceScore {
     /// The cluster that has been first more often; nil if there is none.
     private var leader: Int? { wins[0] == wins[1] ? nil : wins[0] > wins[1] ? 0 : 1 }
 
-    private func style(of side: Int) -> Style { leader == side ? .informed : .figure }
-
     private var draws: String? {
         let count = outcomes.count { $0 == .together }
         return count > 0 ? "\(count) together" : nil
@@ -30,41 +28,32 @@ struct RaceScore {
         let clusters = (0...1).map { side in
             StyledText("\(names[side]) \(wins[side])", leader == side ? .tree : .title)
         }
-        return .joining(
-            [.label("first so far")] + clusters + [draws.map(StyledText.label) ?? .empty], by: "   "
-        )
+        return .joining([.label("first so far")] + clusters + [.label(draws ?? "")], by: "   ")
     }
 
     /// Draws the score; in large letters if these are wanted and all names can be written with
     /// them.
     func draw(on canvas: inout Canvas, in area: Rect, hasLargeLetters: Bool) {
         let texts = [
-            LargeText("\(names[0].uppercased()) \(wins[0])", isHalf: true),
-            LargeText("\(wins[1]) \(names[1].uppercased())", isHalf: true),
+            LargeText("\(names[0].uppercased()) \(wins[0])", size: .half),
+            LargeText("\(wins[1]) \(names[1].uppercased())", size: .half),
         ]
-        let middle = area.column + area.columns / 2
         guard hasLargeLetters, area.rows > LargeText.halfRows,
             texts.allSatisfy({ $0.isComplete && $0.columns < area.columns / 2 - 16 })
         else {
-            canvas.write(
-                line, column: area.column + 2, row: area.row + area.rows / 2,
-                width: area.columns - 4)
-            return
+            return canvas.writeLine(line, in: area.line(area.rows / 2).inset(columns: 2))
         }
-        LargeText(":", isHalf: true).draw(
-            on: &canvas, column: middle, row: area.row, style: .label)
-        for side in 0...1 {
-            texts[side].draw(
-                on: &canvas,
-                column: side == 0 ? middle - 4 - texts[0].columns : middle + 5, row: area.row,
-                style: style(of: side))
+        let middle = area.columns / 2
+        LargeText(":", size: .half).draw(
+            on: &canvas, in: area.droppingColumns(middle), style: .label)
+        for (side, start) in [middle - 4 - texts[0].columns, middle + 5].enumerated() {
+            let style: Style = leader == side ? .informed : .figure
+            texts[side].draw(on: &canvas, in: area.droppingColumns(start), style: style)
         }
         canvas.write("first so far", column: area.column + 2, row: area.row + 1, style: .label)
-        let notes = [draws, remark].compactMap(\.self)
-        for (row, note) in notes.enumerated() {
-            canvas.write(
-                note, column: area.column + area.columns - 2 - note.columns, row: area.row + row,
-                style: .label)
+        for (row, note) in [draws, remark].compactMap(\.self).enumerated() {
+            let start = area.endColumn - 2 - note.columns
+            canvas.write(note, column: start, row: area.row + row, style: .label)
         }
     }
 }

@@ -21,7 +21,7 @@ struct RaceTable {
     private struct Row {
         let title: String
         let values: [Double?]
-        let hasDecimals: Bool
+        var hasDecimals = false
         /// False if the figures cannot be compared.
         var isJudged = true
         /// True if a small table has the figure, too.
@@ -39,7 +39,7 @@ struct RaceTable {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        let rows = rows
+        var rows = rows
         let titleColumns = rows.map(\.title.columns).max() ?? 0
         let longest = names.map(\.columns).max() ?? 0
         let column = max(8, min(max(12, longest) + 2, (area.columns - titleColumns - 6) / 2))
@@ -49,27 +49,15 @@ struct RaceTable {
                 String(repeating: " ", count: titleColumns)
                     + heads.map { $0.rightAligned(to: column - 2) + "  " }.joined(), .title)
             + .label(" ratio")
-        let verdict = verdict(heads).wrapped(to: area.columns).map { StyledText($0, .figure) }
-        let room = max(0, area.rows - verdict.count)
-        let figures =
-            [heading]
-            + most(important: room - 1, of: rows).map {
-                line(for: $0, titleColumns: titleColumns, column: column)
-            }
+        let verdict = verdict(heads).wrapped(to: area.columns, style: .figure)
         // A small screen has no room for all figures, but always for the whole verdict.
-        let lines = figures.prefix(room) + verdict
-        for (offset, line) in lines.prefix(max(0, area.rows)).enumerated() {
-            canvas.write(line, column: area.column, row: area.row + offset, width: area.columns)
-        }
-    }
-
-    /// Returns at most `count` rows if the main ones are no more.
-    private func most(important count: Int, of rows: [Row]) -> [Row] {
-        var rows = rows
-        while rows.count > count, let last = rows.lastIndex(where: { !$0.isMain }) {
+        let room = max(0, area.rows - verdict.count)
+        while rows.count >= room, let last = rows.lastIndex(where: { !$0.isMain }) {
             rows.remove(at: last)
         }
-        return rows
+        let figures =
+            [heading] + rows.map { line(for: $0, titleColumns: titleColumns, column: column) }
+        canvas.write(figures.prefix(room) + verdict, in: area)
     }
 
     /// Returns different names for the clusters, of at most `columns` each.
@@ -90,7 +78,7 @@ struct RaceTable {
             let style: Style = isBetter ? .tree : row.better == nil ? .figure : .label
             let text = value.map { row.hasDecimals ? $0.withTwoDecimals : $0.whole } ?? "—"
             let mark = isBetter ? (glyphs == .ascii ? " *" : " ✓") : "  "
-            line += .label(String(repeating: " ", count: max(0, column - 2 - text.columns)))
+            line += .sign(" ", .label, count: column - 2 - text.columns)
             line += StyledText(text, style) + StyledText(mark, .tree)
         }
         if let a = row.values[0], let b = row.values[1], b > 0 {
@@ -104,46 +92,34 @@ struct RaceTable {
 
     private var rows: [Row] {
         // Latencies of the values that arrived say little where others are missing.
-        let areLatenciesJudged = complete.count == 2
-        let latencies: [RunFigure] = [
-            .propagation(share: 0.5), .propagation(share: 1), .stable(share: 0.5),
-            .stable(share: 1),
+        let isJudged = complete.count == 2
+        func latency(_ title: String, _ figure: RunFigure, isMain: Bool = false) -> Row {
+            Row(title: title, values: values(of: figure), isJudged: isJudged, isMain: isMain)
+        }
+        let repeated = snapshots.map { $0.figures.traffic.usefulShare.map { 100 * (1 - $0) } }
+        return [
+            latency("half of the values, ms", .propagation(share: 0.5), isMain: true),
+            latency("slowest value, ms", .propagation(share: 1), isMain: true),
+            latency("stable: half, ms", .stable(share: 0.5)),
+            latency("stable: slowest, ms", .stable(share: 1)),
+            Row(
+                title: RunFigure.incompleteCount.title, values: values(of: .incompleteCount),
+                isMain: true),
+            cost,
+            Row(
+                title: "messages for one value", values: values(of: .messagesPerBroadcast),
+                hasDecimals: true),
+            Row(title: "repeated messages, %", values: repeated),
         ]
-        let costs: [RunFigure] = [.messagesPerOperation, .messagesPerBroadcast]
-        return latencies.map { row($0, isJudged: areLatenciesJudged) } + [row(.incompleteCount)]
-            + costs.map { row($0, hasDecimals: true) } + [
-                Row(
-                    title: "repeated messages, %",
-                    values: snapshots.map { $0.figures.traffic.usefulShare.map { 100 * (1 - $0) } },
-                    hasDecimals: false)
-            ]
     }
 
-    private func row(
-        _ figure: RunFigure, hasDecimals: Bool = false, isJudged: Bool = true
-    ) -> Row {
-        Row(
-            title: title(of: figure), values: snapshots.map { figure.value(in: $0.figures) },
-            hasDecimals: hasDecimals, isJudged: isJudged, isMain: isMain(figure))
+    private var cost: Row {
+        let values = values(of: .messagesPerOperation)
+        return Row(title: "messages per operation", values: values, hasDecimals: true, isMain: true)
     }
 
-    private func isMain(_ figure: RunFigure) -> Bool {
-        switch figure {
-        case .propagation, .incompleteCount, .messagesPerOperation: true
-        default: false
-        }
-    }
-
-    private func title(of figure: RunFigure) -> String {
-        switch figure {
-        case .propagation(share: 0.5): "half of the values, ms"
-        case .propagation: "slowest value, ms"
-        case .messagesPerOperation: "messages per operation"
-        case .messagesPerBroadcast: "messages for one value"
-        case .stable(share: 0.5): "stable: half, ms"
-        case .stable: "stable: slowest, ms"
-        default: figure.title
-        }
+    private func values(of figure: RunFigure) -> [Double?] {
+        snapshots.map { figure.value(in: $0.figures) }
     }
 
     /// The clusters without values that should have reached every node by now.
@@ -156,15 +132,13 @@ struct RaceTable {
 
     /// Returns the winner so far and the reasons, by the figures that the challenge limits.
     func verdict(_ names: [String]) -> String {
-        // A name of several words would run into the sentence.
-        let names = names.map { $0.contains(" ") ? "'\($0)'" : $0 }
+        let names = names.map(\.inSentence)
         let isOver = snapshots.allSatisfy { $0.phase == .finished }
         let verb = isOver ? "wins" : "is ahead"
         let nobody = isOver ? "nobody wins" : "no leader yet"
         guard isOver || snapshots.allSatisfy({ Cost($0) != nil }) else { return nobody }
-        let latency = row(.propagation(share: 1))
-        let verdict = RaceVerdict(
-            complete: complete, cheaper: row(.messagesPerOperation).better, faster: latency.better)
+        let latency = Row(title: "", values: values(of: .propagation(share: 1)))
+        let verdict = RaceVerdict(complete: complete, cheaper: cost.better, faster: latency.better)
         switch verdict.complete {
         case []: return "\(nobody): both miss values"
         case [.a]: return "\(names[0]) \(verb): \(names[1]) misses values"

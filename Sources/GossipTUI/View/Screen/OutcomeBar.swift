@@ -31,20 +31,18 @@ struct OutcomeBar {
             }
             let whole = StyledText.joining(lines, by: "   ")
             let isWhole = outcomes.count == 1 || whole.columns <= area.columns - 2
-            canvas.write(
-                withHint(isWhole ? whole : .joining(words, by: " "), within: area.columns - 2),
-                column: area.column + 1, row: area.row, width: area.columns - 2)
-            return
+            let line = withHint(
+                isWhole ? whole : .joining(words, by: " "), within: area.columns - 2)
+            return canvas.writeLine(line, in: area.inset(columns: 1))
         }
         let width = area.columns / outcomes.count
         for (place, outcome) in outcomes.enumerated() {
-            let column = area.column + place * width + 1
-            LargeText(outcome.word, isHalf: true).draw(
-                on: &canvas, column: column, row: area.row, style: outcome.status.letters)
+            let part = area.droppingColumns(place * width).leftmost(width).inset(columns: 1)
+            LargeText(outcome.word, size: .half).draw(
+                on: &canvas, in: part, style: outcome.status.letters)
             let reason = StyledText.figure(outcome.reason)
-            canvas.write(
-                place == outcomes.count - 1 ? withHint(reason, within: width - 2) : reason,
-                column: column, row: area.row + LargeText.halfRows, width: width - 2)
+            let line = place == outcomes.count - 1 ? withHint(reason, within: part.columns) : reason
+            canvas.writeLine(line, in: part.line(LargeText.halfRows))
         }
     }
 
@@ -79,8 +77,7 @@ extension LimitStatus {
 extension DashboardState {
     /// True if the run is judged: real nodes are, and clusters for which the challenges are meant.
     var hasOutcome: Bool {
-        race == nil
-            && (realNodes != nil || ChallengeLimits.areMeant(for: snapshot.scenario))
+        race == nil && (realNodes != nil || ChallengeLimits.areMeant(for: snapshot.scenario))
     }
 
     /// The results so far.
