@@ -78,10 +78,16 @@ import Testing
     }
 
     @Test func `The panes draw nothing outside their area, however small`() {
+        let untouched = Cell(glyph: "~", style: .selected)
+        var blank = Canvas(columns: 50, rows: 14)
+        blank.fill(blank.bounds, with: untouched)
         for columns in 0...30 {
             for rows in 0...9 {
-                let canvas = drawn(logs(), columns: columns, rows: rows)
-                #expect((canvas.columns, canvas.rows) == (columns, rows))
+                let area = Rect(column: 10, row: 2, columns: columns, rows: rows)
+                var canvas = blank
+                logs().draw(on: &canvas, in: area)
+                canvas.fill(area, with: untouched)
+                #expect(canvas == blank, "\(columns)x\(rows)")
             }
         }
     }

@@ -37,37 +37,28 @@ struct LogsPane: Pane {
         let keyColumns = max(3, logs.map { "\($0.key)".count }.max() ?? 0) + 2
         let hasLegend = area.rows >= 7
         let shown = Array(logs.suffix(max(1, area.rows - (hasLegend ? 3 : 1))).reversed())
-        let tables = shown.map { (log: $0, ends: endTexts(of: $0)) }
-        let names = headings
-        let widths = names.indices.map { column in
-            max(names[column].columns, tables.map { $0.ends[column].text.columns }.max() ?? 0) + 2
+        let table =
+            [(key: StyledText.faint("key"), ends: headings.map { (text: $0, style: Style.faint) })]
+            + shown.map { (key: .label("\($0.key)"), ends: endTexts(of: $0)) }
+        let widths = table[0].ends.indices.map { column in
+            (table.map { $0.ends[column].text.columns }.max() ?? 0) + 2
         }
-        let endColumns = widths.reduce(0, +)
-        canvas.write("key", column: area.column, row: area.row, style: .faint)
-        var column = area.column + area.columns - endColumns
-        for (name, width) in zip(names, widths) {
-            canvas.write(name.rightAligned(to: width), column: column, row: area.row, style: .faint)
-            column += width
+        let start = area.columns - widths.reduce(0, +)
+        let lines = table.map { key, ends in
+            zip(ends, widths).map { StyledText($0.text.rightAligned(to: $1), $0.style) }
+                .reduce(key.padded(to: start, style: .plain), +)
         }
-        for (offset, table) in tables.enumerated() {
-            let row = area.row + 1 + offset
-            canvas.write("\(table.log.key)", column: area.column, row: row, style: .label)
-            drawPlaces(
-                of: table.log, on: &canvas,
-                in: Rect(
-                    column: area.column + keyColumns, row: row,
-                    columns: max(0, area.columns - keyColumns - endColumns), rows: 1))
-            column = area.column + area.columns - endColumns
-            for (end, width) in zip(table.ends, widths) {
-                canvas.write(
-                    end.text.rightAligned(to: width), column: column, row: row, style: end.style)
-                column += width
+        canvas.write(lines, in: area)
+        let places = area.leftmost(start).droppingColumns(keyColumns).droppingRows(1)
+        for (row, log) in zip(places.row..<places.endRow, shown) {
+            let fates = log.fates(from: max(0, log.places.count - places.columns))
+            for (offset, fate) in fates.enumerated() {
+                canvas[places.column + offset, row] = sign(of: fate)
             }
         }
-        guard hasLegend else { return }
-        canvas.write(
-            legend(for: shown, within: area.columns), column: area.column,
-            row: area.row + area.rows - 1, width: area.columns)
+        if hasLegend {
+            canvas.writeLine(legend(for: shown, within: area.columns), in: area.lowest(1))
+        }
     }
 
     /// Returns the signs that the picture has, with their meanings.
@@ -81,15 +72,6 @@ struct LogsPane: Pane {
             signs.filter { fates.contains($0.fate) }.map { fate, words in
                 StyledText.sign(sign(of: fate).glyph, sign(of: fate).style) + .faint(" \(words)")
             }, within: columns)
-    }
-
-    // MARK: Places
-
-    private func drawPlaces(of log: KeyLogs.Log, on canvas: inout Canvas, in line: Rect) {
-        let start = max(0, log.places.count - line.columns)
-        for (offset, fate) in log.fates(from: start).enumerated() {
-            canvas[line.column + offset, line.row] = sign(of: fate)
-        }
     }
 
     private func sign(of fate: KeyLogs.Place.Fate) -> Cell {
