@@ -79,7 +79,7 @@ let package = Package(
             swiftSettings: strict + quickly),
         // What draws every frame; it is compiled beside the modules for real nodes.
         .target(
-            name: "Drawing", dependencies: ["Charts", "Engine", "Files", "Platform", "Text"],
+            name: "Drawing", dependencies: ["Charts", "Engine", "Platform", "Text"],
             swiftSettings: strict),
         .target(name: "Runs", dependencies: ["Engine"], swiftSettings: strict),
         .target(name: "JSON", swiftSettings: strict),

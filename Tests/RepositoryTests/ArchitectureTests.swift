@@ -7,7 +7,7 @@ import Testing
         "Platform": systemLibraries,
         "Text": [],
         "Charts": ["Engine", "Platform", "Text"],
-        "Drawing": ["Charts", "Engine", "Files", "Platform", "Text"],
+        "Drawing": ["Charts", "Engine", "Platform", "Text"],
         "Runs": ["Dispatch", "Engine", "Synchronization"],
         "Files": ["Platform", "SystemPackage", "Text"],
         "Workloads": ["Engine", "Histories", "Maelstrom"],
