@@ -15,20 +15,20 @@ extension GlyphSet {
     /// Views draw in Unicode. The finished screen is translated character by character, so that all
     /// sets have the same layout.
     package func fallback(for glyph: Unicode.Scalar) -> Unicode.Scalar {
-        if glyph.isASCII { return glyph }
-        switch self {
-        case .braille: return glyph
-        case .blocks: return Self.block(for: glyph)
-        case .ascii: return Self.ascii(for: glyph)
-        }
+        if glyph.isASCII || self == .braille { return glyph }
+        if let place = Self.raisedDigits.firstIndex(of: glyph) { return Self.digits[place] }
+        return self == .blocks ? Self.block(for: glyph) : Self.ascii(for: glyph)
     }
+
+    /// The digits and the sign for more than nine, in the line and above it.
+    static let digits = Array("0123456789+".unicodeScalars)
+    static let raisedDigits = Array("⁰¹²³⁴⁵⁶⁷⁸⁹⁺".unicodeScalars)
 
     /// The arrow between the sender and the receiver of a message.
     package var arrow: String { self == .ascii ? "->" : "→" }
 
     private static func block(for glyph: Unicode.Scalar) -> Unicode.Scalar {
-        if let digit = digit(for: glyph) { return digit }
-        return switch glyph {
+        switch glyph {
         case "╭": "┌"
         case "╮": "┐"
         case "╰": "└"
@@ -46,18 +46,10 @@ extension GlyphSet {
         }
     }
 
-    /// The digit that is raised in `glyph`; nil for any other character.
-    private static func digit(for glyph: Unicode.Scalar) -> Unicode.Scalar? {
-        let raised = Array("⁰¹²³⁴⁵⁶⁷⁸⁹⁺".unicodeScalars)
-        return raised.firstIndex(of: glyph).map { Array("0123456789+".unicodeScalars)[$0] }
-    }
-
     private static func ascii(for glyph: Unicode.Scalar) -> Unicode.Scalar {
-        if let digit = digit(for: glyph) { return digit }
-        return switch glyph {
+        switch glyph {
         case "━", "═": "="
         case "┃", "┏", "┓", "┗", "┛", "┣", "┫", "┳", "┻", "╋": "#"
-        case "◀": "<"
         case "─", "▔", "╌", "┄", "—", "–", "▱", "░", "·": "-"
         case "│", "┊", "‖": "|"
         case "╭", "╮", "╰", "╯", "└", "┐", "├", "┤", "┬", "┴", "┼": "+"
@@ -70,7 +62,7 @@ extension GlyphSet {
         case "▕": "["
         case "▏": "]"
         case "→", "▶", "›": ">"
-        case "←", "‹": "<"
+        case "←", "◀", "‹": "<"
         case "↑": "^"
         case "↓": "v"
         case "✗": "x"

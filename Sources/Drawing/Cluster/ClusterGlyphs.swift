@@ -46,9 +46,7 @@ package struct ClusterGlyphs {
     }
 
     /// Returns the digit for a number of values, from 1; more than nine have a plus sign.
-    static func count(_ count: Int) -> Unicode.Scalar {
-        Array("123456789+".unicodeScalars)[min(count, 10) - 1]
-    }
+    static func count(_ count: Int) -> Unicode.Scalar { GlyphSet.digits[min(count, 10)] }
 }
 
 extension NodeState {

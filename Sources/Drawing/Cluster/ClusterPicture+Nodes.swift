@@ -118,8 +118,7 @@ extension ClusterPicture {
     /// the name.
     private func hop(of index: Int) -> Unicode.Scalar? {
         guard pane.glyphs == .braille else { return nil }
-        let digits = Array("⁰¹²³⁴⁵⁶⁷⁸⁹".unicodeScalars)
-        return pane.followed?.hops[index].map { $0 < digits.count ? digits[$0] : "⁺" }
+        return pane.followed?.hops[index].map { GlyphSet.raisedDigits[min($0, 10)] }
     }
 }
 
@@ -152,7 +151,7 @@ struct NodeLook {
         if holds, let age = picture.pane.news?.age(at: node.index) {
             self.age = age
             fillStyle = NewsMap.ground(age: age, picture.scale)
-            if picture.scale != .colors { digit = "\(age)".unicodeScalars.first }
+            if picture.scale != .colors { digit = GlyphSet.digits[age] }
             if picture.pane.news?.gossiped.contains(node) ?? false { sign = picture.glyphs.repair }
         }
         if picture.pane.mistaken.contains(node) {

@@ -163,9 +163,8 @@ package struct NewsMap: Hashable, Sendable {
     static func cell(age: Int, _ form: NewsScale) -> Cell {
         if form == .colors { return Cell(glyph: " ", style: Style.heard[age]) }
         let isUsual = age < usualEnds.count
-        return Cell(
-            glyph: "\(age)".unicodeScalars.first ?? " ",
-            style: form == .digits && isUsual ? .label : ground(age: age, form))
+        let style = form == .digits && isUsual ? .label : ground(age: age, form)
+        return Cell(glyph: GlyphSet.digits[age], style: style)
     }
 
     /// Returns the style of a node with a name that heard the news at this age.

@@ -41,6 +41,25 @@ import Testing
         #expect(canvas.styleText == " llFFl")
     }
 
+    @Test func `A noun agrees with its number`() {
+        #expect(1.grouped("node lacks", plural: "nodes lack") == "1 node lacks")
+        #expect(1_200.grouped("node lacks", plural: "nodes lack") == "1,200 nodes lack")
+    }
+
+    @Test func `A column is in a part of a line, or in a gap`() {
+        let parts = [StyledText.label("ab"), .label("c")]
+        #expect(
+            (-1...5).map { parts.index(atColumn: $0, gap: 2) } == [nil, 0, 0, nil, nil, 1, nil])
+    }
+
+    @Test func `The parts of an area stay inside it`() {
+        let area = Rect(column: 2, row: 1, columns: 5, rows: 3)
+        #expect(area.halves.map(\.column) == [2, 4] && area.halves.map(\.columns) == [2, 3])
+        #expect([area.highest(9), area.lowest(9), area.leftmost(9)].allSatisfy { $0 == area })
+        #expect(area.droppingRows(9).rows == 0 && area.highest(-1).rows == 0)
+        #expect(area.droppingColumns(9).columns == 0 && area.inset(columns: 3).columns == 0)
+    }
+
     @Test func `Parts are joined for as long as they fit`() {
         let parts = [StyledText.label("one"), .empty, .figure("two"), .label("three")]
         #expect(plain(.joining(parts)) == "one  two  three")
