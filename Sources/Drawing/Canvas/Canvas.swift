@@ -59,15 +59,17 @@ package struct Canvas: Hashable, Sendable {
     ) {
         var next = column
         let end = min(columns, width.map { column + $0 } ?? columns)
-        for glyph in text.visible.unicodeScalars where glyph.columns > 0 {
-            let isWide = glyph.columns == 2
-            guard next + glyph.columns <= end else { return }
+        for glyph in text.visible.unicodeScalars {
+            let cellCount = glyph.columns
+            guard cellCount > 0 else { continue }
+            guard next + cellCount <= end else { return }
+            let isWide = cellCount == 2
             let isBlank = glyph == "\n" || glyph == "\t" || isWide && next < 0
             self[next, row] = Cell(glyph: isBlank ? " " : glyph, style: style)
             if isWide {
                 self[next + 1, row] = Cell(glyph: isBlank ? " " : Cell.covered, style: style)
             }
-            next += glyph.columns
+            next += cellCount
         }
     }
 

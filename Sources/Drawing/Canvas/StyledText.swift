@@ -50,11 +50,13 @@ package struct StyledText: Hashable {
         _ parts: [StyledText], by separator: String = "  ", style: Style = .label,
         within columns: Int = .max
     ) -> StyledText {
-        var line = StyledText.empty
-        for part in parts where part.columns > 0 {
-            let longer = line.columns == 0 ? part : line + StyledText(separator, style) + part
-            if longer.columns > columns { break }
-            line = longer
+        var (line, room) = (StyledText.empty, columns)
+        for part in parts {
+            let width = part.columns
+            guard width > 0 else { continue }
+            room -= line.spans.isEmpty ? width : separator.columns + width
+            if room < 0 { break }
+            line += line.spans.isEmpty ? part : StyledText(separator, style) + part
         }
         return line
     }
