@@ -204,8 +204,8 @@ let package = Package(
         .testTarget(
             name: "GossipTUITests",
             dependencies: [
-                "Charts", "Drawing", "Engine", "Files", "GossipTUI", "Maelstrom", "Settings",
-                "TestSupport",
+                "Charts", "Drawing", "Engine", "Files", "GossipTUI", "Maelstrom", "Processes",
+                "Settings", "TestSupport",
             ],
             resources: [.copy("Golden")],
             swiftSettings: strict),

@@ -75,7 +75,7 @@ struct ExplainCommand: ParsableCommand {
         if let json = try? JSONValue(parsing: first.bytes[...]), RecordedRun.Reader.canRead(json) {
             let log = try TestLog(json, followedBy: lines)
             line.endsProgramOnInterrupt()
-            return log.record.head.workload.hasKeys
+            return log.record.plan.workload.hasKeys
                 ? (try life(in: log, showing: line), false)
                 : try Self.answer(explanation(in: log, showing: line))
         }
@@ -109,7 +109,7 @@ struct ExplainCommand: ParsableCommand {
         guard let life = log.record.life(ofKey: "\(value.index)") else {
             throw InputFailure("no client has used key \(value): give another one.")
         }
-        return Evidence.lines(of: life, naming: log.record.head.name(ofProcess:))
+        return Evidence.lines(of: life, naming: log.record.plan.name(ofProcess:))
             .joined(separator: "\n")
     }
 
@@ -117,20 +117,20 @@ struct ExplainCommand: ParsableCommand {
     private func explanation(
         in log: consuming TestLog, showing line: ProgressLine
     ) throws -> Explanation {
-        let head = log.record.head
-        var journey = ValueJourney(of: value, nodeCount: head.names.count)
-        var reads = LastReads(of: value, nodeCount: head.names.count)
+        let plan = log.record.plan
+        var journey = ValueJourney(of: value, nodeCount: plan.names.count)
+        var reads = LastReads(of: value, nodeCount: plan.names.count)
         try log.read(showing: line) { entry, message in
             journey.record(entry.event, at: entry.instant)
-            reads.record(entry, message, in: head)
+            reads.record(entry, message, in: plan)
         }
         // The protocol of real nodes is not known.
-        var scenario = head.scenario
+        var scenario = plan.scenario
         scenario.broadcastProtocol.dissemination = .none
         scenario.broadcastProtocol.antiEntropy = AntiEntropy(.push, every: .seconds(5), fanout: 1)
         return Explanation(
-            scenario: scenario, journey: journey, title: head.summary,
-            names: head.names == head.names.indices.map { "n\($0)" } ? [] : head.names,
+            scenario: scenario, journey: journey, title: plan.summary,
+            names: plan.names == plan.names.indices.map { "n\($0)" } ? [] : plan.names,
             lastReads: reads)
     }
 }

@@ -28,7 +28,7 @@ struct LastReads {
 
     /// Adds an event of the run with the message that belongs to it.
     mutating func record(
-        _ entry: RecordedTrace.Entry, _ message: ClientMessage?, in run: RecordedRun.Head
+        _ entry: RecordedTrace.Entry, _ message: ClientMessage?, in run: TestPlan
     ) {
         switch entry.event {
         case .invoked(let operation) where operation.action == .read:
@@ -47,7 +47,7 @@ struct LastReads {
         }
     }
 
-    private func isShown(by message: ClientMessage, in run: RecordedRun.Head) -> Bool {
+    private func isShown(by message: ClientMessage, in run: TestPlan) -> Bool {
         if case .values(let values, _, _) = message { return values.contains(value) }
         return run.workload.values(shownBy: message.reply ?? JSONObject(), to: .read)
             .contains(JSONValue(value.index))

@@ -122,26 +122,21 @@ struct JudgeCommand: ParsableCommand {
     func run() throws {
         let models = try models()
         var worst = Validity.valid
-        do {
-            if let status = try judgeTest(models) { throw ExitCode(status) }
-            var file = try HistoryFile(path: path)
-            if try file.isList() {
-                while let history = try file.next() {
-                    var options = WorkloadOptions()
-                    apply(models ?? ConsistencyModel.ladder, to: &options)
-                    let workload = try workload(of: history, in: file.path)
-                    let line = JudgedHistory(history, workload: workload, options: options).line
-                    try StandardOutput.writeData(line.json.description)
-                    worst = min(worst, line.validity)
-                }
-            } else {
-                let path = file.path
-                let history = try file.whole()
-                worst = try judge(history, in: path, models)
+        if let status = try judgeTest(models) { throw ExitCode(status) }
+        var file = try HistoryFile(path: path)
+        if try file.isList() {
+            while let history = try file.next() {
+                var options = WorkloadOptions()
+                apply(models ?? ConsistencyModel.ladder, to: &options)
+                let workload = try workload(of: history, in: file.path)
+                let line = JudgedHistory(history, workload: workload, options: options).line
+                try StandardOutput.writeData(line.json.description)
+                worst = min(worst, line.validity)
             }
-        } catch let failure as InputFailure {
-            StandardError.writeLine("Error: \(failure)".visible)
-            throw TestCommand.wrongUsage
+        } else {
+            let path = file.path
+            let history = try file.whole()
+            worst = try judge(history, in: path, models)
         }
         if worst != .valid { throw ExitCode(worst.exitStatus) }
     }

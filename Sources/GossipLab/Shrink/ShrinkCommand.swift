@@ -50,28 +50,26 @@ struct ShrinkCommand: ParsableCommand {
     }
 
     func run() throws {
-        try InputFailure.report {
-            let line = ProgressLine()
-            defer { line.clear() }
-            guard let log else { return try shrinkSimulation(line) }
-            let shrinking = try shrinking(log, line)
-            let shortest = try shrinking.shortest {
-                line.goesOn { "looking for a shorter run: \(shrinking.runCount) runs so far" }
-            }
-            line.clear()
-            if let obstacle = shrinking.obstacle { throw InputFailure("\(obstacle).") }
-            if shortest == nil && ProgressLine.isInterrupted {
-                StandardError.writeLine("gossip-lab: ended before there was an answer")
-                throw ExitCode.interrupted
-            }
-            guard let shortest else {
-                try StandardOutput.writeLine("none         of ten new runs failed in the same way")
-                throw ExitCode.invalidRun
-            }
-            try StandardOutput.writeLine(shortest.text)
-            try StandardOutput.writeLine(Fact("log", shortest.path ?? "").line)
-            if ProgressLine.isInterrupted { throw ExitCode.interrupted }
+        let line = ProgressLine()
+        defer { line.clear() }
+        guard let log else { return try shrinkSimulation(line) }
+        let shrinking = try shrinking(log, line)
+        let shortest = try shrinking.shortest {
+            line.goesOn { "looking for a shorter run: \(shrinking.runCount) runs so far" }
         }
+        line.clear()
+        if let obstacle = shrinking.obstacle { throw InputFailure("\(obstacle).") }
+        if shortest == nil && ProgressLine.isInterrupted {
+            StandardError.writeLine("gossip-lab: ended before there was an answer")
+            throw ExitCode.interrupted
+        }
+        guard let shortest else {
+            try StandardOutput.writeLine("none         of ten new runs failed in the same way")
+            throw ExitCode.invalidRun
+        }
+        try StandardOutput.writeLine(shortest.text)
+        try StandardOutput.writeLine(Fact("log", shortest.path ?? "").line)
+        if ProgressLine.isInterrupted { throw ExitCode.interrupted }
     }
 
     /// Returns the search for a run like that in the log at `path`.

@@ -62,10 +62,3 @@ struct TestLog: ~Copyable {
         }
     }
 }
-
-extension RecordedRun {
-    typealias Head = TestPlan
-
-    /// The first line of the log.
-    var head: TestPlan { plan }
-}

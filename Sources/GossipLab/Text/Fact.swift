@@ -28,11 +28,6 @@ struct Fact {
     }
 }
 
-extension String {
-    /// The text in lines of at most 80 characters.
-    var wrappedLines: [String] { wrapped() }
-}
-
 extension [NodeID] {
     /// Returns the names of the first `limit` nodes, for instance `n3 n4 n8 …`.
     func names(limit: Int = 8) -> String { listed(atMost: limit) }

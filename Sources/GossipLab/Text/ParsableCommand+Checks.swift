@@ -2,11 +2,6 @@ import ArgumentParser
 import Files
 import Settings
 
-extension InputFailure {
-    /// Calls `work`; the program prints what it throws.
-    static func report(_ work: () throws -> Void) throws { try work() }
-}
-
 extension ParsableCommand {
     /// Throws a `ValidationError` if the command would write to a file that the command line also
     /// names elsewhere, even by a different path. Standard output counts as such a file.

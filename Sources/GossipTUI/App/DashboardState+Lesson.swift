@@ -45,11 +45,11 @@ extension DashboardState {
 
     /// Takes the answer from the run when it has one.
     mutating func noteLesson() {
-        guard let lesson, lesson.isAnswerWanted, lesson.finding == nil,
+        guard let lesson, lesson.isAnswerWanted, lesson.solution == nil,
             snapshot.now.sinceStart >= lesson.chapter.answerTime
         else { return }
         let solution = lesson.chapter.solve(snapshots)
-        self.lesson?.finding = solution
+        self.lesson?.solution = solution
     }
 
     /// True if the lesson waits for an answer.
@@ -94,7 +94,7 @@ struct Autoplay {
             return max(Self.shortest, Self.perCharacter * text.count)
         case .answered:
             guard lesson.index + 1 < Lesson.chapters.count else { return nil }
-            return max(Self.shortest, Self.perCharacter * (lesson.finding?.text.count ?? 0))
+            return max(Self.shortest, Self.perCharacter * (lesson.solution?.text.count ?? 0))
         }
     }
 }

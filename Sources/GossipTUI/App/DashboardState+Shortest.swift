@@ -84,15 +84,15 @@ extension DashboardState {
 
     /// The next event after the clients have stopped, if it is far away; nil if there is no time to
     /// skip.
-    var endOfQuiet: Goal? {
+    var endOfQuiet: Waypoint? {
         guard let run = shortest.shownRun, playback == .playing, phase == .recovering else {
             return nil
         }
         guard let next = run.nextStop(after: now) else {
-            return Goal(limit: .distantFuture, isPlayedOn: true)
+            return Waypoint(limit: .distantFuture, isPlayedOn: true)
         }
         let limit = next - Self.lead
-        return limit > now ? Goal(limit: limit, isPlayedOn: true) : nil
+        return limit > now ? Waypoint(limit: limit, isPlayedOn: true) : nil
     }
 
     // MARK: Keys

@@ -25,7 +25,7 @@ struct RealRun: Sendable {
     /// True if the run was ended early.
     private var isPartial = false
     /// The step of the nodes under way; nil if there is none.
-    private var goal: Goal?
+    private var goal: Waypoint?
 
     /// Starts the nodes of `plan`. Their results go to a folder inside `root`.
     init(_ plan: TestPlan, storingIn root: String) {
@@ -139,7 +139,7 @@ struct RealRun: Sendable {
 
     /// Lets the nodes run to `goal` as fast as they can, and `rest` beyond its event. Returns nil
     /// until they are there; then true, or false if the event did not come.
-    mutating func run(to goal: Goal, rest: TimeSpan) -> Bool? {
+    mutating func run(to goal: Waypoint, rest: TimeSpan) -> Bool? {
         guard goal != self.goal else {
             return news.hasReachedStep.map { $0 || goal.milestone == nil }
         }

@@ -129,5 +129,3 @@ struct Waypoint: Hashable {
     /// True if the run keeps playing after the waypoint.
     var isPlayedOn = false
 }
-
-typealias Goal = Waypoint

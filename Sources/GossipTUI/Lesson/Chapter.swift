@@ -116,7 +116,7 @@ struct LessonProgress: Hashable {
     /// True if the user has chosen, or does not want to.
     var isAnswerWanted = false
     /// The answer; nil before the run has given it.
-    var finding: Chapter.Solution?
+    var solution: Chapter.Solution?
     /// True if the text for those who want to know more is open.
     var showsMore = false
 
@@ -126,7 +126,7 @@ struct LessonProgress: Hashable {
     mutating func answer(_ choice: Int?) { (self.choice, isAnswerWanted) = (choice, true) }
 
     func stage(at now: Instant) -> Stage {
-        if finding != nil { return .answered }
+        if solution != nil { return .answered }
         if isAnswerWanted { return .answering }
         return now.sinceStart >= chapter.questionTime ? .asking : .watching
     }

@@ -7,8 +7,6 @@ import Settings
 struct WatchTestCommand: FirstWordCommand {
     static let word = "test"
 
-    static let configuration = command(called: FirstWords.name(of: word))
-
     static func command(called name: String) -> CommandConfiguration {
         CommandConfiguration(
             commandName: name,
@@ -52,8 +50,7 @@ struct WatchTestCommand: FirstWordCommand {
         (plan.jumps, plan.isPaced) = (!realTime, !realTime)
         let nodes = RealRun(plan, storingIn: store)
         try screen.openDashboard(
-            on: ClusterRun(nodes), speed: screen.speed ?? configuration.speed ?? .real,
-            configuration
+            on: ClusterRun(nodes), speed: .real, configuration
         ) {
             $0.state.stopsAtMistake = stopAtMistake
             $0.hint(options.notes)

@@ -48,7 +48,7 @@ struct RealNodesTests {
         #expect(live.speedOfNodes == 0)
         live.timeLine.isLive = true
         #expect(live.apply(.togglePause) == nil && live.speedOfNodes == 0)
-        live.playback = .heading(Goal(milestone: .wave, limit: .zero + .seconds(30)))
+        live.playback = .heading(Waypoint(milestone: .wave, limit: .zero + .seconds(30)))
         #expect(live.speedOfNodes == nil)
         // A new run is as slow as this one.
         #expect(live.apply(.again) != nil && live.speedOfNodes == 100)

@@ -193,11 +193,11 @@ import Testing
         state.snapshot.now = .zero + .milliseconds(510)
         // It slows down again before the next line.
         let end = Instant(microseconds: 10_480_999)
-        #expect(state.endOfQuiet == Goal(limit: end, isPlayedOn: true))
+        #expect(state.endOfQuiet == Waypoint(limit: end, isPlayedOn: true))
         state.snapshot.now = .zero + .milliseconds(10_490)
         #expect(state.endOfQuiet == nil)
         state.snapshot.now = .zero + .milliseconds(10_520)
-        #expect(state.endOfQuiet == Goal(limit: .distantFuture, isPlayedOn: true))
+        #expect(state.endOfQuiet == Waypoint(limit: .distantFuture, isPlayedOn: true))
         state.playback = .paused
         #expect(state.endOfQuiet == nil)
     }

@@ -50,7 +50,7 @@ import Testing
         #expect(room.text.contains("1  \(chapter.choices[0])"))
         room.play(.seconds(5))
         #expect(room.stage == .answered)
-        let finding = try #require(room.state.lesson?.finding)
+        let finding = try #require(room.state.lesson?.solution)
         let right = try #require(finding.choice)
         #expect(room.text.contains("✓ \(chapter.choices[right])"))
         #expect(room.text.contains("✗ \(chapter.choices[0])") == (right != 0))

@@ -100,7 +100,7 @@ struct LessonScreen {
         case .asking: question + chapter.choices.indices.map(choice)
         case .answering:
             question + (progress.choice.map { [choice($0)] } ?? []) + [.label("Watch …")]
-        case .answered: verdict + (progress.finding?.text ?? "").wrapped(to: width, style: .plain)
+        case .answered: verdict + (progress.solution?.text ?? "").wrapped(to: width, style: .plain)
         }
     }
 
@@ -110,7 +110,7 @@ struct LessonScreen {
 
     /// The user's choice if it was wrong, and the right one.
     private var verdict: [StyledText] {
-        guard let right = progress.finding?.choice else { return [] }
+        guard let right = progress.solution?.choice else { return [] }
         let answer = StyledText("✓ \(chapter.choices[right])", .pass)
         guard let choice = progress.choice, choice != right else { return [answer] }
         return [StyledText("✗ \(chapter.choices[choice])", .fail), answer]
