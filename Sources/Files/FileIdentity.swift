@@ -2,7 +2,7 @@ import Platform
 import SystemPackage
 
 /// The identity of a file, which is equal for all paths that lead to it.
-public enum FileIdentity: Hashable, Sendable {
+package enum FileIdentity: Hashable, Sendable {
     /// An existing file, by the system's numbers for it.
     case existing(device: UInt64, number: UInt64)
     /// A file that does not exist yet, by its path without symbolic links.
@@ -13,17 +13,17 @@ public enum FileIdentity: Hashable, Sendable {
     private static let longestPath = 4_096
 
     /// Creates the identity of the file at `path`.
-    public init(path: String) {
+    package init(path: String) {
         self = Stat(path: path)?.identity ?? .missing(path: Self.resolved(path))
     }
 
     /// The regular file that standard output goes to; nil if it goes elsewhere.
-    public static var standardOutput: FileIdentity? {
+    package static var standardOutput: FileIdentity? {
         (try? Stat(.standardOutput)).flatMap { $0.type == .regular ? $0.identity : nil }
     }
 
     /// Returns `path` without symbolic links, `.` and `..`; only its folder must exist.
-    public static func resolved(_ path: String) -> String { resolved(path, linkCount: 0) }
+    package static func resolved(_ path: String) -> String { resolved(path, linkCount: 0) }
 
     private static func resolved(_ path: String, linkCount: Int) -> String {
         if let whole = realPath(path) { return whole }
@@ -54,7 +54,7 @@ public enum FileIdentity: Hashable, Sendable {
 }
 
 /// A file that a person named as a program.
-public enum ProgramFile: Hashable, Sendable {
+package enum ProgramFile: Hashable, Sendable {
     /// It can be run from any folder at this path. The name is as given, even if it is that of a
     /// symbolic link, because some programs do what their name says.
     case executable(path: String)
@@ -63,7 +63,7 @@ public enum ProgramFile: Hashable, Sendable {
     case notExecutable
 
     /// Looks at the file at `path`.
-    public init(path: String) {
+    package init(path: String) {
         guard let status = Stat(path: path) else {
             self = .missing
             return
@@ -80,13 +80,13 @@ public enum ProgramFile: Hashable, Sendable {
 
 /// A file at one moment. It differs from the file at another moment if that was changed or replaced
 /// in between.
-public struct FileVersion: Hashable, Sendable {
+package struct FileVersion: Hashable, Sendable {
     private let identity: FileIdentity
     private let seconds: Int
     private let nanoseconds: Int
 
     /// Creates the version of the file at `path`; nil if there is none.
-    public init?(path: String) {
+    package init?(path: String) {
         guard let status = Stat(path: path) else { return nil }
         identity = status.identity
         (seconds, nanoseconds) = (status.st_mtim.tv_sec, status.st_mtim.tv_nsec)

@@ -2,9 +2,9 @@ import Platform
 import SystemPackage
 
 /// Folders and links between them.
-public enum Folder {
+package enum Folder {
     /// Creates the folder at `path` and those above it, unless they exist.
-    public static func create(_ path: String) throws(SystemFailure) {
+    package static func create(_ path: String) throws(SystemFailure) {
         if Stat(path: path)?.type == .directory { return }
         if let slash = path.lastIndex(of: "/"), slash > path.startIndex {
             try create(String(path[..<slash]))
@@ -17,7 +17,7 @@ public enum Folder {
 
     /// Waits until the names in the folder at `path` are on the disk. Does nothing if the file
     /// system cannot do that.
-    public static func synchronize(_ path: String) {
+    package static func synchronize(_ path: String) {
         guard let folder = try? FileDescriptor.openFile(path, .readOnly) else { return }
         _ = fsync(folder.rawValue)
         try? folder.close()
@@ -25,7 +25,7 @@ public enum Folder {
 
     /// Creates the folder at `path`, whose parent must exist. Returns false if something is there
     /// already.
-    public static func createNew(_ path: String) throws(SystemFailure) -> Bool {
+    package static func createNew(_ path: String) throws(SystemFailure) -> Bool {
         if unsafe mkdir(path, 0o777) == 0 { return true }
         guard errno == EEXIST else { throw SystemFailure.latest }
         return false
@@ -33,7 +33,7 @@ public enum Folder {
 
     /// Lets the link at `path` lead to `target`, in place of an earlier link. Does nothing if that
     /// is impossible.
-    public static func link(_ path: String, to target: String) {
+    package static func link(_ path: String, to target: String) {
         let new = "\(path).new"
         unsafe unlink(new)
         guard unsafe symlink(target, new) == 0 else { return }

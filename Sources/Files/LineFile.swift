@@ -4,9 +4,9 @@ import SystemPackage
 ///
 /// The file is locked until the value goes out of scope, but only against programs that lock it,
 /// too.
-public struct LineFile: ~Copyable, Sendable {
+package struct LineFile: ~Copyable, Sendable {
     /// A purpose for which a file is opened.
-    public enum Use: Sendable {
+    package enum Use: Sendable {
         /// Reads the lines. Other programs can read them as well, but cannot append.
         case reading
         /// Reads the lines and appends others. No other program can use the file. A missing file is
@@ -17,11 +17,11 @@ public struct LineFile: ~Copyable, Sendable {
     private var reader: LineReader
 
     /// The number of the last line that was read, 0 before the first. Blank lines count.
-    public var number: Int { reader.number }
+    package var number: Int { reader.number }
 
     /// Opens the file at `path`; `-` is standard input. Throws if that is impossible or another
     /// program is using it.
-    public init(path: String, for use: Use) throws(SystemFailure) {
+    package init(path: String, for use: Use) throws(SystemFailure) {
         guard path != "-" else {
             reader = try LineReader(path: path)
             return
@@ -36,12 +36,12 @@ public struct LineFile: ~Copyable, Sendable {
     }
 
     /// Returns true if there is a file of any kind at `path`.
-    public static func exists(at path: String) -> Bool {
+    package static func exists(at path: String) -> Bool {
         Stat(path: path) != nil
     }
 
     /// Returns the next line that is not blank; nil at the end.
-    public mutating func next() throws(SystemFailure) -> LineReader.Line? {
+    package mutating func next() throws(SystemFailure) -> LineReader.Line? {
         let line = try reader.next()
         guard line?.end != .tooLong else {
             throw SystemFailure("it has a line of more than \(LineReader.longestLine >> 20) MiB")
@@ -50,7 +50,7 @@ public struct LineFile: ~Copyable, Sendable {
     }
 
     /// Removes the last line, within which the file ends.
-    public mutating func remove(unfinished line: LineReader.Line) throws(SystemFailure) {
+    package mutating func remove(unfinished line: LineReader.Line) throws(SystemFailure) {
         try reader.file.truncate(to: reader.file.length - Int64(line.bytes.count))
         reader.lastEnd = .lineBreak
     }
@@ -59,19 +59,19 @@ public struct LineFile: ~Copyable, Sendable {
     /// have been read.
     ///
     /// If it throws, the file is as long as before. Also throws the errors of `checkIsUntouched`.
-    public mutating func append(_ line: String) throws(SystemFailure) {
+    package mutating func append(_ line: String) throws(SystemFailure) {
         try reader.file.append(Array("\(reader.lastEnd == .endOfFile ? "\n" : "")\(line)\n".utf8))
         reader.lastEnd = .lineBreak
     }
 
     /// Throws if another program has moved, deleted, replaced or changed the file, which must have
     /// been opened for appending.
-    public func checkIsUntouched() throws(SystemFailure) {
+    package func checkIsUntouched() throws(SystemFailure) {
         try reader.file.checkIsUntouched()
     }
 
     /// Waits until the whole file is on the disk. Also throws the errors of `checkIsUntouched`.
-    public func synchronize() throws(SystemFailure) {
+    package func synchronize() throws(SystemFailure) {
         try reader.file.synchronize()
     }
 }

@@ -1,11 +1,11 @@
 import SystemPackage
 
 /// Reads the lines of a file or a pipe one at a time, except for blank ones.
-public struct LineReader: ~Copyable, Sendable {
+package struct LineReader: ~Copyable, Sendable {
     /// A line, or a part of a very long one.
-    public struct Line: Hashable, Sendable {
+    package struct Line: Hashable, Sendable {
         /// The reason why a line ends.
-        public enum End: Hashable, Sendable {
+        package enum End: Hashable, Sendable {
             case lineBreak
             /// The file ends without a line break.
             case endOfFile
@@ -14,18 +14,18 @@ public struct LineReader: ~Copyable, Sendable {
         }
 
         /// The line without its line break.
-        public let bytes: [UInt8]
+        package let bytes: [UInt8]
         /// The reason why it ends.
-        public let end: End
+        package let end: End
 
         /// Creates a line.
-        public init(bytes: [UInt8], end: End) {
+        package init(bytes: [UInt8], end: End) {
             self.bytes = bytes
             self.end = end
         }
 
         /// The line as text.
-        public var text: String { String(decoding: bytes, as: UTF8.self) }
+        package var text: String { String(decoding: bytes, as: UTF8.self) }
 
         /// True if there are only spaces and tabs.
         var isBlank: Bool {
@@ -35,12 +35,12 @@ public struct LineReader: ~Copyable, Sendable {
 
     /// The maximum length of a line in bytes, unless a reader needs less. It is large because the
     /// first line of a trace may contain a latency map.
-    public static let longestLine = 64 << 20
+    package static let longestLine = 64 << 20
 
     private static let lineBreak = UInt8(ascii: "\n")
 
     /// The number of the last line that was read, 0 before the first. Blank lines count.
-    public private(set) var number = 0
+    package private(set) var number = 0
     /// The end of the last line that was read, which may be blank.
     var lastEnd = Line.End.lineBreak
     var file: LockedFile
@@ -50,7 +50,7 @@ public struct LineReader: ~Copyable, Sendable {
     private var position = 0
 
     /// Opens the file at `path`, without locking it; `-` is standard input.
-    public init(path: String) throws(SystemFailure) {
+    package init(path: String) throws(SystemFailure) {
         if path != "-", Stat(path: path)?.type == .directory {
             throw SystemFailure("it is a directory")
         }
@@ -69,7 +69,7 @@ public struct LineReader: ~Copyable, Sendable {
 
     /// Returns the next line that is not blank; nil at the end. If the line has more than `longest`
     /// bytes, returns only its start, which is longer than `longest` as well.
-    public mutating func next(
+    package mutating func next(
         longest: Int = Self.longestLine
     ) throws(SystemFailure) -> Line? {
         while let line = try nextOfAny(longest: longest) {

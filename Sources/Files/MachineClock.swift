@@ -1,9 +1,9 @@
 import Platform
 
 /// A clock that all processes of the machine share, and that nobody sets.
-public enum MachineClock {
+package enum MachineClock {
     /// The time in microseconds since an arbitrary start.
-    public static var microseconds: Int64 {
+    package static var microseconds: Int64 {
         var time = timespec()
         unsafe clock_gettime(CLOCK_MONOTONIC, &time)
         return Int64(time.tv_sec) * 1_000_000 + Int64(time.tv_nsec) / 1_000

@@ -7,7 +7,7 @@ import SystemPackage
 /// is called, the text is in a file of its own in the same directory, whose name ends in `.part`.
 /// If the program is killed, that file remains, and is overwritten when the same file is written
 /// again.
-public struct NewFile: ~Copyable {
+package struct NewFile: ~Copyable {
     private let path: String
     private let starts: [String]
     private var file: LockedFile
@@ -18,7 +18,7 @@ public struct NewFile: ~Copyable {
     ///
     /// Throws if that is impossible, if another program is writing the same file, or if the present
     /// file begins with none of `starts`.
-    public init(path: String, inPlaceOf starts: [String]) throws(SystemFailure) {
+    package init(path: String, inPlaceOf starts: [String]) throws(SystemFailure) {
         try Self.checkPlace(path, for: starts)
         let path = FileIdentity.resolved(path)
         let pathAside = path + ".part"
@@ -53,12 +53,12 @@ public struct NewFile: ~Copyable {
     }
 
     /// Appends `text`, or nothing if it throws.
-    public mutating func write(_ text: String) throws(SystemFailure) {
+    package mutating func write(_ text: String) throws(SystemFailure) {
         try write(Array(text.utf8))
     }
 
     /// Appends `bytes`, or nothing if it throws.
-    public mutating func write(_ bytes: [UInt8]) throws(SystemFailure) {
+    package mutating func write(_ bytes: [UInt8]) throws(SystemFailure) {
         try file.append(bytes)
     }
 
@@ -66,7 +66,7 @@ public struct NewFile: ~Copyable {
     ///
     /// If a file of another kind is there by now, both files remain, and the error contains the
     /// path of the new one.
-    public consuming func finish() throws(SystemFailure) {
+    package consuming func finish() throws(SystemFailure) {
         try file.synchronize()
         do {
             try Self.checkPlace(path, for: starts)

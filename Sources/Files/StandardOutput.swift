@@ -3,7 +3,7 @@ import SystemPackage
 import Text
 
 /// The stream for the program's result.
-public enum StandardOutput {
+package enum StandardOutput {
     /// Writes `text`, which is for people, and a line break.
     package static func writeLine(_ text: String) throws(InputFailure) {
         try write(Array("\(text.visible)\n".utf8))
@@ -24,26 +24,26 @@ public enum StandardOutput {
     }
 
     /// True if standard output is a terminal.
-    public static var isTerminal: Bool { isatty(STDOUT_FILENO) == 1 }
+    package static var isTerminal: Bool { isatty(STDOUT_FILENO) == 1 }
 
     /// The width of the terminal in characters; nil if there is none or its width is unknown.
-    public static var columns: Int? { terminalColumns(of: STDOUT_FILENO) }
+    package static var columns: Int? { terminalColumns(of: STDOUT_FILENO) }
 }
 
 /// The stream for everything that is not the program's result.
-public enum StandardError {
+package enum StandardError {
     /// True if standard error is a terminal.
-    public static var isTerminal: Bool { isatty(STDERR_FILENO) == 1 }
+    package static var isTerminal: Bool { isatty(STDERR_FILENO) == 1 }
 
     /// The width of the terminal in characters; nil if there is none or its width is unknown.
-    public static var columns: Int? { terminalColumns(of: STDERR_FILENO) }
+    package static var columns: Int? { terminalColumns(of: STDERR_FILENO) }
 
     /// Writes `text` and a line break without delay. Errors are ignored, because there is nowhere
     /// to report them.
-    public static func writeLine(_ text: String) { write(text.visible + "\n") }
+    package static func writeLine(_ text: String) { write(text.visible + "\n") }
 
     /// Writes `text` without delay. Errors are ignored, as in `writeLine`.
-    public static func write(_ text: String) {
+    package static func write(_ text: String) {
         _ = try? FileDescriptor.standardError.writeAll(text.utf8)
     }
 }
@@ -57,9 +57,9 @@ private func terminalColumns(of descriptor: Int32) -> Int? {
 }
 
 /// The character encoding of the user's terminal, according to the locale.
-public enum CharacterEncoding {
+package enum CharacterEncoding {
     /// True if the terminal can show all of Unicode.
-    public static var isUTF8: Bool {
+    package static var isUTF8: Bool {
         isUTF8 { name in
             unsafe getenv(name).map { unsafe String(cString: $0) }
         }

@@ -3,18 +3,18 @@ import Text
 /// A line on standard error that shows what takes so long.
 ///
 /// Hidden for half a second, and if standard error is not a terminal.
-public struct StatusLine: Sendable {
+package struct StatusLine: Sendable {
     private let isVisible: Bool
     private var next = ContinuousClock.now + .milliseconds(500)
     private var width = 0
 
     /// Creates the line, which is empty.
-    public init(isVisible: Bool = true) {
+    package init(isVisible: Bool = true) {
         self.isVisible = isVisible && StandardError.isTerminal
     }
 
     /// Shows `text`, unless the last update was less than 0.2 seconds ago.
-    public mutating func show(_ text: () -> String) {
+    package mutating func show(_ text: () -> String) {
         guard isVisible, case let now = ContinuousClock.now, now >= next else { return }
         next = now + .milliseconds(200)
         let text = text()
@@ -23,7 +23,7 @@ public struct StatusLine: Sendable {
     }
 
     /// Removes the line from the screen.
-    public mutating func clear() {
+    package mutating func clear() {
         guard width > 0 else { return }
         // Two more columns, for the `^C` that the terminal may have shown.
         StandardError.write("\r" + "".padded(to: width + 2) + "\r")

@@ -2,16 +2,16 @@ import Platform
 import SystemPackage
 
 /// The reason why a file could not be used, in the system's words or ours.
-public struct SystemFailure: Error, CustomStringConvertible {
+package struct SystemFailure: Error, CustomStringConvertible {
     /// The reason as text, such as `No space left on device`.
-    public let description: String
+    package let description: String
     /// True if there is no such file.
-    public private(set) var isMissing = false
+    package private(set) var isMissing = false
     /// True if another program removed the file or changed it while this one was writing it.
-    public private(set) var isInterference = false
+    package private(set) var isInterference = false
 
     /// Creates a failure with this text.
-    public init(_ description: String) {
+    package init(_ description: String) {
         self.description = description
     }
 

@@ -2,7 +2,7 @@ import ArgumentParser
 import Settings
 
 /// Runs the program `gossip-lab`.
-public func runGossipLab() { GossipLab.main() }
+package func runGossipLab() { GossipLab.main() }
 
 /// The program's command line.
 struct GossipLab: ParsableCommand {

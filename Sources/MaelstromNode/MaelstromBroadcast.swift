@@ -5,7 +5,7 @@ import Maelstrom
 import Settings
 
 /// Runs the program `maelstrom-broadcast`.
-public func runMaelstromBroadcast() { MaelstromBroadcast.main() }
+package func runMaelstromBroadcast() { MaelstromBroadcast.main() }
 
 /// A node without a screen, for Maelstrom's broadcast workload on stdin and stdout.
 struct MaelstromBroadcast: ParsableCommand {

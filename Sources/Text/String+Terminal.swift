@@ -4,7 +4,7 @@ extension String {
     /// control characters, except for tabs and line breaks, and those that reverse the direction.
     ///
     /// Everything that others wrote, such as the names and the output of nodes, goes through here.
-    public var visible: String {
+    package var visible: String {
         guard !isPlain && unicodeScalars.contains(where: \.isObeyed) else { return self }
         return unicodeScalars.reduce(into: "") { text, scalar in
             text += scalar.isObeyed ? "\\u{\(String(scalar.value, radix: 16))}" : String(scalar)
@@ -12,7 +12,7 @@ extension String {
     }
 
     /// The width in cells of a terminal, after `visible`.
-    public var columns: Int {
+    package var columns: Int {
         isPlain ? utf8.count : visible.unicodeScalars.reduce(0) { $0 + $1.columns }
     }
 
@@ -36,7 +36,7 @@ extension Unicode.Scalar {
 
     /// The width in cells of a terminal: 2 for Chinese, Japanese, Korean and emoji, 0 for marks
     /// that belong to the character before them, otherwise 1.
-    public var columns: Int {
+    package var columns: Int {
         switch value {
         // Letters, arrows, blocks and braille, which are most of what the screen shows.
         case ..<0x300, 0x2190..<0x231A, 0x2500..<0x25FD, 0x2800..<0x2900: return 1

@@ -4,7 +4,7 @@ import Files
 import Settings
 
 /// Runs the program `gossip-tui`.
-public func runGossipTUI() { GossipTUI.main() }
+package func runGossipTUI() { GossipTUI.main() }
 
 /// The dashboard's command line.
 struct GossipTUI: ParsableCommand {

@@ -1,16 +1,16 @@
-public import JSON
+package import JSON
 
 /// An error that clients met, as a history tells it.
-public struct RecordedError: Sendable {
+package struct RecordedError: Sendable {
     /// The kind of request that met it, such as `read`.
-    public let function: String
+    package let function: String
     /// The number of times that it was met, with other numbers in its text perhaps.
-    public internal(set) var count = 1
+    package internal(set) var count = 1
     /// The first text in full.
-    public let text: String
+    package let text: String
 
     /// The name of the error in a sentence, without the objects of Maelstrom's that follow it.
-    public var summary: String {
+    package var summary: String {
         if let body = object(after: ":body "), let code = body["code"] {
             return "error \(code)" + (body["text"].map { ", \($0)" } ?? "")
         }
@@ -27,18 +27,18 @@ public struct RecordedError: Sendable {
     ]
 
     /// The number of the error, if a node answered with one.
-    public var code: Int? {
+    package var code: Int? {
         object(after: ":body ")?["code"]?.integer
             ?? Self.names.first { text.hasPrefix("\($0.value): ") }?.key
     }
 
     /// True if no answer came in time.
-    public var isTimeout: Bool {
+    package var isTimeout: Bool {
         text == "net-timeout" || text == "timeout" || text.hasSuffix("Client read timeout")
     }
 
     /// The request and its reply, if Maelstrom refused the reply; nil for other errors.
-    public var refusal: (request: JSONObject, reply: JSONObject)? {
+    package var refusal: (request: JSONObject, reply: JSONObject)? {
         guard let request = object(after: "the following request:"),
             let reply = object(after: "but instead received")
         else { return nil }
@@ -64,7 +64,7 @@ public struct RecordedError: Sendable {
 
     /// Returns the errors that clients met, the commonest first. Those that differ only in numbers
     /// are the same.
-    public static func all(in operations: [HistoryOperation]) -> [RecordedError] {
+    package static func all(in operations: [HistoryOperation]) -> [RecordedError] {
         var errors: [RecordedError] = []
         var places: [String: Int] = [:]
         for operation in operations {

@@ -1,22 +1,22 @@
-public import JSON
+package import JSON
 
 /// A history that was recorded elsewhere.
-public struct RecordedHistory: Sendable {
+package struct RecordedHistory: Sendable {
     /// The name that the file gives to the history; null if it gives none.
-    public let id: JSONValue
+    package let id: JSONValue
     /// The workload that the file names; nil if it names none.
-    public let workload: String?
+    package let workload: String?
     /// The operations: those that have ended in the order of their ends, then the open ones.
-    public let operations: [HistoryOperation]
+    package let operations: [HistoryOperation]
 
     /// The errors that clients met, the commonest first. O(number of operations).
-    public var errors: [RecordedError] { RecordedError.all(in: operations) }
+    package var errors: [RecordedError] { RecordedError.all(in: operations) }
 
     /// Creates the history in a file of Jepsen's or Maelstrom's, such as `history.edn`.
     ///
     /// The file has an operation a line, or a list with all, as EDN or JSON. It may also be a table
     /// or a log, see `LoggedEntries`. Entries of the nemesis are left out.
-    public init(edn bytes: [UInt8]) throws(HistoryError) {
+    package init(edn bytes: [UInt8]) throws(HistoryError) {
         var entries = HistoryEntries()
         var reader = EDNReader(bytes)
         var ahead = reader
@@ -65,7 +65,7 @@ public struct RecordedHistory: Sendable {
     ///
     /// The members of an entry are the process, the type, the function and the value. A time in
     /// milliseconds may follow, or `"final"`; without times, entries are 10 ms apart.
-    public init(json line: ArraySlice<UInt8>, number: Int = 1) throws(HistoryError) {
+    package init(json line: ArraySlice<UInt8>, number: Int = 1) throws(HistoryError) {
         let value: JSONValue
         do {
             value = try JSONValue(parsing: line)
@@ -92,13 +92,13 @@ public struct RecordedHistory: Sendable {
 }
 
 /// An error in the text of a history.
-public struct HistoryError: Error, Hashable, CustomStringConvertible {
+package struct HistoryError: Error, Hashable, CustomStringConvertible {
     /// The number of the line, from 1.
-    public let line: Int
+    package let line: Int
     /// The number of the character in its line, from 1.
-    public let column: Int
+    package let column: Int
     /// The mistake, in a clause without a full stop.
-    public let reason: String
+    package let reason: String
 
     /// Creates an error about the byte at `place` of `text`, which begins in the line `first`.
     /// O(place).
@@ -111,5 +111,5 @@ public struct HistoryError: Error, Hashable, CustomStringConvertible {
         self.reason = reason
     }
 
-    public var description: String { "line \(line), column \(column): \(reason)" }
+    package var description: String { "line \(line), column \(column): \(reason)" }
 }

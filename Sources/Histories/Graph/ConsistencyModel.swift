@@ -1,7 +1,7 @@
 /// A consistency model, with the faults that it forbids according to Maelstrom.
-public struct ConsistencyModel: Hashable, Sendable {
+package struct ConsistencyModel: Hashable, Sendable {
     /// The name in Maelstrom, such as `read-committed`.
-    public let name: String
+    package let name: String
     /// The edges of time that such circles may have.
     let time: Circle.Time
     /// The types of all faults that must not be there.
@@ -9,7 +9,7 @@ public struct ConsistencyModel: Hashable, Sendable {
 
     /// Returns the model with this name or another one of its names, such as `PL-SI`; nil if
     /// Maelstrom has none.
-    public init?(named name: String) {
+    package init?(named name: String) {
         let name = Self.otherNames[name] ?? name
         guard let model = Self.all.first(where: { $0.name == name }) else { return nil }
         self = model
@@ -29,7 +29,7 @@ public struct ConsistencyModel: Hashable, Sendable {
     }
 
     /// Returns true if faults of this type must not be there.
-    public func forbids(_ type: String) -> Bool { types.contains(type) }
+    package func forbids(_ type: String) -> Bool { types.contains(type) }
 
     /// Returns true if every history that satisfies `other` satisfies this model, but not the other
     /// way round.
@@ -56,7 +56,7 @@ extension ConsistencyModel {
     ].compactMap { ConsistencyModel(named: $0) }
 
     /// All models that Maelstrom knows.
-    public static let all: [ConsistencyModel] =
+    package static let all: [ConsistencyModel] =
         families
         + [
             "1SR", "PRAM", "causal", "linearizable", "monotonic-reads", "monotonic-writes",
@@ -108,7 +108,7 @@ extension ConsistencyModel {
     ]
 
     /// Returns up to three names that look most like `name`.
-    public static func names(near name: String) -> [String] {
+    package static func names(near name: String) -> [String] {
         (all.map(\.name) + otherNames.keys)
             .map { ($0, distance(from: Array(name.utf8), to: Array($0.utf8))) }
             .sorted { ($0.1, $0.0) < ($1.1, $1.0) }

@@ -2,19 +2,19 @@ import JSON
 
 /// Judges the workload `kafka` as Maelstrom does: no message of a log may get lost, come twice, or
 /// out of order.
-public struct LogChecker: HistoryChecker {
+package struct LogChecker: HistoryChecker {
     private var log = MessageLog()
 
     /// Creates the checker of a run.
-    public init() {}
+    package init() {}
 
     @discardableResult
-    public mutating func add(_ operation: HistoryOperation) -> Remark? {
+    package mutating func add(_ operation: HistoryOperation) -> Remark? {
         log.add(operation)
         return nil
     }
 
-    public func findings() -> Findings {
+    package func findings() -> Findings {
         if let strangers = log.strangers {
             return .unknown(because: strangers.summary, [strangers])
         }
@@ -43,7 +43,7 @@ public struct LogChecker: HistoryChecker {
             anomalies: anomalies, notes: bad.isEmpty ? log.notes : [])
     }
 
-    public func life(ofKey key: String) -> [Evidence]? {
+    package func life(ofKey key: String) -> [Evidence]? {
         log.keys.number(ofText: key).map { log.life(ofKey: $0) }
     }
 }

@@ -1,20 +1,20 @@
-public import JSON
+package import JSON
 
 /// A verdict, the worst first.
-public enum Validity: Comparable, Sendable {
+package enum Validity: Comparable, Sendable {
     case invalid
     /// There was nothing to judge, or the checker could not judge it.
     case unknown
     case valid
 
     /// The verdict in capitals, such as `VALID`.
-    public var word: String { "\(self)".uppercased() }
+    package var word: String { "\(self)".uppercased() }
 
     /// The exit status that Maelstrom has with this verdict.
-    public var exitStatus: Int32 { self == .valid ? 0 : self == .invalid ? 1 : 2 }
+    package var exitStatus: Int32 { self == .valid ? 0 : self == .invalid ? 1 : 2 }
 
     /// The verdict in Maelstrom's results.
-    public var json: JSONValue {
+    package var json: JSONValue {
         switch self {
         case .invalid: false
         case .unknown: "unknown"
@@ -24,26 +24,26 @@ public enum Validity: Comparable, Sendable {
 }
 
 /// The findings of a checker.
-public struct Findings: Sendable {
-    public var validity: Validity
+package struct Findings: Sendable {
+    package var validity: Validity
     /// The results with Maelstrom's names, without the verdict.
-    public var results: JSONObject
+    package var results: JSONObject
     /// The faults that were found, the gravest first. Some may be allowed.
-    public var anomalies: [Anomaly]
+    package var anomalies: [Anomaly]
     /// The reason for the verdict, in a sentence without its full stop.
-    public var reason: String
+    package var reason: String
     /// Sentences about mistakes that do not change the verdict.
-    public var notes: [String]
+    package var notes: [String]
     /// The fault in a few words that are the same whatever its extent; nil if there is none, or if
     /// the types of `anomalies` say it.
-    public var fault: String?
+    package var fault: String?
     /// The stable latencies in whole milliseconds, ascending; empty unless the workload has them.
-    public var stableLatencies: [Int] = []
+    package var stableLatencies: [Int] = []
     /// The first value that got lost; nil if there is none.
-    public var firstLost: Int?
+    package var firstLost: Int?
 
     /// Creates the findings of a checker.
-    public init(
+    package init(
         _ validity: Validity, reason: String, results: JSONObject = [:],
         anomalies: [Anomaly] = [], notes: [String] = [], fault: String? = nil
     ) {
@@ -56,40 +56,40 @@ public struct Findings: Sendable {
     }
 
     /// The gravest fault that makes the history invalid; nil if there is none.
-    public var firstFault: Anomaly? { anomalies.first(where: \.isForbidden) }
+    package var firstFault: Anomaly? { anomalies.first(where: \.isForbidden) }
 
     /// Returns the findings on a history that cannot be judged, for this reason.
-    public static func unknown(because reason: String, _ anomalies: [Anomaly] = []) -> Findings {
+    package static func unknown(because reason: String, _ anomalies: [Anomaly] = []) -> Findings {
         Findings(
             .unknown, reason: reason, results: ["error": .string(reason)], anomalies: anomalies)
     }
 
     /// The results with the verdict, as Maelstrom reports them.
-    public var json: JSONValue {
+    package var json: JSONValue {
         JSONValue(members: [("valid?", validity.json)] + results.members.map { ($0.key, $0.value) })
     }
 }
 
 /// A fault of one kind, with the operations that prove it.
-public struct Anomaly: Sendable {
+package struct Anomaly: Sendable {
     /// The name in Maelstrom, such as `G1a`.
-    public let type: String
+    package let type: String
     /// True if the fault makes the history invalid.
-    public var isForbidden = true
+    package var isForbidden = true
     /// The number of times that the fault was found.
-    public var count: Int
+    package var count: Int
     /// The first or clearest instance in a few words, such as `a message was lost: key 7`.
-    public let summary: String
+    package let summary: String
     /// The shortest story that proves the instance, in the order in which it is best told. It has
     /// at most six lines; of a longer one, some are left out.
-    public let evidence: [Evidence]
+    package let evidence: [Evidence]
     /// The conclusion, and the cure; empty if the history alone suggests none.
-    public var remedy: String
+    package var remedy: String
     /// False if later operations can disprove the fault.
-    public var isCertain: Bool
+    package var isCertain: Bool
 
     /// Creates a fault.
-    public init(
+    package init(
         _ type: String, count: Int = 1, summary: String, evidence: [Evidence], remedy: String = "",
         isCertain: Bool = true
     ) {
@@ -102,7 +102,7 @@ public struct Anomaly: Sendable {
     }
 
     /// The fault with its story, which Maelstrom's results do not have.
-    public var json: JSONValue {
+    package var json: JSONValue {
         let story = evidence.map { line -> JSONValue in
             [
                 "time": JSONValue(line.moment.nanoseconds), "process": JSONValue(line.process),
@@ -145,16 +145,16 @@ extension [Anomaly] {
 }
 
 /// A line of a story: something that a client did or saw.
-public struct Evidence: Hashable, Sendable {
+package struct Evidence: Hashable, Sendable {
     /// The number of the client.
-    public let process: Int
+    package let process: Int
     /// The entry of the history that shows it.
-    public let moment: HistoryOperation.Moment
+    package let moment: HistoryOperation.Moment
     /// A clause without its subject, such as `read 3 from key 7`.
-    public let text: String
+    package let text: String
 
     /// Creates a line.
-    public init(_ process: Int, at moment: HistoryOperation.Moment, _ text: String) {
+    package init(_ process: Int, at moment: HistoryOperation.Moment, _ text: String) {
         self.process = process
         self.moment = moment
         self.text = text
@@ -163,11 +163,11 @@ public struct Evidence: Hashable, Sendable {
 
 extension [Evidence] {
     /// The lines in the order of the history.
-    public var inOrder: [Evidence] { sorted { $0.moment.place < $1.moment.place } }
+    package var inOrder: [Evidence] { sorted { $0.moment.place < $1.moment.place } }
 }
 
 /// Judges the operations of one run.
-public protocol HistoryChecker: Sendable {
+package protocol HistoryChecker: Sendable {
     /// Adds an operation that has ended, or one that is still open when the run ends. Returns a
     /// remark if the reply alone shows a mistake of a live node.
     ///
@@ -195,22 +195,22 @@ public protocol HistoryChecker: Sendable {
 }
 
 extension HistoryChecker {
-    public mutating func settle(before place: Int) {}
-    public func life(ofKey key: String) -> [Evidence]? { nil }
-    public func findings(underEach models: [ConsistencyModel]) -> [Findings]? { nil }
-    public var adviceOnInitialValue: String? { nil }
+    package mutating func settle(before place: Int) {}
+    package func life(ofKey key: String) -> [Evidence]? { nil }
+    package func findings(underEach models: [ConsistencyModel]) -> [Findings]? { nil }
+    package var adviceOnInitialValue: String? { nil }
 }
 
 /// Something that a node did wrong, and how to mend it. The node's name comes before `finding`.
-public struct Remark: Hashable, Sendable {
+package struct Remark: Hashable, Sendable {
     /// The mistake, as the rest of a sentence that begins with the node's name.
-    public let finding: String
+    package let finding: String
     /// A sentence or two that say what would be right.
-    public let advice: String
+    package let advice: String
     /// True if the mistake makes the result wrong.
-    public let isHarmful: Bool
+    package let isHarmful: Bool
 
-    public init(_ finding: String, advice: String, isHarmful: Bool = true) {
+    package init(_ finding: String, advice: String, isHarmful: Bool = true) {
         self.finding = finding
         self.advice = advice
         self.isHarmful = isHarmful

@@ -1,31 +1,31 @@
-public import JSON
+package import JSON
 import Text
 
 /// A request of a client with its outcome, as a history records it.
-public struct HistoryOperation: Sendable {
+package struct HistoryOperation: Sendable {
     /// An entry of the history.
-    public struct Moment: Hashable, Sendable {
+    package struct Moment: Hashable, Sendable {
         /// The number of entries before it.
-        public let place: Int
+        package let place: Int
         /// Nanoseconds since the start of the run; negative if the history has no times.
-        public let nanoseconds: Int64
+        package let nanoseconds: Int64
 
         /// Creates the entry at `place`.
-        public init(place: Int, nanoseconds: Int64) {
+        package init(place: Int, nanoseconds: Int64) {
             self.place = place
             self.nanoseconds = nanoseconds
         }
 
         /// The time since the start, to the millisecond: `8.176 s`. Without a time, the number of
         /// the entry.
-        public var text: String {
+        package var text: String {
             guard nanoseconds >= 0 else { return "entry \(place + 1)" }
             return (Double(nanoseconds / 1_000_000) / 1_000).fixed(3) + " s"
         }
     }
 
     /// The outcome for the client.
-    public enum Outcome: Hashable, Sendable {
+    package enum Outcome: Hashable, Sendable {
         case ok
         /// The operation did not take place.
         case failed
@@ -36,29 +36,29 @@ public struct HistoryOperation: Sendable {
     }
 
     /// The number of the client. After an unclear operation, a client goes on under another one.
-    public let process: Int
+    package let process: Int
     /// The kind of request, such as `read` or `txn`.
-    public let function: String
+    package let function: String
     /// The value of the request, in the form of Jepsen's histories.
-    public let request: JSONValue
-    public let begin: Moment
-    public private(set) var outcome = Outcome.open
+    package let request: JSONValue
+    package let begin: Moment
+    package private(set) var outcome = Outcome.open
     /// The entry with the outcome; nil for an open operation.
-    public private(set) var end: Moment?
+    package private(set) var end: Moment?
     /// The value of the outcome; that of the request for an open operation.
-    public private(set) var result: JSONValue
+    package private(set) var result: JSONValue
     /// True for an operation of the final phase.
-    public let isFinal: Bool
+    package let isFinal: Bool
     /// The reason why there is no proper answer; null if there is one.
-    public var error = JSONValue.null
+    package var error = JSONValue.null
     /// The number of the node that was asked; nil if the history does not tell.
-    public var node: Int?
+    package var node: Int?
     /// The values that a read gave, in place of `result`, in a form that its checker knows: whole
     /// lists would take longer with each read.
-    public var listed: (any Sendable)?
+    package var listed: (any Sendable)?
 
     /// Creates an operation. A nil `end` stands for an open one.
-    public init(
+    package init(
         process: Int, function: String, request: JSONValue, begin: Moment,
         end: (moment: Moment, outcome: Outcome, result: JSONValue)? = nil, isFinal: Bool = false
     ) {
@@ -72,10 +72,10 @@ public struct HistoryOperation: Sendable {
     }
 
     /// Returns a line about the operation, at the time at which its client saw the outcome.
-    public func evidence(_ text: String) -> Evidence { Evidence(process, at: end ?? begin, text) }
+    package func evidence(_ text: String) -> Evidence { Evidence(process, at: end ?? begin, text) }
 
     /// Ends an open operation.
-    public mutating func finish(at moment: Moment, _ outcome: Outcome, _ result: JSONValue) {
+    package mutating func finish(at moment: Moment, _ outcome: Outcome, _ result: JSONValue) {
         (end, self.outcome, self.result) = (moment, outcome, result)
     }
 }

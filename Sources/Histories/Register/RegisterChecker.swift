@@ -1,7 +1,7 @@
-public import JSON
+package import JSON
 
 /// The value of registers before the first write.
-public enum InitialValue: Sendable {
+package enum InitialValue: Sendable {
     /// Null, or a value that was agreed.
     case known(JSONValue)
     /// Any value, another one for each key.
@@ -9,7 +9,7 @@ public enum InitialValue: Sendable {
 }
 
 /// Judges the workload `lin-kv` as Maelstrom does: each key must behave like a single register.
-public struct RegisterChecker: HistoryChecker {
+package struct RegisterChecker: HistoryChecker {
     private struct Key: Sendable {
         var operations: [HistoryOperation] = []
         /// The same operations without those that say nothing, and their places in `operations`.
@@ -41,7 +41,7 @@ public struct RegisterChecker: HistoryChecker {
     private let initialValue: InitialValue
 
     /// Creates the checker of a run whose registers begin with `initialValue`.
-    public init(initialValue: InitialValue = .known(.null)) {
+    package init(initialValue: InitialValue = .known(.null)) {
         self.initialValue = initialValue
         // The number of nil is 0.
         _ = values.number(of: .null)
@@ -58,7 +58,7 @@ public struct RegisterChecker: HistoryChecker {
     }
 
     @discardableResult
-    public mutating func add(_ operation: HistoryOperation) -> Remark? {
+    package mutating func add(_ operation: HistoryOperation) -> Remark? {
         let (keyValue, argument) = operation.keyAndArgument
         let key = Int(keys.number(of: keyValue))
         if key == histories.count { histories.append(Key()) }
@@ -88,7 +88,7 @@ public struct RegisterChecker: HistoryChecker {
         }
     }
 
-    public func findings() -> Findings {
+    package func findings() -> Findings {
         var results = JSONObject()
         var failures: [JSONValue] = []
         var anomalies: [Anomaly] = []
@@ -130,7 +130,7 @@ public struct RegisterChecker: HistoryChecker {
         if case .known(.null) = initialValue { true } else { false }
     }
 
-    public var adviceOnInitialValue: String? {
+    package var adviceOnInitialValue: String? {
         guard isOfMaelstrom else { return nil }
         var shown: JSONValue?
         for key in histories {
@@ -145,7 +145,7 @@ public struct RegisterChecker: HistoryChecker {
         return shown.map { "If registers begin with \($0), add '--initial-value \($0)'." }
     }
 
-    public func life(ofKey key: String) -> [Evidence]? {
+    package func life(ofKey key: String) -> [Evidence]? {
         keys.number(ofText: key).map { number in
             histories[Int(number)].operations.sorted { $0.begin.place < $1.begin.place }
                 .map { $0.registerEvidence }

@@ -1,5 +1,5 @@
 /// The knowledge about the order in which the values of each register followed each other.
-public enum KeyOrder: Sendable {
+package enum KeyOrder: Sendable {
     /// Only transactions that read and wrote a key tell the order of its values, as in Maelstrom.
     case ofTransactions
     /// Besides, no client sees a value that is older than one it saw before.

@@ -1,10 +1,10 @@
-public import JSON
+package import JSON
 
 /// Judges transactions as Maelstrom does, for the workloads `txn-rw-register` and
 /// `txn-list-append`.
-public struct TransactionChecker: HistoryChecker {
+package struct TransactionChecker: HistoryChecker {
     /// The values that keys have.
-    public enum Values: Sendable {
+    package enum Values: Sendable {
         /// `txn-rw-register`.
         case registers
         /// `txn-list-append`.
@@ -19,7 +19,7 @@ public struct TransactionChecker: HistoryChecker {
     /// Creates the checker of a run, which must satisfy all of `models`.
     ///
     /// Registers begin with `initialValue`, and their values have an `order`.
-    public init(
+    package init(
         _ values: Values, models: [ConsistencyModel], initialValue: JSONValue = .null,
         order: KeyOrder = .ofTransactions
     ) {
@@ -31,18 +31,18 @@ public struct TransactionChecker: HistoryChecker {
     }
 
     @discardableResult
-    public mutating func add(_ operation: HistoryOperation) -> Remark? {
+    package mutating func add(_ operation: HistoryOperation) -> Remark? {
         if operation.function == "txn" { log.add(operation) }
         return nil
     }
 
-    public func findings() -> Findings { findings(ofEach: [models])[0] }
+    package func findings() -> Findings { findings(ofEach: [models])[0] }
 
-    public func findings(underEach models: [ConsistencyModel]) -> [Findings]? {
+    package func findings(underEach models: [ConsistencyModel]) -> [Findings]? {
         findings(ofEach: models.map { [$0] })
     }
 
-    public func life(ofKey key: String) -> [Evidence]? {
+    package func life(ofKey key: String) -> [Evidence]? {
         log.keys.number(ofText: key).map { log.life(of: $0) }
     }
 

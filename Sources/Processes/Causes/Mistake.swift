@@ -1,9 +1,9 @@
-public import Engine
+package import Engine
 
 /// A mistake of a node, with the line that shows it and the cure.
-public struct Mistake: Hashable, Sendable {
+package struct Mistake: Hashable, Sendable {
     /// The kind of mistake, the worst first. Of each kind, a node's first one is told in full.
-    public enum Kind: String, CaseIterable, Sendable {
+    package enum Kind: String, CaseIterable, Sendable {
         /// The program has ended by itself.
         case ended
         /// A part of the program has ended, and the rest runs on.
@@ -97,29 +97,29 @@ public struct Mistake: Hashable, Sendable {
     }
 
     /// The mistake without its evidence and its cure, in one line.
-    public var brief: String {
+    package var brief: String {
         // The names of nodes are as they are.
         "\(node == Self.allNodes ? "The nodes" : node) \(finding)."
     }
 
     /// The mistake as a clause, without its full stop.
-    public var clause: String { "\(node) \(finding)" }
+    package var clause: String { "\(node) \(finding)" }
 
     /// The name in place of a node's, if a mistake is about all of them.
     static let allNodes = "the nodes"
 
     /// The sentence that takes the mistake back when it proves to be none.
-    public var withdrawal: String { "\(node) \(kind.retraction ?? "was right")." }
+    package var withdrawal: String { "\(node) \(kind.retraction ?? "was right")." }
 
-    public let kind: Kind
+    package let kind: Kind
     /// The node's name.
-    public let node: String
-    public let at: Instant
+    package let node: String
+    package let at: Instant
     /// The mistake, as the rest of a sentence that begins with the node's name.
-    public let finding: String
+    package let finding: String
     /// The messages that show it best, or the last lines of standard error.
-    public let evidence: [String]
-    public let advice: String
+    package let evidence: [String]
+    package let advice: String
 
     init(
         _ kind: Kind, of node: String, at instant: Instant, _ finding: String,
@@ -151,7 +151,7 @@ extension Mistake.Kind {
     ]
 
     /// True if the mistake explains a wrong result.
-    public var isDecisive: Bool { Self.decisive.contains(self) }
+    package var isDecisive: Bool { Self.decisive.contains(self) }
 
     /// True if the mistake may only follow from a decisive one.
     var isConsequence: Bool { Self.consequences.contains(self) }
@@ -168,17 +168,17 @@ extension Mistake.Kind {
 
 extension Mistake: CustomStringConvertible {
     /// The first lines that show the mistake.
-    public var shownEvidence: [String] {
+    package var shownEvidence: [String] {
         evidence.flatMap { $0.split(whereSeparator: \.isNewline) }.prefix(3)
             .map { String($0).replacing("\t", with: "  ") }
     }
 
     /// The evidence and the advice, each in a single line.
-    public var evidenceLine: String { shownEvidence.joined(separator: " ") }
-    public var adviceLine: String { advice.replacing("\n", with: " ") }
+    package var evidenceLine: String { shownEvidence.joined(separator: " ") }
+    package var adviceLine: String { advice.replacing("\n", with: " ") }
 
     /// The mistake in at most five lines: the finding, the evidence, and the advice.
-    public var description: String {
+    package var description: String {
         let lines = shownEvidence.map { "    \($0)" }
         return ([brief.dropLast() + (lines.isEmpty ? "." : ":")] + lines + [advice])
             .joined(separator: "\n")

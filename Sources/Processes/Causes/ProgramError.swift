@@ -154,7 +154,7 @@ struct ThreadErrors: Sendable {
 extension NodeErrors {
     /// Returns the error that a node has printed last or, if there is none, its last lines, at most
     /// `count`.
-    public static func last(
+    package static func last(
         _ count: Int, of node: String, in store: String, isBrief: Bool = true
     ) -> [String] {
         let end = end(of: path(of: node, in: folder(in: store)))

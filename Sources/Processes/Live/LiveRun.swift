@@ -1,5 +1,5 @@
 import Dispatch
-public import Engine
+package import Engine
 import Files
 import Platform
 import Synchronization
@@ -8,41 +8,41 @@ import Synchronization
 /// caller does.
 ///
 /// The nodes end with the last reference to it.
-public final class LiveRun: Sendable {
+package final class LiveRun: Sendable {
     /// The state of the run at a look.
-    public struct News: Sendable {
+    package struct News: Sendable {
         /// The events since the last look.
-        public var events: [Recording.Event] = []
+        package var events: [Recording.Event] = []
         /// All mistakes so far, without those that have proved to be none.
-        public var mistakes: [Mistake] = []
+        package var mistakes: [Mistake] = []
         /// The time up to which all events are known; zero until all nodes are ready.
-        public var now = Instant.zero
+        package var now = Instant.zero
         /// The faults in force.
-        public var faults: [Fault] = []
+        package var faults: [Fault] = []
         /// True if `ClusterCommand.heal` would end one of them.
-        public var isHealable = false
+        package var isHealable = false
         /// The folder of the run; nil before there is one.
-        public var store: String?
+        package var store: String?
         /// The first fault in the history, as soon as it is noticed; nil if there is none.
-        public var story: Story?
+        package var story: Story?
         /// The verdict, once the run is over.
-        public var judgement: Judgement?
+        package var judgement: Judgement?
         /// True if the latest step has ended with its event, and false if without; nil while it
         /// goes on, and if there was none.
-        public var hasReachedStep: Bool?
+        package var hasReachedStep: Bool?
         /// True if time has stopped at a mistake since the last look.
-        public var hasStopped = false
+        package var hasStopped = false
         /// The reason why the nodes need real time; nil as long as their speed can be chosen.
-        public var obstacleToPace: String?
+        package var obstacleToPace: String?
         /// The reason why the run could not begin, or why its log is cut off; nil if all is well.
-        public var failure: String?
+        package var failure: String?
 
         /// Creates the state of a run that has not begun.
-        public init() {}
+        package init() {}
     }
 
     /// A part of the run after which time stands still.
-    public struct Step: Sendable {
+    package struct Step: Sendable {
         /// The latest possible end.
         let limit: Instant
         /// The time that follows on the event.
@@ -52,7 +52,7 @@ public final class LiveRun: Sendable {
 
         /// Creates the part up to an event for which `isEnd` returns true, and `rest` after it; or
         /// up to `limit`, if that comes first.
-        public init(
+        package init(
             until limit: Instant, rest: TimeSpan = .zero,
             isEnd: @escaping @Sendable (TraceEvent) -> Bool = { _ in false }
         ) {
@@ -149,7 +149,7 @@ public final class LiveRun: Sendable {
     private let work = DispatchGroup()
 
     /// Starts the nodes of `plan`. Their results go to a folder inside `root`.
-    public init(_ plan: TestPlan, storingIn root: String) {
+    package init(_ plan: TestPlan, storingIn root: String) {
         // A queue of its own has a thread of its own, with which the nodes would end.
         DispatchQueue(label: "nodes", qos: .userInteractive).async(group: work) { [board] in
             do {
@@ -178,25 +178,25 @@ public final class LiveRun: Sendable {
     }
 
     /// Ends the nodes if they still run, and returns when the results are written.
-    public func stop() {
+    package func stop() {
         board.entries.withLock { $0.isWanted = false }
         work.wait()
     }
 
     /// Carries out a command within a few milliseconds.
-    public func apply(_ command: ClusterCommand) {
+    package func apply(_ command: ClusterCommand) {
         board.entries.withLock { $0.commands.append(command) }
     }
 
     /// Sets the speed at which time goes on while all nodes sleep, in thousandths of the wall
     /// clock's; 0 lets it stand still. Ends a step.
-    public func setSpeed(thousandths: Int) {
+    package func setSpeed(thousandths: Int) {
         board.entries.withLock { $0.pace = .speed(thousandths) }
     }
 
     /// Lets time stand still at the next mistake if `isWanted`, but only once until it is no longer
     /// wanted.
-    public func stopAtMistake(_ isWanted: Bool) {
+    package func stopAtMistake(_ isWanted: Bool) {
         board.entries.withLock { entries in
             if isWanted != entries.wantsStop { entries.awaitsMistake = isWanted }
             entries.wantsStop = isWanted
@@ -204,12 +204,12 @@ public final class LiveRun: Sendable {
     }
 
     /// Lets time go on as fast as possible until the end of `step`, and then stand still.
-    public func begin(_ step: Step) {
+    package func begin(_ step: Step) {
         board.entries.withLock { $0.pace = .step(step, isReached: false) }
     }
 
     /// Returns the news since the last call. Never waits for the run.
-    public func takeNews() -> News {
+    package func takeNews() -> News {
         board.entries.withLock { entries in
             defer {
                 entries.news.events = []

@@ -1,9 +1,9 @@
-public import Engine
+package import Engine
 import Maelstrom
 import Workloads
 
 /// Turns what happens in a run of real nodes into the events of its recording.
-public struct Transcript: Sendable {
+package struct Transcript: Sendable {
     private let workload: any JudgedWorkload
     private let names: [String]
     /// The number of values that clients have broadcast.
@@ -18,7 +18,7 @@ public struct Transcript: Sendable {
     private var endedNodes = NodeSet()
 
     /// Creates the transcript of a run that begins.
-    public init(_ plan: TestPlan) {
+    package init(_ plan: TestPlan) {
         workload = plan.workload
         names = plan.names
         shownValues = Array(repeating: ValueSet(), count: plan.names.count)
@@ -26,7 +26,7 @@ public struct Transcript: Sendable {
     }
 
     /// Returns the event for the recording; nil if the news changes nothing there.
-    public mutating func event(_ news: ProcessRun.News) -> Recording.Event? {
+    package mutating func event(_ news: ProcessRun.News) -> Recording.Event? {
         switch news {
         case .event(let entry, let text, let message):
             var event = event(entry, message)
@@ -146,7 +146,7 @@ public struct Transcript: Sendable {
 
 extension TestPlan {
     /// The recording of the run at its start.
-    public var recording: Recording {
+    package var recording: Recording {
         Recording(
             scenario: scenario, names: NodeNames(names, services: Services.names),
             hasTopology: workload.hasTopology, hasValues: !workload.valueKeys.isEmpty,

@@ -1,5 +1,5 @@
 import Dispatch
-public import Engine
+package import Engine
 import Files
 import Histories
 import Maelstrom
@@ -9,10 +9,10 @@ import Traces
 import Workloads
 
 /// A run of real nodes together with its record and its store.
-public final class JudgedRun {
+package final class JudgedRun {
     let nodes: ProcessRun
-    public let store: RunStore
-    public private(set) var record: RecordedRun
+    package let store: RunStore
+    package private(set) var record: RecordedRun
     /// The time at which the log was last written to the disk.
     private var flushedAt = Instant.zero
     private var differences = ReadDifferences()
@@ -20,7 +20,7 @@ public final class JudgedRun {
     private var watch: AnomalyWatch?
     /// The time at which the run ended, because nothing could make it valid any more; nil if it did
     /// not end early.
-    public private(set) var provenAt: Instant?
+    package private(set) var provenAt: Instant?
     /// The longest time for which a node has waited for a processor, if time has jumped.
     private var lateness = TimeSpan.zero
 
@@ -28,7 +28,7 @@ public final class JudgedRun {
     ///
     /// Throws a `ProgramFailure` if the program cannot be run, and a `SystemFailure` or an `Errno`
     /// if the folder cannot be made.
-    public convenience init(_ plan: TestPlan, storingIn root: String) throws {
+    package convenience init(_ plan: TestPlan, storingIn root: String) throws {
         let store = try RunStore(in: root, workload: plan.workload.name)
         let machine = try LocalMachine(
             programCount: plan.names.count, name: FileIdentity.resolved(store.path),
@@ -50,7 +50,7 @@ public final class JudgedRun {
     }
 
     /// Returns the reason why a run could not begin, without a full stop.
-    public static func reason(for error: any Error, _ plan: TestPlan, storingIn root: String)
+    package static func reason(for error: any Error, _ plan: TestPlan, storingIn root: String)
         -> String
     {
         error is ProgramFailure
@@ -59,14 +59,14 @@ public final class JudgedRun {
     }
 
     /// The progress of the run.
-    public var state: ProcessRun.State { nodes.state }
+    package var state: ProcessRun.State { nodes.state }
 
     /// The time since the first operation.
-    public var now: Instant { nodes.now }
+    package var now: Instant { nodes.now }
 
     /// True if the run has failed, but may have done so only because time has jumped on a busy
     /// machine. Real time leaves it more rest.
-    public var isDoubtful: Bool {
+    package var isDoubtful: Bool {
         record.exitStatus != 0 && !record.isPartial && record.skippedTime > .zero
             && lateness > Self.longestLateness && !record.hasProof
     }
@@ -76,12 +76,12 @@ public final class JudgedRun {
 
     /// Lets the news tell of the first fault in the history, or of its cause, unless that ends the
     /// run. At least `pause` passes between two looks for it. Must be called before the first turn.
-    public func tellFirstFault(pause: TimeSpan) {
+    package func tellFirstFault(pause: TimeSpan) {
         watch = watch ?? AnomalyWatch(record.plan, pause: pause)
     }
 
     /// Lets the run go on for a moment, and returns what happened.
-    public func turn(atMost limit: TimeSpan = .milliseconds(50)) -> [ProcessRun.News] {
+    package func turn(atMost limit: TimeSpan = .milliseconds(50)) -> [ProcessRun.News] {
         nodes.turn(atMost: limit)
         var news = takeNews()
         watch?.follow(news, at: now)
@@ -159,7 +159,7 @@ public final class JudgedRun {
     }
 
     /// Ends all programs, and writes the results. Returns what was noticed at the end.
-    public func end() -> [ProcessRun.News] {
+    package func end() -> [ProcessRun.News] {
         record.ends = nodes.end()
         record.skippedTime = nodes.machine.skippedTime
         lateness = nodes.machine.takeLateness()

@@ -1,59 +1,59 @@
-public import Engine
+package import Engine
 import Settings
 import Workloads
 
 /// The verdict on a run of real nodes in words.
-public struct Judgement: Hashable, Sendable {
+package struct Judgement: Hashable, Sendable {
     /// The limits of a challenge, and those of them that a run exceeds.
-    public struct Costs: Hashable, Sendable {
-        public let limits: ChallengeLimits
-        public let excesses: [ChallengeLimits.Excess]
+    package struct Costs: Hashable, Sendable {
+        package let limits: ChallengeLimits
+        package let excesses: [ChallengeLimits.Excess]
     }
 
     /// The verdict in capitals, such as `VALID`.
-    public internal(set) var word: String
+    package internal(set) var word: String
     /// The reason, as a sentence without its full stop: the mistake that explains the verdict, or
     /// else what was found.
-    public internal(set) var reason: String
+    package internal(set) var reason: String
     /// True if the run is valid, and false if it is not; nil if there is no verdict.
-    public internal(set) var isValid: Bool?
+    package internal(set) var isValid: Bool?
     /// The finding, if `reason` is the mistake that explains it; nil otherwise.
-    public internal(set) var result: String?
+    package internal(set) var result: String?
     /// The name of the run's own challenge; nil for none.
-    public internal(set) var challenge: String?
+    package internal(set) var challenge: String?
     /// The costs in each challenge that has limits for such a run. It also fails them if it is not
     /// valid.
-    public internal(set) var costs: [Costs] = []
+    package internal(set) var costs: [Costs] = []
     /// The story of the first message that got lost for good or, if no value did because of one, of
     /// the first fault in the history; nil if there is none, or if a mistake explains more.
-    public internal(set) var story: Story?
+    package internal(set) var story: Story?
     /// The mistake that explains the verdict; nil if there is none.
-    public internal(set) var cause: Mistake?
+    package internal(set) var cause: Mistake?
     /// All mistakes that are worth telling, the worst first, each kind once.
-    public internal(set) var mistakes: [Mistake] = []
+    package internal(set) var mistakes: [Mistake] = []
     /// Maelstrom's stable latencies.
-    public internal(set) var stableLatencies = LatencyHistogram(ofMilliseconds: [])
+    package internal(set) var stableLatencies = LatencyHistogram(ofMilliseconds: [])
 
     /// The costs in the run's own challenge or, if that has no limits, in all.
-    public var decisiveCosts: [Costs] {
+    package var decisiveCosts: [Costs] {
         let own = costs.filter { $0.limits.shortName == challenge }
         return own.isEmpty ? costs : own
     }
 
     /// False if the run exceeds limits in each of `decisiveCosts`.
-    public var isWithinLimits: Bool {
+    package var isWithinLimits: Bool {
         costs.isEmpty || decisiveCosts.contains(where: \.excesses.isEmpty)
     }
 
     /// Returns the judgement on a run that could not begin, for this reason.
-    public static func failure(_ reason: String) -> Judgement {
+    package static func failure(_ reason: String) -> Judgement {
         Judgement(word: "NO VERDICT", reason: reason, isValid: false)
     }
 }
 
 extension RecordedRun {
     /// The verdict in words. Before the end of the run, it is worked out each time.
-    public var judgement: Judgement {
+    package var judgement: Judgement {
         let (verdict, cause) = (verdict, likelyCause)
         let findings = verdict.findings
         var judgement = words(for: verdict, cause)
@@ -79,7 +79,7 @@ extension RecordedRun {
 
     /// True if the run is valid, within the limits of its challenge, and without a mistake that
     /// only Maelstrom lets pass.
-    public var isPassed: Bool {
+    package var isPassed: Bool {
         exitStatus == 0 && judgement.isWithinLimits && !causes.contains(where: \.kind.isDecisive)
     }
 

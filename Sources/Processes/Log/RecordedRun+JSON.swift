@@ -1,10 +1,10 @@
 import ArgumentParser
 import Engine
 import Histories
-public import Maelstrom
+package import Maelstrom
 import Settings
 import Traces
-public import Workloads
+package import Workloads
 
 /// The lines of a log: a head, the events, and an end. `docs/TRACE.md` describes them.
 extension TestPlan {
@@ -153,7 +153,7 @@ extension RecordedRun {
     }
 
     /// The results with Maelstrom's names.
-    public var json: JSONValue {
+    package var json: JSONValue {
         var parts = Origin.current.members
         parts += [
             ("scenario", plan.scenario.json),
@@ -171,19 +171,19 @@ extension RecordedRun {
 
 extension RecordedRun {
     /// Reads a run again from the lines of its log.
-    public struct Reader: Sendable {
+    package struct Reader: Sendable {
         /// The run as far as its log has been read.
-        public private(set) var record: RecordedRun
+        package private(set) var record: RecordedRun
         private var trace: TraceReader
         private var differences = ReadDifferences()
 
         /// Returns true if `line` is the first one of such a log, and not of a simulated run's
         /// trace.
-        public static func canRead(_ line: JSONValue) -> Bool { line.value(at: "nodes") != nil }
+        package static func canRead(_ line: JSONValue) -> Bool { line.value(at: "nodes") != nil }
 
         /// Creates a reader from the first line of a log. `change` may set other rules for the
         /// verdict.
-        public init(
+        package init(
             _ head: JSONValue, judgedBy change: (inout WorkloadOptions) -> Void = { _ in }
         ) throws {
             var plan = try TestPlan(head)
@@ -194,7 +194,7 @@ extension RecordedRun {
 
         /// Adds the next line. Returns the news in it; nil if there is none, or none that is known
         /// here.
-        public mutating func read(_ line: JSONValue) throws -> ProcessRun.News? {
+        package mutating func read(_ line: JSONValue) throws -> ProcessRun.News? {
             switch line.value(at: "event") {
             case "mistake", "withdrawn", "forwarded":
                 guard let news = ProcessRun.News(line) else { return nil }

@@ -22,7 +22,7 @@ extension RecordedRun {
     }
 
     /// The lines with which Maelstrom ends: the results, and the verdict in a sentence.
-    public var lastLines: String { "\(resultsText)\n\n\n\(closingSentence)" }
+    package var lastLines: String { "\(resultsText)\n\n\n\(closingSentence)" }
 
     private var closingSentence: String {
         guard isJudged else { return failure ?? ends.first ?? "The test was ended early." }

@@ -1,38 +1,38 @@
-public import Engine
-public import Histories
+package import Engine
+package import Histories
 import Maelstrom
 import Settings
-public import Workloads
+package import Workloads
 
 /// The record of a run of real nodes: what it was, what has happened, and the verdict so far.
 ///
 /// It is a fold of the run's log, so it is the same during the run and when the log is read again.
-public struct RecordedRun: Sendable {
+package struct RecordedRun: Sendable {
     /// The plan of the run. That from an old log lacks the options of which it knows nothing.
-    public let plan: TestPlan
+    package let plan: TestPlan
     private var judge: Judge
     /// The verdict after the last event; nil before it.
     private var finalVerdict: Verdict?
-    public private(set) var measurements: Measurements
+    package private(set) var measurements: Measurements
     /// The mistakes so far, each kind once for each node.
-    public private(set) var mistakes: [Mistake] = []
+    package private(set) var mistakes: [Mistake] = []
     /// The nodes that ended by themselves, with the way in which they did. With one of them, there
     /// is no verdict.
-    public var ends: [String] = []
+    package var ends: [String] = []
     /// The reason why the run ended before the first operation; nil if it did not.
-    public var failure: String?
+    package var failure: String?
     /// The time in which nothing could happen, so that it was left out.
-    public var skippedTime = TimeSpan.zero
+    package var skippedTime = TimeSpan.zero
     /// The reason why the run took real time, although time was to jump; nil if there is none.
-    public var obstacleToJumps: String?
-    public private(set) var eventCount = 0
-    public private(set) var end = Instant.zero
+    package var obstacleToJumps: String?
+    package private(set) var eventCount = 0
+    package private(set) var end = Instant.zero
     private var phase = RunPhase.operating
     private var forgotten = ForgottenMessages()
     /// The number of messages that nodes have sent in the names of clients.
-    public private(set) var forwardCount = 0
+    package private(set) var forwardCount = 0
     /// The number of times that each node was killed on purpose, and that it was paused.
-    public private(set) var outageCounts: [NodeChange: [NodeID: Int]] = [:]
+    package private(set) var outageCounts: [NodeChange: [NodeID: Int]] = [:]
     /// True if the options were changed by hand, so that it is no run of a challenge any more.
     private(set) var isChanged = false
 
@@ -83,7 +83,7 @@ public struct RecordedRun: Sendable {
 
     /// The verdict of the workload's checker and of the counts. Before the end of the run, it is
     /// worked out each time.
-    public var verdict: Verdict {
+    package var verdict: Verdict {
         finalVerdict ?? verdict(isPartial: isPartial)
     }
 
@@ -101,7 +101,7 @@ public struct RecordedRun: Sendable {
 
     /// Returns everything that happened to a key, in the order of time; nil if no client used it,
     /// and for workloads without keys.
-    public func life(ofKey key: String) -> [Evidence]? { judge.checker.life(ofKey: key) }
+    package func life(ofKey key: String) -> [Evidence]? { judge.checker.life(ofKey: key) }
 
     /// Returns the story of the first message with `value` that got lost for good; nil if no node
     /// lacks it because of one.
@@ -118,19 +118,19 @@ public struct RecordedRun: Sendable {
     }
 
     /// True if the run was ended early.
-    public var isPartial: Bool { failure == nil && phase != .finished }
+    package var isPartial: Bool { failure == nil && phase != .finished }
 
     /// True if Maelstrom would give a verdict.
-    public var isJudged: Bool { failure == nil && ends.isEmpty && !isPartial }
+    package var isJudged: Bool { failure == nil && ends.isEmpty && !isPartial }
 
     /// The exit status that Maelstrom would have.
-    public var exitStatus: Int32 { isJudged ? verdict.validity.exitStatus : 255 }
+    package var exitStatus: Int32 { isJudged ? verdict.validity.exitStatus : 255 }
 
     // MARK: Causes
 
     /// The mistakes that are worth telling, those that cause others first, each kind once. What may
     /// only follow from a worse one is left out.
-    public var causes: [Mistake] {
+    package var causes: [Mistake] {
         let kinds = Mistake.Kind.allCases.filter { kind in mistakes.contains { $0.kind == kind } }
         let isClear = kinds.contains(where: \.isDecisive)
         return kinds.filter { kind in
@@ -139,7 +139,7 @@ public struct RecordedRun: Sendable {
     }
 
     /// The mistake that explains why the run is not valid; nil if it is, or if none does.
-    public var likelyCause: Mistake? {
+    package var likelyCause: Mistake? {
         guard !isJudged || verdict.validity != .valid else { return nil }
         let causes = causes
         // Without a wrong result, anything that went wrong explains the verdict; and where each

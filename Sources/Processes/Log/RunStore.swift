@@ -1,4 +1,4 @@
-public import Files
+package import Files
 import Histories
 import Maelstrom
 import Platform
@@ -8,7 +8,7 @@ import SystemPackage
 /// error.
 ///
 /// As in Maelstrom, it is `store/WORKLOAD/TIME`, and `store/latest` and `store/current` lead to it.
-public final class RunStore {
+package final class RunStore {
     /// A file that grows with the run.
     private struct GrowingFile {
         let descriptor: FileDescriptor
@@ -37,16 +37,16 @@ public final class RunStore {
     private static let longestHistory = 1 << 28
 
     /// The path of the folder.
-    public let path: String
+    package let path: String
     private var log: GrowingFile
     /// The history; nil if it was too long, and is gone.
     private var history: GrowingFile?
     private let links: [(path: String, target: String)]
     /// The reason why nothing more is written; nil if all is well.
-    public private(set) var failure: SystemFailure?
+    package private(set) var failure: SystemFailure?
 
     /// Returns the path of the log if `path` is the folder of a run, and otherwise `path` itself.
-    public static func log(in path: String) -> String {
+    package static func log(in path: String) -> String {
         let log = "\(path)/log.ndjson"
         return LineFile.exists(at: log) ? log : path
     }

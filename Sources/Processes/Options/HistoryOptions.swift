@@ -1,10 +1,10 @@
-public import ArgumentParser
-public import Histories
+package import ArgumentParser
+package import Histories
 import Settings
 import Workloads
 
 /// The options of transactions and logs.
-public struct HistoryOptions: ParsableArguments {
+package struct HistoryOptions: ParsableArguments {
     @Option(
         text: "names",
         "The models that transactions must satisfy, with commas or spaces between them. "
@@ -27,7 +27,7 @@ public struct HistoryOptions: ParsableArguments {
     var maxWritesPerKey: Int?
 
     /// Creates options of which none is given.
-    public init() {}
+    package init() {}
 
     /// The options that were given.
     var given: [WorkloadOption] {
@@ -51,7 +51,7 @@ public struct HistoryOptions: ParsableArguments {
 extension ConsistencyModel {
     /// Returns the models in the text of `--consistency-models`. Throws a `ValidationError` if one
     /// is not known.
-    public static func models(named text: String) throws -> [ConsistencyModel] {
+    package static func models(named text: String) throws -> [ConsistencyModel] {
         let names = text.listWords
         guard !names.isEmpty else {
             throw ValidationError("'--consistency-models' needs a name, such as serializable.")

@@ -8,7 +8,7 @@ extension TestOptions {
     /// Returns the plan that the options describe.
     ///
     /// Throws a `ValidationError` that says what is wrong and what would be right.
-    public func plan() throws -> TestPlan {
+    package func plan() throws -> TestPlan {
         let challenge = try chosenChallenge
         let names = try nodeNames(challenge)
         let areNumbered = names == names.indices.map { "n\($0)" }
@@ -48,7 +48,7 @@ extension TestOptions {
     }
 
     /// Lines about options that do nothing, and about arguments that look like options.
-    public var notes: [String] {
+    package var notes: [String] {
         let known = (try? chosenWorkload(try chosenChallenge))?.options ?? []
         let meaningless = history.given.filter { !known.contains($0) }
         let dashes: Set<Character> = ["‐", "‑", "‒", "–", "—", "―", "−"]

@@ -1,11 +1,11 @@
-public import ArgumentParser
+import ArgumentParser
 import Engine
 import Files
 import Settings
 import Workloads
 
 /// The options of `maelstrom test`, with Maelstrom's names, units and defaults, and a few more.
-public struct TestOptions: ParsableArguments {
+package struct TestOptions: ParsableArguments {
     @Option(
         name: [.customShort("w", allowingJoined: true), .long],
         help: ArgumentHelp(
@@ -139,7 +139,7 @@ public struct TestOptions: ParsableArguments {
     var idle: IdleTestOptions
 
     /// Creates options of which none is given.
-    public init() {}
+    package init() {}
 }
 
 /// Options of Maelstrom that are accepted, but do nothing here.

@@ -2,7 +2,7 @@ import Files
 import SystemPackage
 
 /// The files with what nodes have printed to standard error.
-public enum NodeErrors {
+package enum NodeErrors {
     /// Returns the folder with these files, which is in the folder of a run.
     static func folder(in store: String) -> String { "\(store)/node-logs" }
 
@@ -51,19 +51,19 @@ struct FilePart {
 }
 
 /// Reads what nodes print to standard error while they do.
-public struct ErrorTail {
+package struct ErrorTail {
     private let names: [String]
     private let folder: String
     /// The number of bytes read of each node's file.
     private var positions: [String: Int64] = [:]
 
     /// Creates a reader for nodes that have just started, in the run with the folder `store`.
-    public init(of names: [String], in store: String) {
+    package init(of names: [String], in store: String) {
         (self.names, folder) = (names, NodeErrors.folder(in: store))
     }
 
     /// Returns the whole lines since the last call, each after the name of its node.
-    public mutating func next() -> [String] {
+    package mutating func next() -> [String] {
         names.flatMap { node -> [String] in
             // A file that was too long has been cut.
             let part = FilePart(of: NodeErrors.path(of: node, in: folder), atMost: 1 << 16) {

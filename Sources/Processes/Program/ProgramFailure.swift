@@ -2,7 +2,7 @@ import Files
 import Platform
 
 /// The reason why a program could not be started.
-public struct ProgramFailure: Error, CustomStringConvertible {
+package struct ProgramFailure: Error, CustomStringConvertible {
     /// The system's error number.
     let code: Int32
     /// True if the program itself was not there.
@@ -16,7 +16,7 @@ public struct ProgramFailure: Error, CustomStringConvertible {
     }
 
     /// The reason with the cure, or in the system's words, such as `Permission denied`.
-    public var description: String {
+    package var description: String {
         switch code {
         case ENOENT where isMissing:
             "it is not there. If it is being built, try again after that"

@@ -1,17 +1,17 @@
-public import Engine
-public import Maelstrom
+package import Engine
+package import Maelstrom
 
 /// A message that a node has sent in a client's name, such as a request that it passes on to its
 /// leader. The answer goes to the client.
-public struct ForwardedMessage: Sendable {
+package struct ForwardedMessage: Sendable {
     /// The name of the node that sent it.
-    public let node: String
+    package let node: String
     /// The name of the client that signs it.
-    public let client: String
+    package let client: String
     /// The name of the node or the service that gets it.
-    public let receiver: String
-    public let body: JSONObject
-    public let at: Instant
+    package let receiver: String
+    package let body: JSONObject
+    package let at: Instant
 }
 
 /// Messages between nodes with a client as their sender. As in Maelstrom, they have no latency, and

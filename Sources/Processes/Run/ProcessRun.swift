@@ -1,6 +1,6 @@
-public import Engine
+package import Engine
 import Maelstrom
-public import Workloads
+package import Workloads
 
 /// A run of real nodes on the bench: starts their programs, passes on what they print, and ends
 /// them.
@@ -10,9 +10,9 @@ public import Workloads
 ///
 /// Time zero is when all nodes are ready. Until then, messages between nodes arrive at once and are
 /// not counted.
-public final class ProcessRun {
+package final class ProcessRun {
     /// The progress of a run.
-    public enum State: Hashable, Sendable {
+    package enum State: Hashable, Sendable {
         case starting
         case running
         case over
@@ -20,11 +20,11 @@ public final class ProcessRun {
         case abandoned(String)
 
         /// True before the end.
-        public var isUnderWay: Bool { self == .starting || self == .running }
+        package var isUnderWay: Bool { self == .starting || self == .running }
     }
 
     /// Something that happened.
-    public enum News: Sendable {
+    package enum News: Sendable {
         /// An event, with the text of its message between nodes, or the message of its client.
         case event(RecordedTrace.Entry, text: [UInt8]?, ClientMessage?)
         case mistake(Mistake)
@@ -41,8 +41,8 @@ public final class ProcessRun {
     /// The time that nodes have to answer `init`, and the requests after it.
     static let patience = (initialization: TimeSpan.seconds(10), preparation: TimeSpan.seconds(5))
 
-    public let plan: TestPlan
-    public internal(set) var state = State.starting
+    package let plan: TestPlan
+    package internal(set) var state = State.starting
     var news: [News] = []
 
     // MARK: Nodes
@@ -126,16 +126,16 @@ public final class ProcessRun {
     }
 
     /// The time since the start of the first operation, or of the programs until then.
-    public var now: Instant { .zero + (machine.time - start) }
+    package var now: Instant { .zero + (machine.time - start) }
 
     /// Returns everything that has happened since the last call, in order.
-    public func takeNews() -> [News] {
+    package func takeNews() -> [News] {
         defer { news.removeAll(keepingCapacity: true) }
         return news
     }
 
     /// Lets the run go on until something has happened, but at most for `limit`.
-    public func turn(atMost limit: TimeSpan = .milliseconds(50)) {
+    package func turn(atMost limit: TimeSpan = .milliseconds(50)) {
         guard state.isUnderWay else { return }
         skipStandstill()
         deliver()
@@ -176,7 +176,7 @@ public final class ProcessRun {
     }
 
     /// Ends all programs. Returns the way in which each ended if it was not this run that ended it.
-    public func end() -> [String] {
+    package func end() -> [String] {
         for (place, program) in programs.enumerated() {
             if let program, program.end == nil { checkEnd(of: program, at: place) }
             noteRest(from: place)
@@ -259,7 +259,7 @@ public final class ProcessRun {
     // MARK: Commands
 
     /// Carries out a command; ignored before the first operation and after the end.
-    public func apply(_ command: ClusterCommand) {
+    package func apply(_ command: ClusterCommand) {
         guard state == .running else { return }
         deliver()
         if case .restart(let node) = command, programs[node.index]?.end != nil {

@@ -1,24 +1,24 @@
-public import Engine
-public import Histories
+package import Engine
+package import Histories
 
 /// The shortest story that proves a fault in a history, in words for people.
-public struct Story: Hashable, Sendable {
+package struct Story: Hashable, Sendable {
     /// The cure for lost values, whose commonest reason is a message that is sent only once.
-    public static let cureForLosses = "Repeat a message until its reply comes."
+    package static let cureForLosses = "Repeat a message until its reply comes."
 
     /// The fault in a few words, such as `a message was lost: key 7, offset 12`.
-    public let summary: String
+    package let summary: String
     /// The steps, each with its time, its client and the node.
-    public let lines: [String]
+    package let lines: [String]
     /// The conclusion, and the cure.
-    public let remedy: String
+    package let remedy: String
     /// The time of the last step.
-    public let at: Instant
+    package let at: Instant
     /// The nodes that take part.
-    public let nodes: NodeSet
+    package let nodes: NodeSet
 
     /// The whole story, and the cure.
-    public var text: String { (["\(summary):"] + lines + [remedy, ""]).joined(separator: "\n") }
+    package var text: String { (["\(summary):"] + lines + [remedy, ""]).joined(separator: "\n") }
 }
 
 extension Story {
@@ -34,7 +34,7 @@ extension Story {
 
 extension Evidence {
     /// Returns a story in lines with the time, the name of each process and what it did.
-    public static func lines(
+    package static func lines(
         of story: [Evidence], naming name: (Int) -> String = { "process \($0)" }
     ) -> [String] {
         let timeWidth = story.map(\.moment.text.columns).max() ?? 0

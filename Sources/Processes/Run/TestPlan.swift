@@ -1,54 +1,54 @@
-public import Engine
+package import Engine
 import Settings
-public import Workloads
+package import Workloads
 
 /// Everything that a run of real nodes depends on.
-public struct TestPlan: Sendable {
+package struct TestPlan: Sendable {
     /// The path of the program that each node runs.
-    public var program: String
+    package var program: String
     /// The arguments of the program.
-    public var arguments: [String] = []
+    package var arguments: [String] = []
     /// The names of the nodes.
-    public var names: [String]
-    public var workload: any JudgedWorkload
+    package var names: [String]
+    package var workload: any JudgedWorkload
     /// The challenge whose options these are, such as `3c`; nil for none.
-    public var challenge: String?
+    package var challenge: String?
     /// The keys under which messages between nodes carry values, at any depth.
-    public var valueKeys: Set<String>
+    package var valueKeys: Set<String>
     /// The cluster, its clients and its faults. The protocol has no meaning here.
-    public var scenario: Scenario
+    package var scenario: Scenario
     /// The options of transactions and logs.
-    public var options = WorkloadOptions()
+    package var options = WorkloadOptions()
     /// The share of operations that must succeed; nil if any share will do.
-    public var availability: Double?
+    package var availability: Double?
     /// True if a wrong line is skipped. Otherwise, nothing is read from its node any more, as in
     /// Maelstrom.
-    public var isForgiving = false
+    package var isForgiving = false
     /// True if clients of the service `seq-kv` never see it go back.
-    public var isSequential = false
+    package var isSequential = false
 
     /// True if time jumps whenever all nodes sleep, as far as the system and the program allow it.
-    public var jumps = false
+    package var jumps = false
     /// True if somebody chooses the speed at which time goes on, who may also want it to stand
     /// still; only if `jumps` is true.
-    public var isPaced = false
+    package var isPaced = false
     /// True if the run ends with its last node. Otherwise somebody may start one again.
-    public var endsWithNodes = false
+    package var endsWithNodes = false
     /// True if the run ends as soon as nothing can make it valid any more.
-    public var endsWithProof = false
+    package var endsWithProof = false
     /// True if the run only takes the time that other programs leave.
-    public var givesWay = false
+    package var givesWay = false
     /// True if the news of the run has the messages of clients.
-    public var tellsClientMessages = false
+    package var tellsClientMessages = false
 
     /// Everything on which the clients depend.
     var setup: WorkloadSetup { WorkloadSetup(scenario, options) }
 
     /// The names of all nodes and services.
-    public var addresses: [String] { names + Services.names }
+    package var addresses: [String] { names + Services.names }
 
     /// The program and its arguments; empty for an old log that does not name them.
-    public var command: [String] { program.isEmpty ? [] : [program] + arguments }
+    package var command: [String] { program.isEmpty ? [] : [program] + arguments }
 
     var clientCount: Int { scenario.workload.clientCount ?? names.count }
 
@@ -59,12 +59,12 @@ public struct TestPlan: Sendable {
     func node(ofProcess process: Int) -> NodeID { NodeID(process % clientCount % names.count) }
 
     /// Returns the name of a process in the history, with that of its node.
-    public func name(ofProcess process: Int) -> String {
+    package func name(ofProcess process: Int) -> String {
         "process \(process) at \(names[node(ofProcess: process).index])"
     }
 
     /// Returns the same plan for another scenario. Additional nodes get names such as `n7`.
-    public func changed(to scenario: Scenario) -> TestPlan {
+    package func changed(to scenario: Scenario) -> TestPlan {
         var changed = self
         changed.scenario = scenario
         changed.scenario.workload = self.scenario.workload
@@ -83,7 +83,7 @@ public struct TestPlan: Sendable {
     }
 
     /// Creates the plan of a run of `workload` with a node for each of `names`.
-    public init(
+    package init(
         program: String, names: [String], workload: any JudgedWorkload, scenario: Scenario
     ) {
         self.program = program

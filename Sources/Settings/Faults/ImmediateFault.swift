@@ -1,13 +1,13 @@
 import ArgumentParser
-public import Engine
+package import Engine
 
 /// A parser for faults that take effect at once in a running cluster. They are written like those
 /// of `--fault`, but without times: `cut n3|n7`, `loss 0.3 *|*`, `kill n3`, `heal`, `restart n3`.
-public enum ImmediateFault {
+package enum ImmediateFault {
     /// Returns the commands that `text` describes, for the cluster of `scenario`.
     ///
     /// Throws a `ValidationError` if `text` is invalid or names a node outside the cluster.
-    public static func commands(
+    package static func commands(
         in text: String, over scenario: Scenario
     ) throws -> [ClusterCommand] {
         let nodeCount = scenario.nodeCount

@@ -1,4 +1,4 @@
-public import ArgumentParser
+package import ArgumentParser
 import Files
 import Platform
 
@@ -8,7 +8,7 @@ extension ParsableCommand {
     /// They are 0 for success, help and version included; 2 if the command line was wrong or the
     /// result could not be written; and 70 after an unexpected error. An `ExitCode` thrown by the
     /// command is kept. `arguments` are those of the process if nil; `wrongUsage` replaces the 2.
-    public static func runAndExit(
+    package static func runAndExit(
         _ arguments: [String]? = nil, wrongUsage: ExitCode = .wrongUsage
     ) -> Never {
         exit(
@@ -39,7 +39,7 @@ extension ParsableCommand {
     }
 
     /// Does `work` as the whole of the program, and ends it as `runAndExit` does.
-    public static func exit(
+    package static func exit(
         after work: () throws -> Void, wrongUsage: ExitCode = .wrongUsage
     ) -> Never {
         // Without this, a file above the size limit would end the program instead of being an
@@ -67,11 +67,11 @@ extension ParsableCommand {
 
 extension ExitCode {
     /// The run was completed, but is not valid.
-    public static let invalidRun = ExitCode(1)
+    package static let invalidRun = ExitCode(1)
     /// The command line was wrong.
-    public static let wrongUsage = ExitCode(2)
+    package static let wrongUsage = ExitCode(2)
     /// The program failed because of an unexpected error.
-    public static let internalError = ExitCode(70)
+    package static let internalError = ExitCode(70)
     /// Ctrl-C ended the program early.
-    public static let interrupted = ExitCode(130)
+    package static let interrupted = ExitCode(130)
 }

@@ -1,11 +1,11 @@
-public import ArgumentParser
-public import Engine
+import ArgumentParser
+package import Engine
 
 /// The options that describe a scenario, the same for all programs.
 ///
 /// The argument parser finds options in the mirror of a type, and decodes their values by the same
 /// labels. Here both come from `Setting.all`.
-public struct ScenarioOptions: ParsableArguments, CustomReflectable {
+package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// The name of a setting, as the label of its option.
     private struct Label: CodingKey {
         let stringValue: String
@@ -25,13 +25,13 @@ public struct ScenarioOptions: ParsableArguments, CustomReflectable {
     }
 
     /// The settings given on the command line.
-    public private(set) var given = GivenSettings()
+    package private(set) var given = GivenSettings()
 
     /// Creates options of which none is given.
-    public init() {}
+    package init() {}
 
     /// Creates the options that the argument parser has read.
-    public init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         let values = try decoder.container(keyedBy: Label.self)
         let settings = try Setting.all.flatMap { setting -> [GivenSetting] in
             let label = Label(stringValue: setting.name)
@@ -49,26 +49,26 @@ public struct ScenarioOptions: ParsableArguments, CustomReflectable {
     }
 
     /// The declarations of the options, in place of a property for each.
-    public var customMirror: Mirror {
+    package var customMirror: Mirror {
         Mirror(self, children: Self.listed.map { (label: $0.name, value: $0.declaration) })
     }
 
     /// Uses the latency map in `text`, the contents of the file called `name`.
     ///
     /// Throws a `ValidationError` if `text` is not a latency map.
-    public mutating func useLatencyMap(_ text: String, called name: String) throws {
+    package mutating func useLatencyMap(_ text: String, called name: String) throws {
         given = given.adding(GivenSettings([try Setting.latencyMap(text, called: name)]))
     }
 
     /// True if the command line names a preset.
-    public var presetWasGiven: Bool { given.contains("preset") }
+    package var presetWasGiven: Bool { given.contains("preset") }
 
     /// True if the command line names a seed.
-    public var seedWasGiven: Bool { given.contains("seed") }
+    package var seedWasGiven: Bool { given.contains("seed") }
 
     /// Returns the scenario that the options describe: the preset, or else `base`, with the other
     /// options applied to it. Throws the errors of `GivenSettings.scenario`.
-    public func scenario(
+    package func scenario(
         base: Scenario = Scenario(), knowsNodeCount: Bool = true
     ) throws -> Scenario {
         try given.scenario(base: base, knowsNodeCount: knowsNodeCount)
@@ -76,7 +76,7 @@ public struct ScenarioOptions: ParsableArguments, CustomReflectable {
 
     /// Parses `arguments` like `parse`, but throws a `ValidationError`, so that the help and usage
     /// of these options alone are not shown.
-    public static func parse(reading arguments: [String]) throws -> ScenarioOptions {
+    package static func parse(reading arguments: [String]) throws -> ScenarioOptions {
         do {
             return try parse(arguments)
         } catch {

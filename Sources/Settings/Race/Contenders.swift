@@ -1,24 +1,24 @@
 import ArgumentParser
-public import Engine
+package import Engine
 import Files
 import Maelstrom
 
 /// The two scenarios of a race, with the same seed and the same client operations.
-public struct Contenders: Hashable, Sendable {
+package struct Contenders: Hashable, Sendable {
     /// The options that decide what clients do and when.
     private static let sharedOptions = ["node-count", "rate", "time-limit"]
 
-    public let scenarios: [Scenario]
+    package let scenarios: [Scenario]
     /// The names of the presets or topologies; nil for contenders given by options or a file.
-    public let names: [String?]
+    package let names: [String?]
     /// A note that the commands in the files are ignored; nil if there are none.
-    public let omission: String?
+    package let omission: String?
 
     /// Creates two contenders from the `arguments` of `program`, such as `gossip-lab race`.
     ///
     /// Throws a `ValidationError` about the first mistake, which includes a missing time limit
     /// unless the contenders `mayBeEndless`.
-    public init(_ arguments: [String], of program: String, mayBeEndless: Bool = false) throws {
+    package init(_ arguments: [String], of program: String, mayBeEndless: Bool = false) throws {
         let arguments = try RaceArguments(arguments, of: program)
         let words = arguments.contenders
         let readers = try words.map { try ContenderReader($0, common: arguments.common) }
@@ -49,7 +49,7 @@ public struct Contenders: Hashable, Sendable {
 
     /// Throws a `ValidationError` unless the two scenarios differ and have the same client
     /// operations. `words` are the contenders as the user wrote them.
-    public static func checkFairness(of scenarios: [Scenario], called words: [String]) throws {
+    package static func checkFairness(of scenarios: [Scenario], called words: [String]) throws {
         guard scenarios[0] != scenarios[1] else {
             throw ValidationError(
                 "'\(words[0])' and '\(words[1])' are the same scenario: change one of them.")

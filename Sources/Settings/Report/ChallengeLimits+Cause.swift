@@ -1,9 +1,9 @@
-public import Engine
+package import Engine
 
 extension ChallengeLimits.Excess {
     /// Returns the cause of the excess in a run of `scenario`, and a remedy, in a sentence or two.
     /// `messagesPerBroadcast` is the run's figure; nil if unknown.
-    public func cause(in scenario: Scenario, messagesPerBroadcast: Double?) -> String {
+    package func cause(in scenario: Scenario, messagesPerBroadcast: Double?) -> String {
         figure == .messagesPerOperation
             ? causeOfMessages(in: scenario, messagesPerBroadcast)
             : Self.causeOfLatency(in: scenario)

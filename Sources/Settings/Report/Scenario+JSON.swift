@@ -1,7 +1,7 @@
 import ArgumentParser
-public import Engine
+package import Engine
 import Files
-public import Maelstrom
+package import Maelstrom
 
 /// Scenarios as JSON objects, which other versions of the programs can read.
 ///
@@ -45,7 +45,7 @@ extension Scenario {
 
     /// The options by name, and the text of the latency map, so that the scenario can be run again
     /// without any other file.
-    public var json: JSONValue {
+    package var json: JSONValue {
         let written = zip(options, Self.standardOptions).filter { option, standard in
             Self.firstOptions.contains(option.name)
                 || option.value != standard.value && option.value != .absent
@@ -62,7 +62,7 @@ extension Scenario {
     /// Throws a `ValidationError` if `json` has an unknown option, the same one twice, or a wrong
     /// value. A scenario whose time limit is null has none, which is an error as well unless it
     /// `mayBeEndless`.
-    public init(_ json: JSONValue, mayBeEndless: Bool = false) throws {
+    package init(_ json: JSONValue, mayBeEndless: Bool = false) throws {
         guard case .object(var object) = json else {
             throw ValidationError("the scenario must be an object with a member for each option")
         }
@@ -142,7 +142,7 @@ extension Setting {
 
 extension SettingValue {
     /// The value as a member of a JSON object.
-    public var json: JSONValue {
+    package var json: JSONValue {
         switch self {
         case .integer(let integer): JSONValue(integer)
         case .number(let number):

@@ -1,27 +1,27 @@
-public import Engine
+package import Engine
 import Text
 
 /// Descriptions of a scenario, with a phrase for each of its parts.
 extension Scenario {
     /// The phrases for a running cluster, without its size: `grid`, `flood`, `no repair`, `links
     /// 100 ms` ….
-    public var words: [String] { [links] + phrases(faults: faultWords) }
+    package var words: [String] { [links] + phrases(faults: faultWords) }
 
     /// The same phrases, but with only the number of faults.
-    public var briefWords: [String] { [links] + phrases(faults: faultCounts) }
+    package var briefWords: [String] { [links] + phrases(faults: faultCounts) }
 
     /// The phrases that do not depend on how nodes spread values, with only the number of faults if
     /// `isBrief`.
-    public func clientWords(isBrief: Bool) -> [String] {
+    package func clientWords(isBrief: Bool) -> [String] {
         Array(phrases(faults: isBrief ? faultCounts : faultWords).dropFirst(2))
     }
 
     /// The whole scenario in one line:
     /// `grid of 25, flood, no repair, 100 ms, 100 op/s for 20 s, seed 42`.
-    public var summary: String { "\(summaryWithoutSeed), seed \(seed)" }
+    package var summary: String { "\(summaryWithoutSeed), seed \(seed)" }
 
     /// The same line without the seed, for scenarios that differ only in their seeds.
-    public var summaryWithoutSeed: String {
+    package var summaryWithoutSeed: String {
         let limit = workload.timeLimit.map { " for \($0.spaced)" } ?? ""
         let phrases = phrases(faults: faultWords, beforeNetwork: false).dropLast()
         var cluster = "\(shape.title) of \(nodeCount)"

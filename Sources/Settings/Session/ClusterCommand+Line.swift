@@ -1,5 +1,5 @@
 import ArgumentParser
-public import Engine
+package import Engine
 
 /// Commands as text in a session, in the syntax of the dashboard's command line.
 extension ClusterCommand {
@@ -45,14 +45,14 @@ extension ClusterCommand {
 
     /// Returns the words of a command. The name of a topology is short for `topology` and that
     /// name.
-    public static func words(of line: String) -> [String] {
+    package static func words(of line: String) -> [String] {
         let words = line.split(separator: " ").map(String.init)
         return words.first.flatMap(Shape.named) == nil ? words : ["topology"] + words
     }
 
     /// True if `words` are a fault or the end of one. `loss 0.1 n0>n1` is a fault of links, and
     /// `loss 0.1` a setting of the network.
-    public static func isFault(_ words: [String]) -> Bool {
+    package static func isFault(_ words: [String]) -> Bool {
         let isSetting =
             words.first == "loss"
             && (words.count < 3 || Setting.named(words[2].trimmingPrefix("no-")) != nil)
@@ -105,7 +105,7 @@ extension Setting {
     }
 
     /// Returns `words` as command-line arguments, with dashes before the names of settings.
-    public static func arguments(for words: [String]) -> [String] {
+    package static func arguments(for words: [String]) -> [String] {
         var isValue = false
         return words.map { word in
             let setting = isValue ? nil : Setting(option: "--\(word)")

@@ -6,7 +6,7 @@ import Engine
 extension Session {
     /// The arguments that repeat the session in any of our programs; nil if they cannot tell all of
     /// it.
-    public var arguments: [String]? {
+    package var arguments: [String]? {
         guard let options = scenario.shortestArguments else { return nil }
         var commands = zip(entries, lines).map { "\($1)@\($0.moment.instant.inSeconds)" }
         if let first = scenario.firstBroadcast {

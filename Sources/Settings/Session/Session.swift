@@ -1,23 +1,23 @@
 import ArgumentParser
-public import Engine
-public import Maelstrom
+package import Engine
+package import Maelstrom
 
 /// A run in the dashboard, with everything needed to repeat it: its scenario, and the user's
 /// commands with their times.
-public struct Session: Hashable {
+package struct Session: Hashable {
     /// The scenario at the start of the run.
-    public let scenario: Scenario
+    package let scenario: Scenario
     /// The commands with their moments, in order.
-    public let entries: [RunHistory.Entry]
+    package let entries: [RunHistory.Entry]
     /// The latest moment that the run has reached; nil if it goes on.
-    public let end: WatchedRun.Moment?
+    package let end: WatchedRun.Moment?
     /// The digest of the trace up to `end`; nil if it is not known.
-    public let digest: UInt64?
+    package let digest: UInt64?
     /// The engine of the run. With another one, its details may differ.
-    public let engine: EngineVersion
+    package let engine: EngineVersion
 
     /// Creates a session from a run of `scenario` up to `end`.
-    public init(
+    package init(
         scenario: Scenario, entries: [RunHistory.Entry], end: WatchedRun.Moment? = nil,
         digest: UInt64? = nil, engine: EngineVersion = .current
     ) {
@@ -30,10 +30,10 @@ public struct Session: Hashable {
 
     /// The remark on a session from another engine, whose details may differ now; nil for one from
     /// this engine.
-    public var remark: String? { engine.remark }
+    package var remark: String? { engine.remark }
 
     /// The repeated run, at the end of the session.
-    public var history: RunHistory {
+    package var history: RunHistory {
         RunHistory(scenario, repeating: entries, to: end ?? entries.last?.moment ?? .start)
     }
 
@@ -52,7 +52,7 @@ public struct Session: Hashable {
 /// their moments.
 extension Session {
     /// Returns the session as JSON, including the report on its run.
-    public func json(with report: RunReport) -> JSONValue {
+    package func json(with report: RunReport) -> JSONValue {
         let commands = zip(entries, lines).map { Self.json(of: $0.moment).with("do", .string($1)) }
         return report.json.with("commands", .array(commands)).with("end", end.map(Self.json))
     }
@@ -65,7 +65,7 @@ extension Session {
     /// run, the session ends at its start.
     ///
     /// Throws a `ValidationError` that says what is wrong.
-    public init(_ json: JSONValue) throws {
+    package init(_ json: JSONValue) throws {
         guard let scenario = json.value(at: "scenario") else {
             throw ValidationError("it has no scenario")
         }
@@ -113,7 +113,7 @@ extension Session {
     }
 
     /// True if the run has advanced, or the user has given commands.
-    public var isRecorded: Bool { end ?? .start > .start || !entries.isEmpty }
+    package var isRecorded: Bool { end ?? .start > .start || !entries.isEmpty }
 
     /// Returns the moment in `json`. Another engine may count other events, so that only the time
     /// counts, and the start.

@@ -1,8 +1,8 @@
-public import ArgumentParser
+import ArgumentParser
 import Engine
 
 /// The options that repeat a session: a file, or the commands that were given in it.
-public struct SessionOptions: ParsableArguments {
+package struct SessionOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Open an exported session, or the scenario of a report by 'gossip-lab run'.",
@@ -23,14 +23,14 @@ public struct SessionOptions: ParsableArguments {
     var commands: [String] = []
 
     /// Creates options of which none is given.
-    public init() {}
+    package init() {}
 
     /// True if one of the options is given.
-    public var areGiven: Bool { scenario != nil || !commands.isEmpty }
+    package var areGiven: Bool { scenario != nil || !commands.isEmpty }
 
     /// Throws a `ValidationError` if the repeated run does not end with the digest of the session,
     /// as it must with the same engine.
-    public func check(_ session: Session, against digest: UInt64?) throws {
+    package func check(_ session: Session, against digest: UInt64?) throws {
         guard session.digest == digest || session.engine != .current else {
             throw ValidationError(
                 "'--scenario \(scenario ?? "")' was edited: its commands do not lead to its digest. "
@@ -42,7 +42,7 @@ public struct SessionOptions: ParsableArguments {
     /// none of them is given.
     ///
     /// Throws a `ValidationError` that says what is wrong.
-    public func session(with options: ScenarioOptions) throws -> Session? {
+    package func session(with options: ScenarioOptions) throws -> Session? {
         if let scenario {
             let session = try Session(fileAt: scenario)
             guard !options.presetWasGiven, commands.isEmpty,

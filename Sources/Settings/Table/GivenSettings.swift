@@ -1,8 +1,8 @@
 import ArgumentParser
-public import Engine
+package import Engine
 
 /// The settings given on a command line or in a file.
-public struct GivenSettings: Sendable {
+package struct GivenSettings: Sendable {
     /// The settings by their names, except for the faults.
     private var values: [String: GivenSetting] = [:]
     /// The texts of the faults, which may name groups of the latency map.
@@ -10,7 +10,7 @@ public struct GivenSettings: Sendable {
 
     /// Creates the collection. If a setting is given several times, only the last one counts,
     /// except that all faults are kept.
-    public init(_ settings: [GivenSetting] = []) {
+    package init(_ settings: [GivenSetting] = []) {
         for setting in settings {
             if setting.name == Setting.fault.name {
                 faults.append(setting.text)
@@ -21,14 +21,14 @@ public struct GivenSettings: Sendable {
     }
 
     /// True if nothing was given.
-    public var isEmpty: Bool { faults.isEmpty && values.isEmpty }
+    package var isEmpty: Bool { faults.isEmpty && values.isEmpty }
 
     /// Returns true if the setting called `name` was given.
-    public func contains(_ name: String) -> Bool { values[name] != nil }
+    package func contains(_ name: String) -> Bool { values[name] != nil }
 
     /// Returns these settings together with `others`, which override them. The faults of both are
     /// kept.
-    public func adding(_ others: GivenSettings) -> GivenSettings {
+    package func adding(_ others: GivenSettings) -> GivenSettings {
         var sum = self
         sum.values.merge(others.values) { $1 }
         sum.faults += others.faults
@@ -42,7 +42,7 @@ public struct GivenSettings: Sendable {
     /// they are errors. `knowsNodeCount` is false if the settings do not determine the size of the
     /// cluster, as for a node under Maelstrom. Fan-outs and the nodes of faults are then not
     /// checked. Throws a `ValidationError` if settings contradict each other or exceed a limit.
-    public func scenario(
+    package func scenario(
         base: Scenario = Scenario(), knowsNodeCount: Bool = true, skipsIdle: Bool = false
     ) throws -> Scenario {
         if contains("latency") && contains("latency-map") {
@@ -240,7 +240,7 @@ extension Nemesis.Family {
 extension Scenario {
     /// All settings except the preset, with their names and values. Together they describe the
     /// scenario, except for the contents of a latency map.
-    public var options: [(name: String, value: SettingValue)] {
+    package var options: [(name: String, value: SettingValue)] {
         Setting.all.dropFirst().map { ($0.name, $0.value(self)) }
     }
 
@@ -248,7 +248,7 @@ extension Scenario {
     package func text(of name: String) -> String { Setting.declared(name).value(self).text }
 
     /// The command-line arguments for all settings that differ from the defaults, and for the seed.
-    public var arguments: [String] {
+    package var arguments: [String] {
         var standard = Scenario()
         var stated: Set = ["seed"]
         if broadcastProtocol.traits.library != nil {

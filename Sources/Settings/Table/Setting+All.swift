@@ -2,7 +2,7 @@ import Engine
 
 /// The table of settings, in the order of menus and files. A setting may depend on those before it.
 extension Setting {
-    public static let all: [Setting] =
+    package static let all: [Setting] =
         [preset] + cluster + clients + network + [roundTrip] + bandwidth + faults + spreading
         + repair + run + [tcp] + membership
 

@@ -1,13 +1,13 @@
-public import Engine
+package import Engine
 
 /// A setting of a scenario: its name, its help, its values and its place in a `Scenario`.
 ///
 /// This is its only description. It is used for the option on a command line, the word after `:`
 /// with its completion, the row of the menu, the axis of a sweep and the member in a file.
 /// `Setting.all` is the table.
-public struct Setting: Sendable {
+package struct Setting: Sendable {
     /// The part of the scenario to which a setting belongs, with its name in the menu.
-    public enum Group: String, Sendable {
+    package enum Group: String, Sendable {
         case cluster
         case network
         case clients
@@ -27,26 +27,26 @@ public struct Setting: Sendable {
     }
 
     /// The name on a command line, without the dashes.
-    public let name: String
-    public let group: Group
+    package let name: String
+    package let group: Group
     /// True if the setting can change while a cluster runs. Changes of other settings restart the
     /// run.
-    public let isLive: Bool
+    package let isLive: Bool
     /// The help in a sentence or two.
     let help: String
     let discussion: String
     /// The word that stands for the value in the help.
     let placeholder: String
     /// The names of all values; empty for numbers and other free text.
-    public let choices: [String]
+    package let choices: [String]
     /// An example of a value, for settings without choices.
-    public let example: String
+    package let example: String
     /// The values that the menu steps through, ascending.
-    public let steps: [String]
+    package let steps: [String]
     /// True if the setting is either on or off, and its option takes no value.
-    public let isFlag: Bool
+    package let isFlag: Bool
     /// True if values often contain commas, so that lists of values need another separator.
-    public let hasCommas: Bool
+    package let hasCommas: Bool
     /// True if the value may not exceed the number of other nodes.
     let isFanout: Bool
 
@@ -54,7 +54,7 @@ public struct Setting: Sendable {
     var isFault: Bool { name == "fault" }
 
     /// Returns the value in `scenario`.
-    public let value: @Sendable (Scenario) -> SettingValue
+    package let value: @Sendable (Scenario) -> SettingValue
     /// Parses a value, and returns the setting with it.
     let read: @Sendable (String) throws -> GivenSetting
     /// Returns the reason why the setting has no meaning in a scenario; nil if it has one.
@@ -109,7 +109,7 @@ public struct Setting: Sendable {
 
     /// Returns the reason why the setting has no meaning in `scenario`, in a few words; nil if it
     /// has one.
-    public func reasonForIdleness(in scenario: Scenario) -> String? { idleness(scenario)?.reason }
+    package func reasonForIdleness(in scenario: Scenario) -> String? { idleness(scenario)?.reason }
 
     /// Returns the function that parses a value of the setting called `name`.
     package static func reader(of name: String) -> @Sendable (String) throws -> GivenSetting {
@@ -125,7 +125,7 @@ public struct Setting: Sendable {
     }
 
     /// Returns the setting called `name`.
-    public static func named(_ name: some StringProtocol) -> Setting? { byName[String(name)] }
+    package static func named(_ name: some StringProtocol) -> Setting? { byName[String(name)] }
 
     /// Reports read thousands of scenarios.
     private static let byName = Dictionary(uniqueKeysWithValues: zip(all.map(\.name), all))
@@ -148,7 +148,7 @@ extension Setting.Group {
 
 extension ScenarioChange {
     /// The settings that the change covers, with their new values.
-    public var settings: [(setting: Setting, value: SettingValue)] {
+    package var settings: [(setting: Setting, value: SettingValue)] {
         var scenario = Scenario()
         apply(to: &scenario)
         return Setting.all.filter { $0.isLive && $0.group.change(to: scenario) == self }
@@ -157,7 +157,7 @@ extension ScenarioChange {
 }
 
 /// A setting with a value that the user gave.
-public struct GivenSetting: Sendable {
+package struct GivenSetting: Sendable {
     let name: String
     /// The value as the user wrote it.
     let text: String
@@ -174,7 +174,7 @@ public struct GivenSetting: Sendable {
 extension ScenarioChange {
     /// Returns the same change for another scenario: the settings that it changes in `own` change
     /// in `other`, too, and all others stay as they are.
-    public func carried(from own: Scenario, to other: Scenario) -> ScenarioChange {
+    package func carried(from own: Scenario, to other: Scenario) -> ScenarioChange {
         var changed = own
         apply(to: &changed)
         var result = other

@@ -1,9 +1,9 @@
 import ArgumentParser
-public import Engine
+package import Engine
 import Text
 
 /// The value of a setting, as used in command lines, files and the menu.
-public enum SettingValue: Hashable, Sendable {
+package enum SettingValue: Hashable, Sendable {
     case text(String)
     /// A duration, written with its unit.
     case duration(TimeSpan)
@@ -16,7 +16,7 @@ public enum SettingValue: Hashable, Sendable {
     case absent
 
     /// The value as text; empty for an absent one.
-    public var text: String {
+    package var text: String {
         switch self {
         case .text(let text): text
         case .duration(let duration): Self.text(of: duration)
@@ -29,7 +29,7 @@ public enum SettingValue: Hashable, Sendable {
     }
 
     /// Returns a duration as users write it: `50ms`, `0ms`.
-    public static func text(of duration: TimeSpan) -> String {
+    package static func text(of duration: TimeSpan) -> String {
         duration == .zero ? "0ms" : "\(duration)"
     }
 }

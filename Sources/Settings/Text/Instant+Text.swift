@@ -1,11 +1,11 @@
 import ArgumentParser
-public import Engine
+package import Engine
 
 extension Instant {
     /// Creates the moment from text such as `8.2` or `8.2s`, or `1:08.20` as on the screen's clock.
     ///
     /// Throws a `ValidationError` that says what is expected.
-    public init(text: String) throws {
+    package init(text: String) throws {
         guard let span = TimeSpan(typed: text[...]) ?? Self.span(onClock: text) else {
             throw ValidationError(
                 "'\(text)' is not a moment: write seconds, such as 8.2, or a time such as 1:08.20")
@@ -28,7 +28,7 @@ extension TimeSpan {
     /// Creates the duration from text such as `50ms`; a number without a unit is in seconds.
     ///
     /// Returns nil for any other text, and above 1,000,000 s.
-    public init?(typed text: Substring) {
+    package init?(typed text: Substring) {
         guard let span = OptionText.span(text, in: .seconds) else { return nil }
         self = span
     }

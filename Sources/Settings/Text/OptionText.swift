@@ -5,12 +5,12 @@ package import Engine
 ///
 /// They throw a `ValidationError` that says what is expected; the argument parser adds the name of
 /// the option.
-public enum OptionText {
+package enum OptionText {
     /// The longest duration that options accept, so that sums of microseconds cannot overflow.
     static let longestSpan = TimeSpan.seconds(1_000_000)
 
     /// Parses a whole number within `range`.
-    public static func wholeNumber(_ text: String, in range: ClosedRange<Int>) throws -> Int {
+    package static func wholeNumber(_ text: String, in range: ClosedRange<Int>) throws -> Int {
         guard let number = Int(text), range.contains(number) else {
             throw ValidationError(
                 "it must be a whole number from \(range.lowerBound) to \(range.upperBound)")
@@ -154,7 +154,7 @@ public enum OptionText {
 extension Int {
     /// Creates a number from digits without a sign; nil if `text` has anything else, or the number
     /// does not fit.
-    public init?(digits text: Substring) {
+    package init?(digits text: Substring) {
         let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
         guard text.utf8.allSatisfy(digits.contains) else { return nil }
         self.init(text)

@@ -5,7 +5,7 @@ extension String {
     /// after a backslash. A text from a web page may have blanks of other kinds.
     ///
     /// Throws a `ValidationError` if a quote is not closed, or if the text ends with a backslash.
-    public func shellWords() throws -> [String] {
+    package func shellWords() throws -> [String] {
         var words: [String] = []
         var word: String?
         var quote: Character?
@@ -38,7 +38,7 @@ extension String {
 
     /// The text as one word for a shell: in quotes if it needs them, as some faults and file names
     /// do.
-    public var shellWord: String {
+    package var shellWord: String {
         let isPlain = allSatisfy {
             $0.isASCII && ($0.isLetter || $0.isNumber) || "-_./,:+=@%".contains($0)
         }
@@ -51,7 +51,7 @@ extension String {
     ///
     /// A text that a spreadsheet would take for a formula begins with an apostrophe, so that
     /// opening a file never runs what somebody wrote into a name. Numbers stay as they are.
-    public var csvCell: String {
+    package var csvCell: String {
         var line = split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
             .joined(separator: "; ")
         if let first = line.first, "=+-@\t".contains(first), Double(line) == nil {

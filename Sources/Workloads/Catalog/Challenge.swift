@@ -1,11 +1,11 @@
-public import Engine
+package import Engine
 
 /// One of the Gossip Glomers challenges, with the options of its command.
-public struct Challenge: Sendable {
+package struct Challenge: Sendable {
     /// The name on the challenge's page, such as `3d`.
-    public let name: String
-    public let workload: any JudgedWorkload
-    public let nodeCount: Int
+    package let name: String
+    package let workload: any JudgedWorkload
+    package let nodeCount: Int
     /// The time for which clients operate, in seconds.
     var seconds: Int64 = 20
     /// Client operations per second.
@@ -15,14 +15,14 @@ public struct Challenge: Sendable {
     /// True if the network is cut now and then.
     var hasPartitions = false
     /// True if every operation must succeed.
-    public var isAvailable = false
+    package var isAvailable = false
     /// The number of clients for each node.
-    public var clientsPerNode = 1
+    package var clientsPerNode = 1
     /// The name of the model that transactions must satisfy; nil without transactions.
-    public var consistencyModel: String?
+    package var consistencyModel: String?
 
     /// All challenges.
-    public static let all = [
+    package static let all = [
         Challenge(name: "1", workload: EchoWorkload(), nodeCount: 1, seconds: 10, rate: 5),
         Challenge(
             name: "2", workload: UniqueIDsWorkload(), nodeCount: 3, seconds: 30,
@@ -55,10 +55,10 @@ public struct Challenge: Sendable {
     }
 
     /// Returns the challenge called `name`; nil if there is none.
-    public static func named(_ name: String) -> Challenge? { all.first { $0.name == name } }
+    package static func named(_ name: String) -> Challenge? { all.first { $0.name == name } }
 
     /// The scenario of the challenge.
-    public var scenario: Scenario {
+    package var scenario: Scenario {
         var scenario = Scenario.likeMaelstrom
         scenario.nodeCount = nodeCount
         scenario.workload.timeLimit = .seconds(seconds)
@@ -71,7 +71,7 @@ public struct Challenge: Sendable {
 
 extension Scenario {
     /// The scenario of `maelstrom test` without options.
-    public static var likeMaelstrom: Scenario {
+    package static var likeMaelstrom: Scenario {
         var scenario = Scenario()
         scenario.nodeCount = 5
         scenario.workload.timeLimit = .seconds(60)

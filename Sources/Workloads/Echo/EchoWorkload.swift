@@ -1,25 +1,25 @@
-public import Engine
-public import Histories
-public import Maelstrom
+package import Engine
+package import Histories
+package import Maelstrom
 
 /// Clients send texts, and expect each one back.
-public struct EchoWorkload: JudgedWorkload {
-    public let name = "echo"
-    public let replies: [String: [ReplyField]] = ["echo": [("echo", .anything)]]
-    public let requests: [RequestKind] = [.call(0...127)]
+package struct EchoWorkload: JudgedWorkload {
+    package let name = "echo"
+    package let replies: [String: [ReplyField]] = ["echo": [("echo", .anything)]]
+    package let requests: [RequestKind] = [.call(0...127)]
 
-    public init() {}
+    package init() {}
 
-    public func clients(_ setup: WorkloadSetup) -> any WorkloadClients {
+    package func clients(_ setup: WorkloadSetup) -> any WorkloadClients {
         PlainClients { action in
             let number = if case .call(let number) = action { number } else { 0 as Int32 }
             return Call("echo", [("echo", .string("Please echo \(number)"))])
         }
     }
 
-    public func value(of reply: JSONObject, to request: JSONObject) -> JSONValue { .object(reply) }
+    package func value(of reply: JSONObject, to request: JSONObject) -> JSONValue { .object(reply) }
 
-    public func checker(_ options: WorkloadOptions) -> any HistoryChecker { EchoChecker() }
+    package func checker(_ options: WorkloadOptions) -> any HistoryChecker { EchoChecker() }
 }
 
 /// Maelstrom's checker of echoes. A refused one is wrong, too, because it has no text.

@@ -1,28 +1,28 @@
-public import Engine
-public import Histories
-public import Maelstrom
+package import Engine
+package import Histories
+package import Maelstrom
 
 /// Clients send messages to logs and poll them. None may get lost, come twice, or out of order.
-public struct KafkaWorkload: JudgedWorkload {
-    public let name = "kafka"
-    public let replies: [String: [ReplyField]] = [
+package struct KafkaWorkload: JudgedWorkload {
+    package let name = "kafka"
+    package let replies: [String: [ReplyField]] = [
         "send": [("offset", .integer)], "poll": [("msgs", .messages)], "commit_offsets": [],
         "list_committed_offsets": [("offsets", .offsets)],
     ]
-    public let functions: Set = [
+    package let functions: Set = [
         "send", "poll", "txn", "assign", "subscribe", "crash", "debug-topic-partitions",
     ]
-    public let steps: Set = ["send", "poll"]
-    public let harmlessTypes: Set = ["assign"]
-    public let hasFinalReads = true
-    public let hasKeys = true
-    public let options: Set<WorkloadOption> = [.keyCount, .maxWritesPerKey]
+    package let steps: Set = ["send", "poll"]
+    package let harmlessTypes: Set = ["assign"]
+    package let hasFinalReads = true
+    package let hasKeys = true
+    package let options: Set<WorkloadOption> = [.keyCount, .maxWritesPerKey]
 
-    public init() {}
+    package init() {}
 
-    public func clients(_ setup: WorkloadSetup) -> any WorkloadClients { KafkaClients(setup) }
+    package func clients(_ setup: WorkloadSetup) -> any WorkloadClients { KafkaClients(setup) }
 
-    public func value(of request: JSONObject) -> JSONValue {
+    package func value(of request: JSONObject) -> JSONValue {
         switch request["type"] {
         case "send": [["send", request["key"] ?? .null, request["msg"] ?? .null]]
         case "poll": [["poll"]]
@@ -30,7 +30,7 @@ public struct KafkaWorkload: JudgedWorkload {
         }
     }
 
-    public func value(of reply: JSONObject, to request: JSONObject) -> JSONValue {
+    package func value(of reply: JSONObject, to request: JSONObject) -> JSONValue {
         switch request["type"] {
         case "send":
             [
@@ -44,9 +44,9 @@ public struct KafkaWorkload: JudgedWorkload {
         }
     }
 
-    public func checker(_ options: WorkloadOptions) -> any HistoryChecker { LogChecker() }
+    package func checker(_ options: WorkloadOptions) -> any HistoryChecker { LogChecker() }
 
-    public func answer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
+    package func answer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
         guard let step = value.list.first?.list, step.first == .string(function) else { return nil }
         if function == "send", step.count == 3, let key = Int(step[1].plainText) {
             return Self.sighting(step[2], key: key, isNew: true).map { .messages([$0]) }

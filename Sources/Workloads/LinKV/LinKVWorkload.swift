@@ -1,22 +1,22 @@
-public import Engine
-public import Histories
-public import Maelstrom
+package import Engine
+package import Histories
+package import Maelstrom
 
 /// Clients read, write and compare registers, each of which must behave like a single one.
-public struct LinKVWorkload: JudgedWorkload {
-    public let name = "lin-kv"
-    public let replies: [String: [ReplyField]] = [
+package struct LinKVWorkload: JudgedWorkload {
+    package let name = "lin-kv"
+    package let replies: [String: [ReplyField]] = [
         "read": [("value", .anything)], "write": [], "cas": [],
     ]
-    public let harmlessTypes: Set = ["read"]
-    public let hasKeys = true
+    package let harmlessTypes: Set = ["read"]
+    package let hasKeys = true
     /// The key is missing, or has another value than a `cas` expects.
-    public let usualErrors: Set = [20, 22]
-    public let options: Set<WorkloadOption> = [.initialValue, .anyInitialValue]
+    package let usualErrors: Set = [20, 22]
+    package let options: Set<WorkloadOption> = [.initialValue, .anyInitialValue]
 
-    public init() {}
+    package init() {}
 
-    public func obstacle(to setup: WorkloadSetup) -> String? {
+    package func obstacle(to setup: WorkloadSetup) -> String? {
         if setup.nodeCount > LinKVClients.mostProcesses / 2 {
             return "lin-kv needs 10 nodes or fewer: with more, Maelstrom never begins"
         }
@@ -26,25 +26,25 @@ public struct LinKVWorkload: JudgedWorkload {
             + "'--concurrency 2n'"
     }
 
-    public func clients(_ setup: WorkloadSetup) -> any WorkloadClients { LinKVClients(setup) }
+    package func clients(_ setup: WorkloadSetup) -> any WorkloadClients { LinKVClients(setup) }
 
-    public func value(of request: JSONObject) -> JSONValue {
+    package func value(of request: JSONObject) -> JSONValue {
         let argument: JSONValue =
             request["type"] == "cas"
             ? [request["from"] ?? .null, request["to"] ?? .null] : request["value"] ?? .null
         return [request["key"] ?? .null, argument]
     }
 
-    public func value(of reply: JSONObject, to request: JSONObject) -> JSONValue {
+    package func value(of reply: JSONObject, to request: JSONObject) -> JSONValue {
         request["type"] == "read"
             ? [request["key"] ?? .null, reply["value"] ?? .null] : value(of: request)
     }
 
-    public func checker(_ options: WorkloadOptions) -> any HistoryChecker {
+    package func checker(_ options: WorkloadOptions) -> any HistoryChecker {
         RegisterChecker(initialValue: options.initialValue)
     }
 
-    public func answer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
+    package func answer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
         let pair = value.list
         guard pair.count == 2, let key = pair[0].integer else { return nil }
         let change =

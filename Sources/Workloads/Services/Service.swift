@@ -1,6 +1,6 @@
 import Engine
-public import Histories
-public import Maelstrom
+package import Histories
+package import Maelstrom
 
 /// A program of Maelstrom's that nodes may call, such as a key-value store. It is reached over the
 /// network like a node, and never cut off.
@@ -13,9 +13,9 @@ protocol Service: Sendable {
 }
 
 /// The services of a cluster, with their random numbers.
-public struct Services: Sendable {
+package struct Services: Sendable {
     /// The addresses of all services, in a fixed order.
-    public static let names = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"]
+    package static let names = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"]
 
     private var services: [any Service]
     /// The writes to `lin-kv` and `seq-kv`, which have a newest value for each key.
@@ -26,7 +26,7 @@ public struct Services: Sendable {
     /// If `isSequential` is true, clients of `seq-kv` never see it go back. In Maelstrom they do if
     /// they are more than 32 changes behind. `storesOffsets` is true if the numbers that nodes
     /// store are offsets of messages.
-    public init(seed: UInt64, isSequential: Bool, storesOffsets: Bool = false) {
+    package init(seed: UInt64, isSequential: Bool, storesOffsets: Bool = false) {
         writes = [WriteLog(storesOffsets: storesOffsets), WriteLog(storesOffsets: storesOffsets)]
         services = [
             KeyValueStore(),
@@ -41,7 +41,7 @@ public struct Services: Sendable {
     ///
     /// Returns the body of the reply, and a remark if the request wrote over a change of another
     /// client. A request that the service does not know gets a remark and no reply.
-    public mutating func reply(
+    package mutating func reply(
         to request: JSONObject, at place: Int, from client: String
     ) -> (body: JSONObject?, remark: Remark?) {
         let (known, name) = (type(of: services[place]).requests, Self.names[place])

@@ -1,34 +1,34 @@
-public import Engine
-public import Histories
-public import Maelstrom
+package import Engine
+package import Histories
+package import Maelstrom
 
 /// Clients read and write registers or lists in transactions.
-public struct TransactionWorkload: JudgedWorkload {
-    public let name: String
-    public let replies: [String: [ReplyField]] = ["txn": [("txn", .steps)]]
-    public let steps: Set<String>
-    public let hasKeys = true
+package struct TransactionWorkload: JudgedWorkload {
+    package let name: String
+    package let replies: [String: [ReplyField]] = ["txn": [("txn", .steps)]]
+    package let steps: Set<String>
+    package let hasKeys = true
     /// The transaction was aborted, for itself or because of another one.
-    public let usualErrors: Set = [14, 30]
+    package let usualErrors: Set = [14, 30]
     private let values: TransactionChecker.Values
 
-    public var options: Set<WorkloadOption> {
+    package var options: Set<WorkloadOption> {
         Set(WorkloadOption.ofTests + (values == .registers ? [.keyOrder, .initialValue] : []))
     }
 
     /// Each key has a register.
-    public static let registers = TransactionWorkload(
+    package static let registers = TransactionWorkload(
         name: "txn-rw-register", steps: ["r", "w", "read", "write"], values: .registers)
 
     /// Each key has a list, to which clients append.
-    public static let lists = TransactionWorkload(
+    package static let lists = TransactionWorkload(
         name: "txn-list-append", steps: ["r", "append"], values: .lists)
 
-    public func clients(_ setup: WorkloadSetup) -> any WorkloadClients {
+    package func clients(_ setup: WorkloadSetup) -> any WorkloadClients {
         TransactionClients(setup, values)
     }
 
-    public func checker(_ options: WorkloadOptions) -> any HistoryChecker {
+    package func checker(_ options: WorkloadOptions) -> any HistoryChecker {
         let initialValue: JSONValue =
             if case .known(let value) = options.initialValue { value } else { .null }
         return TransactionChecker(
@@ -36,7 +36,7 @@ public struct TransactionWorkload: JudgedWorkload {
             order: options.keyOrder)
     }
 
-    public func flaw(of reply: JSONObject, to request: JSONObject) -> Remark? {
+    package func flaw(of reply: JSONObject, to request: JSONObject) -> Remark? {
         guard let wanted = request["txn"]?.list, let found = reply["txn"]?.list else { return nil }
         if wanted.count != found.count {
             return Remark(
@@ -73,7 +73,7 @@ public struct TransactionWorkload: JudgedWorkload {
         return nil
     }
 
-    public func answer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
+    package func answer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
         let steps = value.list.map(\.list).compactMap { parts -> KeyStep? in
             guard parts.count == 3, let name = parts[0].string, let key = parts[1].integer else {
                 return nil

@@ -1,20 +1,20 @@
-public import Engine
-public import Histories
+package import Engine
+package import Histories
 import Maelstrom
 
 /// Clients ask for identifiers, and no two may be equal.
-public struct UniqueIDsWorkload: JudgedWorkload {
-    public let name = "unique-ids"
-    public let replies: [String: [ReplyField]] = ["generate": [("id", .anything)]]
-    public let requests: [RequestKind] = [.call(0...0)]
+package struct UniqueIDsWorkload: JudgedWorkload {
+    package let name = "unique-ids"
+    package let replies: [String: [ReplyField]] = ["generate": [("id", .anything)]]
+    package let requests: [RequestKind] = [.call(0...0)]
 
-    public init() {}
+    package init() {}
 
-    public func clients(_ setup: WorkloadSetup) -> any WorkloadClients {
+    package func clients(_ setup: WorkloadSetup) -> any WorkloadClients {
         PlainClients(keepNames: true) { _ in Call("generate") }
     }
 
-    public func checker(_ options: WorkloadOptions) -> any HistoryChecker { IdentifierChecker() }
+    package func checker(_ options: WorkloadOptions) -> any HistoryChecker { IdentifierChecker() }
 }
 
 /// Maelstrom's checker of identifiers.

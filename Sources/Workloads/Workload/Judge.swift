@@ -1,15 +1,15 @@
-public import Engine
-public import Histories
-public import Maelstrom
+package import Engine
+package import Histories
+package import Maelstrom
 
 /// Judges the operations of a run as Maelstrom does: by the workload's checker, and by the share of
 /// operations that succeeded.
 ///
 /// They come from a live run, from its log, or from a history that was recorded elsewhere.
-public struct Judge: Sendable {
+package struct Judge: Sendable {
     private let workload: any JudgedWorkload
     /// The checker of the workload.
-    public private(set) var checker: any HistoryChecker
+    package private(set) var checker: any HistoryChecker
     private var recorder: HistoryRecorder
     /// The latest read of each client in the quiet time, if only that counts: clients of old logs
     /// may have read early.
@@ -21,7 +21,7 @@ public struct Judge: Sendable {
     private var total = OutcomeCounts()
 
     /// Creates the judge of a run at its start.
-    public init(
+    package init(
         _ workload: any JudgedWorkload, _ options: WorkloadOptions = WorkloadOptions(),
         clientCount: Int = 1
     ) {
@@ -32,7 +32,7 @@ public struct Judge: Sendable {
 
     /// Adds an event with the message that belongs to it. Returns the operations that it begins or
     /// ends, and a remark if the reply shows a mistake.
-    public mutating func record(
+    package mutating func record(
         _ event: TraceEvent, at instant: Instant, _ message: ClientMessage?
     ) -> (operations: [HistoryOperation], remark: Remark?) {
         let operations = recorder.record(event, at: instant, message)
@@ -58,7 +58,7 @@ public struct Judge: Sendable {
     /// Adds an operation that has ended, or one that is still open at the end of its history.
     /// Returns a remark if the reply shows a mistake of a live node.
     @discardableResult
-    public mutating func add(_ operation: HistoryOperation) -> Remark? {
+    package mutating func add(_ operation: HistoryOperation) -> Remark? {
         count(operation)
         return checker.add(operation)
     }
@@ -74,7 +74,7 @@ public struct Judge: Sendable {
     /// must succeed; nil if any share will do. If the run `isPartial`, missing values may have been
     /// on their way, so the findings are unknown unless each reply counts for itself. An `obstacle`
     /// is a reason why there are no findings, without its full stop.
-    public func verdict(
+    package func verdict(
         availability: Double? = nil, isPartial: Bool = false, obstacle: String? = nil
     ) -> Verdict {
         var checker = checker
@@ -95,13 +95,13 @@ public struct Judge: Sendable {
 }
 
 /// The numbers of operations by their outcomes.
-public struct OutcomeCounts: Hashable, Sendable {
-    public internal(set) var ok = 0
-    public internal(set) var failed = 0
-    public internal(set) var unclear = 0
+package struct OutcomeCounts: Hashable, Sendable {
+    package internal(set) var ok = 0
+    package internal(set) var failed = 0
+    package internal(set) var unclear = 0
 
     /// All operations.
-    public var all: Int { ok + failed + unclear }
+    package var all: Int { ok + failed + unclear }
 
     mutating func add(_ outcome: HistoryOperation.Outcome) {
         switch outcome {
@@ -124,34 +124,34 @@ public struct OutcomeCounts: Hashable, Sendable {
 }
 
 /// The verdict on a run, with its parts as in Maelstrom. The worst part decides.
-public struct Verdict: Sendable {
+package struct Verdict: Sendable {
     /// The findings of the workload's checker.
-    public var findings: Findings
+    package var findings: Findings
     /// The counts for each type of request.
-    public let counts: [(type: String, counts: OutcomeCounts)]
+    package let counts: [(type: String, counts: OutcomeCounts)]
     /// The counts of all types together.
-    public let total: OutcomeCounts
+    package let total: OutcomeCounts
     /// The share of operations that must succeed; nil if any share will do.
-    public let availability: Double?
+    package let availability: Double?
 
     /// The share of operations that succeeded.
-    public var okShare: Double { total.all == 0 ? 1 : Double(total.ok) / Double(total.all) }
+    package var okShare: Double { total.all == 0 ? 1 : Double(total.ok) / Double(total.all) }
 
     /// The types of requests that never succeeded. One of them makes a run invalid.
-    public var neverSuccessful: [String] {
+    package var neverSuccessful: [String] {
         counts.filter { !$0.counts.isFine(for: $0.type) }.map(\.type)
     }
 
     /// True if enough operations succeeded.
-    public var isAvailable: Bool { availability.map { okShare >= $0 } ?? true }
+    package var isAvailable: Bool { availability.map { okShare >= $0 } ?? true }
 
     /// The verdict on the whole run.
-    public var validity: Validity {
+    package var validity: Validity {
         neverSuccessful.isEmpty && isAvailable ? findings.validity : .invalid
     }
 
     /// The reason for the verdict, in a sentence without its full stop.
-    public var reason: String {
+    package var reason: String {
         if findings.validity == .invalid { return findings.reason }
         if let type = neverSuccessful.first { return "no \(type) ever succeeded" }
         if !isAvailable {
@@ -163,7 +163,7 @@ public struct Verdict: Sendable {
     }
 
     /// The parts of the results that judge, with Maelstrom's names.
-    public var json: [(String, JSONValue)] {
+    package var json: [(String, JSONValue)] {
         var stats = total.json(isValid: neverSuccessful.isEmpty)
         let kinds = counts.map { ($0, JSONValue.object($1.json(isValid: $1.isFine(for: $0)))) }
         stats["by-f"] = JSONValue(members: kinds)

@@ -1,11 +1,11 @@
-public import Engine
-public import Histories
-public import Maelstrom
+package import Engine
+package import Histories
+package import Maelstrom
 
 /// A workload: its clients, the judgement of their operations, and what the screen shows of them.
 ///
 /// `Workloads.all` lists them.
-public protocol JudgedWorkload: Sendable {
+package protocol JudgedWorkload: Sendable {
     /// A field of a reply beside `type`, `in_reply_to` and an optional `msg_id`.
     typealias ReplyField = (name: String, kind: FieldKind)
 
@@ -69,33 +69,33 @@ public protocol JudgedWorkload: Sendable {
 }
 
 extension JudgedWorkload {
-    public var functions: Set<String> { Set(replies.keys) }
-    public var steps: Set<String> { [] }
-    public var requests: [RequestKind] { [.call(0...0)] }
-    public var harmlessTypes: Set<String> { [] }
-    public var hasFinalReads: Bool { false }
-    public var hasKeys: Bool { false }
-    public var trustsErrors: Bool { true }
-    public var usualErrors: Set<Int> { [] }
-    public var options: Set<WorkloadOption> { [] }
-    public var valueKeys: Set<String> { [] }
-    public var adviceOnExchange: String {
+    package var functions: Set<String> { Set(replies.keys) }
+    package var steps: Set<String> { [] }
+    package var requests: [RequestKind] { [.call(0...0)] }
+    package var harmlessTypes: Set<String> { [] }
+    package var hasFinalReads: Bool { false }
+    package var hasKeys: Bool { false }
+    package var trustsErrors: Bool { true }
+    package var usualErrors: Set<Int> { [] }
+    package var options: Set<WorkloadOption> { [] }
+    package var valueKeys: Set<String> { [] }
+    package var adviceOnExchange: String {
         "Let one node own each key and ask it, or keep the data in lin-kv."
     }
 
     /// True if the last reads may be repeated: each shows all that its node knows, and the latest
     /// one of a client decides.
-    public var hasRepeatableReads: Bool { hasFinalReads && !hasKeys }
+    package var hasRepeatableReads: Bool { hasFinalReads && !hasKeys }
     /// True if clients add numbers, whose sum the last reads must show.
-    public var hasSum: Bool { hasRepeatableReads && valueKeys.isEmpty }
+    package var hasSum: Bool { hasRepeatableReads && valueKeys.isEmpty }
     /// True if each key has a register or a list, and each read counts for itself.
-    public var hasRegisters: Bool { hasKeys && !hasFinalReads }
+    package var hasRegisters: Bool { hasKeys && !hasFinalReads }
     /// True if nodes are told their neighbours.
-    public var hasTopology: Bool { preparation(neighbors: []) != nil }
+    package var hasTopology: Bool { preparation(neighbors: []) != nil }
     /// True if nodes need each other's data for right answers.
-    public var needsExchange: Bool { hasFinalReads || hasKeys }
+    package var needsExchange: Bool { hasFinalReads || hasKeys }
 
-    public func contains(_ operation: HistoryOperation) -> Bool { hasRequest(of: operation) }
+    package func contains(_ operation: HistoryOperation) -> Bool { hasRequest(of: operation) }
 
     /// Returns true if the workload has such a request, whatever its outcome.
     func hasRequest(of operation: HistoryOperation) -> Bool {
@@ -106,25 +106,25 @@ extension JudgedWorkload {
             }
     }
 
-    public func obstacle(to setup: WorkloadSetup) -> String? { nil }
+    package func obstacle(to setup: WorkloadSetup) -> String? { nil }
 
-    public func preparation(neighbors: [(node: String, neighbors: [String])]) -> Call? { nil }
+    package func preparation(neighbors: [(node: String, neighbors: [String])]) -> Call? { nil }
 
-    public func value(of request: JSONObject) -> JSONValue {
+    package func value(of request: JSONObject) -> JSONValue {
         request.members.first { $0.key != "type" }?.value ?? .null
     }
 
-    public func value(of reply: JSONObject, to request: JSONObject) -> JSONValue {
+    package func value(of reply: JSONObject, to request: JSONObject) -> JSONValue {
         guard let field = replies[request.type]?.first else { return value(of: request) }
         return reply[field.name] ?? .null
     }
 
-    public func flaw(of reply: JSONObject, to request: JSONObject) -> Remark? { nil }
+    package func flaw(of reply: JSONObject, to request: JSONObject) -> Remark? { nil }
 
-    public func answer(_ value: JSONValue, to function: String) -> KeyedAnswer? { nil }
+    package func answer(_ value: JSONValue, to function: String) -> KeyedAnswer? { nil }
 
     /// Returns the values that a reply shows, or that it acknowledges; empty if clients add none.
-    public func values(
+    package func values(
         shownBy reply: JSONObject, to action: ClientOperation.Action
     ) -> [JSONValue] {
         if valueKeys.isEmpty { return [] }
@@ -146,7 +146,7 @@ extension JSONValue {
 }
 
 /// The meaning of a reply for its client.
-public enum ReplyCheck: Sendable {
+package enum ReplyCheck: Sendable {
     /// The reply is as it must be.
     case ok
     /// The node replied with an error. `isDefinite` is true if the operation did not take place.
@@ -161,7 +161,7 @@ private let definiteErrors: Set = [1, 10, 11, 12, 14, 20, 21, 22, 30]
 extension JudgedWorkload {
     /// Checks the reply to a request of this type as Maelstrom does: it must have exactly the
     /// fields of its type.
-    public func check(_ reply: JSONObject, to type: String) -> ReplyCheck {
+    package func check(_ reply: JSONObject, to type: String) -> ReplyCheck {
         if reply["type"] == "error" {
             let code = reply["code"]?.integer ?? -1
             return .error(isDefinite: definiteErrors.contains(code))
@@ -230,7 +230,7 @@ extension JudgedWorkload {
 }
 
 /// A kind of value in a reply.
-public enum FieldKind: Sendable {
+package enum FieldKind: Sendable {
     case anything
     case integer
     /// A list, or null for an empty one.

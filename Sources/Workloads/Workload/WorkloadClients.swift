@@ -1,14 +1,14 @@
-public import Engine
-public import Maelstrom
+package import Engine
+package import Maelstrom
 
 /// The description of an operation for the log, with its `type`, and its first step.
-public typealias Beginning = (request: JSONObject, step: ClientStep)
+package typealias Beginning = (request: JSONObject, step: ClientStep)
 
 /// The clients of a run: what they ask, what they remember, and how long they wait.
 ///
 /// The bench decides when a client begins an operation. Client i asks node i modulo the number of
 /// nodes, one request at a time.
-public protocol WorkloadClients: Sendable {
+package protocol WorkloadClients: Sendable {
     /// The time that a client waits for each reply.
     var patience: TimeSpan { get }
     /// True if a random idle client has the next operation. Otherwise, all clients take turns.
@@ -37,19 +37,19 @@ public protocol WorkloadClients: Sendable {
 }
 
 extension WorkloadClients {
-    public var patience: TimeSpan { .seconds(5) }
-    public var takeRandomTurns: Bool { false }
-    public var keepNames: Bool { false }
-    public var replaceValues: Bool { false }
-    public var commitOffsets: Bool { false }
+    package var patience: TimeSpan { .seconds(5) }
+    package var takeRandomTurns: Bool { false }
+    package var keepNames: Bool { false }
+    package var replaceValues: Bool { false }
+    package var commitOffsets: Bool { false }
 
-    public mutating func receive(
+    package mutating func receive(
         _ reply: JSONObject, to call: Call, by client: Int
     ) -> ClientStep { .succeed(reply) }
 
-    public mutating func replace(_ client: Int) {}
+    package mutating func replace(_ client: Int) {}
 
-    public mutating func pause(
+    package mutating func pause(
         afterFinalOperationOf client: Int, at now: Instant
     ) -> TimeSpan? { nil }
 }
@@ -65,17 +65,17 @@ struct PlainClients: WorkloadClients {
 }
 
 /// The moment at which a client begins an operation.
-public struct ClientTurn: Sendable {
+package struct ClientTurn: Sendable {
     /// The number of the client.
-    public let client: Int
+    package let client: Int
     /// The kind of operation that the bench has drawn from `JudgedWorkload.requests`.
-    public let action: ClientOperation.Action
+    package let action: ClientOperation.Action
     /// True after the quiet time.
-    public let isFinal: Bool
-    public let at: Instant
+    package let isFinal: Bool
+    package let at: Instant
 
     /// Creates the turn of a client.
-    public init(
+    package init(
         client: Int, action: ClientOperation.Action, isFinal: Bool = false, at instant: Instant
     ) {
         self.client = client
@@ -86,7 +86,7 @@ public struct ClientTurn: Sendable {
 }
 
 /// A step of an operation.
-public enum ClientStep: Sendable {
+package enum ClientStep: Sendable {
     /// The client sends a request.
     case ask(Call)
     /// The operation succeeds with this result, for most the reply.
@@ -96,17 +96,17 @@ public enum ClientStep: Sendable {
 }
 
 /// Everything on which the clients of a run and its judge depend.
-public struct WorkloadSetup: Sendable {
-    public let nodeCount: Int
-    public let clientCount: Int
+package struct WorkloadSetup: Sendable {
+    package let nodeCount: Int
+    package let clientCount: Int
     /// The mean latency between nodes.
-    public let latency: TimeSpan
+    package let latency: TimeSpan
     /// The random numbers of the clients.
-    public let random: RandomStream
-    public let options: WorkloadOptions
+    package let random: RandomStream
+    package let options: WorkloadOptions
 
     /// Creates the setup of a run of `scenario`.
-    public init(_ scenario: Scenario, _ options: WorkloadOptions = WorkloadOptions()) {
+    package init(_ scenario: Scenario, _ options: WorkloadOptions = WorkloadOptions()) {
         self.options = options
         nodeCount = scenario.nodeCount
         clientCount = scenario.workload.clientCount ?? scenario.nodeCount
@@ -117,7 +117,7 @@ public struct WorkloadSetup: Sendable {
 }
 
 /// The request or the reply that belongs to an event of a client.
-public enum ClientMessage: Sendable {
+package enum ClientMessage: Sendable {
     /// The description of an operation that begins; `client` is nil for an additional client.
     case request(JSONObject, client: Int?)
     /// The reply, or the result of an operation of several requests. `node` is the one that has
@@ -128,7 +128,7 @@ public enum ClientMessage: Sendable {
     case values(ValueSet, key: String, in: JSONObject)
 
     /// The whole reply; nil for a request. O(number of values).
-    public var reply: JSONObject? {
+    package var reply: JSONObject? {
         switch self {
         case .request: return nil
         case .reply(let reply, _): return reply
@@ -139,26 +139,26 @@ public enum ClientMessage: Sendable {
     }
 
     /// The number of the client that makes the request; nil for a reply.
-    public var client: Int? { if case .request(_, let client) = self { client } else { nil } }
+    package var client: Int? { if case .request(_, let client) = self { client } else { nil } }
 }
 
 /// A request.
-public struct Call: Sendable {
+package struct Call: Sendable {
     /// The type of the request. That of the reply is the same with `_ok`.
-    public let type: String
+    package let type: String
     /// The fields of the request beside its type and number.
-    public let fields: [(String, JSONValue)]
+    package let fields: [(String, JSONValue)]
 
     /// Creates a request with its fields.
-    public init(_ type: String, _ fields: [(String, JSONValue)] = []) {
+    package init(_ type: String, _ fields: [(String, JSONValue)] = []) {
         (self.type, self.fields) = (type, fields)
     }
 
     /// The type of the reply.
-    public var replyType: String { type + "_ok" }
+    package var replyType: String { type + "_ok" }
 
     /// The body of the request without its number.
-    public var body: JSONObject { JSONObject([("type", .string(type))] + fields) }
+    package var body: JSONObject { JSONObject([("type", .string(type))] + fields) }
 
     /// The beginning of an operation that is just this request.
     var beginning: Beginning { (body, .ask(self)) }

@@ -1,8 +1,8 @@
 import Engine
-public import Histories
+package import Histories
 
 /// An option that only some workloads have, with its name in Maelstrom.
-public enum WorkloadOption: String, Sendable {
+package enum WorkloadOption: String, Sendable {
     case consistencyModels = "consistency-models"
     case keyCount = "key-count"
     case maxTransactionLength = "max-txn-length"
@@ -10,28 +10,29 @@ public enum WorkloadOption: String, Sendable {
     case keyOrder, initialValue, anyInitialValue
 
     /// The options of `maelstrom test`. The others are rules that only `judge` has.
-    public static let ofTests = [
+    package static let ofTests = [
         consistencyModels, keyCount, maxTransactionLength, maxWritesPerKey,
     ]
 }
 
 /// The options of transactions and logs, with Maelstrom's defaults.
-public struct WorkloadOptions: Sendable {
+package struct WorkloadOptions: Sendable {
     /// The models that transactions must satisfy.
-    public var consistencyModels = ConsistencyModel(named: "strict-serializable").map { [$0] } ?? []
+    package var consistencyModels =
+        ConsistencyModel(named: "strict-serializable").map { [$0] } ?? []
     /// The number of keys in use at a time; 1 or more.
-    public var keyCount = 10
+    package var keyCount = 10
     /// The largest number of reads and writes in a transaction; 1 or more.
-    public var maxTransactionLength = 4
+    package var maxTransactionLength = 4
     /// The number of writes after which another key takes the place of one; 1 or more.
-    public var maxWritesPerKey = 16
+    package var maxWritesPerKey = 16
     /// The assumption about the values of each register in `txn-rw-register`.
-    public var keyOrder = KeyOrder.ofTransactions
+    package var keyOrder = KeyOrder.ofTransactions
     /// The value of each register before the first write.
-    public var initialValue = InitialValue.known(.null)
+    package var initialValue = InitialValue.known(.null)
 
     /// Creates the default options.
-    public init() {}
+    package init() {}
 
     /// The options that are numbers, each with its place.
     package static var numbers: [(option: WorkloadOption, place: WritableKeyPath<Self, Int>)] {
