@@ -101,9 +101,10 @@ struct MaelstromBroadcast: ParsableCommand {
     private static func settings(
         of scenario: Scenario, given isGiven: (String) -> Bool = { _ in false }
     ) -> NodeSettings {
-        NodeSettings(
+        var settings = NodeSettings(
             broadcastProtocol: scenario.broadcastProtocol,
-            topology: isGiven("topology") || isGiven("preset") ? scenario.topology : nil,
             seed: isGiven("seed") ? scenario.seed : .random(in: .min ... .max))
+        if isGiven("topology") || isGiven("preset") { settings.shape = scenario.shape }
+        return settings
     }
 }

@@ -2,7 +2,7 @@
 ///
 /// To add one, write it below and name it in `all`. Everything else follows from it: the links, the
 /// limits, the option, the menu, the picture, and where people cut the cluster.
-package struct Shape: Hashable, Sendable {
+package final class Shape: Hashable, Sendable {
     /// The way in which the nodes are drawn.
     package enum Outline: Hashable, Sendable {
         /// Rows of ceil(sqrt n) nodes.
@@ -39,7 +39,7 @@ package struct Shape: Hashable, Sendable {
         self.candidates = candidates
     }
 
-    package static func == (left: Shape, right: Shape) -> Bool { left.name == right.name }
+    package static func == (left: Shape, right: Shape) -> Bool { left === right }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(name) }
 

@@ -4,109 +4,73 @@
 /// The article's system is a flood over a topology, in batches every 50 ms, with all values pushed
 /// to five random nodes every 5 s.
 public struct BroadcastProtocol: Hashable, Sendable {
-    /// The receivers of a new value; `none` if there is a scheme.
-    public var dissemination: Dissemination
-    /// The rule of dissemination if its nodes have messages and a state of their own.
-    package var scheme: Scheme?
+    /// The way in which new values spread.
+    package var rule: DisseminationRule
     /// The time at which a new value is sent.
     public var batching: Batching
     /// The regular exchange that repairs losses of the dissemination; nil for no repair.
     public var antiEntropy: AntiEntropy?
-    /// The links along which nodes pass values on, if they are not those of the scenario's
-    /// topology: other programs switch over `Topology`, so newer shapes are none of its cases.
-    package var shape: Shape?
+    /// Nil, except in the stand-in that `ScenarioChange.shape(_:)` makes.
+    var newShape: Shape?
 
-    /// Creates a protocol; by default an eager flood without repair.
-    public init(
-        dissemination: Dissemination = .flood,
-        batching: Batching = .eager,
-        antiEntropy: AntiEntropy? = nil
+    package init(
+        _ rule: DisseminationRule, batching: Batching = .eager, antiEntropy: AntiEntropy? = nil
     ) {
-        self.dissemination = dissemination
+        self.rule = rule
         self.batching = batching
         self.antiEntropy = antiEntropy
     }
 }
 
 extension BroadcastProtocol {
+    /// The facts about the way to spread values.
+    package var traits: ProtocolTraits { rule.traits }
+
+    /// The type of the nodes if they have messages and a state of their own.
+    var scheme: (any SchemeNode.Type)? { traits.scheme?(self) }
+
     /// True if a node passes each new value on at once, to all neighbours but the sender.
-    var floodsAtOnce: Bool { dissemination == .flood && batching == .eager }
+    var floodsAtOnce: Bool { rule.floods && batching == .eager }
 
     /// True if nodes find out later which values they lack.
     package var repairsLosses: Bool { antiEntropy != nil || traits.ownRepair != nil }
 
     /// True if nodes keep version vectors.
-    package var usesVectors: Bool { schemeInUse?.usesVectors == true }
-
-    /// The scheme of the nodes.
-    var schemeInUse: Scheme? {
-        scheme ?? (dissemination == .direct && antiEntropy?.usesVectors == true ? .direct : nil)
-    }
+    package var usesVectors: Bool { scheme?.usesVectors == true }
 
     /// The time between two batches of a node that sends them regularly; nil for any other.
     var batchTick: TimeSpan? {
-        switch scheme {
-        case .hub, .memberlist(_, _, probes: true): nil
-        case .memberlist: batching.interval ?? .milliseconds(1)
-        case .plumtree, .direct, nil: batching.interval
-        }
+        if scheme?.keepsTime == true { return nil }
+        return batching.interval ?? (traits.alwaysBatches ? .milliseconds(1) : nil)
     }
 
     /// True if a node sends a new value on as soon as it learns it.
-    var flushesAtOnce: Bool { batching == .eager && batchTick == nil }
+    var flushesAtOnce: Bool { batching == .eager && !traits.alwaysBatches }
 
     /// The same for nodes whose host cannot try another way than messages to reach others.
     package var withoutProbes: BroadcastProtocol {
         var plain = self
-        plain.probes = false
+        plain.rule.probes = false
         return plain
     }
 
     /// Returns the time between two exchanges of a node; nil if there are none.
     package func exchangeInterval(nodeCount: Int) -> TimeSpan? {
-        guard let interval = antiEntropy?.interval, case .memberlist = scheme else {
-            return antiEntropy?.interval
-        }
-        return interval * Int64(MemberlistNode.exchangeScale(nodeCount: nodeCount))
+        antiEntropy.map { $0.interval * Int64(scheme?.exchangeScale(nodeCount: nodeCount) ?? 1) }
     }
 
-    /// The number of random nodes that get a value or batch at a time; nil if the receivers are not
-    /// random.
-    package var fanout: Int? {
-        get {
-            if case .memberlist(let fanout, _, _) = scheme { return fanout }
-            return dissemination.fanout
+    /// Changes the rule of dissemination. The usual settings of the new one come with it, and those
+    /// without a meaning go.
+    package mutating func adopt(_ new: DisseminationRule) {
+        if new.name != rule.name {
+            rule = new
+            traits.adoptDefaults(&self)
         }
-        set {
-            guard let newValue else { return }
-            if case .memberlist(_, let multiplier, let probes) = scheme {
-                scheme = .memberlist(fanout: newValue, multiplier: multiplier, probes: probes)
-            } else {
-                dissemination = dissemination.withFanout(newValue)
-            }
-        }
-    }
-}
-
-extension BroadcastProtocol {
-    /// The number of times that a node sends each value for each digit of the node count; nil if it
-    /// does not send them repeatedly.
-    package var multiplier: Int? {
-        get { if case .memberlist(_, let multiplier, _) = scheme { multiplier } else { nil } }
-        set {
-            guard let newValue, case .memberlist(let fanout, _, let probes) = scheme else { return }
-            scheme = .memberlist(fanout: fanout, multiplier: newValue, probes: probes)
-        }
-    }
-
-    /// True if nodes probe each other, and so find out who is alive; nil if they never do.
-    package var probes: Bool? {
-        get { if case .memberlist(_, _, let probes) = scheme { probes } else { nil } }
-        set {
-            guard let newValue, case .memberlist(let fanout, let multiplier, _) = scheme else {
-                return
-            }
-            scheme = .memberlist(fanout: fanout, multiplier: multiplier, probes: newValue)
+        if new.sendsNothing { batching = .eager }
+        if traits.ownRepair != nil {
+            antiEntropy = nil
+        } else if !traits.tellsOrigins {
+            antiEntropy?.usesVectors = false
         }
     }
 }
@@ -195,5 +159,37 @@ public struct AntiEntropy: Hashable, Sendable {
         var push = AntiEntropy(.push, every: interval, fanout: fanout)
         push.relays = relays
         return push
+    }
+}
+
+/// The content and direction of exchanges, as users choose them by their name.
+package struct RepairMode: Hashable, Sendable {
+    fileprivate let mode: AntiEntropy.Mode
+    /// True if nodes compare version vectors.
+    package let usesVectors: Bool
+
+    /// All modes.
+    package static let all =
+        AntiEntropy.Mode.allCases.map { RepairMode(mode: $0, usesVectors: false) }
+        + [RepairMode(mode: .pushPullDigest, usesVectors: true)]
+
+    /// The name on a command line.
+    package var name: String { usesVectors ? Self.vectorsName : mode.rawValue }
+
+    static let vectorsName = "vectors"
+}
+
+extension BroadcastProtocol {
+    /// The mode of anti-entropy; nil for none. A new one keeps the other settings of the former.
+    package var repairMode: RepairMode? {
+        get { antiEntropy.map { RepairMode(mode: $0.mode, usesVectors: $0.usesVectors) } }
+        set {
+            antiEntropy = newValue.map { new in
+                var changed = antiEntropy ?? AntiEntropy(new.mode, every: .seconds(5), fanout: 5)
+                changed.mode = new.mode
+                changed.usesVectors = new.usesVectors
+                return changed
+            }
+        }
     }
 }

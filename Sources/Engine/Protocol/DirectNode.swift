@@ -22,7 +22,9 @@ struct DirectNode: SchemeNode {
         static let compare = "compare"
     }
 
-    init(id: NodeID, nodeCount: Int) {
+    static let usesVectors = true
+
+    init(id: NodeID, nodeCount: Int, in spreading: BroadcastProtocol, random: inout RandomStream) {
         self.id = id
         self.nodeCount = nodeCount
     }
@@ -80,4 +82,17 @@ struct DirectNode: SchemeNode {
             Clause(Verb.tell, numbers: letters.numbers + request), .repair,
             carrying: letters.map(\.value), to: source)
     }
+}
+
+extension DisseminationRule {
+    /// The node of a client sends its values to all others. Only version vectors need a scheme.
+    package static let direct = DisseminationRule(
+        receivers: .all,
+        shared: [
+            ProtocolTraits(
+                name: "direct", summary: "to all nodes, which do not pass it on",
+                ways: .own(.total),
+                tellsOrigins: true,
+                scheme: { $0.antiEntropy?.usesVectors == true ? DirectNode.self : nil })
+        ])
 }

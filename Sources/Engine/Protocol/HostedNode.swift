@@ -46,8 +46,8 @@ package struct HostedNode: Sendable {
 
     private mutating func adoptScheme() {
         schemeNode =
-            protocolInUse.schemeInUse.map {
-                [$0.makeNode(id, nodeCount: nodeCount, in: protocolInUse, random: &random)]
+            protocolInUse.scheme.map {
+                [$0.init(id: id, nodeCount: nodeCount, in: protocolInUse, random: &random)]
             } ?? []
     }
 
@@ -132,7 +132,7 @@ package struct HostedNode: Sendable {
             if protocolInUse.flushesAtOnce { schemeNode[0].flush(on: &host) }
             return
         }
-        guard source == nil || protocolInUse.dissemination.passesOn else { return }
+        guard source == nil || protocolInUse.rule.receivers != .all else { return }
         switch protocolInUse.batching {
         case .eager: disseminate(value, from: source, on: &host)
         case .every: pending.append(PendingValue(value: value, source: source))
@@ -146,9 +146,7 @@ package struct HostedNode: Sendable {
         _ value: ValueID, from source: NodeID?, on host: inout some NodeHost
     ) {
         // Only a flood spares the sender of the value.
-        if case .flood = protocolInUse.dissemination {
-            return host.relay(value, sparing: source)
-        }
+        if protocolInUse.rule.floods { return host.relay(value, sparing: source) }
         for receiver in nextReceivers(among: host.neighbors) {
             host.send(.disseminating(value), to: receiver)
         }
@@ -157,7 +155,7 @@ package struct HostedNode: Sendable {
     private mutating func sendBatches(on host: inout some NodeHost) {
         if !schemeNode.isEmpty { schemeNode[0].flush(on: &host) }
         guard case .every(_, let sendsEmpty) = protocolInUse.batching else { return }
-        let sparesSource = protocolInUse.dissemination.sparesSource
+        let sparesSource = protocolInUse.rule.floods
         for receiver in nextReceivers(among: host.neighbors) {
             var values: [ValueID] = []
             values.reserveCapacity(pending.count)
@@ -175,8 +173,11 @@ package struct HostedNode: Sendable {
     private mutating func nextReceivers(
         among neighbors: ArraySlice<NodeID>
     ) -> ArraySlice<NodeID> {
-        let dissemination = protocolInUse.dissemination
-        return dissemination.receivers(neighbors: neighbors) { randomPeers(count: $0) }
+        switch protocolInUse.rule.receivers {
+        case .nobody: []
+        case .neighbors: neighbors
+        case .random, .all: randomPeers(count: protocolInUse.rule.fanout ?? .max)[...]
+        }
     }
 
     /// Returns `count` different other nodes, drawn uniformly, or all of them if there are fewer.
@@ -236,17 +237,15 @@ package struct HostedNode: Sendable {
         to newProtocol: BroadcastProtocol, at now: Instant, on host: inout some NodeHost
     ) {
         let former = protocolInUse
-        if !pending.isEmpty,
-            former.batching != newProtocol.batching
-                || former.dissemination != newProtocol.dissemination
-        {
-            sendBatches(on: &host)
-        }
+        let isNewRule = former.rule != newProtocol.rule
+        let isNewBatching = former.batching != newProtocol.batching
+        if !pending.isEmpty, isNewRule || isNewBatching { sendBatches(on: &host) }
         protocolInUse = newProtocol
-        if former.schemeInUse != newProtocol.schemeInUse
-            || newProtocol.scheme?.keepsTime == true && former.batching != newProtocol.batching
-        {
-            changeScheme(on: &host)
+        let isNewTime = isNewBatching || former.antiEntropy != newProtocol.antiEntropy
+        switch (former.scheme, newProtocol.scheme) {
+        case (nil, nil): break
+        case (_?, let scheme?) where !isNewRule && !(scheme.keepsTime && isNewTime): break
+        default: changeScheme(on: &host)
         }
         if former.batchTick != newProtocol.batchTick {
             start(.batch, at: now, on: &host)
@@ -267,7 +266,7 @@ extension HostedNode {
         let unsent = schemeNode.first?.unsent ?? []
         adoptScheme()
         if !schemeNode.isEmpty { schemeNode[0].start(on: &host) }
-        if protocolInUse.schemeInUse?.usesVectors == true, id != NodeID(0) {
+        if protocolInUse.usesVectors, id != NodeID(0) {
             // Version vectors say nothing about earlier values. So one node collects them.
             let held = Message.Content(kind: .request, payload: .digest(host.values))
             host.send(held, to: NodeID(0))

@@ -80,14 +80,13 @@ struct HubNode: SchemeNode {
         static let answer = "answer"
     }
 
-    static let traits = ProtocolTraits(
-        name: "hub", summary: "to one node, which tells all others", ways: .own(.star),
-        ownRepair: "compare vectors with the hub")
+    static let keepsTime = true
+    static let usesVectors = true
 
-    init(id: NodeID, nodeCount: Int, interval: TimeSpan) {
+    init(id: NodeID, nodeCount: Int, in spreading: BroadcastProtocol, random: inout RandomStream) {
         self.id = id
         self.nodeCount = nodeCount
-        self.interval = interval
+        interval = spreading.batching.interval ?? .zero
     }
 
     private var isHub: Bool { leadership.hub == id }
@@ -102,7 +101,7 @@ struct HubNode: SchemeNode {
     mutating func change(
         to spreading: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
-        guard spreading.scheme == .hub else { return false }
+        guard spreading.rule == .hub else { return false }
         interval = spreading.batching.interval ?? .zero
         sendingTime = nil
         plan(on: &host)
@@ -381,4 +380,13 @@ struct HubNode: SchemeNode {
             host.set(Timer.patience, at: host.now + step * Int64(rank - 1))
         }
     }
+}
+
+extension DisseminationRule {
+    /// The rule of `HubNode`.
+    package static let hub = DisseminationRule(shared: [
+        ProtocolTraits(
+            name: "hub", summary: "to one node, which tells all others", ways: .own(.star),
+            ownRepair: "compare vectors with the hub", scheme: { _ in HubNode.self })
+    ])
 }

@@ -54,12 +54,9 @@ struct PlumtreeNode: SchemeNode {
         static let prune = "prune"
     }
 
-    static let traits = ProtocolTraits(
-        name: "plumtree", summary: "along a tree, and announced on all other links", ways: .given)
-
-    init(id: NodeID, patience: TimeSpan) {
+    init(id: NodeID, nodeCount: Int, in spreading: BroadcastProtocol, random: inout RandomStream) {
         self.id = id
-        self.patience = patience
+        patience = spreading.rule.patience ?? .zero
     }
 
     mutating func take(_ value: ValueID, on host: inout some NodeHost) {
@@ -176,5 +173,15 @@ struct PlumtreeNode: SchemeNode {
         let clause = Clause(
             verb, naming: named.map(\.0), numbers: (values + named).map(\.1.index))
         host.send(clause, kind, carrying: values.map(\.0), to: destination)
+    }
+}
+
+extension DisseminationRule {
+    /// Returns the rule of `PlumtreeNode`.
+    package static func plumtree(patience: TimeSpan = .seconds(1)) -> DisseminationRule {
+        let traits = ProtocolTraits(
+            name: "plumtree", summary: "along a tree, and announced on all other links",
+            ways: .given, scheme: { _ in PlumtreeNode.self })
+        return DisseminationRule(patience: patience, shared: [traits])
     }
 }

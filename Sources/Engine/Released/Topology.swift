@@ -24,6 +24,9 @@ public enum Topology: String, CaseIterable, Hashable, Sendable {
     /// Node i sends to (2i+1) mod n and (2i+2) mod n. The links are directed.
     case heap
 
+    /// Creates the topology with the links of `shape`; nil if there is none.
+    package init?(_ shape: Shape) { self.init(rawValue: shape.name) }
+
     /// The shape with the same links.
     package var shape: Shape {
         switch self {
@@ -67,4 +70,24 @@ public enum Topology: String, CaseIterable, Hashable, Sendable {
     /// Returns the length of a row in a grid: the side of the smallest square that holds
     /// `nodeCount` nodes.
     public static func gridSide(nodeCount: Int) -> Int { Shape.gridSide(nodeCount: nodeCount) }
+}
+
+extension Scenario {
+    /// The links along which nodes disseminate at the start; `grid` if they are no `Topology`.
+    public var topology: Topology {
+        get { Topology(shape) ?? .grid }
+        set { shape = newValue.shape }
+    }
+}
+
+extension ClusterSnapshot {
+    /// The topology that real nodes use instead of the one that they were told; nil if they use
+    /// that one, or links of no known shape.
+    public var ownTopology: Topology? {
+        get { ownShape.flatMap(Topology.init) }
+        set { ownShape = newValue?.shape }
+    }
+
+    /// The topology whose shape the links have.
+    public var topology: Topology { ownTopology ?? scenario.topology }
 }

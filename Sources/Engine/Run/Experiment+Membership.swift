@@ -31,7 +31,7 @@ extension Experiment {
 
 extension Scenario {
     /// True if the nodes find out who is alive.
-    package var findsTheDead: Bool { broadcastProtocol.probes == true }
+    package var findsTheDead: Bool { broadcastProtocol.rule.probes == true }
 
     /// The cluster and its faults without clients, for as long as nodes may need to find out about
     /// the last fault.

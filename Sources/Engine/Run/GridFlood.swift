@@ -15,8 +15,6 @@ public struct GridFlood: Sendable {
     public init(nodeCount: Int, valueCount: Int) {
         var scenario = Scenario()
         scenario.nodeCount = nodeCount
-        scenario.topology = .grid
-        scenario.broadcastProtocol = BroadcastProtocol()
         scenario.network.delivery = .ideal
         scenario.network.latency = LatencyModel(meanMilliseconds: 100)
         scenario.workload.rate = 0

@@ -20,8 +20,6 @@ public enum ClusterCommand: Hashable, Sendable {
 }
 
 /// A new value for a part of the scenario that can change while the cluster runs.
-///
-/// A shape that is no `Topology` comes with the protocol.
 public enum ScenarioChange: Hashable, Sendable {
     /// The topology from which all nodes take their neighbours.
     case topology(Topology)
@@ -37,8 +35,9 @@ public enum ScenarioChange: Hashable, Sendable {
     /// Makes the change in `scenario`.
     public func apply(to scenario: inout Scenario) {
         switch self {
-        case .topology(let topology): scenario.topology = topology
-        case .broadcastProtocol(let spreading): scenario.broadcastProtocol = spreading
+        case .topology(let topology): scenario.shape = topology.shape
+        case .broadcastProtocol(let spreading):
+            if let shape { scenario.shape = shape } else { scenario.broadcastProtocol = spreading }
         case .network(let network): scenario.network = network
         case .rate(let rate):
             // Clients that have been silent since the start begin with one value at a time.
@@ -50,18 +49,21 @@ public enum ScenarioChange: Hashable, Sendable {
 }
 
 extension ScenarioChange {
-    /// Creates the change to the links of `scenario`.
-    package static func links(of scenario: Scenario) -> ScenarioChange {
-        let spreading = scenario.broadcastProtocol
-        return spreading.shape == nil
-            ? .topology(scenario.topology) : .broadcastProtocol(spreading)
+    /// Returns the change to the links of `shape`.
+    ///
+    /// Programs may switch over the cases, so there is none for a shape that is no `Topology`. It
+    /// travels in a stand-in for a protocol: ask for `shape` before looking at the case.
+    package static func shape(_ shape: Shape) -> ScenarioChange {
+        var standIn = BroadcastProtocol(.flood)
+        standIn.newShape = shape
+        return Topology(shape).map(ScenarioChange.topology) ?? .broadcastProtocol(standIn)
     }
 
     /// The shape that the change sets; nil if it sets none.
     package var shape: Shape? {
         switch self {
         case .topology(let topology): topology.shape
-        case .broadcastProtocol(let spreading): spreading.shape
+        case .broadcastProtocol(let spreading): spreading.newShape
         case .network, .rate, .nemesis: nil
         }
     }
@@ -72,7 +74,7 @@ extension Scenario {
     /// restart is needed.
     public func changes(from former: Scenario) -> [ScenarioChange]? {
         var changes: [ScenarioChange] = []
-        if topology != former.topology { changes.append(.topology(topology)) }
+        if shape != former.shape { changes.append(.shape(shape)) }
         if broadcastProtocol != former.broadcastProtocol {
             changes.append(.broadcastProtocol(broadcastProtocol))
         }

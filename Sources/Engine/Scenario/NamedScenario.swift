@@ -6,49 +6,80 @@ package struct NamedScenario: Hashable, Sendable {
     package let summary: String
     package let scenario: Scenario
 
-    /// All named scenarios: first the presets of the article, then the best that we know.
+    /// Creates a scenario that differs from the default one, or from `base`, by `change`.
+    private init(
+        _ name: String, _ summary: String, from base: Scenario = Scenario(),
+        change: (inout Scenario) -> Void = { _ in }
+    ) {
+        var scenario = base
+        change(&scenario)
+        (self.name, self.summary, self.scenario) = (name, summary, scenario)
+    }
+
+    /// All named scenarios: first the steps of the article, then the best that we know.
     package static let all =
-        Preset.allCases.map {
-            NamedScenario(name: $0.rawValue, summary: $0.summary, scenario: $0.scenario)
-        } + [frontier3d, frontier3e, lowLatency] + memberlist
+        [
+            maelstromGrid, blogFaultTolerant, blogHeap, blogHeapBatched, frontier3d, frontier3e,
+            lowLatency,
+        ] + memberlist
 
     /// Returns the scenario called `name`; nil if there is none.
     package static func named(_ name: String) -> Scenario? {
         all.first { $0.name == name }?.scenario
     }
 
-    package static let frontier3d = hub(
-        "frontier-3d", "challenge 3d with the fewest messages: a hub with batches every 350 ms",
-        every: .milliseconds(350))
+    package static let maelstromGrid = NamedScenario(
+        "maelstrom-grid", "25 nodes, grid, 100 op/s for 20 s, 100 ms, flood at once")
 
-    private static let frontier3e = hub(
-        "frontier-3e", "challenge 3e with the fewest messages: a hub with batches every 1.4 s",
-        every: .milliseconds(1_400))
-
-    private static func hub(
-        _ name: String, _ summary: String, every interval: TimeSpan
-    ) -> NamedScenario {
-        var scenario = Scenario()
-        // The hub does not need the topology, but the picture does.
-        scenario.topology = .star
-        scenario.broadcastProtocol = BroadcastProtocol(
-            dissemination: .none, batching: .every(interval, sendsEmpty: false))
-        scenario.broadcastProtocol.scheme = .hub
-        return NamedScenario(name: name, summary: summary, scenario: scenario)
+    package static let blogFaultTolerant = NamedScenario(
+        "blog-fault-tolerant",
+        "5 nodes, 10 op/s, no latency, partitions, 2 random nodes told every 2 s"
+    ) {
+        $0.nodeCount = 5
+        $0.workload.rate = 10
+        $0.network.latency.meanMilliseconds = 0
+        $0.nemesis.families = [.partition]
+        $0.broadcastProtocol.antiEntropy = .push(every: .seconds(2), fanout: 2, relays: true)
     }
 
-    private static let lowLatency: NamedScenario = {
-        var scenario = Scenario()
-        scenario.topology = .total
+    package static let blogHeap = NamedScenario(
+        "blog-heap", "maelstrom-grid on the article's heap, 5 random nodes told every 5 s"
+    ) {
+        $0.shape = .heap
+        $0.broadcastProtocol.antiEntropy = .push(every: .seconds(5), fanout: 5, relays: true)
+    }
+
+    package static let blogHeapBatched = NamedScenario(
+        "blog-heap-batched", "blog-heap with 50 ms batches, empty ones sent too",
+        from: blogHeap.scenario
+    ) {
+        $0.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: true)
+    }
+
+    package static let frontier3d = NamedScenario(
+        "frontier-3d", "challenge 3d with the fewest messages: a hub with batches every 350 ms"
+    ) {
+        // The hub does not need the topology, but the picture does.
+        $0.shape = .star
+        $0.broadcastProtocol = BroadcastProtocol(
+            .hub, batching: .every(.milliseconds(350), sendsEmpty: false))
+    }
+
+    private static let frontier3e = NamedScenario(
+        "frontier-3e", "challenge 3e with the fewest messages: a hub with batches every 1.4 s",
+        from: frontier3d.scenario
+    ) {
+        $0.broadcastProtocol.batching = .every(.milliseconds(1_400), sendsEmpty: false)
+    }
+
+    private static let lowLatency = NamedScenario(
+        "low-latency", "everybody tells all others at once, and compares vectors"
+    ) {
+        $0.shape = .total
         var repair = AntiEntropy(.pushPullDigest, every: .seconds(1), fanout: 1)
         repair.usesVectors = true
-        scenario.broadcastProtocol = BroadcastProtocol(
-            dissemination: .direct, antiEntropy: repair)
-        return NamedScenario(
-            name: "low-latency",
-            summary: "everybody tells all others at once, and compares vectors",
-            scenario: scenario)
-    }()
+        $0.broadcastProtocol = BroadcastProtocol(.direct, antiEntropy: repair)
+    }
 
     /// The default settings of memberlist for a LAN, a WAN and a single machine, as of 2026
     /// (`DefaultLANConfig` and so on), with ten small changes a second. Far more would not fit into
@@ -78,19 +109,18 @@ package struct NamedScenario: Hashable, Sendable {
         multiplier: Int = 4, exchange: TimeSpan,
         change: (inout MembershipSettings) -> Void = { _ in }
     ) -> NamedScenario {
-        var scenario = Scenario()
-        scenario.workload.rate = 20
-        scenario.workload.valueSize = 100
-        scenario.network.latency.meanMilliseconds = latency
-        scenario.network.delivery = .ideal
-        scenario.broadcastProtocol = BroadcastProtocol(
-            dissemination: .none, batching: .every(interval, sendsEmpty: false),
-            antiEntropy: AntiEntropy(.pushPull, every: exchange, fanout: 1))
-        scenario.broadcastProtocol.scheme = .memberlist(
-            fanout: fanout, multiplier: multiplier, probes: true)
-        scenario.recovery = scenario.recoveryForExchanges
-        change(&scenario.membership)
-        return NamedScenario(name: name, summary: summary, scenario: scenario)
+        NamedScenario(name, summary) { scenario in
+            scenario.workload.rate = 20
+            scenario.workload.valueSize = 100
+            scenario.network.latency.meanMilliseconds = latency
+            scenario.network.delivery = .ideal
+            scenario.broadcastProtocol = BroadcastProtocol(
+                .memberlist(fanout: fanout, multiplier: multiplier),
+                batching: .every(interval, sendsEmpty: false),
+                antiEntropy: AntiEntropy(.pushPull, every: exchange, fanout: 1))
+            scenario.recovery = scenario.recoveryForExchanges
+            change(&scenario.membership)
+        }
     }
 }
 

@@ -5,11 +5,9 @@ public struct Scenario: Hashable, Sendable {
     /// The number of nodes in the cluster; 1 or more.
     public var nodeCount = 25
     /// The links along which nodes disseminate at the start.
-    public var topology = Topology.grid {
-        didSet { broadcastProtocol.shape = nil }
-    }
+    package var shape = Shape.grid
     /// The protocol by which nodes spread values at the start.
-    public var broadcastProtocol = BroadcastProtocol()
+    public var broadcastProtocol = BroadcastProtocol(.flood)
     /// True if nodes store the values of clients before they acknowledge them, and have them again
     /// after a crash.
     public var hasDurableNodes = false
@@ -32,18 +30,6 @@ public struct Scenario: Hashable, Sendable {
     /// Creates the default scenario: Maelstrom's broadcast workload on a grid of 25 nodes, with
     /// values flooded at once.
     public init() {}
-
-    /// The links along which nodes disseminate at the start, those of newer shapes included.
-    package var shape: Shape {
-        get { broadcastProtocol.shape ?? topology.shape }
-        set {
-            if let released = Topology(rawValue: newValue.name) {
-                topology = released
-            } else {
-                broadcastProtocol.shape = newValue
-            }
-        }
-    }
 
     /// Returns the same scenario with another seed.
     public func seeded(_ seed: UInt64) -> Scenario {
@@ -97,51 +83,4 @@ public enum RequestKind: Hashable, Sendable {
     /// Any other request, to which only the workload gives a meaning. Its argument is drawn from
     /// this range.
     case call(ClosedRange<Int>)
-}
-
-/// A scenario with a name.
-public enum Preset: String, CaseIterable, Hashable, Sendable {
-    /// The challenge's load on Maelstrom's default topology, flooded at once.
-    case maelstromGrid = "maelstrom-grid"
-    /// The article's fault-tolerant step: five nodes, all values pushed to 2 peers every 2 s.
-    case blogFaultTolerant = "blog-fault-tolerant"
-    /// The article's heap: flooded at once, all values pushed to 5 peers every 5 s.
-    case blogHeap = "blog-heap"
-    /// The article's last step: the heap with 50 ms batches, including empty ones.
-    case blogHeapBatched = "blog-heap-batched"
-
-    /// A description in one line.
-    public var summary: String {
-        switch self {
-        case .maelstromGrid: "25 nodes, grid, 100 op/s for 20 s, 100 ms, flood at once"
-        case .blogFaultTolerant:
-            "5 nodes, 10 op/s, no latency, partitions, 2 random nodes told every 2 s"
-        case .blogHeap: "maelstrom-grid on the article's heap, 5 random nodes told every 5 s"
-        case .blogHeapBatched: "blog-heap with 50 ms batches, empty ones sent too"
-        }
-    }
-
-    /// The scenario of the preset.
-    public var scenario: Scenario {
-        var scenario = Scenario()
-        switch self {
-        case .maelstromGrid:
-            break
-        case .blogFaultTolerant:
-            scenario.nodeCount = 5
-            scenario.workload.rate = 10
-            scenario.network.latency.meanMilliseconds = 0
-            scenario.nemesis.families = [.partition]
-            scenario.broadcastProtocol.antiEntropy =
-                .push(every: .seconds(2), fanout: 2, relays: true)
-        case .blogHeap, .blogHeapBatched:
-            scenario.topology = .heap
-            scenario.broadcastProtocol.antiEntropy =
-                .push(every: .seconds(5), fanout: 5, relays: true)
-            if self == .blogHeapBatched {
-                scenario.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: true)
-            }
-        }
-        return scenario
-    }
 }

@@ -173,8 +173,9 @@ extension Digest: TraceEventWriter {
     }
 
     mutating func write(_ key: String, _ change: ScenarioChange) {
+        if let shape = change.shape { return fold(shape.name) }
         switch change {
-        case .topology(let topology): fold(topology.rawValue)
+        case .topology: break
         case .broadcastProtocol(let spreading): fold(spreading)
         case .network(let network):
             fold(network.latency.distribution.rawValue)
@@ -202,8 +203,7 @@ extension Digest: TraceEventWriter {
 
     private mutating func fold(_ spreading: BroadcastProtocol) {
         fold(spreading.rule.name)
-        if let shape = spreading.shape { fold(shape.name) }
-        if let fanout = spreading.dissemination.fanout { fold(fanout) }
+        if spreading.rule.receivers == .random, let fanout = spreading.rule.fanout { fold(fanout) }
         if case .every(let interval, let sendsEmpty) = spreading.batching {
             fold(Int(interval.microseconds))
             fold(sendsEmpty ? 1 : 0)

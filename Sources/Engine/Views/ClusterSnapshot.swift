@@ -58,16 +58,6 @@ public struct ClusterSnapshot: Hashable, Sendable {
     /// The shape that the links have.
     package var shape: Shape { ownShape ?? scenario.shape }
 
-    /// The topology that real nodes use instead of the one that they were told; nil if they use
-    /// that one, or links of no known shape.
-    public var ownTopology: Topology? {
-        get { ownShape.flatMap { Topology(rawValue: $0.name) } }
-        set { ownShape = newValue?.shape }
-    }
-
-    /// The topology whose shape the links have.
-    public var topology: Topology { ownTopology ?? scenario.topology }
-
     /// The approximate maximum number of messages in a snapshot. More could not be told apart on
     /// screen, and would take time.
     public static let mostMessages = 50_000

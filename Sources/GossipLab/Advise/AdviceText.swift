@@ -87,7 +87,7 @@ struct AdviceText {
         if usual.broadcastProtocol.traits.library != nil {
             return "\(rule.name); another one with --dissemination"
         }
-        return rule.sendsNothing ? "only random gossip" : "\(rule.name) (\(rule.summary))"
+        return rule.sendsNothing ? "only random gossip" : "\(rule.name) (\(rule.traits.summary))"
     }
 
     // MARK: Answer

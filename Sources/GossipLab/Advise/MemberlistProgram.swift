@@ -51,7 +51,7 @@ struct MemberlistProgram: Sendable {
     private static func writerCount(in scenario: Scenario) -> Int {
         let roundTrip = 2 * longestLatency(in: scenario)
         let interval = scenario.broadcastProtocol.batching.interval?.inMilliseconds ?? 1
-        let busyCount = Double((scenario.broadcastProtocol.fanout ?? 0) * roundTrip) / interval
+        let busyCount = Double((scenario.broadcastProtocol.rule.fanout ?? 0) * roundTrip) / interval
         return Int((1.5 * busyCount).rounded(.up))
     }
 

@@ -217,7 +217,7 @@ extension Scenario {
     /// The same scenario for a shorter time if each node tells very many others at a time, as those
     /// of a large cluster of Alertmanager do. Everybody then has every value at once.
     fileprivate var limitingPackets: Scenario {
-        let count = nodeCount * (broadcastProtocol.fanout ?? 0)
+        let count = nodeCount * (broadcastProtocol.rule.fanout ?? 0)
         guard count > 3_000, !hasFaults, let timeLimit = workload.timeLimit
         else { return self }
         var scenario = self

@@ -136,11 +136,11 @@ extension BenchCommand {
         let seconds: Double
 
         init() {
-            let preset = Preset.maelstromGrid
+            let preset = NamedScenario.maelstromGrid
             let start = ContinuousClock.now
             let report = Experiment(preset.scenario).run()
             seconds = (ContinuousClock.now - start) / .seconds(1)
-            name = preset.rawValue
+            name = preset.name
             messagesPerBroadcast = report.traffic.messagesPerBroadcast
             isValid = report.isValid
         }

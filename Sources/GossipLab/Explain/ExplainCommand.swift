@@ -126,7 +126,7 @@ struct ExplainCommand: ParsableCommand {
         }
         // The protocol of real nodes is not known.
         var scenario = plan.scenario
-        scenario.broadcastProtocol.dissemination = .none
+        scenario.broadcastProtocol.rule = .gossipOnly
         scenario.broadcastProtocol.antiEntropy = AntiEntropy(.push, every: .seconds(5), fanout: 1)
         return Explanation(
             scenario: scenario, journey: journey, title: plan.summary,

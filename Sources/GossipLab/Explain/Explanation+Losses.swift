@@ -58,7 +58,7 @@ extension Explanation {
     /// The nodes that learned the value by random gossip, although it was also disseminated.
     private var repairFacts: [Fact] {
         let repaired = journey.learnings.filter { $0.carrier?.isOfExchange == true }
-        guard scenario.broadcastProtocol.dissemination != .none, let first = repaired.first,
+        guard scenario.broadcastProtocol.rule.repairsOnlyByGossip, let first = repaired.first,
             let source = first.carrier?.source
         else { return [] }
         let by = "from \(source) at \(first.at.text)"
@@ -176,7 +176,7 @@ private struct AbsenceCauses {
     init(scenario: Scenario, journey: ValueJourney) {
         learningsOfNode = Dictionary(grouping: journey.learnings, by: \.node)
         // If no node has the value, none could send it.
-        guard scenario.broadcastProtocol.dissemination == .flood, journey.heldCount > 0 else {
+        guard scenario.broadcastProtocol.rule.floods, journey.heldCount > 0 else {
             return
         }
         let nodeCount = scenario.nodeCount

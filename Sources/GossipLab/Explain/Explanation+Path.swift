@@ -74,7 +74,7 @@ extension Explanation {
     /// Returns a text with the number of hops that a flood took beyond the shortest path; empty if
     /// there are none.
     private func detourText(from origin: NodeID, to last: NodeID, by legs: [Leg]) -> String {
-        guard scenario.broadcastProtocol.dissemination == .flood,
+        guard scenario.broadcastProtocol.rule.floods,
             !legs.contains(where: \.isOfExchange),
             let distance = distance(from: origin, to: last), distance < legs.count
         else { return "" }

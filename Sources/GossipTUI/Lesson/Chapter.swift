@@ -86,16 +86,6 @@ extension Chapter.Scene {
     }
 }
 
-extension Scenario {
-    /// Lets values spread by the rule of dissemination that is called `name`, which must exist.
-    mutating func spread(by name: String) {
-        guard let rule = DisseminationRule.all.first(where: { $0.name == name }) else {
-            preconditionFailure("there is no rule of dissemination '\(name)'")
-        }
-        broadcastProtocol.rule = rule
-    }
-}
-
 /// The user's progress in the lesson.
 struct LessonProgress: Hashable {
     /// The stage of a chapter.

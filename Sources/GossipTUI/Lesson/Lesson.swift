@@ -221,7 +221,7 @@ enum Lesson {
         var scene = Chapter.Scene(
             .star, name: name, rate: rate, batching: .every(interval, sendsEmpty: false),
             cues: cues)
-        scene.scenario.spread(by: "hub")
+        scene.scenario.broadcastProtocol.rule = .hub
         return scene
     }
 

@@ -125,7 +125,7 @@ extension DashboardState {
         changed.scenario.shape = next
         let remark = changed.ignoresLinks ? ": the nodes do not use its links" : ""
         return change(
-            by: [.change(.links(of: changed.scenario))], notice: "topology \(next.title)\(remark)")
+            by: [.change(.shape(next))], notice: "topology \(next.title)\(remark)")
     }
 
     /// Cycles from immediate sending through longer and longer batches.

@@ -121,7 +121,7 @@ extension FrontPlan {
                     .milliseconds(milliseconds), sendsEmpty: false)
             }
             var direct = scenario
-            direct.spread(by: "direct")
+            direct.broadcastProtocol.rule = .direct
             return Shape.all.map { shape in
                 scenario.shape = shape
                 return scenario

@@ -6,13 +6,16 @@ public struct NodeSettings: Hashable, Sendable {
     public var broadcastProtocol: BroadcastProtocol
     /// The topology of the cluster. If nil, the node uses the neighbours that Maelstrom suggests,
     /// and all other nodes until then.
-    public var topology: Topology?
+    public var topology: Topology? {
+        get { shape.flatMap(Topology.init) }
+        set { shape = newValue?.shape }
+    }
     /// The seed of the node's random numbers, which also depend on its index in the cluster.
     public var seed: UInt64
 
     /// The links between nodes, those of newer shapes included; nil for those that Maelstrom
     /// suggests.
-    package var shape: Shape? { broadcastProtocol.shape ?? topology?.shape }
+    package var shape: Shape?
 
     /// Creates settings; by default with the neighbours that Maelstrom suggests.
     public init(
@@ -20,7 +23,7 @@ public struct NodeSettings: Hashable, Sendable {
         seed: UInt64
     ) {
         self.broadcastProtocol = broadcastProtocol
-        self.topology = topology
+        shape = topology?.shape
         self.seed = seed
     }
 }

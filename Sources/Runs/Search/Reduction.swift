@@ -138,7 +138,7 @@ extension Scenario {
         return changed {
             $0.nodeCount = count
             $0.network.latencyMap = nil
-            $0.broadcastProtocol.fanout = $0.broadcastProtocol.fanout.map {
+            $0.broadcastProtocol.rule.fanout = $0.broadcastProtocol.rule.fanout.map {
                 min($0, max(1, count - 1))
             }
             if let fanout = $0.broadcastProtocol.antiEntropy?.fanout {

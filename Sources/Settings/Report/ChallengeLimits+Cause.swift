@@ -17,7 +17,7 @@ extension ChallengeLimits.Excess {
         if let interval = spreading.batching.interval {
             return "Every \(interval.spaced), each node sends a batch over each of its links."
         }
-        guard let perValue, spreading.dissemination == .flood, spreading.antiEntropy == nil else {
+        guard let perValue, spreading.rule.floods, spreading.antiEntropy == nil else {
             return "Batches or fewer receivers need fewer messages."
         }
         return scenario.shape.isUndirected
@@ -27,7 +27,7 @@ extension ChallengeLimits.Excess {
 
     private static func causeOfLatency(in scenario: Scenario) -> String {
         let hop = scenario.network.latency.meanMilliseconds
-        guard scenario.broadcastProtocol.dissemination == .flood else {
+        guard scenario.broadcastProtocol.rule.floods else {
             return "Values wait too long for their next message."
         }
         let hops = scenario.shape.diameter(nodeCount: scenario.nodeCount)

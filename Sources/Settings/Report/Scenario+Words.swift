@@ -53,15 +53,16 @@ extension Scenario {
 
     private var spreadingWords: String {
         let rule = broadcastProtocol.rule
-        let dissemination = broadcastProtocol.dissemination
-        var way = broadcastProtocol.fanout.map { "tell \($0.of("random node"))" } ?? rule.name
-        if let multiplier = broadcastProtocol.multiplier { way += ", multiplier \(multiplier)" }
+        var way = broadcastProtocol.rule.fanout.map { "tell \($0.of("random node"))" } ?? rule.name
+        if let multiplier = broadcastProtocol.rule.multiplier {
+            way += ", multiplier \(multiplier)"
+        }
         if rule.sendsNothing { return "no dissemination" }
         guard case .every(let interval, let sendsEmpty) = broadcastProtocol.batching else {
             return way
         }
         let batches = "batches every \(interval.spaced)" + (sendsEmpty ? ", empty ones too" : "")
-        return dissemination == .flood ? batches : "\(way), \(batches)"
+        return rule.floods ? batches : "\(way), \(batches)"
     }
 
     private var repairWords: String {

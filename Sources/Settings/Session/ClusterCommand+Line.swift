@@ -8,8 +8,7 @@ extension ClusterCommand {
     func line(over scenario: Scenario) -> String {
         switch self {
         case .broadcast(let node): "broadcast \(node)"
-        case .change(.topology(let topology)): topology.rawValue
-        case .change(let change): Self.line(of: change, over: scenario)
+        case .change(let change): change.shape?.name ?? Self.line(of: change, over: scenario)
         case .partition(let kind): "partition \(kind.rawValue)"
         case .strike(let fault): "\(fault)"
         case .heal: "heal"

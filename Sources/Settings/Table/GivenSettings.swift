@@ -170,9 +170,11 @@ package struct GivenSettings: Sendable {
     private func checkVectorSize(of scenario: Scenario) throws {
         let spreading = scenario.broadcastProtocol
         guard spreading.usesVectors, scenario.nodeCount > Self.mostNodesWithVectors else { return }
-        let option = spreading.scheme.map { "--dissemination \($0.traits.name)" }
+        let option =
+            spreading.antiEntropy?.usesVectors == true
+            ? "--gossip-mode vectors" : "--dissemination \(spreading.rule.name)"
         throw ValidationError(
-            "with '\(option ?? "--gossip-mode vectors")', "
+            "with '\(option)', "
                 + "'--node-count' is at most \(Self.mostNodesWithVectors), not "
                 + "\(scenario.nodeCount): every node keeps numbers of all others.")
     }

@@ -128,7 +128,7 @@ extension Setting {
         Setting(
             "dissemination", .spreading,
             "The receivers of a new value: "
-                + rules.map { "\($0.name) (\($0.summary))" }.joined(separator: ", ")
+                + rules.map { "\($0.name) (\($0.traits.summary))" }.joined(separator: ", ")
                 + ". (default: flood)",
             .choice(among: rules) { $0.name },
             get: { $0.broadcastProtocol.rule },
@@ -137,7 +137,8 @@ extension Setting {
             "dissemination-fanout", .spreading,
             "The number of random nodes that get a value at a time. (default: 5)",
             .wholeNumber(1...999_999), example: "5", steps: fanouts, isFanout: true,
-            get: { $0.broadcastProtocol.fanout }, set: { $0.broadcastProtocol.fanout = $1 },
+            get: { $0.broadcastProtocol.rule.fanout },
+            set: { $0.broadcastProtocol.rule.fanout = $1 },
             ifAbsent: Idleness(
                 reason: "no random nodes",
                 remedy: "needs random nodes to send to: add '--dissemination infect-and-die'.")),
@@ -149,7 +150,8 @@ extension Setting {
             """,
             .wholeNumber(1...1_000), example: "4",
             steps: ["1", "2", "3", "4", "5", "6", "8"],
-            get: { $0.broadcastProtocol.multiplier }, set: { $0.broadcastProtocol.multiplier = $1 },
+            get: { $0.broadcastProtocol.rule.multiplier },
+            set: { $0.broadcastProtocol.rule.multiplier = $1 },
             ifAbsent: Idleness(
                 reason: "not memberlist",
                 remedy: "needs a queue of news: add '--dissemination memberlist'.")),
@@ -159,7 +161,8 @@ extension Setting {
             Nodes of memberlist probe each other. So they find out who is alive, and news travels \
             with the probes. (default: on)
             """, .flag, steps: [], neutral: false,
-            get: { $0.broadcastProtocol.probes }, set: { $0.broadcastProtocol.probes = $1 },
+            get: { $0.broadcastProtocol.rule.probes },
+            set: { $0.broadcastProtocol.rule.probes = $1 },
             ifAbsent: Idleness(
                 reason: "not memberlist",
                 remedy: "needs nodes of memberlist: add '--dissemination memberlist'.")),
@@ -170,11 +173,8 @@ extension Setting {
             it. (default: 1s)
             """,
             .interval, example: "1s", steps: ["200ms", "500ms", "1s", "2s", "5s"],
-            get: {
-                guard case .plumtree(let patience) = $0.broadcastProtocol.scheme else { return nil }
-                return patience
-            },
-            set: { $0.broadcastProtocol.scheme = .plumtree(patience: $1) },
+            get: { $0.broadcastProtocol.rule.patience },
+            set: { $0.broadcastProtocol.rule.patience = $1 },
             ifAbsent: Idleness(
                 reason: "not plumtree",
                 remedy: "needs announcements: add '--dissemination plumtree'.")),

@@ -136,7 +136,7 @@ extension Setting.Group {
     /// if they need a restart.
     func change(to scenario: Scenario) -> ScenarioChange? {
         switch self {
-        case .cluster: .links(of: scenario)
+        case .cluster: .shape(scenario.shape)
         case .network: .network(scenario.network)
         case .clients: .rate(scenario.workload.rate)
         case .faults: .nemesis(scenario.nemesis)

@@ -25,7 +25,16 @@ struct ShapeTests {
         scenario.topology = .heap
         #expect(scenario.shape == .heap)
         scenario.shape = .ring
-        #expect(scenario.topology == .ring && scenario.broadcastProtocol.shape == nil)
+        #expect(scenario.topology == .ring)
+    }
+
+    @Test func aNewProtocolLeavesTheShapeAlone() {
+        var scenario = Scenario()
+        scenario.shape = .chords
+        ScenarioChange.broadcastProtocol(BroadcastProtocol(.hub)).apply(to: &scenario)
+        #expect(scenario.shape == .chords)
+        ScenarioChange.shape(.chords).apply(to: &scenario)
+        #expect(scenario.broadcastProtocol == BroadcastProtocol(.hub))
     }
 
     @Test func aRunningClusterChangesToAnyShape() throws {
@@ -35,10 +44,10 @@ struct ShapeTests {
             var next = present
             next.shape = shape
             let changes = try #require(next.changes(from: present))
-            #expect(changes.allSatisfy { $0.shape == shape || shape != .chords })
+            #expect(changes.map(\.shape) == [shape])
             for change in changes { change.apply(to: &present) }
             #expect(present == next)
-            ScenarioChange.links(of: next).apply(to: &present)
+            ScenarioChange.shape(next.shape).apply(to: &present)
             #expect(present == next)
         }
     }

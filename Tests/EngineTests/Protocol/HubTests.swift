@@ -12,7 +12,7 @@ struct HubTests {
         scenario.nodeCount = nodeCount
         scenario.broadcastProtocol = BroadcastProtocol(
             dissemination: .none, batching: .every(.milliseconds(interval), sendsEmpty: false))
-        scenario.broadcastProtocol.scheme = .hub
+        scenario.broadcastProtocol.rule = .hub
         scenario.workload.timeLimit = .seconds(20)
         change(&scenario)
         return scenario

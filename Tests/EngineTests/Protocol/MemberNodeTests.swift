@@ -33,9 +33,9 @@ struct MemberNodeTests {
     @Test func `values travel with probes`() throws {
         var scenario = try Self.quiet()
         scenario.broadcastProtocol.batching = .every(.seconds(10), sendsEmpty: false)
-        scenario.broadcastProtocol.fanout = 1
+        scenario.broadcastProtocol.rule.fanout = 1
         let time = Self.median(of: scenario)
-        scenario.broadcastProtocol.probes = false
+        scenario.broadcastProtocol.rule.probes = false
         let slowTime = Self.median(of: scenario)
         #expect(abs(time - 3.3) < 0.5 && slowTime > 40, "\(time) \(slowTime)")
     }
@@ -49,6 +49,22 @@ struct MemberNodeTests {
             (0..<8).first { ProbeOrder(nodeCount: 8, key: UInt64(key))[$0] == NodeID(3) }
         }
         for place in 0..<8 { #expect((400...600).contains(places.count { $0 == place })) }
+    }
+
+    @Test func `a running cluster takes a new interval of gossip`() throws {
+        let scenario = try Self.quiet()
+        var slow = scenario.broadcastProtocol
+        slow.batching = .every(.seconds(1_000), sendsEmpty: false)
+        let holders = [scenario.broadcastProtocol, slow].map { spreading in
+            var run = WatchedRun(scenario)
+            run.run(until: .zero + .seconds(1))
+            run.apply(.change(.broadcastProtocol(spreading)))
+            run.apply(.broadcast(at: NodeID(0)))
+            run.run(until: .zero + .seconds(2))
+            return run.spreads(of: 0..<1).first?.holderCount ?? 0
+        }
+        // Without gossip, only probes carry the value, of which a node has about two a second.
+        #expect(holders[0] == 32 && holders[1] < 16, "\(holders)")
     }
 
     @Test func `a death is news for all`() throws {

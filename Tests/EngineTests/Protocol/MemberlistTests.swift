@@ -12,7 +12,7 @@ struct MemberlistTests {
         scenario.network.latency.meanMilliseconds = 1
         scenario.broadcastProtocol = BroadcastProtocol(
             dissemination: .none, batching: .every(.milliseconds(200), sendsEmpty: false))
-        scenario.broadcastProtocol.scheme = .memberlist(
+        scenario.broadcastProtocol.rule = .memberlist(
             fanout: fanout, multiplier: multiplier, probes: false)
         return scenario
     }

@@ -29,7 +29,7 @@ struct PlumtreeTests {
         scenario.topology = overlay.topology
         scenario.network.delivery = .ideal
         scenario.broadcastProtocol.dissemination = .none
-        scenario.broadcastProtocol.scheme = .plumtree(patience: .seconds(1))
+        scenario.broadcastProtocol.rule = .plumtree(patience: .seconds(1))
         return Simulator(scenario, sink: Payloads())
     }
 
@@ -79,7 +79,7 @@ struct PlumtreeTests {
     @Test func `the values of all nodes arrive under a load, with hardly any redundant`() {
         var scenario = Scenario()
         scenario.broadcastProtocol.dissemination = .none
-        scenario.broadcastProtocol.scheme = .plumtree(patience: .seconds(1))
+        scenario.broadcastProtocol.rule = .plumtree(patience: .seconds(1))
         scenario.workload.timeLimit = .seconds(20)
         let report = Experiment(scenario).run()
         #expect(report.isValid)

@@ -79,7 +79,7 @@ struct DashboardStateTests {
         #expect(state.notice?.hasSuffix(": the nodes do not use its links") == true)
         var last = state.snapshot.scenario
         last.shape = Shape.all[Shape.all.count - 1]
-        #expect(state.apply(.previousTopology) == .commands([.change(.links(of: last))]))
+        #expect(state.apply(.previousTopology) == .commands([.change(.shape(last.shape))]))
     }
 
     @Test func whereNoValuesAreSentThereAreNoBatches() {

@@ -49,7 +49,7 @@ import Testing
             var scenario = scenario
             if parameter.name == "graft-after" {
                 scenario.broadcastProtocol = BroadcastProtocol(dissemination: .none)
-                scenario.broadcastProtocol.scheme = .plumtree(patience: .seconds(3))
+                scenario.broadcastProtocol.rule = .plumtree(patience: .seconds(3))
             }
             for value in parameter.steps {
                 if value == "vectors" { scenario.broadcastProtocol.dissemination = .direct }

@@ -34,11 +34,14 @@ struct ClusterLinksTests {
         #expect(isLinked(.total, BroadcastProtocol(dissemination: .direct)))
         var spreading = BroadcastProtocol(dissemination: .none)
         for (scheme, topology, hasLinks) in [
-            (Scheme.memberlist(fanout: 3, multiplier: 4, probes: false), Shape.grid, false),
+            (
+                DisseminationRule.memberlist(fanout: 3, multiplier: 4, probes: false), Shape.grid,
+                false
+            ),
             (.plumtree(patience: .seconds(1)), .grid, true), (.hub, .grid, false),
             (.hub, .star, true),
         ] {
-            spreading.scheme = scheme
+            spreading.rule = scheme
             #expect(isLinked(topology, spreading) == hasLinks, "\(scheme)")
         }
     }

@@ -56,7 +56,7 @@ import Testing
         for change in [
             { $0.nodeCount = 61 }, { $0.network.loss = 0.02 }, { $0.workload.rate = 21 },
             { $0.network.latency.meanMilliseconds = 6 }, { $0.network.nodeBandwidth = 1_000_000 },
-            { $0.broadcastProtocol.antiEntropy = nil }, { $0.broadcastProtocol.scheme = .hub },
+            { $0.broadcastProtocol.antiEntropy = nil }, { $0.broadcastProtocol.rule = .hub },
         ] as [(inout Scenario) -> Void] {
             var other = scenario
             change(&other)

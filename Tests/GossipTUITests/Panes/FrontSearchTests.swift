@@ -85,7 +85,7 @@ import Testing
                 return RunOutcome(seed: run.seed, digest: 0, isValid: true) { figure in
                     switch figure {
                     case .messagesPerOperation:
-                        isOwn ? 500 : 1_000 / pace * Double(spreading.fanout ?? 0)
+                        isOwn ? 500 : 1_000 / pace * Double(spreading.rule.fanout ?? 0)
                     case .propagation(let share): 4 * pace * share
                     default: 1
                     }

@@ -196,8 +196,7 @@ extension MemberNode {
 
     /// Returns the news for a packet, which counts as sent. Nodes come before values.
     mutating func nextLoad(on host: borrowing some NodeHost) -> Load {
-        let digits = Int32(list.count).decimalDigitCount
-        let news = news.next(room: Self.room, limit: gossip.multiplier * digits)
+        let news = news.next(room: Self.room, limit: gossip.sendCount(nodeCount: list.count))
         let room = host.packetSize - MemberlistNode.datagramSize + Self.room - news.size
         let values = values.next(room: room, size: host.valueSize)
         self.values.removeSent()

@@ -14,7 +14,7 @@ struct MemberNode: SchemeNode {
     let id: NodeID
     let nodeCount: Int
     var settings = MembershipSettings()
-    var gossip: Gossip
+    var gossip: GossipSettings
     var list: MemberList
     var news = NewsQueue()
     var values: ValueQueue
@@ -52,22 +52,6 @@ struct MemberNode: SchemeNode {
         var values: [ValueID] = []
 
         var isEmpty: Bool { news.isEmpty && values.isEmpty }
-    }
-
-    /// The settings of the protocol that spreads the news.
-    struct Gossip: Hashable, Sendable {
-        var interval = TimeSpan.milliseconds(200)
-        var fanout = 3
-        var multiplier = 4
-        var exchangeInterval = TimeSpan.seconds(30)
-
-        /// Creates the settings that `spreading` has, and memberlist's defaults for all others.
-        init(_ spreading: BroadcastProtocol) {
-            interval = spreading.batching.interval ?? interval
-            fanout = spreading.fanout ?? fanout
-            multiplier = spreading.multiplier ?? multiplier
-            exchangeInterval = spreading.antiEntropy?.interval ?? exchangeInterval
-        }
     }
 
     struct Probe: Sendable {
@@ -130,13 +114,19 @@ struct MemberNode: SchemeNode {
     /// The timer of the bench that wakes the node.
     static let timer = schemeTimer + 4
 
-    init(id: NodeID, nodeCount: Int, in spreading: BroadcastProtocol, random: RandomStream) {
-        (self.id, self.nodeCount, self.random) = (id, nodeCount, random)
-        gossip = Gossip(spreading)
+    static let keepsTime = true
+
+    static func exchangeScale(nodeCount: Int) -> Int {
+        MemberlistNode.exchangeScale(nodeCount: nodeCount)
+    }
+
+    init(id: NodeID, nodeCount: Int, in spreading: BroadcastProtocol, random: inout RandomStream) {
+        (self.id, self.nodeCount) = (id, nodeCount)
+        self.random = RandomStream(state: random.next())
+        gossip = GossipSettings(spreading)
         list = MemberList(nodeCount: nodeCount, settings: settings, at: .zero)
         order = ProbeOrder(nodeCount: nodeCount, key: 0)
-        values = ValueQueue(
-            sendCount: ValueQueue.sendCount(nodeCount: nodeCount, multiplier: gossip.multiplier))
+        values = ValueQueue(sendCount: gossip.sendCount(nodeCount: nodeCount))
     }
 
     /// Begins, at a phase of its own. A node that starts later exchanges everything first.
@@ -158,11 +148,10 @@ struct MemberNode: SchemeNode {
     }
 
     mutating func change(to spreading: BroadcastProtocol, on host: inout some NodeHost) -> Bool {
-        guard spreading.probes == true else { return false }
+        guard spreading.rule.probes == true else { return false }
         let former = gossip
-        gossip = Gossip(spreading)
-        values.sendCount = ValueQueue.sendCount(
-            nodeCount: nodeCount, multiplier: gossip.multiplier)
+        gossip = GossipSettings(spreading)
+        values.sendCount = gossip.sendCount(nodeCount: nodeCount)
         if former.interval != gossip.interval {
             gossipTick = host.now + random.span(below: gossip.interval)
             sleep(on: &host)
@@ -297,7 +286,7 @@ struct MemberNode: SchemeNode {
 
     /// The time between two exchanges, which is longer in a large cluster.
     var exchangeInterval: TimeSpan {
-        gossip.exchangeInterval * Int64(MemberlistNode.exchangeScale(nodeCount: list.count))
+        gossip.exchangeInterval * Int64(Self.exchangeScale(nodeCount: list.count))
     }
 
     mutating func beginExchange(on host: inout some NodeHost) {

@@ -11,7 +11,7 @@
 struct MemberlistNode: SchemeNode {
     private let id: NodeID
     private let nodeCount: Int
-    private var fanout: Int
+    private var gossip: GossipSettings
     private var random: RandomStream
     private var queue: ValueQueue
 
@@ -20,34 +20,12 @@ struct MemberlistNode: SchemeNode {
     /// The same where each packet has a TCP connection of its own, as Mimir and Loki have it.
     static let streamedPacketSize = 10 * 1_024 * 1_024
 
-    static let traits = ProtocolTraits(
-        name: "memberlist", summary: "to a few random nodes, several times, as Consul does",
-        ways: .random, missesNodes: true, alwaysBatches: true,
-        tuned: [
-            .init(
-                name: "dissemination-fanout", values: [1, 2, 3, 4, 6], valuesUnderFaults: [2, 3, 4]),
-            .init(name: "retransmit-mult", values: [2, 3, 4, 6], valuesUnderFaults: [4, 6]),
-        ],
-        library: ProtocolTraits.Library(
-            settingNames: [
-                "batch-interval": "gossip_interval", "dissemination-fanout": "gossip_nodes",
-                "retransmit-mult": "retransmit_mult", "gossip-interval": "push_pull_interval",
-            ], largestValue: 1_300, largestStreamedValue: 10_000_000)
-    ) { spreading in
-        if spreading.batching == .eager {
-            spreading.batching = .every(.milliseconds(200), sendsEmpty: false)
-        }
-        spreading.antiEntropy =
-            spreading.antiEntropy ?? AntiEntropy(.pushPull, every: .seconds(30), fanout: 1)
-    }
-
-    init(id: NodeID, nodeCount: Int, fanout: Int, multiplier: Int, random: RandomStream) {
+    init(id: NodeID, nodeCount: Int, in spreading: BroadcastProtocol, random: inout RandomStream) {
         self.id = id
         self.nodeCount = nodeCount
-        self.fanout = fanout
-        self.random = random
-        queue = ValueQueue(
-            sendCount: ValueQueue.sendCount(nodeCount: nodeCount, multiplier: multiplier))
+        self.random = RandomStream(state: random.next())
+        gossip = GossipSettings(spreading)
+        queue = ValueQueue(sendCount: gossip.sendCount(nodeCount: nodeCount))
     }
 
     /// Returns the factor by which full exchanges are rarer in a large cluster: one more each time
@@ -82,17 +60,15 @@ struct MemberlistNode: SchemeNode {
     mutating func change(
         to spreading: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
-        guard case .memberlist(let fanout, let multiplier, false) = spreading.scheme else {
-            return false
-        }
-        self.fanout = fanout
-        queue.sendCount = ValueQueue.sendCount(nodeCount: nodeCount, multiplier: multiplier)
+        guard spreading.rule.probes == false else { return false }
+        gossip = GossipSettings(spreading)
+        queue.sendCount = gossip.sendCount(nodeCount: nodeCount)
         return true
     }
 
     mutating func flush(on host: inout some NodeHost) {
         if queue.isEmpty { return }
-        var peers = random.peers(count: fanout, of: id, nodeCount: nodeCount)
+        var peers = random.peers(count: gossip.fanout, of: id, nodeCount: nodeCount)
         // The first one gets most, and the peers were not drawn in a random order.
         random.shuffle(&peers)
         let room =
@@ -105,5 +81,61 @@ struct MemberlistNode: SchemeNode {
             host.send(Message.Content(kind: .dissemination, payload: .batch(values)), to: peer)
         }
         queue.removeSent()
+    }
+}
+
+/// The settings by which a node of memberlist spreads news.
+struct GossipSettings: Hashable, Sendable {
+    let interval: TimeSpan
+    let fanout: Int
+    private let multiplier: Int
+    let exchangeInterval: TimeSpan
+
+    /// Creates the settings that `spreading` has, and memberlist's defaults for all others.
+    init(_ spreading: BroadcastProtocol) {
+        interval = spreading.batching.interval ?? .milliseconds(200)
+        fanout = spreading.rule.fanout ?? 3
+        multiplier = spreading.rule.multiplier ?? 4
+        exchangeInterval = spreading.antiEntropy?.interval ?? .seconds(30)
+    }
+
+    /// Returns the number of packets for a piece of news.
+    func sendCount(nodeCount: Int) -> Int {
+        // ceil(log10(n + 1)) is the number of digits of n.
+        multiplier * Int32(nodeCount).decimalDigitCount
+    }
+}
+
+extension DisseminationRule {
+    /// Returns the rule of `MemberNode` or, without `probes`, of `MemberlistNode`.
+    package static func memberlist(fanout: Int = 3, multiplier: Int = 4, probes: Bool = true)
+        -> DisseminationRule
+    {
+        let traits = ProtocolTraits(
+            name: "memberlist", summary: "to a few random nodes, several times, as Consul does",
+            ways: .random, missesNodes: true, alwaysBatches: true,
+            tuned: [
+                .init(
+                    name: "dissemination-fanout", values: [1, 2, 3, 4, 6],
+                    valuesUnderFaults: [2, 3, 4]),
+                .init(name: "retransmit-mult", values: [2, 3, 4, 6], valuesUnderFaults: [4, 6]),
+            ],
+            library: ProtocolTraits.Library(
+                settingNames: [
+                    "batch-interval": "gossip_interval", "dissemination-fanout": "gossip_nodes",
+                    "retransmit-mult": "retransmit_mult", "gossip-interval": "push_pull_interval",
+                ], largestValue: 1_300, largestStreamedValue: 10_000_000),
+            adoptDefaults: { spreading in
+                let usual = GossipSettings(spreading)
+                if spreading.batching == .eager {
+                    spreading.batching = .every(usual.interval, sendsEmpty: false)
+                }
+                spreading.antiEntropy =
+                    spreading.antiEntropy
+                    ?? AntiEntropy(.pushPull, every: usual.exchangeInterval, fanout: 1)
+            },
+            scheme: { $0.rule.probes == true ? MemberNode.self : MemberlistNode.self })
+        return DisseminationRule(
+            fanout: fanout, multiplier: multiplier, probes: probes, shared: [traits])
     }
 }

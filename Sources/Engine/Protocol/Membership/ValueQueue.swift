@@ -14,12 +14,6 @@ struct ValueQueue: Sendable {
         self.sendCount = sendCount
     }
 
-    /// Returns the number of packets for each value: `multiplier` for each digit of the node count.
-    static func sendCount(nodeCount: Int, multiplier: Int) -> Int {
-        // ceil(log10(n + 1)) is the number of digits of n.
-        multiplier * Int32(nodeCount).decimalDigitCount
-    }
-
     var isEmpty: Bool { items.isEmpty }
 
     var values: [ValueID] { items.map(\.value) }

@@ -1,0 +1,60 @@
+/// The rule by which a node chooses the receivers of a value that is new to it.
+///
+/// Programs may switch over these cases, so there will be no more of them.
+public enum Dissemination: Hashable, Sendable {
+    /// No nodes: values spread by anti-entropy alone.
+    case none
+    /// Every neighbour except the one that sent the value.
+    case flood
+    /// `fanout` different random nodes, neighbours or not, once: the simplest form of rumour
+    /// mongering. With batching, each batch goes to newly drawn nodes.
+    ///
+    /// `fanout` is 1 or more. If the cluster has fewer other nodes, the value goes to all of them.
+    case infectAndDie(fanout: Int)
+    /// Every other node, but only from the node that got the value from a client.
+    case direct
+
+    /// All cases, each with its usual fan-out.
+    public static let all: [Dissemination] = [.flood, .infectAndDie(fanout: 5), .direct, .none]
+
+    fileprivate var rule: DisseminationRule {
+        switch self {
+        case .none: .gossipOnly
+        case .flood: .flood
+        case .infectAndDie(let fanout): .infectAndDie(fanout: fanout)
+        case .direct: .direct
+        }
+    }
+
+    /// The name, without the fan-out.
+    public var name: String { rule.name }
+
+    /// The number of random nodes that get a value; nil if the receivers are not random.
+    public var fanout: Int? { rule.fanout }
+
+    /// The receivers in a few words.
+    public var summary: String { rule.traits.summary }
+
+    /// Returns the same rule with another number of random nodes, if it has any.
+    public func withFanout(_ fanout: Int) -> Dissemination {
+        if case .infectAndDie = self { .infectAndDie(fanout: fanout) } else { self }
+    }
+}
+
+extension BroadcastProtocol {
+    /// Creates a protocol; by default an eager flood without repair.
+    public init(
+        dissemination: Dissemination = .flood, batching: Batching = .eager,
+        antiEntropy: AntiEntropy? = nil
+    ) {
+        self.init(dissemination.rule, batching: batching, antiEntropy: antiEntropy)
+    }
+
+    /// The receivers of a new value; `none` for all rules that are no `Dissemination`.
+    public var dissemination: Dissemination {
+        get {
+            Dissemination.all.first { $0.name == rule.name }?.withFanout(rule.fanout ?? 0) ?? .none
+        }
+        set { rule = newValue.rule }
+    }
+}

@@ -1,0 +1,28 @@
+/// A scenario with a name.
+///
+/// Programs may switch over these cases, so there will be no more of them.
+public enum Preset: String, CaseIterable, Hashable, Sendable {
+    /// The challenge's load on Maelstrom's default topology, flooded at once.
+    case maelstromGrid = "maelstrom-grid"
+    /// The article's fault-tolerant step: five nodes, all values pushed to 2 peers every 2 s.
+    case blogFaultTolerant = "blog-fault-tolerant"
+    /// The article's heap: flooded at once, all values pushed to 5 peers every 5 s.
+    case blogHeap = "blog-heap"
+    /// The article's last step: the heap with 50 ms batches, including empty ones.
+    case blogHeapBatched = "blog-heap-batched"
+
+    /// A description in one line.
+    public var summary: String { named.summary }
+
+    /// The scenario of the preset.
+    public var scenario: Scenario { named.scenario }
+
+    private var named: NamedScenario {
+        switch self {
+        case .maelstromGrid: .maelstromGrid
+        case .blogFaultTolerant: .blogFaultTolerant
+        case .blogHeap: .blogHeap
+        case .blogHeapBatched: .blogHeapBatched
+        }
+    }
+}
