@@ -23,16 +23,16 @@ package struct TraceReader {
     /// Returns the event that `line` describes; nil if it is of a kind that is not known here.
     ///
     /// Throws a `ValidationError` if a member is missing or wrong.
-    package mutating func entry(_ line: JSONValue) throws -> RecordedTrace.Entry? {
+    package mutating func entry(_ line: JSONValue) throws -> TimedEvent? {
         let members = Members(line: line, numbers: numbers, valueCount: valueCount)
         guard case .string(let name) = line.value(at: "event") else {
             throw ValidationError("'event' is missing")
         }
         guard let event = try event(name, members) else { return nil }
-        return RecordedTrace.Entry(instant: try members.instant, event: event)
+        return TimedEvent(instant: try members.instant, event: event)
     }
 
-    private mutating func event(_ name: String, _ members: Members) throws -> TraceEvent? {
+    private mutating func event(_ name: String, _ members: Members) throws -> RunEvent? {
         switch name {
         case "sent": return .sent(try sentMessage(members))
         case "delivered": return .delivered(try arrivedMessage(members))
@@ -47,6 +47,12 @@ package struct TraceReader {
             let source = members.isNull("from") ? nil : try members.node("from")
             return .learned(
                 try members.node("node"), try members.valueID, from: source)
+        case "believed":
+            let name = try members.text("claim")
+            guard let claim = MemberClaim.allCases.first(where: { "\($0)" == name }) else {
+                return nil
+            }
+            return .believed(try members.node("node"), claim, of: try members.node("about"))
         case "invoked":
             let operation = try members.operation()
             if case .broadcast = operation.action { valueCount += 1 }

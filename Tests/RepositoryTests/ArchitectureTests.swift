@@ -48,9 +48,9 @@ import Testing
         (
             "Engine",
             [
-                ["Time"], ["Random"], ["Cluster"], ["Released"], ["Protocol", "Network"],
+                ["Time"], ["Random"], ["Cluster"], ["Protocol", "Network"],
                 ["Scenario"], ["Trace"], ["RealNodes"], ["Views"], ["Bench"],
-                ["Run"],
+                ["Run"], ["Released"],
             ]
         ),
         ("Maelstrom", [["Wire"], ["Service"]]), ("JSON", []),
@@ -95,6 +95,13 @@ import Testing
         ("Programs", [["all", "gossip-lab", "gossip-tui", "maelstrom-broadcast"]]),
     ]
 
+    /// The released types that a file names because the public interface does. Nothing else uses
+    /// them.
+    static let promised = [
+        "Sources/Engine/Scenario/ClusterCommand.swift": ["Topology"],
+        "Sources/Maelstrom/Service/NodeSettings.swift": ["Topology"],
+    ]
+
     /// The folders of the dashboard that use neither the terminal nor files.
     static let pureFolders: Set = ["Choices", "Lesson", "State", "View"]
 
@@ -126,10 +133,21 @@ import Testing
                 let later = groups[rank...].joined().filter { $0 != folder }
                 let forbidden = Set(later.flatMap { files[$0] ?? [] }.flatMap(\.declaredTypes))
                 for file in files[folder] ?? [] {
-                    let named = file.words.intersection(forbidden)
+                    let named = file.words.intersection(forbidden).subtracting(
+                        Self.promised[file.path] ?? [])
                     #expect(named.isEmpty, "\(file.path)")
                 }
             }
+        }
+    }
+
+    @Test func noOtherModuleUsesTheReleasedTypes() throws {
+        let released = Set(
+            try SourceFile.all(in: "Sources/Engine/Released").flatMap(\.declaredTypes))
+        for file in try SourceFile.all(in: "Sources") where file.parts[1] != "Engine" {
+            let named = file.words.intersection(released).subtracting(
+                Self.promised[file.path] ?? [])
+            #expect(named.isEmpty, "\(file.path)")
         }
     }
 

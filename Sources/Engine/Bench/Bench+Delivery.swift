@@ -207,18 +207,14 @@ extension Bench {
 extension Bench {
     /// Returns the messages in flight, sampled evenly down to about `limit`, in no particular
     /// order.
-    ///
-    /// `due` is the time of arrival; for a message that waits for a paused node, it is the time at
-    /// which the message reached it. `canBeCut` is true if a cut of its link would still stop the
-    /// message.
-    func messagesInFlight(
-        atMost limit: Int = .max
-    ) -> (messages: [(message: Message, due: Instant, canBeCut: Bool)], omittedCount: Int) {
+    func messagesInFlight(atMost limit: Int = .max) -> (messages: [Transfer], omittedCount: Int) {
         let queued = queuedMessages
         let stride = max(0, queued.count - 1) / limit + 1
-        var shown: [(message: Message, due: Instant, canBeCut: Bool)] = []
-        for (message, due, canBeCut) in queued where message.number % stride == 0 {
-            shown.append((Message(message, messages.content(message.content)), due, canBeCut))
+        let shown = queued.filter { $0.message.number % stride == 0 }.map {
+            message, due, canBeCut in
+            Transfer(
+                message: Message(message, messages.content(message.content)), due: due,
+                canBeCut: canBeCut)
         }
         return (shown, queued.count - shown.count)
     }

@@ -139,6 +139,6 @@ extension Bench: NodeHost {
     }
 
     mutating func note(_ claim: MemberClaim, of node: NodeID) {
-        sightingLog.add(Sighting(at: now, by: actingNode, claim: claim, node: node))
+        record(.believed(actingNode, claim, of: node))
     }
 }

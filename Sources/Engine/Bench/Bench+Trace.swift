@@ -1,17 +1,14 @@
 /// The trace of a run, which is measured at once or kept for somebody else.
 extension Bench {
     /// Adds `event` to the trace.
-    mutating func record(_ event: TraceEvent) {
+    mutating func record(_ event: RunEvent) {
         digest.fold(event, at: now)
-        if current.findsTheDead, case .nodes(let nodes, let change) = event {
-            sightingLog.add(OutageChange(at: now, nodes: nodes, change: change))
-        }
         guard isMeasured else { return keep(event) }
-        measurements.record(event, at: now)
-        if isObserved { observation.record(event, at: now) }
+        measurements.fold(event, at: now)
+        if isObserved { observation.fold(event, at: now) }
     }
 
-    // The frequent events, as numbers. Making a `TraceEvent` of each takes longer than everything
+    // The frequent events, as numbers. Making a `RunEvent` of each takes longer than everything
     // else about it.
 
     mutating func recordSending(of message: QueuedMessage, _ content: Message.Content) {
@@ -76,16 +73,21 @@ extension Bench {
 
     /// Records that nodes crashed, which still hold their values.
     mutating func recordCrash(of nodes: NodeSet) {
-        let event = TraceEvent.nodes(nodes, .killed)
+        let event = RunEvent.nodes(nodes, .killed)
         digest.fold(event, at: now)
-        if current.findsTheDead {
-            sightingLog.add(OutageChange(at: now, nodes: nodes, change: .killed))
-        }
         guard isMeasured else { return keep(event) }
         measurements.crash(nodes, at: now, holdings)
-        if isObserved { observation.record(event, at: now) }
+        if isObserved { observation.fold(event, at: now) }
     }
 
     @inline(never)
-    private mutating func keep(_ event: TraceEvent) { events.record(event, at: now) }
+    private mutating func keep(_ event: RunEvent) {
+        events.append(TimedEvent(instant: now, event: event))
+    }
+
+    /// Returns the events that were kept since the last call.
+    mutating func takeTrace() -> [TimedEvent] {
+        defer { events = [] }
+        return events
+    }
 }

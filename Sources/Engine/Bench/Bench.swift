@@ -20,7 +20,7 @@ struct Bench: Sendable {
     /// The number of events taken out of the queue.
     var eventCount = 0
     var queue = EventQueue()
-    var digest = Digest()
+    var digest = TraceDigest()
     /// True if `measurements` receives the trace, and not `events`.
     let isMeasured: Bool
     var measurements: Measurements
@@ -28,7 +28,7 @@ struct Bench: Sendable {
     let isObserved: Bool
     var observation: Observation
     /// The events that nobody has taken yet.
-    var events = RecordedTrace()
+    var events: [TimedEvent] = []
 
     // MARK: Network
 
@@ -70,9 +70,6 @@ struct Bench: Sendable {
     var outdatedNodes = NodeSet()
     /// The node that acts now.
     var actingNode = NodeID(0)
-
-    /// Everything that nodes came to believe of each other.
-    var sightingLog = SightingLog()
 
     // MARK: Clients
 

@@ -13,19 +13,6 @@ struct EventQueue: Sendable {
         let event: PendingEvent
     }
 
-    /// An entry that a heap keeps in order.
-    private struct RankedEntry: Comparable, Sendable {
-        let entry: Entry
-        let rank: Int
-
-        static func < (left: RankedEntry, right: RankedEntry) -> Bool {
-            left.entry.time == right.entry.time
-                ? left.rank < right.rank : left.entry.time < right.entry.time
-        }
-
-        static func == (left: RankedEntry, right: RankedEntry) -> Bool { left.rank == right.rank }
-    }
-
     /// A bucket is 2^10 microseconds wide.
     private static let widthBits: Int64 = 10
     private static let bucketCount = 1_024
@@ -42,11 +29,11 @@ struct EventQueue: Sendable {
     private var current: [Entry] = []
     private var cursor = 0
     /// Events for the time of that bucket or before, added after its turn had come.
-    private var late = Heap<RankedEntry>()
+    private var late = Heap<Ranked<Entry>>()
     /// The earliest time in `late`; `.max` if it is empty. It is stored because every pop needs it.
     private var lateTime = Int64.max
     /// Events beyond the buckets.
-    private var distant = Heap<RankedEntry>()
+    private var distant = Heap<Ranked<Entry>>()
     /// The number of events added so far.
     private(set) var insertionCount = 0
 
@@ -187,9 +174,22 @@ struct EventQueue: Sendable {
         }
     }
 
-    private func rank(_ entry: Entry) -> RankedEntry {
-        RankedEntry(entry: entry, rank: insertionCount)
+    private func rank(_ entry: Entry) -> Ranked<Entry> {
+        Ranked(entry: entry, time: entry.time, rank: insertionCount)
     }
+}
+
+/// An entry that a heap keeps in the order of time, and then of rank.
+struct Ranked<Entry: Sendable>: Comparable, Sendable {
+    let entry: Entry
+    let time: Int64
+    let rank: Int
+
+    static func < (left: Self, right: Self) -> Bool {
+        (left.time, left.rank) < (right.time, right.rank)
+    }
+
+    static func == (left: Self, right: Self) -> Bool { left.rank == right.rank }
 }
 
 /// An event that will happen at a later time.

@@ -64,6 +64,12 @@ extension NodeHost {
 
     package mutating func note(_ claim: MemberClaim, of node: NodeID) {}
 
+    package mutating func relay(_ value: ValueID, sparing source: NodeID?) {
+        for neighbor in neighbors where neighbor != source {
+            send(.disseminating(value), to: neighbor)
+        }
+    }
+
     /// Sends a clause, and the values that it is about.
     mutating func send(
         _ clause: Clause, _ kind: Message.Kind, carrying values: [ValueID] = [],
@@ -71,4 +77,23 @@ extension NodeHost {
     ) {
         send(Message.Content(kind, carrying: values, clause), to: destination)
     }
+}
+
+/// The number by which a host matches a reply to its request.
+public struct RequestID: Hashable, Sendable {
+    /// The number that the host assigned.
+    public let rawValue: Int
+
+    /// Creates the identifier of the request with this number.
+    public init(_ rawValue: Int) {
+        self.rawValue = rawValue
+    }
+}
+
+/// The timers of every node. Setting one again replaces its previous deadline.
+public enum NodeTimer: Int, CaseIterable, Hashable, Sendable {
+    /// The next batch is due.
+    case batch
+    /// The next exchange with random peers is due.
+    case antiEntropy
 }

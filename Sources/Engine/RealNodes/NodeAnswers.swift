@@ -47,3 +47,25 @@ public struct NodeAnswers: Hashable, Sendable {
         if case .call(let argument) = operation.action { sum += Int(argument) }
     }
 }
+
+/// The news in a reply of a real node that keeps logs, registers or lists under keys.
+public enum KeyedAnswer: Hashable, Sendable {
+    /// The node showed messages of logs.
+    case messages([LogSighting])
+    /// The node carried out these steps on registers or lists.
+    case steps([KeyStep])
+}
+
+/// A service that real nodes have called, such as `lin-kv`.
+public struct UsedService: Hashable, Sendable {
+    /// The number of the service, which comes after those of all nodes.
+    public let service: NodeID
+    /// The nodes that have called it.
+    public internal(set) var users: NodeSet
+
+    /// Creates a service with the nodes that have called it.
+    public init(_ service: NodeID, users: NodeSet) {
+        self.service = service
+        self.users = users
+    }
+}

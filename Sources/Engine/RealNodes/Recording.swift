@@ -11,33 +11,6 @@ public struct Recording: Sendable {
         case number(Int)
     }
 
-    /// An event, with the answer that came with it; nil if there was none.
-    public struct Event: Hashable, Sendable {
-        public let instant: Instant
-        public let event: TraceEvent
-        public let answer: Answer?
-        /// The same of nodes that keep logs, registers or lists; nil for others.
-        public let keyedAnswer: KeyedAnswer?
-        /// The message or the request in a few words; nil if the values tell all.
-        package var words: String?
-
-        /// Creates an event.
-        public init(_ event: TraceEvent, at instant: Instant, answer: Answer? = nil) {
-            self.instant = instant
-            self.event = event
-            self.answer = answer
-            keyedAnswer = nil
-        }
-
-        /// Creates an event of nodes that keep logs, registers or lists.
-        public init(_ event: TraceEvent, at instant: Instant, keyedAnswer: KeyedAnswer?) {
-            self.instant = instant
-            self.event = event
-            answer = nil
-            self.keyedAnswer = keyedAnswer
-        }
-    }
-
     /// The scenario at the start. Its protocol has no meaning.
     public let scenario: Scenario
     public let names: NodeNames
@@ -47,7 +20,7 @@ public struct Recording: Sendable {
     public let hasValues: Bool
     /// True if nodes keep logs, registers or lists under keys.
     public let hasKeys: Bool
-    private(set) var events = ValueTable<Event>()
+    private(set) var events = ValueTable<RecordedEvent>()
     /// The time up to which all events are known.
     public private(set) var end = Instant.zero
     /// True if there will be no more events.
@@ -76,8 +49,8 @@ public struct Recording: Sendable {
     }
 
     /// Adds the next events, which are all up to `end`, and the faults in force then.
-    public mutating func append(
-        _ next: [Event], until end: Instant, faults: [Fault] = [], isHealable: Bool = false
+    package mutating func add(
+        _ next: [RecordedEvent], until end: Instant, faults: [Fault] = [], isHealable: Bool = false
     ) {
         for event in next { events.append(event) }
         self.end = max(self.end, end, next.last?.instant ?? .zero)
@@ -102,4 +75,24 @@ public struct Recording: Sendable {
 
     /// Ends the recording.
     public mutating func close() { isClosed = true }
+}
+
+/// An event of real nodes, with the news of a reply that came with it.
+package struct RecordedEvent: Hashable, Sendable {
+    package let instant: Instant
+    package let event: RunEvent
+    package let answer: Recording.Answer?
+    /// The same of nodes that keep logs, registers or lists; nil for others.
+    package let keyedAnswer: KeyedAnswer?
+    /// The message or the request in a few words; nil if the values tell all.
+    package var words: String?
+
+    package init(
+        _ event: RunEvent, at instant: Instant, answer: Recording.Answer? = nil,
+        keyedAnswer: KeyedAnswer? = nil
+    ) {
+        (self.instant, self.event, self.answer, self.keyedAnswer) = (
+            instant, event, answer, keyedAnswer
+        )
+    }
 }

@@ -4,12 +4,8 @@ extension Experiment {
     package func membership(
         while isWanted: (RunProgress) -> Bool = { _ in true }
     ) -> MembershipReport {
-        let watching = scenario.forMembership
-        var cluster = SimulatedCluster(watching, isMeasured: true)
-        Experiment(watching).advance(&cluster, while: isWanted)
-        return MembershipReport(
-            cluster.bench.sightingLog.sightings, cluster.bench.sightingLog.changes,
-            nodeCount: scenario.nodeCount)
+        let cluster = Experiment(scenario.forMembership).run(while: isWanted, tracing: nil)
+        return MembershipReport(cluster.measurements.sightings, nodeCount: scenario.nodeCount)
     }
 
     /// The traffic of a node that watches others while nothing happens.

@@ -12,9 +12,7 @@ public struct Experiment: Sendable {
     /// It calls `isWanted` regularly and stops if that returns false; the report is then marked as
     /// partial. The calls do not affect the run.
     public func run(while isWanted: (RunProgress) -> Bool = { _ in true }) -> RunReport {
-        var cluster = SimulatedCluster(scenario, isMeasured: true)
-        advance(&cluster, while: isWanted)
-        return cluster.report
+        run(while: isWanted, tracing: nil).report
     }
 
     /// Runs the scenario as `run` does, but takes longer. Returns the same report, and one on the
@@ -25,9 +23,12 @@ public struct Experiment: Sendable {
         guard let map = scenario.network.latencyMap, map.groups.count > 1 else {
             return (run(while: isWanted), nil)
         }
-        var simulator = Simulator(scenario, sink: GroupMeasurements(scenario, in: map.division))
-        advance(&simulator, while: isWanted)
-        return (simulator.report, simulator.sink.report)
+        var groups = GroupMeasurements(scenario, in: map.division)
+        let cluster = run(while: isWanted) { groups.fold($0, at: $1) }
+        let report = RunReport(
+            on: groups.measurements, of: scenario, digest: cluster.digest, at: cluster.now,
+            in: cluster.phase)
+        return (report, groups.report)
     }
 
     /// Repeats the same run and returns the journey of one value through it.
@@ -36,16 +37,16 @@ public struct Experiment: Sendable {
     public func journey(
         of value: ValueID, while isWanted: (RunProgress) -> Bool = { _ in true }
     ) -> ValueJourney {
-        let journey = ValueJourney(of: value, nodeCount: scenario.nodeCount)
-        var simulator = Simulator(scenario, sink: journey)
-        advance(&simulator, while: isWanted)
-        return simulator.sink
+        var journey = ValueJourney(of: value, nodeCount: scenario.nodeCount)
+        _ = run(while: isWanted) { journey.fold($0, at: $1) }
+        return journey
     }
 
-    /// Runs `cluster` to its end, or until `isWanted` returns false.
-    func advance(
-        _ cluster: inout some RunningCluster, while isWanted: (RunProgress) -> Bool
-    ) {
+    /// Returns the cluster at its end, or as soon as `isWanted` returns false. It gives its trace
+    /// to `receiver` or, if that is nil, measures it.
+    func run(
+        while isWanted: (RunProgress) -> Bool, tracing receiver: ((RunEvent, Instant) -> Void)?
+    ) -> SimulatedCluster {
         guard let timeLimit = scenario.workload.timeLimit else {
             preconditionFailure("an experiment needs a workload with a time limit")
         }
@@ -53,14 +54,16 @@ public struct Experiment: Sendable {
         // Short enough to call `isWanted` often in a large cluster, and long enough to keep a short
         // run fast.
         let stretch = TimeSpan(microseconds: min(length / 1_000 + 1, 100_000))
+        var cluster = SimulatedCluster(scenario, isMeasured: receiver == nil)
         var end = Instant.zero
         while cluster.phase != .finished {
             end = end + stretch
-            cluster.run(until: end)
+            if let receiver { cluster.run(until: end, receiver) } else { cluster.run(until: end) }
             let progress = RunProgress(
                 share: scenario.share(overAt: cluster.now), eventCount: cluster.eventCount)
             guard isWanted(progress) else { break }
         }
+        return cluster
     }
 }
 

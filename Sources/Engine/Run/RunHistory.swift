@@ -76,7 +76,7 @@ public struct RunHistory: Sendable {
         let eventCount = recording.events.count
         let new = (markedCount..<eventCount).lazy.map { number in
             let next = recording.events[number]
-            return Journal.Entry(number: number, instant: next.instant, event: next.event)
+            return NumberedEvent(number: number, instant: next.instant, event: next.event)
         }
         mark(new.filter { Self.markedKinds.contains($0.event.kind) }, to: eventCount)
         self.recording = recording
@@ -115,7 +115,7 @@ public struct RunHistory: Sendable {
     public var isLive: Bool { commandCount == entries.count && run.moment >= end }
 
     /// The faults and changes in the recorded run, oldest first; only the newest 10,000.
-    public private(set) var marks: [Journal.Entry] = []
+    package private(set) var markedEvents: [NumberedEvent] = []
     /// The number of events already searched for marks.
     private var markedCount = 0
     private static let mostMarks = 10_000
@@ -128,9 +128,9 @@ public struct RunHistory: Sendable {
             to: run.journal.eventCount)
     }
 
-    private mutating func mark(_ entries: [Journal.Entry], to eventCount: Int) {
-        marks += entries
-        marks.removeFirst(max(0, marks.count - Self.mostMarks))
+    private mutating func mark(_ entries: [NumberedEvent], to eventCount: Int) {
+        markedEvents += entries
+        markedEvents.removeFirst(max(0, markedEvents.count - Self.mostMarks))
         markedCount = eventCount
     }
 
@@ -216,7 +216,7 @@ public struct RunHistory: Sendable {
     public mutating func apply(_ command: ClusterCommand) -> Bool {
         let isBranch = !isLive
         if isBranch {
-            marks.removeAll { $0.number >= run.journal.eventCount }
+            markedEvents.removeAll { $0.number >= run.journal.eventCount }
             markedCount = min(markedCount, run.journal.eventCount)
         }
         entries.removeSubrange(commandCount...)

@@ -141,13 +141,6 @@ public struct RunOutcome: Hashable, Sendable {
     }
 }
 
-extension Simulator where Sink: MeasuringSink {
-    /// The report on the run so far.
-    public var report: RunReport {
-        RunReport(on: sink.measurements, of: scenario, digest: digest, at: now, in: phase)
-    }
-}
-
 extension SimulatedCluster {
     /// The report on the run so far, if it is measured.
     var report: RunReport {

@@ -29,14 +29,14 @@ public struct TracedRun: Sendable {
 
     /// Returns the next events; empty if nothing happens for a long time, and nil at the end, which
     /// only a workload with a time limit has.
-    public mutating func next() -> [RecordedTrace.Entry]? {
+    package mutating func nextPiece() -> [TimedEvent]? {
         guard cluster.nextInstant != nil else { return nil }
         for _ in 0..<Self.mostSteps {
-            guard cluster.bench.events.entries.count < pieceLength,
+            guard cluster.bench.events.count < pieceLength,
                 cluster.step(until: .distantFuture)
             else { break }
         }
-        let entries = cluster.takeEvents()
+        let entries = cluster.takeTrace()
         eventCount += entries.count
         return entries
     }

@@ -50,7 +50,7 @@ public struct WatchedRun: Sendable {
 
     /// Creates a cluster at the start of `scenario`.
     public init(_ scenario: Scenario) {
-        cluster = SimulatedCluster(observing: scenario)
+        cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
     }
 
     /// Creates the run that `recording` is about, at its start.
@@ -126,7 +126,13 @@ public struct WatchedRun: Sendable {
     }
 
     /// Returns the number of milestones of a kind so far; 0 for events.
-    func count(of milestone: Milestone) -> Int { cluster.count(of: milestone) }
+    func count(of milestone: Milestone) -> Int {
+        switch milestone {
+        case .event: 0
+        case .delivery: measurements.traffic.serverReceiveCount
+        case .batch: cluster.observation.batchCount
+        }
+    }
 
     /// Carries out a command at once; does nothing if the run is over.
     public mutating func apply(_ command: ClusterCommand) {
@@ -202,12 +208,14 @@ public struct WatchedRun: Sendable {
     }
 
     /// Returns the view of a node on the others; nil if it does not find out who is alive.
-    package func memberView(of node: NodeID) -> MemberView? { cluster.memberView(of: node) }
+    package func memberView(of node: NodeID) -> MemberView? {
+        (cluster as? SimulatedCluster)?.memberView(of: node)
+    }
 
     /// Returns the news about a node that may be dead, if possible `favorite`; nil if there is
     /// none, or if all have agreed for `memory`.
     package func deathNews(about favorite: NodeID?, memory: TimeSpan) -> DeathNews? {
-        cluster.deathNews(about: favorite, memory: memory)
+        (cluster as? SimulatedCluster)?.deathNews(about: favorite, memory: memory)
     }
 
     /// The latest events.

@@ -17,23 +17,6 @@ public struct Journal: Sendable {
         case losses
     }
 
-    /// An event with its time and its number in the run.
-    public struct Entry: Hashable, Sendable {
-        /// The number of events before it.
-        public let number: Int
-        /// The time of the event.
-        public let instant: Instant
-        /// The event itself.
-        public let event: TraceEvent
-
-        /// Creates an entry.
-        public init(number: Int, instant: Instant, event: TraceEvent) {
-            self.number = number
-            self.instant = instant
-            self.event = event
-        }
-    }
-
     /// The maximum number of events kept of each kind.
     public static let capacity = 1_000
 
@@ -56,7 +39,7 @@ public struct Journal: Sendable {
     private var notes = Kind.allCases.map { _ in Newest<Note>(capacity: capacity) }
     /// The contents of the messages in `notes` that carry more than a single new value.
     private var contents = MessageStore()
-    private var others = Slots<TraceEvent>()
+    private var others = Slots<RunEvent>()
     /// The number of events so far, including those that are no longer kept.
     public private(set) var eventCount = 0
 
@@ -65,7 +48,7 @@ public struct Journal: Sendable {
 
     // MARK: Recording
 
-    mutating func record(_ event: TraceEvent, at instant: Instant) {
+    mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .sent(let message):
             recordSending(of: QueuedMessage(message), message.content, at: instant)
@@ -123,10 +106,10 @@ public struct Journal: Sendable {
     /// worst.
     ///
     /// They concern `node`, unless that is nil, and have numbers below `limit`.
-    public func newest(
+    package func latest(
         _ count: Int, of kinds: some Sequence<Kind>, about node: NodeID? = nil,
         before limit: Int = .max
-    ) -> [Entry] {
+    ) -> [NumberedEvent] {
         let found = kinds.flatMap { kind in
             entries(of: kind)
                 .filter { $0.number < limit && (node.map($0.event.concerns) ?? true) }
@@ -137,19 +120,19 @@ public struct Journal: Sendable {
 
     /// Returns the events of these kinds from number `start` on that are still kept, oldest first.
     /// O(n log n) for n events found.
-    func events(from start: Int, of kinds: some Sequence<Kind>) -> [Entry] {
+    func events(from start: Int, of kinds: some Sequence<Kind>) -> [NumberedEvent] {
         kinds.flatMap { entries(of: $0).prefix { $0.number >= start } }
             .sorted { $0.number < $1.number }
     }
 
     /// Returns the events of one kind, newest first, each made when it is needed.
-    private func entries(of kind: Kind) -> LazyMapSequence<Range<Int>, Entry> {
+    private func entries(of kind: Kind) -> LazyMapSequence<Range<Int>, NumberedEvent> {
         let notes = notes[kind.rawValue]
         return (0..<notes.count).lazy.map { entry(notes[age: $0]) }
     }
 
-    private func entry(_ note: Note) -> Entry {
-        let event: TraceEvent =
+    private func entry(_ note: Note) -> NumberedEvent {
+        let event: RunEvent =
             switch note.event {
             case .sent(let message): .sent(Message(message, contents.content(message.content)))
             case .delivered(let message):
@@ -157,7 +140,7 @@ public struct Journal: Sendable {
             case .learned(let node, let value, let source): .learned(node, value, from: source)
             case .other(let slot): others[slot]
             }
-        return Entry(number: note.number, instant: note.instant, event: event)
+        return NumberedEvent(number: note.number, instant: note.instant, event: event)
     }
 }
 
@@ -175,5 +158,19 @@ extension QueuedMessage {
         var message = self
         message.content = content
         return message
+    }
+}
+
+/// An event with its time and its number in the run.
+package struct NumberedEvent: Hashable, Sendable {
+    /// The number of events before it.
+    package let number: Int
+    package let instant: Instant
+    package let event: RunEvent
+
+    package init(number: Int, instant: Instant, event: RunEvent) {
+        self.number = number
+        self.instant = instant
+        self.event = event
     }
 }

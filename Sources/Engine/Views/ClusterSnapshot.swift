@@ -155,3 +155,75 @@ public struct InFlightMessage: Hashable, Sendable {
         return min(1, max(0, (now - message.sentAt).inSeconds / whole))
     }
 }
+
+/// A message between nodes that has not arrived.
+struct Transfer {
+    let message: Message
+    /// The time of arrival; for a message that waits for a paused node, the time at which it
+    /// reached it.
+    let due: Instant
+    /// True if a cut of its link would still stop the message.
+    let canBeCut: Bool
+}
+
+extension ClusterSnapshot {
+    /// Adds the messages in flight, and marks the nodes that lack a value older than `patience`
+    /// which none of them brings.
+    mutating func add(_ transfers: [Transfer], _ ledger: SpreadLedger, patience: TimeSpan) {
+        let incomplete = ledger.newestIncomplete(atMost: 1_000)
+        messages = transfers.map { transfer in
+            InFlightMessage(
+                transfer.message, role: role(of: transfer.message, incomplete, in: ledger),
+                arrivesAt: transfer.due, fate: fate(of: transfer))
+        }.sorted { ($0.arrivesAt, $0.number) < ($1.arrivesAt, $1.number) }
+        outdatedNodes = nodes(
+            lacking: incomplete.filter { $0.acceptedAt + patience <= now }, in: ledger)
+    }
+
+    private func fate(of transfer: Transfer) -> InFlightMessage.Fate {
+        let message = transfer.message
+        if transfer.canBeCut
+            && blockedLinks.contains(from: message.source, to: message.destination)
+        {
+            return .cut
+        }
+        switch nodeStates[message.destination.index] {
+        case .running: return .arrives
+        case .paused: return .waits
+        case .down: return .lost
+        }
+    }
+
+    /// Returns the use of `message`; `incomplete` are the values that some live node lacks.
+    private func role(
+        of message: Message, _ incomplete: [ValueSpread], in ledger: SpreadLedger
+    ) -> InFlightMessage.Role {
+        let isNew: Bool
+        if case .one(let value) = message.content.payload {
+            isNew = !ledger.holders(of: value).contains(message.destination)
+        } else {
+            isNew = incomplete.contains {
+                !$0.holders.contains(message.destination) && message.content.carries($0.value)
+            }
+        }
+        if !isNew { return .redundant }
+        return message.content.kind == .dissemination ? .useful : .repair
+    }
+
+    /// Returns the live nodes that lack one of the `old` values, unless it is still spreading.
+    private func nodes(lacking old: [ValueSpread], in ledger: SpreadLedger) -> NodeSet {
+        guard !old.isEmpty else { return NodeSet() }
+        var spreading = ValueSet()
+        for message in messages where message.role == .useful && message.fate == .arrives {
+            for value in message.content.values
+            where !ledger.holders(of: value).contains(message.destination) {
+                _ = spreading.insert(value)
+            }
+        }
+        let live = NodeSet(
+            nodeStates.indices.lazy.filter { nodeStates[$0] != .down }.map(NodeID.init))
+        let informed = old.lazy.filter { !spreading.contains($0.value) }
+            .reduce(live) { $0.intersection($1.holders) }
+        return live.intersection(informed.complement(nodeCount: scenario.nodeCount))
+    }
+}

@@ -1,5 +1,5 @@
 /// The measurements of a run, also for each group of its latency map.
-struct GroupMeasurements: MeasuringSink {
+struct GroupMeasurements: Sendable {
     /// The wait of a group for values that it had missed when a fault ended.
     private struct Wait {
         /// The end of the fault.
@@ -49,7 +49,7 @@ struct GroupMeasurements: MeasuringSink {
             groups: groups, traffic: traffic, sharesNodesEvenly: division.areEven)
     }
 
-    mutating func record(_ event: TraceEvent, at instant: Instant) {
+    mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .learned(let node, let value, let source):
             learn(value, at: node, isAccepted: source == nil, instant: instant)
@@ -57,7 +57,7 @@ struct GroupMeasurements: MeasuringSink {
         default: break
         }
         let byteCount = measurements.traffic.sentBytes
-        measurements.record(event, at: instant)
+        measurements.fold(event, at: instant)
         switch event {
         case .sent(let message):
             let place =

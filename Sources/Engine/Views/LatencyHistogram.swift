@@ -122,3 +122,12 @@ public struct Quantiles<Element: Comparable & Sendable>: Sendable {
         entries.first { $0.share == share }?.value
     }
 }
+
+extension LatencyHistogram {
+    /// Creates the histogram of whole milliseconds, precise enough for the challenges, in which a
+    /// maximum may be only a millisecond below its limit.
+    public init(ofMilliseconds latencies: [Int]) {
+        self.init(precision: 13)
+        for latency in latencies { record(.milliseconds(Int64(latency))) }
+    }
+}

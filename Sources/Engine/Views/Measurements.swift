@@ -1,10 +1,12 @@
 /// All measurements of a run, computed from its trace.
-public struct Measurements: TraceSink {
+public struct Measurements: Sendable {
     /// The values that each node holds, and the time that each value took to spread.
     public private(set) var ledger: SpreadLedger
     /// The counts of messages and operations since the start.
     public private(set) var traffic = TrafficCounts()
 
+    /// Everything that nodes came to believe of each other.
+    private(set) var sightings = SightingLog()
     /// The bytes of a value beyond its number.
     private let valueSize: Int
     private var checker: SetFullChecker
@@ -68,7 +70,7 @@ public struct Measurements: TraceSink {
     var checkerBytes: Int { checker.ownBytes }
 
     @inline(__always)
-    public mutating func record(_ event: TraceEvent, at instant: Instant) {
+    package mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .sent(let message):
             countSent(
@@ -82,7 +84,7 @@ public struct Measurements: TraceSink {
         }
     }
 
-    /// Records messages that carry only a new `value`. Does the same as `record` for each of them
+    /// Records messages that carry only a new `value`. Does the same as `fold` for each of them
     /// and for what follows, but `noteLearning` must be called for each node that learned it.
     @inline(__always)
     mutating func record(_ spread: Spread, of value: ValueID, at instant: Instant) {
@@ -126,9 +128,9 @@ public struct Measurements: TraceSink {
         }
     }
 
-    private mutating func recordRare(_ event: TraceEvent, at instant: Instant) {
+    private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
         switch event {
-        case .sent, .delivered, .learned: preconditionFailure("`record` must handle \(event)")
+        case .sent, .delivered, .learned: preconditionFailure("`fold` must handle \(event)")
         case .dropped(let message, .cut):
             traffic.cutCount += 1
             if isLeftOver(message.content) { olderTraffic.cutCount += 1 }
@@ -158,10 +160,14 @@ public struct Measurements: TraceSink {
             restartFigures(at: instant)
         case .nodes(let nodes, .killed):
             crash(nodes, at: instant)
-        case .nodes(let nodes, .restarted):
+        case .nodes(let nodes, let change):
+            sightings.add(OutageChange(at: instant, nodes: nodes, change: change))
+            guard change == .restarted else { break }
             ledger.restart(nodes)
             firstOpenValue = valueCountBefore
-        case .nodes, .cut, .impaired, .entered:
+        case .believed(let node, let claim, let other):
+            sightings.add(Sighting(at: instant, by: node, claim: claim, node: other))
+        case .cut, .impaired, .entered:
             break
         }
     }
@@ -206,6 +212,7 @@ public struct Measurements: TraceSink {
     /// `holdings` tells who held what, if the ledger only counts.
     mutating func crash(_ nodes: NodeSet, at instant: Instant, _ holdings: Holdings? = nil) {
         crashCount += 1
+        sightings.add(OutageChange(at: instant, nodes: nodes, change: .killed))
         checker.crash(nodes, holders: holdings?.holders ?? ledger.holders)
         for (value, latency) in ledger.crash(nodes, at: instant, holdings) {
             complete(value, after: latency)
@@ -281,5 +288,19 @@ public struct RunFigures: Hashable, Sendable {
         self.stable = stable
         self.oldestIncompleteAge = oldestIncompleteAge
         self.sentPerQuarterSecond = sentPerQuarterSecond
+    }
+}
+
+extension Measurements {
+    /// Returns the figures since the last change.
+    ///
+    /// At the end of a run without changes, the stable latencies are those of Maelstrom's report,
+    /// which include values that did not reach every node. Before that, only complete values are
+    /// counted.
+    func figures(at now: Instant, in phase: RunPhase) -> RunFigures {
+        var figures = figures(at: now)
+        guard phase == .finished, figures.since == .zero else { return figures }
+        figures.stable = LatencyHistogram(ofMilliseconds: workload.stableLatencies)
+        return figures
     }
 }

@@ -39,7 +39,8 @@ package struct MembershipReport: Sendable {
     package let crashes: [Crash]
     package let falseAlarms: [FalseAlarm]
 
-    init(_ sightings: [Sighting], _ changes: [OutageChange], nodeCount: Int) {
+    init(_ log: SightingLog, nodeCount: Int) {
+        let (sightings, changes) = (log.sightings, log.changes)
         let outages = OutageTimes(changes, nodeCount: nodeCount)
         crashes = changes.filter { $0.change == .killed }.flatMap { change in
             change.nodes.map { Self.crash(of: $0, at: change.at, sightings, outages) }

@@ -1,12 +1,3 @@
-/// A sink that includes the measurements of an experiment.
-public protocol MeasuringSink: TraceSink {
-    var measurements: Measurements { get }
-}
-
-extension Measurements: MeasuringSink {
-    public var measurements: Measurements { self }
-}
-
 /// The data for a person who watches a run, beside the measurements: the latest events, the load of
 /// each node and the arrivals of values.
 struct Observation: Sendable {
@@ -29,8 +20,8 @@ struct Observation: Sendable {
         loads = Array(repeating: NodeLoad(), count: nodeCount)
     }
 
-    mutating func record(_ event: TraceEvent, at instant: Instant) {
-        journal.record(event, at: instant)
+    mutating func fold(_ event: RunEvent, at instant: Instant) {
+        journal.fold(event, at: instant)
         switch event {
         case .sent(let message): count(message.content, sentBy: message.source)
         case .delivered(let message):

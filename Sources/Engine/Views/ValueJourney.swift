@@ -3,7 +3,7 @@
 ///
 /// Its size depends on the nodes, the faults and the events of the value, but not on the other
 /// messages of the run.
-public struct ValueJourney: TraceSink {
+public struct ValueJourney: Sendable {
     /// The value.
     public let value: ValueID
     /// The time of the last event.
@@ -66,7 +66,7 @@ public struct ValueJourney: TraceSink {
         liveCount = nodeCount
     }
 
-    public mutating func record(_ event: TraceEvent, at instant: Instant) {
+    package mutating func fold(_ event: RunEvent, at instant: Instant) {
         now = instant
         switch event {
         case .sent(let message):
@@ -92,7 +92,7 @@ public struct ValueJourney: TraceSink {
             if change == .restarted { liveCount += nodes.count }
             outages.end(nodes, at: now, keepsPast: broadcast != nil)
         case .entered(let phase): self.phase = phase
-        case .cut, .changed: break
+        case .believed, .cut, .changed: break
         }
     }
 

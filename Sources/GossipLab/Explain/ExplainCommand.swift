@@ -81,7 +81,7 @@ struct ExplainCommand: ParsableCommand {
         }
         var file = try TraceFile(first, followedBy: lines)
         var journey = ValueJourney(of: value, nodeCount: file.scenario.nodeCount)
-        func take(_ entry: RecordedTrace.Entry) { journey.record(entry.event, at: entry.instant) }
+        func take(_ entry: TimedEvent) { journey.fold(entry.event, at: entry.instant) }
         do {
             if file.origin.engine.hasSameEvents(as: .current) {
                 _ = try file.verify(while: { progress in line.goesOn { progress.text } }, take)
@@ -121,7 +121,7 @@ struct ExplainCommand: ParsableCommand {
         var journey = ValueJourney(of: value, nodeCount: plan.names.count)
         var reads = LastReads(of: value, nodeCount: plan.names.count)
         try log.read(showing: line) { entry, message in
-            journey.record(entry.event, at: entry.instant)
+            journey.fold(entry.event, at: entry.instant)
             reads.record(entry, message, in: plan)
         }
         // The protocol of real nodes is not known.

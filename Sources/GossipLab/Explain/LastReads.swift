@@ -28,7 +28,7 @@ struct LastReads {
 
     /// Adds an event of the run with the message that belongs to it.
     mutating func record(
-        _ entry: RecordedTrace.Entry, _ message: ClientMessage?, in run: TestPlan
+        _ entry: TimedEvent, _ message: ClientMessage?, in run: TestPlan
     ) {
         switch entry.event {
         case .invoked(let operation) where operation.action == .read:

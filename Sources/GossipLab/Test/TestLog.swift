@@ -47,7 +47,7 @@ struct TestLog: ~Copyable {
     /// as it goes.
     mutating func read(
         showing progress: ProgressLine,
-        _ take: (RecordedTrace.Entry, ClientMessage?) -> Void = { _, _ in }
+        _ take: (TimedEvent, ClientMessage?) -> Void = { _, _ in }
     ) throws(InputFailure) {
         while let line = try lines.next() {
             do {

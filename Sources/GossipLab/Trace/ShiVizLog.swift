@@ -23,7 +23,7 @@ struct ShiVizLog: TraceNotation {
     /// The first two lines, which tell ShiViz how to read the others.
     static let start = #"(?<host>\S+) (?<clock>{.*})\n(?<event>.*)"# + "\n\n"
 
-    mutating func append(_ entry: RecordedTrace.Entry, to bytes: inout [UInt8]) {
+    mutating func append(_ entry: TimedEvent, to bytes: inout [UInt8]) {
         let time = entry.instant.sinceStart.inSeconds.fixed(3)
         for (node, text) in take(entry.event) {
             bytes += "\(node) ".utf8
@@ -35,7 +35,7 @@ struct ShiVizLog: TraceNotation {
     func end(of run: TracedRun) -> String { "" }
 
     /// Updates clocks and values for `event`. Returns a text for each node at which it is an event.
-    private mutating func take(_ event: TraceEvent) -> [(node: NodeID, text: String)] {
+    private mutating func take(_ event: RunEvent) -> [(node: NodeID, text: String)] {
         switch event {
         case .sent(let message):
             clocks.send(message)
@@ -54,6 +54,8 @@ struct ShiVizLog: TraceNotation {
         case .learned(let node, let value, let source):
             _ = held[node.index].insert(value)
             return source == nil ? step(of: [node], "a client broadcasts \(value)") : []
+        case .believed(let node, let claim, let other):
+            return step(of: [node], claim.words(about: "\(other)"))
         case .completed(let operation):
             guard operation.action == .read else { return [] }
             let count = held[operation.node.index].count

@@ -96,7 +96,7 @@ struct TraceCommand: ParsableCommand {
         let line = ProgressLine(isVisible: output != nil || !StandardOutput.isTerminal)
         defer { line.clear() }
         var block = Array(notation.start.utf8)
-        while let entries = run.next() {
+        while let entries = run.nextPiece() {
             for entry in entries {
                 notation.append(entry, to: &block)
                 guard block.count >= 1 << 16 else { continue }

@@ -71,12 +71,12 @@ struct TraceFile: ~Copyable {
     /// the members that both versions have are compared.
     mutating func verify(
         while isWanted: (RunProgress) -> Bool = { _ in true },
-        _ take: (RecordedTrace.Entry) -> Void = { _ in }
+        _ take: (TimedEvent) -> Void = { _ in }
     ) throws(InputFailure) -> (eventCount: Int, digest: UInt64)? {
         var run = TracedRun(scenario)
         let notation = TraceLines(scenario)
         var line: [UInt8] = []
-        while let entries = run.next() {
+        while let entries = run.nextPiece() {
             for entry in entries {
                 line.removeAll(keepingCapacity: true)
                 notation.append(entry, to: &line)
@@ -116,7 +116,7 @@ struct TraceFile: ~Copyable {
     /// It calls `isWanted` with the number of the last line, and stops if that returns false.
     /// Throws an error about the first line that is not an event, or if the file ends early.
     mutating func read(
-        while isWanted: (Int) -> Bool, _ take: (RecordedTrace.Entry) -> Void
+        while isWanted: (Int) -> Bool, _ take: (TimedEvent) -> Void
     ) throws(InputFailure) {
         var reader = TraceReader(
             names: (0..<scenario.nodeCount).map { "\(NodeID($0))" }, scenario: scenario)

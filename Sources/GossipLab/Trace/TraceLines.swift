@@ -9,7 +9,7 @@ protocol TraceNotation {
     var start: String { get }
 
     /// Appends the lines about `entry`.
-    mutating func append(_ entry: RecordedTrace.Entry, to bytes: inout [UInt8])
+    mutating func append(_ entry: TimedEvent, to bytes: inout [UInt8])
 
     /// Returns the text after the last event of `run`, which has ended.
     func end(of run: TracedRun) -> String
@@ -34,7 +34,7 @@ struct TraceLines: TraceNotation {
         return "\(JSONValue.report(by: head, ["scenario": scenario.json]))\n"
     }
 
-    func append(_ entry: RecordedTrace.Entry, to bytes: inout [UInt8]) {
+    func append(_ entry: TimedEvent, to bytes: inout [UInt8]) {
         entry.writeJSON(into: &bytes)
         bytes.append(UInt8(ascii: "\n"))
     }

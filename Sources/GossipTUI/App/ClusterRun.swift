@@ -266,7 +266,7 @@ struct ClusterRun: Sendable {
     /// Messages that the network lost within the last 60 ms.
     private var losses: [Message] {
         let moment = TimeSpan.milliseconds(60)
-        return history.run.journal.newest(100, of: [.losses]).compactMap { entry in
+        return history.run.journal.latest(100, of: [.losses]).compactMap { entry in
             guard case .dropped(let message, .lost) = entry.event, now - entry.instant < moment
             else { return nil }
             return message
@@ -282,7 +282,7 @@ struct ClusterRun: Sendable {
         var details = RunDetails()
         details.eventCount = run.journal.eventCount
         if state.detail == .log {
-            let entries = run.journal.newest(
+            let entries = run.journal.latest(
                 state.rows + state.logOffset, of: state.logFilter.kinds,
                 about: state.logFilter.node, before: state.logEnd ?? .max)
             // However far the log is scrolled, its oldest events stay visible.
@@ -315,7 +315,7 @@ struct ClusterRun: Sendable {
         let isEverywhere = arrivals.arrivals.count >= scenario.nodeCount
         let end = isEverywhere ? arrivals.arrivals.last?.at ?? now : now
         var next = Instant.distantFuture
-        for mark in history.marks.reversed() {
+        for mark in history.markedEvents.reversed() {
             guard case .cut(let links) = mark.event else { continue }
             if next < arrivals.acceptedAt { break }
             if mark.instant <= end && !links.isEmpty { return links }
@@ -326,7 +326,7 @@ struct ClusterRun: Sendable {
 
     var timeLine: TimeLine {
         TimeLine(
-            end: history.end.instant, isLive: history.isLive, marks: history.marks,
+            end: history.end.instant, isLive: history.isLive, marks: history.markedEvents,
             // Without the one at the start, which is not the user's.
             broadcasts: history.entries.filter { entry in
                 guard case .broadcast = entry.command else { return false }

@@ -58,7 +58,7 @@ struct RealRun: Sendable {
             plan = reader.record.plan
             var recording = plan.recording
             var transcript = Transcript(plan)
-            var events: [Recording.Event] = []
+            var events: [RecordedEvent] = []
             var status = StatusLine()
             defer { status.clear() }
             while let line = try next() {
@@ -68,7 +68,7 @@ struct RealRun: Sendable {
                 }
             }
             let record = reader.record
-            recording.append(events, until: record.end)
+            recording.add(events, until: record.end)
             recording.close()
             self.recording = recording
             (news.mistakes, news.judgement) = (record.mistakes, record.judgement)
@@ -113,7 +113,7 @@ struct RealRun: Sendable {
         guard isRunning, let live else { return nil }
         let known = news.mistakes
         news = live.run.takeNews()
-        recording.append(
+        recording.add(
             news.events, until: news.now, faults: news.faults, isHealable: news.isHealable)
         if verdict != nil { recording.close() }
         if news.mistakes == known { return [] }

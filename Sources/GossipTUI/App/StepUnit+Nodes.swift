@@ -5,7 +5,7 @@ extension StepUnit {
     ///
     /// `hasValues` is false if their messages bring no news that the screen knows; each message
     /// counts then.
-    func isReached(by event: TraceEvent, hasValues: Bool) -> Bool {
+    func isReached(by event: RunEvent, hasValues: Bool) -> Bool {
         switch (self, event) {
         case (.single(.event), _), (.single(.delivery), .delivered): true
         case (.single(.batch), .sent(let message)):

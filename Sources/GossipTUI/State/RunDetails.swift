@@ -4,7 +4,7 @@ import Engine
 /// Details that are fetched only for the open tab or the selection.
 struct RunDetails: Hashable {
     /// The newest events that pass the log's filter, oldest first.
-    var entries: [Journal.Entry] = []
+    var entries: [NumberedEvent] = []
     /// The news in the replies among them, by their numbers, of nodes that keep logs or registers.
     var answers: [Int: KeyedAnswer] = [:]
     /// The messages and requests of real nodes that spread no values, by the numbers of their
@@ -53,7 +53,7 @@ struct TimeLine: Hashable {
     /// True if the screen shows that moment.
     var isLive = true
     /// Faults and changes, oldest first.
-    var marks: [Journal.Entry] = []
+    var marks: [NumberedEvent] = []
     /// The times of the user's own broadcasts.
     var broadcasts: [Instant] = []
     /// The times at which real nodes made mistakes.

@@ -113,11 +113,6 @@ extension ServiceHost: NodeHost {
 
     mutating func learn(_ value: ValueID, from source: NodeID?) -> Bool { values.insert(value) }
 
-    mutating func relay(_ value: ValueID, sparing source: NodeID?) {
-        let content = Message.Content(kind: .dissemination, payload: .one(value))
-        for neighbor in neighbors where neighbor != source { send(content, to: neighbor) }
-    }
-
     mutating func set(_ timer: Int, at deadline: Instant?) {
         while deadlines.count <= timer { deadlines.append(nil) }
         deadlines[timer] = deadline

@@ -12,7 +12,7 @@ package final class LiveRun: Sendable {
     /// The state of the run at a look.
     package struct News: Sendable {
         /// The events since the last look.
-        package var events: [Recording.Event] = []
+        package var events: [RecordedEvent] = []
         /// All mistakes so far, without those that have proved to be none.
         package var mistakes: [Mistake] = []
         /// The time up to which all events are known; zero until all nodes are ready.
@@ -48,13 +48,13 @@ package final class LiveRun: Sendable {
         /// The time that follows on the event.
         let rest: TimeSpan
         /// Returns true for the event that ends it.
-        let isEnd: @Sendable (TraceEvent) -> Bool
+        let isEnd: @Sendable (RunEvent) -> Bool
 
         /// Creates the part up to an event for which `isEnd` returns true, and `rest` after it; or
         /// up to `limit`, if that comes first.
         package init(
             until limit: Instant, rest: TimeSpan = .zero,
-            isEnd: @escaping @Sendable (TraceEvent) -> Bool = { _ in false }
+            isEnd: @escaping @Sendable (RunEvent) -> Bool = { _ in false }
         ) {
             (self.limit, self.rest, self.isEnd) = (limit, rest, isEnd)
         }
@@ -79,7 +79,7 @@ package final class LiveRun: Sendable {
         }
 
         /// Returns the pace after `events`, the latest of which took place by `now`.
-        func following(_ events: [TraceEvent], at now: Instant) -> Pace {
+        func following(_ events: [RunEvent], at now: Instant) -> Pace {
             guard case .step(let step, let isReached) = self else { return self }
             if !isReached, events.contains(where: step.isEnd) {
                 let rest = Step(until: min(step.limit, now + step.rest))

@@ -26,7 +26,7 @@ package struct Transcript: Sendable {
     }
 
     /// Returns the event for the recording; nil if the news changes nothing there.
-    package mutating func event(_ news: ProcessRun.News) -> Recording.Event? {
+    package mutating func event(_ news: ProcessRun.News) -> RecordedEvent? {
         switch news {
         case .event(let entry, let text, let message):
             var event = event(entry, message)
@@ -39,7 +39,7 @@ package struct Transcript: Sendable {
 
     /// Returns the message of an event in words if it carries no values, which tell more.
     private func words(
-        for event: TraceEvent, _ text: [UInt8]?, _ message: ClientMessage?
+        for event: RunEvent, _ text: [UInt8]?, _ message: ClientMessage?
     ) -> String? {
         guard workload.valueKeys.isEmpty else { return nil }
         switch (event, message) {
@@ -56,8 +56,8 @@ package struct Transcript: Sendable {
     }
 
     private mutating func event(
-        _ entry: RecordedTrace.Entry, _ message: ClientMessage?
-    ) -> Recording.Event? {
+        _ entry: TimedEvent, _ message: ClientMessage?
+    ) -> RecordedEvent? {
         var event = entry.event
         var answer: Recording.Answer?
         switch event {
@@ -75,7 +75,7 @@ package struct Transcript: Sendable {
                 let answer = message?.reply.flatMap {
                     news(in: $0, to: request, of: operation.node)
                 }
-                return Recording.Event(event, at: entry.instant, keyedAnswer: answer)
+                return RecordedEvent(event, at: entry.instant, keyedAnswer: answer)
             }
             if case .values(let values, _, _)? = message {
                 answer = .values(news(in: values, of: operation.node.index))
@@ -94,18 +94,18 @@ package struct Transcript: Sendable {
             event = .nodes(changed, change)
         default: break
         }
-        return Recording.Event(event, at: entry.instant, answer: answer)
+        return RecordedEvent(event, at: entry.instant, answer: answer)
     }
 
     /// Returns the event in which a node ends by itself; nil for other mistakes.
-    private mutating func ending(_ mistake: Mistake) -> Recording.Event? {
+    private mutating func ending(_ mistake: Mistake) -> RecordedEvent? {
         guard mistake.kind == .ended, let place = names.firstIndex(of: mistake.node) else {
             return nil
         }
         let node = NodeID(place)
         if endedNodes.contains(node) { return nil }
         endedNodes.insert(node)
-        return Recording.Event(.nodes(NodeSet([node]), .killed), at: mistake.at)
+        return RecordedEvent(.nodes(NodeSet([node]), .killed), at: mistake.at)
     }
 
     private mutating func answer(

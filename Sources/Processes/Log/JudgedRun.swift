@@ -138,7 +138,7 @@ package final class JudgedRun {
 
     /// Returns the JSON text that belongs to an event in the log; nil if there is none.
     private func body(
-        of event: TraceEvent, _ text: [UInt8]?, _ message: ClientMessage?
+        of event: RunEvent, _ text: [UInt8]?, _ message: ClientMessage?
     ) -> [UInt8]? {
         switch (event, message) {
         // The text of a message is there already when it arrives.
@@ -188,7 +188,7 @@ package final class JudgedRun {
 /// wait. It needs a copy of the history for that, so it gives up after many operations.
 final class AnomalyWatch: Sendable {
     private struct Desk: Sendable {
-        var events: [(entry: RecordedTrace.Entry, message: ClientMessage?)] = []
+        var events: [(entry: TimedEvent, message: ClientMessage?)] = []
         var eventCount = 0
         var isBusy = false
         /// The time of the next look, on the clock.
@@ -277,7 +277,7 @@ final class AnomalyWatch: Sendable {
     }
 }
 
-extension TraceEvent {
+extension RunEvent {
     /// True for the requests of clients and their outcomes.
     fileprivate var isOfClient: Bool {
         switch self {

@@ -213,13 +213,13 @@ extension RecordedRun {
         }
 
         /// Returns the text of a message that carries no values; nil for other events.
-        private func text(of event: TraceEvent, in line: JSONValue) -> [UInt8]? {
+        private func text(of event: RunEvent, in line: JSONValue) -> [UInt8]? {
             guard case .sent = event, record.plan.workload.valueKeys.isEmpty else { return nil }
             return line.value(at: "body")?.object?.bytes
         }
 
         /// Returns the message of a client that belongs to an event; nil if there is none.
-        private mutating func message(of event: TraceEvent, in line: JSONValue) -> ClientMessage? {
+        private mutating func message(of event: RunEvent, in line: JSONValue) -> ClientMessage? {
             guard case .object(let body) = line.value(at: "body") else { return nil }
             switch event {
             case .invoked(let operation):

@@ -45,7 +45,7 @@ package struct RecordedRun: Sendable {
     /// Adds an event with the message that belongs to it. Returns the operations that it begins or
     /// ends, and a mistake if a reply shows one.
     mutating func record(
-        _ entry: RecordedTrace.Entry, _ message: ClientMessage?
+        _ entry: TimedEvent, _ message: ClientMessage?
     ) -> (operations: [HistoryOperation], mistake: Mistake?) {
         eventCount += 1
         end = entry.instant
@@ -56,7 +56,7 @@ package struct RecordedRun: Sendable {
             for node in nodes { outageCounts[change, default: [:]][node, default: 0] += 1 }
         default: break
         }
-        measurements.record(entry.event, at: entry.instant)
+        measurements.fold(entry.event, at: entry.instant)
         forgotten.record(entry.event, at: entry.instant)
         let (operations, remark) = judge.record(entry.event, at: entry.instant, message)
         guard let remark, case .completed(let operation) = entry.event else {

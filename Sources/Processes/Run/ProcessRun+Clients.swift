@@ -7,7 +7,7 @@ import Workloads
 extension ProcessRun {
     /// Lets a client begin its operation if the event is about that. The node will get the request
     /// when it is due. Returns the end of an operation without a request, for `end`.
-    func begin(_ entry: RecordedTrace.Entry) -> (job: ClientDesk.Job, step: ClientStep)? {
+    func begin(_ entry: TimedEvent) -> (job: ClientDesk.Job, step: ClientStep)? {
         guard case .invoked(let operation) = entry.event else { return nil }
         operationCount += 1
         if case .broadcast = operation.action { valueCount += 1 }

@@ -169,7 +169,7 @@ extension ProcessRun {
 
     private func deliver(until now: Instant) {
         while let deliveries = bench?.advance(to: now) {
-            let entries = bench?.takeEvents() ?? []
+            let entries = bench?.takeTrace() ?? []
             let ended = entries.compactMap { begin($0) }
             // The texts are gone as soon as the arrivals are noted.
             let due = deliveries.map { ($0, text(of: $0)) }
@@ -201,9 +201,9 @@ extension ProcessRun {
     }
 
     /// Adds the bench's latest events to the news.
-    func noteEvents() { note(bench?.takeEvents() ?? []) }
+    func noteEvents() { note(bench?.takeTrace() ?? []) }
 
-    private func note(_ entries: [RecordedTrace.Entry]) {
+    private func note(_ entries: [TimedEvent]) {
         for entry in entries {
             var text: [UInt8]?
             var message: ClientMessage?

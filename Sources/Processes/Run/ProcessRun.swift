@@ -26,7 +26,7 @@ package final class ProcessRun {
     /// Something that happened.
     package enum News: Sendable {
         /// An event, with the text of its message between nodes, or the message of its client.
-        case event(RecordedTrace.Entry, text: [UInt8]?, ClientMessage?)
+        case event(TimedEvent, text: [UInt8]?, ClientMessage?)
         case mistake(Mistake)
         /// The first fault in the history, if no mistake explains it.
         case story(Story)

@@ -60,7 +60,7 @@ struct ForgottenMessages: Sendable {
     private var losses: [Link: [ValueID: (reason: DropReason, at: Instant)]] = [:]
 
     /// Adds an event to the record.
-    mutating func record(_ event: TraceEvent, at instant: Instant) {
+    mutating func record(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .dropped(let message, let reason) where message.content.valueCount <= Self.mostValues:
             let link = Link(source: message.source, destination: message.destination)

@@ -11,7 +11,7 @@ import Workloads
 struct RunStory: Sendable {
     /// An event of the run.
     struct Step: Sendable {
-        let entry: RecordedTrace.Entry
+        let entry: TimedEvent
         /// The message of the client or the node; nil in simulated runs, and for most events.
         var body: JSONObject?
     }
@@ -77,7 +77,7 @@ struct RunStory: Sendable {
     /// Creates the story of a simulated run of `scenario`, about `value` that got lost.
     init(of scenario: Scenario, about value: ValueID?) {
         var (run, steps) = (TracedRun(scenario), [Step]())
-        while let next = run.next() { steps += next.map { Step(entry: $0) } }
+        while let next = run.nextPiece() { steps += next.map { Step(entry: $0) } }
         self.init(steps, about: value, names: (0..<scenario.nodeCount).map { "n\($0)" })
     }
 

@@ -33,7 +33,7 @@ package struct Judge: Sendable {
     /// Adds an event with the message that belongs to it. Returns the operations that it begins or
     /// ends, and a remark if the reply shows a mistake.
     package mutating func record(
-        _ event: TraceEvent, at instant: Instant, _ message: ClientMessage?
+        _ event: RunEvent, at instant: Instant, _ message: ClientMessage?
     ) -> (operations: [HistoryOperation], remark: Remark?) {
         let operations = recorder.record(event, at: instant, message)
         var remark: Remark?
@@ -205,7 +205,7 @@ private struct HistoryRecorder: Sendable {
 
     /// Returns the operations that an event begins or ends.
     mutating func record(
-        _ event: TraceEvent, at instant: Instant, _ message: ClientMessage?
+        _ event: RunEvent, at instant: Instant, _ message: ClientMessage?
     ) -> [HistoryOperation] {
         switch event {
         case .invoked(let operation): return [begin(operation, message, at: instant)]

@@ -1,6 +1,7 @@
-import Engine
 import TestSupport
 import Testing
+
+@testable import Engine
 
 /// Determinism of runs, also from checkpoints and in steps of any length, and partitions that no
 /// message crosses.

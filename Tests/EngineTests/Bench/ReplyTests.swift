@@ -8,7 +8,7 @@ struct ReplyTests {
     private var bench = Bench(Scenario.idle, isMeasured: false)
 
     private func completions() -> [Int] {
-        bench.events.entries.compactMap { entry in
+        bench.events.compactMap { entry in
             if case .completed(let operation) = entry.event { operation.number } else { nil }
         }
     }

@@ -16,9 +16,7 @@ extension Simulator {
 
     var faultsInForce: [Fault] { bench.faults.map(\.fault) }
 
-    var inFlight: [(message: Message, due: Instant, canBeCut: Bool)] {
-        bench.messagesInFlight().messages
-    }
+    var inFlight: [Transfer] { bench.messagesInFlight().messages }
 }
 
 extension SimulatedCluster {

@@ -81,7 +81,7 @@ struct WaveTests {
         cluster.run(to: Instant(microseconds: 150_000), eventCount: 1)
         #expect(cluster.now == Instant(microseconds: 150_000))
         cluster.run(until: Instant(microseconds: 150_000))
-        let arrivals = cluster.takeEvents().filter {
+        let arrivals = cluster.takeTrace().filter {
             if case .delivered = $0.event { true } else { false }
         }
         #expect(arrivals.map(\.instant.microseconds) == [100_000, 100_000, 100_000, 100_000])

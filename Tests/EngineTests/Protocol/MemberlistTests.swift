@@ -25,7 +25,9 @@ struct MemberlistTests {
     func `a large cluster sends more often, and exchanges less often`(
         nodeCount: Int, digits: Int, scale: Int
     ) {
-        #expect(ValueQueue.sendCount(nodeCount: nodeCount, multiplier: 4) == 4 * digits)
+        #expect(
+            GossipSettings(BroadcastProtocol(.memberlist())).sendCount(nodeCount: nodeCount) == 4
+                * digits)
         #expect(MemberlistNode.exchangeScale(nodeCount: nodeCount) == scale)
     }
 
@@ -35,7 +37,7 @@ struct MemberlistTests {
         cluster.apply(.broadcast(at: NodeID(0)))
         cluster.run(until: .zero + .seconds(30))
         let packets = cluster.sink
-        let count = ValueQueue.sendCount(nodeCount: nodeCount, multiplier: 4)
+        let count = GossipSettings(BroadcastProtocol(.memberlist())).sendCount(nodeCount: nodeCount)
         #expect(packets.sendersOfFirst.count > nodeCount * 9 / 10)
         #expect(packets.sendersOfFirst.values.allSatisfy { $0 == count })
         // Each tick has a packet for each of three nodes.

@@ -59,7 +59,7 @@ struct RecordedClusterTests {
         let events = Self.recording.events
         for start in stride(from: 0, to: events.count, by: 700) {
             let next = (start..<min(start + 700, events.count)).map { events[$0] }
-            recording.append(next, until: next.last?.instant ?? .zero)
+            recording.add(next, until: next.last?.instant ?? .zero)
             history.learn(of: recording)
             // The first moment stays on the screen as long as it is known.
             history.forgetOldest(keeping: 1_000)

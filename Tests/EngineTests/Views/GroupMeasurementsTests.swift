@@ -126,3 +126,9 @@ import Testing
         return latencies.map { Array($0.values) }
     }
 }
+
+extension GroupMeasurements: TraceSink {
+    mutating func record(_ event: TraceEvent, at instant: Instant) {
+        fold(RunEvent(event), at: instant)
+    }
+}

@@ -9,7 +9,7 @@ struct ObservationTests {
     func aWatchedRunShowsTheEventsOfItsTrace(delivery: NetworkModel.Delivery) {
         let scenario = Scenario.beset(nodeCount: 9, delivery, seed: 5)
         var traced = Simulator(scenario, sink: RecordedTrace())
-        var watched = SimulatedCluster(observing: scenario)
+        var watched = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
         var expected = Observation(nodeCount: 9)
         var noted = 0
         for tick in 1...4 as ClosedRange<Int64> {
@@ -17,7 +17,7 @@ struct ObservationTests {
             traced.run(until: instant)
             watched.run(until: instant)
             for entry in traced.sink.entries[noted...] {
-                expected.record(entry.event, at: entry.instant)
+                expected.fold(RunEvent(entry.event), at: entry.instant)
             }
             noted = traced.sink.entries.count
             let kinds = Journal.Kind.allCases

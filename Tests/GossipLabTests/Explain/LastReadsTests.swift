@@ -17,10 +17,10 @@ import Workloads
         let value = ValueID(0)
         var journey = ValueJourney(of: value, nodeCount: 2)
         var reads = LastReads(of: value, nodeCount: 2)
-        func record(_ event: TraceEvent, at milliseconds: Int64, _ reply: JSONObject? = nil) {
-            let entry = RecordedTrace.Entry(
+        func record(_ event: RunEvent, at milliseconds: Int64, _ reply: JSONObject? = nil) {
+            let entry = TimedEvent(
                 instant: Instant(microseconds: milliseconds * 1_000), event: event)
-            journey.record(event, at: entry.instant)
+            journey.fold(event, at: entry.instant)
             reads.record(entry, reply.map { .reply($0) }, in: plan)
         }
         let broadcast = ClientOperation(number: 0, node: NodeID(0), action: .broadcast(value))

@@ -4,6 +4,7 @@ import Settings
 import TestSupport
 import Testing
 
+@testable import Engine
 @testable import GossipLab
 
 @Suite struct TraceFileTests {
@@ -18,7 +19,7 @@ import Testing
         var run = TracedRun(scenario)
         let notation = TraceLines(scenario)
         var bytes = Array(notation.start.utf8)
-        while let entries = run.next() {
+        while let entries = run.nextPiece() {
             for entry in entries { notation.append(entry, to: &bytes) }
         }
         bytes += notation.end(of: run).utf8
@@ -35,11 +36,11 @@ import Testing
     /// over.
     private static func verify(
         _ text: String, while isWanted: (RunProgress) -> Bool = { _ in true }
-    ) throws -> (verified: (eventCount: Int, digest: UInt64)?, entries: [RecordedTrace.Entry]) {
+    ) throws -> (verified: (eventCount: Int, digest: UInt64)?, entries: [TimedEvent]) {
         let file = try TemporaryFile(text)
         defer { file.remove() }
         var trace = try Self.open(file.path)
-        var entries: [RecordedTrace.Entry] = []
+        var entries: [TimedEvent] = []
         let verified = try trace.verify(while: isWanted) { entries.append($0) }
         return (verified, entries)
     }
@@ -59,7 +60,10 @@ import Testing
         let (verified, entries) = try Self.verify(Self.lines(scenario).joined())
         var simulator = Simulator(scenario, sink: RecordedTrace())
         simulator.runToEnd()
-        #expect(entries == simulator.sink.entries)
+        let simulated = simulator.sink.entries.map {
+            TimedEvent(instant: $0.instant, event: RunEvent($0.event))
+        }
+        #expect(entries == simulated)
         #expect(verified?.eventCount == entries.count)
         #expect(verified?.digest == Experiment(scenario).run().digest)
     }

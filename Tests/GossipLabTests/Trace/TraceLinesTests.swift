@@ -14,7 +14,7 @@ import Testing
 
     private static func sent(
         _ kind: Message.Kind, _ payload: Message.Payload
-    ) -> TraceEvent {
+    ) -> RunEvent {
         .sent(message(Message.Content(kind: kind, payload: payload)))
     }
 
@@ -25,10 +25,10 @@ import Testing
     private static let ends = #""message":12,"from":"n3","to":"n1""#
     private static let reference = ends + #","sent-at-us":312000"#
 
-    private static let cases: [(event: TraceEvent, members: String)] =
+    private static let cases: [(event: RunEvent, members: String)] =
         messageCases + operationCases + faultCases
 
-    private static let messageCases: [(event: TraceEvent, members: String)] = [
+    private static let messageCases: [(event: RunEvent, members: String)] = [
         (
             sent(.dissemination, .one(ValueID(17))),
             #""event":"sent",\#(ends),"kind":"dissemination","values":[17]"#
@@ -68,7 +68,7 @@ import Testing
         number: 8, node: NodeID(4), action: .broadcast(ValueID(17)))
     private static let read = ClientOperation(number: 9, node: NodeID(0), action: .read)
 
-    private static let operationCases: [(event: TraceEvent, members: String)] = [
+    private static let operationCases: [(event: RunEvent, members: String)] = [
         (
             .invoked(broadcast),
             #""event":"invoked","operation":8,"node":"n4","action":"broadcast","value":17"#
@@ -104,7 +104,11 @@ import Testing
         (.entered(.recovering), #""event":"entered","phase":"recovering""#),
     ]
 
-    private static let faultCases: [(event: TraceEvent, members: String)] = [
+    private static let faultCases: [(event: RunEvent, members: String)] = [
+        (
+            .believed(NodeID(3), .suspect, of: NodeID(7)),
+            #""event":"believed","node":"n3","claim":"suspect","about":"n7""#
+        ),
         (
             .cut(.between([NodeID(1)], nodes, nodeCount: 4)),
             #""event":"partitioned","links":[{"from":["n1"],"to":["n0","n2"]},"#
@@ -136,21 +140,21 @@ import Testing
         for (event, members) in Self.cases {
             var bytes = Array("before\n".utf8)
             TraceLines(Scenario())
-                .append(RecordedTrace.Entry(instant: instant, event: event), to: &bytes)
+                .append(TimedEvent(instant: instant, event: event), to: &bytes)
             let line = String(decoding: bytes, as: UTF8.self).dropFirst("before\n".count)
             #expect(line == "{\"at-us\":412000,\(members)}\n")
             // The line is exactly as this program's own JSON writer would write it.
             let json = try JSONValue(parsing: Array(line.dropLast().utf8)[...])
             #expect("\(json)\n" == line)
         }
-        #expect(Set(Self.cases.map(\.event.name)).count == 17)
+        #expect(Set(Self.cases.map(\.event.name)).count == 18)
     }
 
     @Test func theHeadHasTheScenarioAndTheEndHasTheDigest() throws {
         let scenario = Preset.blogFaultTolerant.scenario
         var run = TracedRun(scenario)
         var count = 0
-        while let piece = run.next() { count += piece.count }
+        while let piece = run.nextPiece() { count += piece.count }
         let notation = TraceLines(scenario)
         #expect(notation.start.hasPrefix("{\"trace\":1,\"version\":\"\(Release.version)\","))
         #expect(notation.start.hasSuffix(",\"scenario\":\(scenario.json)}\n"))

@@ -96,14 +96,14 @@ import Testing
         // On Maelstrom's network a client may still be waiting, and another one takes its place.
         var scenario = Preset.maelstromGrid.scenario
         scenario.network.delivery = .ideal
-        var journals: [[Journal.Entry]] = []
+        var journals: [[NumberedEvent]] = []
         for topology in [Shape.grid, .heap] {
             scenario.shape = topology
             var run = WatchedRun(scenario)
-            var operations: [Journal.Entry] = []
+            var operations: [NumberedEvent] = []
             for second in 1...20 {
                 run.run(until: .zero + .seconds(Int64(second)))
-                operations += run.journal.newest(1_000, of: [.operations]).filter { entry in
+                operations += run.journal.latest(1_000, of: [.operations]).filter { entry in
                     guard case .invoked = entry.event else { return false }
                     return entry.instant > .zero + .seconds(Int64(second - 1))
                 }

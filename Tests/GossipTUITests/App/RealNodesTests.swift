@@ -81,7 +81,7 @@ struct RealNodesTests {
             number: 7, source: NodeID(0), destination: NodeID(1),
             content: Message.Content(kind: .dissemination, payload: .one(ValueID(3))), sentAt: .zero
         )
-        let news = TraceEvent.learned(NodeID(1), ValueID(3), from: NodeID(0))
+        let news = RunEvent.learned(NodeID(1), ValueID(3), from: NodeID(0))
         #expect(StepUnit.wave.isReached(by: news, hasValues: true))
         #expect(!StepUnit.wave.isReached(by: .delivered(message), hasValues: true))
         #expect(StepUnit.wave.isReached(by: .delivered(message), hasValues: false))
@@ -175,12 +175,12 @@ struct RealNodesTests {
             scenario: Scenario(), names: NodeNames(), hasTopology: false, hasValues: false)
         let operations = [(ClientOperation.Action.call(5), nil), (.read, 3), (.read, 5)]
         let events = operations.enumerated().map { number, operation in
-            Recording.Event(
+            RecordedEvent(
                 .completed(
                     ClientOperation(number: number, node: NodeID(number), action: operation.0)),
                 at: .zero + .seconds(1), answer: operation.1.map { .number($0) })
         }
-        recording.append(events, until: .zero + .seconds(1))
+        recording.add(events, until: .zero + .seconds(1))
         var history = RunHistory(recording)
         history.seek(to: .zero + .seconds(1))
         let pane = AnswersPane(snapshot: history.run.snapshot(newest: 1))

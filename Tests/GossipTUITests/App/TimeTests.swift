@@ -84,13 +84,13 @@ import Testing
 
     @Test func theTimeLineShowsWhatWasDone() {
         var state = scene(isLive: false)
-        let events: [TraceEvent] = [
+        let events: [RunEvent] = [
             .nodes(NodeSet([NodeID(3)]), .killed), .nodes(NodeSet([NodeID(3)]), .restarted),
             .changed(.topology(.heap)), .changed(.rate(3)),
             .nodes(NodeSet([NodeID(1)]), .paused),
         ]
         state.timeLine.marks = events.enumerated().map { index, event in
-            Journal.Entry(number: index, instant: seconds(Int64(2 * index + 1)), event: event)
+            NumberedEvent(number: index, instant: seconds(Int64(2 * index + 1)), event: event)
         }
         state.timeLine.broadcasts = [seconds(19)]
         let row = render(state).text.split(separator: "\n")[38]

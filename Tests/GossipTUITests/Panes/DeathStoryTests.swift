@@ -74,7 +74,7 @@ struct DeathStoryTests {
         var run = try Self.cluster()
         run.apply(.strike(.kill(.nodes(.nodes(Self.victim)))))
         run.run(until: .zero + .seconds(15))
-        let texts = run.journal.newest(1_000, of: [.messages]).compactMap { entry in
+        let texts = run.journal.latest(1_000, of: [.messages]).compactMap { entry in
             if case .sent(let message) = entry.event {
                 InFlightPane.text(of: message.content, columns: 40)
             } else {

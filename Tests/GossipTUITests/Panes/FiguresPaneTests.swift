@@ -63,9 +63,9 @@ import Testing
         #expect(legend().contains("a message with a new value"))
         #expect(!legend().contains("gossip") && !legend().contains("cut"))
         let links = BlockedLinks.between([NodeID(0)], [NodeID(1)], nodeCount: 25)
-        for (number, event) in [TraceEvent.cut(links), .cut(.none)].enumerated() {
+        for (number, event) in [RunEvent.cut(links), .cut(.none)].enumerated() {
             state.timeLine.marks.append(
-                Journal.Entry(number: number, instant: .zero + .seconds(1), event: event))
+                NumberedEvent(number: number, instant: .zero + .seconds(1), event: event))
             #expect(legend().contains("a link that is cut, or was"))
         }
         state.snapshot.scenario.broadcastProtocol.antiEntropy =

@@ -58,7 +58,7 @@ import Testing
     @Test func `The log tells what replies did`() {
         func line(_ answer: KeyedAnswer) -> String {
             let operation = ClientOperation(number: 7, node: NodeID(1), action: .call(0))
-            let entry = Journal.Entry(number: 3, instant: .zero, event: .completed(operation))
+            let entry = NumberedEvent(number: 3, instant: .zero, event: .completed(operation))
             let pane = LogPane(
                 entries: [entry], filter: LogFilter(), offset: 0, glyphs: .braille,
                 hasValues: false, answers: [3: answer])

@@ -1,8 +1,13 @@
 /// A claim of one node about another, or about itself.
-package enum MemberClaim: Int, Sendable {
+package enum MemberClaim: Int, CaseIterable, Sendable {
     case alive
     case suspect
     case dead
+
+    /// Returns the claim about the node called `name`, as words after the name of its believer.
+    package func words(about name: String) -> String {
+        self == .suspect ? "suspects \(name)" : "thinks \(name) \(self)"
+    }
 }
 
 /// News about a node.

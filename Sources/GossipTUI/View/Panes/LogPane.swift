@@ -11,7 +11,7 @@ import Settings
 ///  0:13.00  n5       crashes
 /// ```
 struct LogPane: Pane {
-    let entries: [Journal.Entry]
+    let entries: [NumberedEvent]
     let filter: LogFilter
     /// The number of newer events that are scrolled away.
     let offset: Int
@@ -51,7 +51,7 @@ struct LogPane: Pane {
         canvas.write(texts, in: area)
     }
 
-    private func line(for entry: Journal.Entry) -> LogLine {
+    private func line(for entry: NumberedEvent) -> LogLine {
         LogLine(
             entry: entry, glyphs: glyphs, names: names, hasValues: hasValues,
             answer: answers[entry.number], message: messages[entry.number])
@@ -60,7 +60,7 @@ struct LogPane: Pane {
 
 /// One event in words.
 struct LogLine {
-    let entry: Journal.Entry
+    let entry: NumberedEvent
     let glyphs: GlyphSet
     var names = NodeNames()
     var hasValues = true
@@ -77,7 +77,7 @@ struct LogLine {
         case .sent(let message), .delivered(let message), .dropped(let message, _),
             .duplicated(let message):
             .label(names[message.source] + glyphs.arrow + names[message.destination])
-        case .learned(let node, _, _): .label(names[node])
+        case .learned(let node, _, _), .believed(let node, _, _): .label(names[node])
         case .invoked(let operation), .completed(let operation), .timedOut(let operation),
             .failed(let operation, _):
             .label(names[operation.node])
@@ -107,6 +107,7 @@ struct LogLine {
         case .learned(_, let value, let source):
             StyledText("learns \(value)", .informed)
                 + .label(source.map { " from \(names[$0])" } ?? " from its client")
+        case .believed(_, let claim, let other): .label(claim.words(about: names[other]))
         case .invoked(let operation): asked(operation.action)
         case .completed(let operation): answered(operation.action)
         case .timedOut: StyledText("its client gives up waiting", .warning)

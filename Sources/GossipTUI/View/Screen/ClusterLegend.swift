@@ -26,7 +26,7 @@ struct ClusterLegend {
     private var hasMessages: Bool { !isTerritory || isGrouped }
 
     /// The faults and changes so far.
-    private var past: [TraceEvent] {
+    private var past: [RunEvent] {
         state.timeLine.marks.filter { $0.instant <= state.snapshot.now }.map(\.event)
     }
 

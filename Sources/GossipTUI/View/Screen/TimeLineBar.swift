@@ -65,7 +65,7 @@ struct TimeLineBar {
     }
 }
 
-extension TraceEvent {
+extension RunEvent {
     /// Returns the sign of a fault, its end or a change on the time line; nil for other events.
     fileprivate func mark(in glyphs: ClusterGlyphs) -> Cell? {
         switch self {

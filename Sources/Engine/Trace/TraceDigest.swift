@@ -3,7 +3,7 @@
 /// Each frequent event is added with one multiplication. This detects accidental differences, but
 /// not deliberate ones. Deliveries are summed up, so that many can be added at once: two that
 /// change places at the same instant show only in what follows from them.
-struct Digest: Hashable, Sendable {
+struct TraceDigest: Hashable, Sendable {
     private var state: UInt64 = 0x6A09_E667_F3BC_C908
     private var deliveries: UInt64 = 0
 
@@ -17,7 +17,7 @@ struct Digest: Hashable, Sendable {
     mutating func fold(_ number: Int) { fold(UInt64(truncatingIfNeeded: number)) }
 
     /// Adds one event with its time.
-    mutating func fold(_ event: TraceEvent, at instant: Instant) {
+    mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .sent(let message):
             foldSending(
@@ -28,6 +28,8 @@ struct Digest: Hashable, Sendable {
                 message.number, from: message.source, to: message.destination, at: instant)
         case .learned(let node, let value, let source):
             foldLearning(of: value, by: node, from: source, at: instant)
+        // Beliefs follow from the messages and their times.
+        case .believed: break
         case .invoked(let operation): fold(.invocation, operation, instant)
         case .completed(let operation): fold(.completion, operation, instant)
         default:
@@ -123,7 +125,7 @@ struct Digest: Hashable, Sendable {
     }
 
     private static func word(for payload: Message.Payload) -> UInt64 {
-        var digest = Digest()
+        var digest = TraceDigest()
         switch payload {
         case .one(let value):
             return UInt64(value.index) << 1
@@ -144,7 +146,7 @@ struct Digest: Hashable, Sendable {
 }
 
 /// The members of rare events.
-extension Digest: TraceEventWriter {
+extension TraceDigest: TraceEventWriter {
     mutating func write(_ key: String, _ number: Int?) { fold(number ?? -1) }
 
     mutating func write(_ key: String, _ text: String) { fold(text) }

@@ -5,7 +5,7 @@ import DequeModule
 /// The values that a node holds are worked out from its messages and replies.
 struct RecordedCluster: WatchedCluster {
     /// A message between nodes under way, and the number of its copies.
-    private struct Transfer {
+    private struct Copies {
         let message: Message
         var copyCount = 1
     }
@@ -26,7 +26,7 @@ struct RecordedCluster: WatchedCluster {
     private var blockedLinks = BlockedLinks.none
     /// The faults of links other than cuts.
     private var impairments: [Fault] = []
-    private var transfers: [Int: Transfer] = [:]
+    private var transfers: [Int: Copies] = [:]
     private var arrivals = RecentArrivals()
     private var links: UsedLinks
     /// The nodes that have shown each value to a client.
@@ -82,13 +82,13 @@ struct RecordedCluster: WatchedCluster {
     /// Does nothing, because a command to real nodes changes what is recorded next.
     mutating func apply(_ command: ClusterCommand) {}
 
-    private mutating func record(_ next: Recording.Event) {
+    private mutating func record(_ next: RecordedEvent) {
         if case .changed(let change) = next.event { begin(change) }
-        measurements.record(next.event, at: now)
-        observation.record(next.event, at: now)
+        measurements.fold(next.event, at: now)
+        observation.fold(next.event, at: now)
         switch next.event {
         case .sent(let message) where isBetweenNodes(message):
-            transfers[message.number] = Transfer(message: message)
+            transfers[message.number] = Copies(message: message)
             links.use(message, at: now)
         case .sent(let message): services.begin(message)
         case .delivered(let message) where !isBetweenNodes(message):
@@ -117,12 +117,8 @@ struct RecordedCluster: WatchedCluster {
     }
 
     private mutating func removeCopy(of message: Message) {
-        guard let transfer = transfers[message.number] else { return }
-        if transfer.copyCount > 1 {
-            transfers[message.number]?.copyCount -= 1
-        } else {
-            transfers[message.number] = nil
-        }
+        transfers[message.number]?.copyCount -= 1
+        if transfers[message.number]?.copyCount == 0 { transfers[message.number] = nil }
     }
 
     private mutating func begin(_ change: ScenarioChange) {
@@ -160,15 +156,10 @@ struct RecordedCluster: WatchedCluster {
 
     func spread(of value: ValueID) -> ValueSpread {
         var spread = measurements.ledger.spread(of: value)
-        markPresumed(&spread)
-        return spread
-    }
-
-    private func markPresumed(_ spread: inout ValueSpread) {
-        let value = spread.value.index
-        let witnesses = value < witnesses.count ? witnesses[value] : NodeSet()
+        let witnesses = value.index < witnesses.count ? witnesses[value.index] : NodeSet()
         spread.presumedHolders = spread.holders.intersection(
             witnesses.complement(nodeCount: scenario.nodeCount))
+        return spread
     }
 
     func snapshot(newest: Int) -> ClusterSnapshot {
@@ -176,14 +167,13 @@ struct RecordedCluster: WatchedCluster {
         let isLatest = eventCount == recording.events.count
         let shown = transfers.values.sorted { $0.message.number < $1.message.number }
             .prefix(ClusterSnapshot.mostMessages)
-        let condition = ClusterCondition(
-            now: now, phase: phase, scenario: current, nodeStates: nodeStates,
-            blockedLinks: blockedLinks, faults: isLatest ? recording.faults : impairments,
-            isHealable: isLatest && recording.isHealable,
-            transfers: shown.map { expected($0.message) },
-            omittedCount: transfers.count - shown.count, patience: Self.patience)
-        var snapshot = condition.snapshot(measurements, newest: newest)
-        for place in snapshot.recentValues.indices { markPresumed(&snapshot.recentValues[place]) }
+        var snapshot = ClusterSnapshot(
+            of: self, nodeStates: nodeStates, blockedLinks: blockedLinks, newest: newest)
+        snapshot.add(
+            shown.map { expected($0.message) }, measurements.ledger, patience: Self.patience)
+        snapshot.omittedMessageCount = transfers.count - shown.count
+        snapshot.faults = isLatest ? recording.faults : impairments
+        snapshot.isHealable = isLatest && recording.isHealable
         (snapshot.neighbors, snapshot.ownShape) = links.shown(at: now)
         snapshot.names = recording.names
         snapshot.names.groups = current.network.latencyMap?.division
@@ -195,10 +185,10 @@ struct RecordedCluster: WatchedCluster {
     }
 
     /// Returns the message with the time at which it should arrive.
-    private func expected(_ message: Message) -> ClusterCondition.Transfer {
+    private func expected(_ message: Message) -> Transfer {
         let latency = current.network.latency(from: message.source, to: message.destination)
         let due = message.sentAt + .milliseconds(Int64(latency.meanMilliseconds))
-        return ClusterCondition.Transfer(message: message, due: due, canBeCut: now < due)
+        return Transfer(message: message, due: due, canBeCut: now < due)
     }
 }
 

@@ -57,7 +57,7 @@ public struct LiveBench: Sendable {
     }
 
     /// Returns the events since the last call.
-    public mutating func takeEvents() -> [RecordedTrace.Entry] { bench.events.takeEntries() }
+    package mutating func takeTrace() -> [TimedEvent] { bench.takeTrace() }
 
     /// Carries out a command immediately; ignored if the run is over.
     public mutating func apply(_ command: ClusterCommand) { bench.apply(command, &nodes) }

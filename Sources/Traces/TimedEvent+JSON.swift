@@ -2,7 +2,7 @@ package import Engine
 import Maelstrom
 import Settings
 
-extension RecordedTrace.Entry {
+extension TimedEvent {
     /// Appends the event as a JSON object on one line.
     ///
     /// `names` are the names of all nodes, if they are not n0, n1 …. `client` is the number of the

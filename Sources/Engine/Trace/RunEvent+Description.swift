@@ -11,15 +11,16 @@ public protocol TraceEventWriter {
     mutating func write(_ key: String, _ change: ScenarioChange)
 }
 
-extension TraceEvent {
+extension RunEvent {
     /// The name of the event in a trace.
-    public var name: String {
+    package var name: String {
         switch self {
         case .sent: "sent"
         case .delivered: "delivered"
         case .dropped: "dropped"
         case .duplicated: "duplicated"
         case .learned: "learned"
+        case .believed: "believed"
         case .invoked: "invoked"
         case .completed: "completed"
         case .timedOut: "timed-out"
@@ -33,11 +34,11 @@ extension TraceEvent {
     }
 
     /// The kind under which a journal keeps the event.
-    public var kind: Journal.Kind {
+    package var kind: Journal.Kind {
         switch self {
         case .sent, .delivered: .messages
         case .dropped, .duplicated: .losses
-        case .learned: .learnings
+        case .learned, .believed: .learnings
         case .invoked, .completed, .timedOut, .failed: .operations
         case .changed: .changes
         case .cut, .impaired, .nodes, .entered: .faults
@@ -45,7 +46,7 @@ extension TraceEvent {
     }
 
     /// Writes everything about the event except its name and its time.
-    public func writeMembers(to writer: inout some TraceEventWriter) {
+    package func writeMembers(to writer: inout some TraceEventWriter) {
         switch self {
         case .sent(let message):
             writer.write("message", message.number)
@@ -61,6 +62,10 @@ extension TraceEvent {
             writer.write("node", node)
             writer.write("value", value.index)
             writer.write("from", source)
+        case .believed(let node, let claim, let other):
+            writer.write("node", node)
+            writer.write("claim", "\(claim)")
+            writer.write("about", other)
         case .invoked(let operation), .completed(let operation), .timedOut(let operation):
             operation.writeMembers(to: &writer)
         case .failed(let operation, let failure):
@@ -75,12 +80,13 @@ extension TraceEvent {
     }
 
     /// Returns true if the event involves `node` or the whole cluster.
-    public func concerns(_ node: NodeID) -> Bool {
+    package func concerns(_ node: NodeID) -> Bool {
         switch self {
         case .sent(let message), .delivered(let message), .dropped(let message, _),
             .duplicated(let message):
             message.source == node || message.destination == node
         case .learned(let learner, _, let source): learner == node || source == node
+        case .believed(let believer, _, let other): believer == node || other == node
         case .invoked(let operation), .completed(let operation), .timedOut(let operation),
             .failed(let operation, _):
             operation.node == node

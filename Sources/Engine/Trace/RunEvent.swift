@@ -1,5 +1,5 @@
-/// One event of a run. `TraceEvent+Description` has its name and its members.
-public enum TraceEvent: Hashable, Sendable {
+/// One event of a run. `RunEvent+Description` has its name and its members.
+package enum RunEvent: Hashable, Sendable {
     /// A node put a message on the network.
     case sent(Message)
     /// The message reached its receiver; the values that the node learns from it follow.
@@ -11,6 +11,8 @@ public enum TraceEvent: Hashable, Sendable {
     /// A node got a value that it did not hold, from another node or, if that is nil, from a
     /// client.
     case learned(NodeID, ValueID, from: NodeID?)
+    /// A node came to believe something else of another one than before.
+    case believed(NodeID, MemberClaim, of: NodeID)
     /// A client sent a request to its node.
     case invoked(ClientOperation)
     /// The client got its reply; a read returns the values that the node holds at this moment.
@@ -29,6 +31,17 @@ public enum TraceEvent: Hashable, Sendable {
     case nodes(NodeSet, NodeChange)
     /// The run entered a phase.
     case entered(RunPhase)
+}
+
+/// An event with its time.
+package struct TimedEvent: Hashable, Sendable {
+    package let instant: Instant
+    package let event: RunEvent
+
+    package init(instant: Instant, event: RunEvent) {
+        self.instant = instant
+        self.event = event
+    }
 }
 
 /// A change in the state of a node.
@@ -106,49 +119,4 @@ public struct ClientOperation: Hashable, Sendable {
 
     /// The ID of the request at its node.
     public var request: RequestID { RequestID(number) }
-}
-
-/// The receiver of a run's trace, in order.
-public protocol TraceSink: Sendable {
-    /// Receives an event that happened at `instant`.
-    mutating func record(_ event: TraceEvent, at instant: Instant)
-}
-
-/// A sink that keeps all events.
-public struct RecordedTrace: TraceSink, Hashable {
-    /// An event with its time.
-    public struct Entry: Hashable, Sendable {
-        public let instant: Instant
-        public let event: TraceEvent
-
-        /// Creates an entry.
-        public init(instant: Instant, event: TraceEvent) {
-            self.instant = instant
-            self.event = event
-        }
-    }
-
-    /// All events so far, in order.
-    public private(set) var entries: [Entry] = []
-
-    /// Creates an empty trace.
-    public init() {}
-
-    public mutating func record(_ event: TraceEvent, at instant: Instant) {
-        entries.append(Entry(instant: instant, event: event))
-    }
-
-    /// Gives the events so far to `sink`, and removes them.
-    mutating func handOver(to sink: inout some TraceSink) {
-        guard !entries.isEmpty else { return }
-        for entry in entries { sink.record(entry.event, at: entry.instant) }
-        entries.removeAll(keepingCapacity: true)
-    }
-
-    /// Returns the events so far, and removes them.
-    mutating func takeEntries() -> [Entry] {
-        let taken = entries
-        entries = []
-        return taken
-    }
 }

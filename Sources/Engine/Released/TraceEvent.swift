@@ -1,0 +1,188 @@
+/// One event of a run.
+///
+/// Programs may switch over these cases, so there will be no more of them. Other events are left
+/// out for these programs.
+public enum TraceEvent: Hashable, Sendable {
+    /// A node put a message on the network.
+    case sent(Message)
+    /// The message reached its receiver; the values that the node learns from it follow.
+    case delivered(Message)
+    /// The message will never arrive.
+    case dropped(Message, DropReason)
+    /// A second copy of the message is in flight.
+    case duplicated(Message)
+    /// A node got a value that it did not hold, from another node or, if that is nil, from a
+    /// client.
+    case learned(NodeID, ValueID, from: NodeID?)
+    /// A client sent a request to its node.
+    case invoked(ClientOperation)
+    /// The client got its reply; a read returns the values that the node holds at this moment.
+    case completed(ClientOperation)
+    /// The client gave up waiting; whether the operation took place is unknown.
+    case timedOut(ClientOperation)
+    /// The client got an error, or a reply that it cannot use.
+    case failed(ClientOperation, OperationFailure)
+    /// A part of the scenario changed.
+    case changed(ScenarioChange)
+    /// The blocked links have changed to these; none if the network is whole again.
+    case cut(BlockedLinks)
+    /// The faults of links other than cuts have changed to these.
+    case impaired([Fault])
+    /// Nodes crashed, restarted, paused or resumed, all at once.
+    case nodes(NodeSet, NodeChange)
+    /// The run entered a phase.
+    case entered(RunPhase)
+}
+
+extension TraceEvent {
+    /// Creates the same event; nil if it has no case.
+    init?(_ event: RunEvent) {
+        switch event {
+        case .sent(let message): self = .sent(message)
+        case .delivered(let message): self = .delivered(message)
+        case .dropped(let message, let reason): self = .dropped(message, reason)
+        case .duplicated(let message): self = .duplicated(message)
+        case .learned(let node, let value, let source): self = .learned(node, value, from: source)
+        case .invoked(let operation): self = .invoked(operation)
+        case .completed(let operation): self = .completed(operation)
+        case .timedOut(let operation): self = .timedOut(operation)
+        case .failed(let operation, let failure): self = .failed(operation, failure)
+        case .changed(let change): self = .changed(change)
+        case .cut(let links): self = .cut(links)
+        case .impaired(let faults): self = .impaired(faults)
+        case .nodes(let nodes, let change): self = .nodes(nodes, change)
+        case .entered(let phase): self = .entered(phase)
+        default: return nil
+        }
+    }
+
+    /// The name of the event in a trace.
+    public var name: String { RunEvent(self).name }
+
+    /// The kind under which a journal keeps the event.
+    public var kind: Journal.Kind { RunEvent(self).kind }
+
+    /// Writes everything about the event except its name and its time.
+    public func writeMembers(to writer: inout some TraceEventWriter) {
+        RunEvent(self).writeMembers(to: &writer)
+    }
+
+    /// Returns true if the event involves `node` or the whole cluster.
+    public func concerns(_ node: NodeID) -> Bool { RunEvent(self).concerns(node) }
+}
+
+extension RunEvent {
+    init(_ event: TraceEvent) {
+        switch event {
+        case .sent(let message): self = .sent(message)
+        case .delivered(let message): self = .delivered(message)
+        case .dropped(let message, let reason): self = .dropped(message, reason)
+        case .duplicated(let message): self = .duplicated(message)
+        case .learned(let node, let value, let source): self = .learned(node, value, from: source)
+        case .invoked(let operation): self = .invoked(operation)
+        case .completed(let operation): self = .completed(operation)
+        case .timedOut(let operation): self = .timedOut(operation)
+        case .failed(let operation, let failure): self = .failed(operation, failure)
+        case .changed(let change): self = .changed(change)
+        case .cut(let links): self = .cut(links)
+        case .impaired(let faults): self = .impaired(faults)
+        case .nodes(let nodes, let change): self = .nodes(nodes, change)
+        case .entered(let phase): self = .entered(phase)
+        }
+    }
+}
+
+extension [TimedEvent] {
+    fileprivate var released: [RecordedTrace.Entry] {
+        compactMap { next in TraceEvent(next.event).map { .init(instant: next.instant, event: $0) }
+        }
+    }
+}
+
+extension TracedRun {
+    /// Returns the next events; empty if nothing happens for a long time, and nil at the end, which
+    /// only a workload with a time limit has.
+    public mutating func next() -> [RecordedTrace.Entry]? { nextPiece()?.released }
+}
+
+extension LiveBench {
+    /// Returns the events since the last call.
+    public mutating func takeEvents() -> [RecordedTrace.Entry] { takeTrace().released }
+}
+
+extension Journal {
+    /// An event with its time and its number in the run.
+    public struct Entry: Hashable, Sendable {
+        /// The number of events before it.
+        public let number: Int
+        /// The time of the event.
+        public let instant: Instant
+        /// The event itself.
+        public let event: TraceEvent
+
+        /// Creates an entry.
+        public init(number: Int, instant: Instant, event: TraceEvent) {
+            self.number = number
+            self.instant = instant
+            self.event = event
+        }
+    }
+
+    /// Returns the newest `count` events of these kinds, oldest first. They concern `node`, unless
+    /// that is nil, and have numbers below `limit`.
+    public func newest(
+        _ count: Int, of kinds: some Sequence<Kind>, about node: NodeID? = nil,
+        before limit: Int = .max
+    ) -> [Entry] {
+        latest(count, of: kinds, about: node, before: limit).compactMap(\.released)
+    }
+}
+
+extension NumberedEvent {
+    fileprivate var released: Journal.Entry? {
+        TraceEvent(event).map { Journal.Entry(number: number, instant: instant, event: $0) }
+    }
+}
+
+extension RunHistory {
+    /// The faults and changes in the recorded run, oldest first; only the newest 10,000.
+    public var marks: [Journal.Entry] { markedEvents.compactMap(\.released) }
+}
+
+extension Recording {
+    /// An event, with the answer that came with it; nil if there was none.
+    public struct Event: Hashable, Sendable {
+        public let instant: Instant
+        public let event: TraceEvent
+        public let answer: Answer?
+        /// The same of nodes that keep logs, registers or lists; nil for others.
+        public let keyedAnswer: KeyedAnswer?
+
+        /// Creates an event.
+        public init(_ event: TraceEvent, at instant: Instant, answer: Answer? = nil) {
+            self.instant = instant
+            self.event = event
+            self.answer = answer
+            keyedAnswer = nil
+        }
+
+        /// Creates an event of nodes that keep logs, registers or lists.
+        public init(_ event: TraceEvent, at instant: Instant, keyedAnswer: KeyedAnswer?) {
+            self.instant = instant
+            self.event = event
+            answer = nil
+            self.keyedAnswer = keyedAnswer
+        }
+    }
+
+    /// Adds the next events, which are all up to `end`, and the faults in force then.
+    public mutating func append(
+        _ next: [Event], until end: Instant, faults: [Fault] = [], isHealable: Bool = false
+    ) {
+        let events = next.map {
+            RecordedEvent(
+                RunEvent($0.event), at: $0.instant, answer: $0.answer, keyedAnswer: $0.keyedAnswer)
+        }
+        add(events, until: end, faults: faults, isHealable: isHealable)
+    }
+}
