@@ -85,3 +85,104 @@ extension Gossip {
         }
     }
 }
+
+extension Gossip {
+    /// The part of a line between the name of its receiver and the first value.
+    static let bodyStart = #","body":{"type":"gossip","messages":["#
+
+    /// Returns the whole line of a message between two nodes.
+    static func line(
+        _ message: Message.Content, from source: String, to destination: String,
+        _ interner: MessageInterner
+    ) -> [UInt8] {
+        var line = Packet.lineStart(from: source)
+        line.append(json: destination)
+        line += bodyStart.utf8
+        writeRest(of: message, interner, into: &line)
+        return line
+    }
+
+    /// Appends the rest of a line from the first value on.
+    static func writeRest(
+        of message: Message.Content, _ interner: MessageInterner, into line: inout [UInt8]
+    ) {
+        switch message.payload {
+        case .one(let value): interner.write(value, into: &line)
+        case .all(let values): interner.write(values, into: &line)
+        case .batch(let values), .difference(let values, _): interner.write(values, into: &line)
+        case .digest: break
+        }
+        let members = message.members
+        if members.isEmpty {
+            line += "]}}\n".utf8
+            return
+        }
+        line.append(UInt8(ascii: "]"))
+        for (key, member) in members {
+            line += ",\"\(key)\":".utf8
+            switch member {
+            case .flag: line += "true".utf8
+            case .text(let text): line.append(json: text)
+            case .values(let values): interner.writeList(values, into: &line)
+            case .list(let values): interner.writeList(values, into: &line)
+            case .numbers(let numbers):
+                line += "[\(numbers.map(\.description).joined(separator: ","))]".utf8
+            }
+        }
+        line += "}}\n".utf8
+    }
+}
+
+extension Message.Content {
+    /// The message divided into two, to be sent in this order; nil for a single value, and if a
+    /// protocol has words for the whole message.
+    ///
+    /// The second message asks for the reply. The halves of a digest are answered separately, each
+    /// as if it were complete. So the sender gets some values that it already holds, but none is
+    /// lost.
+    var halves: (Message.Content, Message.Content)? {
+        if clause != nil { return nil }
+        switch payload {
+        case .one: return nil
+        case .batch, .all:
+            let first = kind == .dissemination ? kind : .repair
+            return Self.halves(of: values).map {
+                (Self(kind: first, payload: .batch($0)), Self(kind: kind, payload: .batch($1)))
+            }
+        case .digest(let held):
+            return Self.halves(of: Array(held)).map {
+                (
+                    Self(kind: kind, payload: .digest(ValueSet($0))),
+                    Self(kind: kind, payload: .digest(ValueSet($1)))
+                )
+            }
+        case .difference(let values, let wanted) where !values.isEmpty:
+            return (
+                Self(kind: .repair, payload: .batch(values)),
+                Self(kind: kind, payload: .difference([], wanted: wanted))
+            )
+        case .difference(_, let wanted):
+            return Self.halves(of: Array(wanted)).map {
+                (
+                    Self(kind: kind, payload: .difference([], wanted: ValueSet($0))),
+                    Self(kind: kind, payload: .difference([], wanted: ValueSet($1)))
+                )
+            }
+        }
+    }
+
+    private static func halves(of values: [ValueID]) -> ([ValueID], [ValueID])? {
+        guard values.count > 1 else { return nil }
+        let middle = values.count / 2
+        return (Array(values[..<middle]), Array(values[middle...]))
+    }
+}
+
+extension MessageInterner {
+    /// Appends values as a JSON array.
+    fileprivate func writeList(_ values: some Sequence<ValueID>, into line: inout [UInt8]) {
+        line.append(UInt8(ascii: "["))
+        write(values, into: &line)
+        line.append(UInt8(ascii: "]"))
+    }
+}

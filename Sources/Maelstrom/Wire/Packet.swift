@@ -79,6 +79,56 @@ public struct Packet: Hashable, Sendable {
     }
 }
 
+/// A reply of a node to a request.
+enum Reply {
+    case initializeOK
+    case topologyOK
+    case broadcastOK
+    /// All values that the node holds.
+    case readOK(messages: ValueSet)
+    /// The node has received gossip. Sent only if the gossip has a `msg_id`; our nodes add none.
+    case gossipOK
+    case error(RequestError)
+
+    /// The `type` of every kind of reply.
+    static let types: Set<JSONValue> = [
+        "init_ok", "topology_ok", "broadcast_ok", "read_ok", "gossip_ok", "error",
+    ]
+
+    /// The part of a line between the name of its receiver and the `msg_id` of the request.
+    private var bodyStart: String {
+        switch self {
+        case .initializeOK: #","body":{"type":"init_ok","in_reply_to":"#
+        case .topologyOK: #","body":{"type":"topology_ok","in_reply_to":"#
+        case .broadcastOK: #","body":{"type":"broadcast_ok","in_reply_to":"#
+        case .readOK: #","body":{"type":"read_ok","in_reply_to":"#
+        case .gossipOK: #","body":{"type":"gossip_ok","in_reply_to":"#
+        case .error: #","body":{"type":"error","in_reply_to":"#
+        }
+    }
+
+    /// Appends the rest of a line after the name of its receiver, as the reply to the request with
+    /// this `msg_id`.
+    func writeRest(
+        inReplyTo messageID: Int, _ interner: MessageInterner, into line: inout [UInt8]
+    ) {
+        line += bodyStart.utf8
+        line.append(decimal: messageID)
+        switch self {
+        case .readOK(let messages):
+            line += #","messages":["#.utf8
+            interner.write(messages, into: &line)
+            line.append(UInt8(ascii: "]"))
+        case .error(let error):
+            line += #","code":\#(error.code.rawValue),"text":"#.utf8
+            line.append(json: error.text)
+        case .initializeOK, .topologyOK, .broadcastOK, .gossipOK:
+            break
+        }
+        line += "}}\n".utf8
+    }
+}
+
 /// An error in a line that makes it unreadable as a packet, so that it has no sender to reply to.
 public enum PacketError: Error, Hashable, Sendable {
     /// The line is not JSON.
