@@ -66,7 +66,6 @@ let package = Package(
         .target(
             name: "Engine",
             dependencies: [
-                .product(name: "BitCollections", package: "swift-collections"),
                 .product(name: "DequeModule", package: "swift-collections"),
                 .product(name: "HeapModule", package: "swift-collections"),
             ],

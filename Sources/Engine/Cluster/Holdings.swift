@@ -58,15 +58,16 @@ struct Holdings: Hashable, Sendable {
         guard row.start < words.count else { return NodeSet() }
         let column = words[row.start..<(row.start + nodeCount)]
         let shift = UInt64(value.index & 63)
-        return NodeSet(
-            words: stride(from: column.startIndex, to: column.endIndex, by: 64).map { start in
-                column[start...].prefix(64).reversed().reduce(0) { $0 << 1 | ($1 >> shift & 1) }
-            })
+        let words = stride(from: column.startIndex, to: column.endIndex, by: 64).map { start in
+            column[start...].prefix(64).reversed().reduce(0) { $0 << 1 | ($1 >> shift & 1) }
+        }
+        return NodeSet(Bits(words: words))
     }
 
     /// Returns the values that `node` holds. O(values / 64).
     func values(at node: NodeID) -> ValueSet {
-        ValueSet(words: stride(from: node.index, to: words.count, by: nodeCount).map { words[$0] })
+        let places = stride(from: node.index, to: words.count, by: nodeCount)
+        return ValueSet(Bits(words: places.map { words[$0] }))
     }
 
     /// Removes all values of `nodes`. O(values / 64) for each.

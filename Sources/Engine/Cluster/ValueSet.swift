@@ -22,14 +22,15 @@ extension ValueID: CustomStringConvertible {
 
 /// A set of values, with one bit for each, in ascending order. Copies share storage until one of
 /// them changes.
-///
-/// The first 64 values need no separate storage, so that a million nodes with a few values each fit
-/// in memory.
-public struct ValueSet: Hashable, Sendable {
-    /// The values below 64: bit i is value i.
-    private var low: UInt64 = 0
-    /// The other values: bit i of word w is value 64 * (w + 1) + i. The last word is not zero.
-    private var high: [UInt64] = []
+public struct ValueSet: Hashable, Sendable, Sequence {
+    /// An iterator over the values in ascending order.
+    public struct Iterator: IteratorProtocol {
+        fileprivate var numbers: Bits.Iterator
+
+        public mutating func next() -> ValueID? { numbers.next().map(ValueID.init) }
+    }
+
+    private var bits = Bits()
 
     /// Creates an empty set.
     public init() {}
@@ -39,90 +40,28 @@ public struct ValueSet: Hashable, Sendable {
         for value in values { _ = insert(value) }
     }
 
-    /// Creates the set in which bit i of word w is value 64 * w + i.
-    init(words: [UInt64]) {
-        guard let last = words.lastIndex(where: { $0 != 0 }) else { return }
-        low = words[0]
-        high = Array(words[1..<(last + 1)])
-    }
+    init(_ bits: Bits) { self.bits = bits }
 
     /// The number of values in the set. O(highest value / 64).
-    public var count: Int { high.reduce(low.nonzeroBitCount) { $0 + $1.nonzeroBitCount } }
+    public var count: Int { bits.count }
 
     /// Returns the number of values below `limit`, which is 0 or more. O(limit / 64).
-    public func count(below limit: Int) -> Int {
-        let word = limit >> 6
-        guard word <= high.count else { return count }
-        let part = (self[word: word] & (1 << UInt64(limit & 63) - 1)).nonzeroBitCount
-        guard word > 0 else { return part }
-        return high.prefix(word - 1).reduce(part + low.nonzeroBitCount) { $0 + $1.nonzeroBitCount }
-    }
+    public func count(below limit: Int) -> Int { bits.count(below: limit) }
 
     /// True if the set is empty.
-    public var isEmpty: Bool { low == 0 && high.isEmpty }
+    public var isEmpty: Bool { bits.isEmpty }
 
     /// True if the set contains `value`.
-    public func contains(_ value: ValueID) -> Bool {
-        let (word, bit) = Self.place(of: value)
-        return self[word: word] & bit != 0
-    }
+    public func contains(_ value: ValueID) -> Bool { bits.contains(value.index) }
 
     /// Adds `value`; returns true if the set did not contain it.
     @inline(__always)
-    public mutating func insert(_ value: ValueID) -> Bool {
-        let (word, bit) = Self.place(of: value)
-        guard self[word: word] & bit == 0 else { return false }
-        if word == 0 {
-            low |= bit
-        } else if word <= high.count {
-            high[word - 1] |= bit
-        } else {
-            high += repeatElement(0, count: word - 1 - high.count)
-            high.append(bit)
-        }
-        return true
-    }
+    public mutating func insert(_ value: ValueID) -> Bool { bits.insert(value.index) }
 
     /// Returns the values that are in this set but not in `other`. O(highest value / 64).
     public func subtracting(_ other: ValueSet) -> ValueSet {
-        var difference = self
-        difference.low &= ~other.low
-        for index in 0..<Swift.min(high.count, other.high.count) {
-            difference.high[index] &= ~other.high[index]
-        }
-        while difference.high.last == 0 { difference.high.removeLast() }
-        return difference
+        ValueSet(bits.combined(other.bits) { $0 & ~$1 })
     }
 
-    /// The bits of 64 values from number 64 * `word` on; 0 beyond the highest value.
-    private subscript(word word: Int) -> UInt64 {
-        if word == 0 { return low }
-        return word <= high.count ? high[word - 1] : 0
-    }
-
-    private static func place(of value: ValueID) -> (word: Int, bit: UInt64) {
-        (value.index >> 6, 1 << UInt64(value.index & 63))
-    }
-}
-
-extension ValueSet: Sequence {
-    /// An iterator over the values in ascending order.
-    public struct Iterator: IteratorProtocol {
-        fileprivate let set: ValueSet
-        fileprivate var word = 0
-        /// The bits of the current word that are still to come.
-        fileprivate var bits: UInt64
-
-        public mutating func next() -> ValueID? {
-            while bits == 0 {
-                guard word < set.high.count else { return nil }
-                word += 1
-                bits = set[word: word]
-            }
-            defer { bits &= bits - 1 }
-            return ValueID(word << 6 + bits.trailingZeroBitCount)
-        }
-    }
-
-    public func makeIterator() -> Iterator { Iterator(set: self, bits: low) }
+    public func makeIterator() -> Iterator { Iterator(numbers: Bits.Iterator(bits)) }
 }
