@@ -65,10 +65,7 @@ let package = Package(
         program("gossip", starting: "GossipTUI", "GossipLab", "MaelstromNode"),
         .target(
             name: "Engine",
-            dependencies: [
-                .product(name: "DequeModule", package: "swift-collections"),
-                .product(name: "HeapModule", package: "swift-collections"),
-            ],
+            dependencies: [.product(name: "HeapModule", package: "swift-collections")],
             swiftSettings: strict + optimized,
             linkerSettings: [.linkedLibrary("m", .when(platforms: [.linux]))]),
         .target(name: "Platform", swiftSettings: strict),

@@ -1,5 +1,3 @@
-import DequeModule
-
 /// The arrivals of one value at the nodes that learned it.
 public struct ValueArrivals: Hashable, Sendable {
     /// An event in which a node learned the value.
@@ -75,19 +73,20 @@ struct ArrivalLog: Sendable {
     /// The maximum number of arrivals kept. Beyond that, those of the oldest values are removed.
     private static let capacity = 200_000
 
-    /// Entry i holds the arrivals of value `first` + i, in order.
-    private var arrivals: Deque<[ValueArrivals.Arrival]> = []
-    private var first = 0
+    /// Entry i holds the arrivals of value i, in order.
+    private var arrivals: ArraySlice<[ValueArrivals.Arrival]> = []
     private var count = 0
 
     mutating func learn(_ value: ValueID, by arrival: ValueArrivals.Arrival) {
-        guard value.index >= first else { return }
-        while value.index >= first + arrivals.count { arrivals.append([]) }
-        arrivals[value.index - first].append(arrival)
+        guard value.index >= arrivals.startIndex else { return }
+        while value.index >= arrivals.endIndex { arrivals.append([]) }
+        arrivals[value.index].append(arrival)
         count += 1
         while count > Self.capacity && arrivals.count > 1 {
-            count -= arrivals.removeFirst().count
-            first += 1
+            count -= arrivals[arrivals.startIndex].count
+            // The slice would keep the memory until it next grows.
+            arrivals[arrivals.startIndex] = []
+            _ = arrivals.popFirst()
         }
     }
 
@@ -95,9 +94,7 @@ struct ArrivalLog: Sendable {
     /// O(values kept).
     func bytes(notSharedWith former: ArrivalLog) -> Int {
         arrivals.indices.reduce(0) { bytes, place in
-            let formerPlace = place + first - former.first
-            let formerCount =
-                formerPlace < former.arrivals.count ? former.arrivals[formerPlace].count : 0
+            let formerCount = place < former.arrivals.endIndex ? former.arrivals[place].count : 0
             // Arrivals are only added.
             if arrivals[place].count == formerCount { return bytes }
             return bytes + arrivals[place].capacity * MemoryLayout<ValueArrivals.Arrival>.stride
@@ -106,7 +103,7 @@ struct ArrivalLog: Sendable {
 
     /// The arrivals of `value`; nil if no node has learned it, or if they have been removed.
     subscript(value: ValueID) -> ValueArrivals? {
-        let place = value.index - first
+        let place = value.index
         guard arrivals.indices.contains(place), !arrivals[place].isEmpty else { return nil }
         return ValueArrivals(of: value, arrivals[place])
     }

@@ -1,5 +1,3 @@
-import DequeModule
-
 /// The messages that it takes to spread one value, as a mean over values that have arrived
 /// everywhere.
 package struct ValueCost: Hashable, Sendable {
@@ -30,9 +28,8 @@ struct CostLog: Sendable {
     /// The number of values that are kept.
     private static let capacity = 100
 
-    private var entries: Deque<Entry> = []
-    /// The number of the first value in `entries`.
-    private var first = 0
+    /// The newest values, each at its number.
+    private var entries: ArraySlice<Entry> = []
 
     /// Counts a message that was sent.
     @inline(__always)
@@ -53,15 +50,12 @@ struct CostLog: Sendable {
 
     /// Makes room for a new value.
     mutating func begin(_ value: ValueID) {
-        while value.index >= first + entries.count { entries.append(Entry()) }
-        while entries.count > Self.capacity {
-            entries.removeFirst()
-            first += 1
-        }
+        while value.index >= entries.endIndex { entries.append(Entry()) }
+        while entries.count > Self.capacity { _ = entries.popFirst() }
     }
 
     private mutating func update(_ value: ValueID?, _ body: (inout Entry) -> Void) {
-        let place = value.map { $0.index - first } ?? entries.count - 1
+        let place = value?.index ?? entries.endIndex - 1
         if entries.indices.contains(place) { body(&entries[place]) }
     }
 
@@ -74,7 +68,7 @@ struct CostLog: Sendable {
         let spreading = scenario.broadcastProtocol
         let isFlood = spreading.floodsAtOnce && spreading.antiEntropy?.relays ?? true
         var (count, messageCount, newsCount) = (0, 0, 0)
-        for (place, entry) in entries.enumerated() where isCounted(ValueID(first + place)) {
+        for (place, entry) in zip(entries.indices, entries) where isCounted(ValueID(place)) {
             count += 1
             newsCount += Int(entry.newsCount)
             let exchanges =

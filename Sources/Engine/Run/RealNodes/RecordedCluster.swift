@@ -1,5 +1,3 @@
-import DequeModule
-
 /// A cluster of real nodes that is shown by playing its recording.
 ///
 /// The values that a node holds are worked out from its messages and replies.
@@ -197,7 +195,7 @@ struct RecentArrivals: Sendable {
     private static let span = TimeSpan.milliseconds(250)
     private static let mostMessages = 2_000
 
-    private(set) var messages: Deque<InFlightMessage> = []
+    private(set) var messages: ArraySlice<InFlightMessage> = []
 
     mutating func add(_ message: Message, at now: Instant) {
         while let first = messages.first,
