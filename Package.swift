@@ -24,6 +24,10 @@ let optimized: [SwiftSetting] = [.unsafeFlags(["-O"], .when(configuration: .debu
 /// Modules without hot loops are not worth the time that the optimizer takes.
 let quickly: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
+/// For the modules that only real nodes keep busy. `scripts/run` leaves them unoptimized until
+/// something needs them, so that the first picture comes a minute earlier.
+let forRealNodes = Context.environment["GOSSIP_SIMULATION_ONLY"] == nil ? [] : quickly
+
 /// Returns one of Apple's packages: the newest that fits, or the oldest if `GOSSIP_OLDEST` is set.
 func library(_ name: String, from version: Version) -> Package.Dependency {
     let url = "https://github.com/apple/\(name)"
@@ -77,15 +81,18 @@ let package = Package(
         .target(
             name: "Drawing", dependencies: ["Charts", "Engine", "Platform", "Text"],
             swiftSettings: strict),
-        .target(name: "Runs", dependencies: ["Engine"], swiftSettings: strict),
+        .target(name: "Runs", dependencies: ["Engine"], swiftSettings: strict + quickly),
         .target(name: "JSON", swiftSettings: strict),
-        .target(name: "Maelstrom", dependencies: ["Engine", "JSON"], swiftSettings: strict),
+        .target(
+            name: "Maelstrom", dependencies: ["Engine", "JSON"],
+            swiftSettings: strict + forRealNodes),
         .target(
             name: "Workloads", dependencies: ["Engine", "Histories", "Maelstrom"],
-            swiftSettings: strict),
+            swiftSettings: strict + forRealNodes),
         // Histories have a hundred thousand transactions and more.
         .target(
-            name: "Histories", dependencies: ["JSON", "Text"], swiftSettings: strict + optimized),
+            name: "Histories", dependencies: ["JSON", "Text"],
+            swiftSettings: strict + optimized + forRealNodes),
         .target(name: "CProgramTime", cSettings: [.define("_GNU_SOURCE")]),
         .target(name: "ProgramTime", dependencies: ["CProgramTime"], swiftSettings: strict),
         .target(name: "CProcesses", dependencies: ["CProgramTime"]),
@@ -97,8 +104,7 @@ let package = Package(
                 "Settings", "Traces", "Workloads",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "SystemPackage", package: "swift-system"),
-            ],
-            swiftSettings: strict),
+            ], swiftSettings: strict + forRealNodes),
         .target(
             name: "Files",
             dependencies: [
@@ -110,7 +116,7 @@ let package = Package(
         .target(
             name: "Settings",
             dependencies: [
-                "CRelease", "Engine", "Files", "Maelstrom", "Platform", "Text",
+                "CRelease", "Engine", "Files", "JSON", "Platform", "Text",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
             swiftSettings: strict + quickly),
@@ -120,8 +126,7 @@ let package = Package(
             dependencies: [
                 "Engine", "Maelstrom", "Settings",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
-            ],
-            swiftSettings: strict),
+            ], swiftSettings: strict + forRealNodes),
         .target(
             name: "MaelstromNode",
             dependencies: [

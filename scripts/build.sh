@@ -4,15 +4,25 @@
 # shellcheck source=scripts/prerequisites.sh
 source "$(dirname "${BASH_SOURCE[0]}")/prerequisites.sh"
 
-# build_program NAME: builds a program unless it is up to date, and prints its path, and nothing else,
-# on stdout. In a terminal it shows the time left.
+# build_program NAME [--simulation-only]: builds a program unless it is up to date, and prints its path,
+# and nothing else, on stdout. In a terminal it shows the time left.
+#
+# With the option, the modules for real nodes may be unoptimized, which takes a minute less. Once they
+# have been optimized they stay so, or builds with and without the option would undo each other.
 #
 # The path is that of a link, because each build system of Swift has a folder of its own.
 build_program() {
-    local program=$root/.build/programs/$1 folder
+    local program=$root/.build/programs/$1 optimized=$root/.build/programs/optimized folder
+    [[ ${2-} || ! -e $program.unoptimized ]] || rm -f "$program.built"
     # Looking at the files takes milliseconds, and swift build over a second.
     if ! is_current "$program"; then
         prepare_build
+        local mark=$optimized
+        if [[ ${2-} && ! -e $optimized ]]; then
+            mark=$program.unoptimized
+            build=(env GOSSIP_SIMULATION_ONLY=1 "${build[@]}")
+            modules=("${simulation_modules[@]}")
+        fi
         folder=$(mktemp -d)
         touch "$folder/start"
         if [[ -t 2 ]]; then
@@ -26,6 +36,8 @@ build_program() {
         }
         mkdir -p "${program%/*}"
         ln -sfn "$("${build[@]}" --show-bin-path)/$1" "$program"
+        rm -f "$program.unoptimized"
+        touch "$mark"
         # What changes during a build may not be in the program.
         touch -r "$folder/start" "$program.built"
         rm -r "$folder"
@@ -71,8 +83,9 @@ links_statically() {
 }
 
 # The modules that take longest, and the seconds from the start of each to the end of a first build
-# on two cores.
-modules=(ArgumentParser 75 Engine 70 Maelstrom 42 Settings 38 Drawing 36 GossipTUI 22)
+# on two cores: of everything, and with --simulation-only.
+modules=(Engine 135 Settings 75 Workloads 70 Processes 55 GossipLab 25 GossipTUI 20)
+simulation_modules=(Engine 100 Settings 42 Processes 30 GossipTUI 20)
 
 # show_progress: reads what swift build prints, and shows on one line how long it will take. One build
 # system of Swift names the module that it begins, and the other says how many percent are done.

@@ -21,7 +21,7 @@ import Testing
         "ProgramTime": ["CProgramTime"] + systemLibraries,
         "Maelstrom": ["Engine", "JSON"],
         "Settings": [
-            "ArgumentParser", "CRelease", "Engine", "Files", "Maelstrom", "Platform", "Text",
+            "ArgumentParser", "CRelease", "Engine", "Files", "JSON", "Platform", "Text",
         ],
         "Traces": ["ArgumentParser", "Engine", "Maelstrom", "Settings"],
         "MaelstromNode": [

@@ -1,7 +1,7 @@
 import ArgumentParser
 package import Engine
 import Files
-import Maelstrom
+import JSON
 
 /// The two scenarios of a race, with the same seed and the same client operations.
 package struct Contenders: Hashable, Sendable {

@@ -1,5 +1,5 @@
 package import Files
-package import Maelstrom
+package import JSON
 
 extension LineReader.Line {
     /// The value in the line; nil if the file was cut off within it. Throws if it is not JSON.

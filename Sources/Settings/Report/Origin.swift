@@ -1,6 +1,6 @@
 import ArgumentParser
 package import Engine
-package import Maelstrom
+package import JSON
 
 /// The program that stored a run.
 package struct Origin: Hashable, Sendable {

@@ -1,5 +1,5 @@
 package import Engine
-package import Maelstrom
+package import JSON
 
 extension RunReport {
     /// The report as JSON, with Maelstrom's names. Latencies are in milliseconds, and unmeasured

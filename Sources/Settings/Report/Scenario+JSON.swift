@@ -1,7 +1,7 @@
 import ArgumentParser
 package import Engine
 import Files
-package import Maelstrom
+package import JSON
 
 /// Scenarios as JSON objects, which other versions of the programs can read.
 ///

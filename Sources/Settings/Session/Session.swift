@@ -1,6 +1,6 @@
 import ArgumentParser
 package import Engine
-package import Maelstrom
+package import JSON
 
 /// A run in the dashboard, with everything needed to repeat it: its scenario, and the user's
 /// commands with their times.

@@ -1,4 +1,4 @@
-import Maelstrom
+import JSON
 
 /// Latencies in JSON, read as the lines of a table with two groups and a latency in each.
 ///
