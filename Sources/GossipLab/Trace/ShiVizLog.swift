@@ -1,4 +1,5 @@
 import Engine
+import Settings
 
 /// A trace as a log for ShiViz: the events of each node, with vector clocks.
 ///
@@ -54,17 +55,15 @@ struct ShiVizLog: TraceNotation {
         case .learned(let node, let value, let source):
             _ = held[node.index].insert(value)
             return source == nil ? step(of: [node], "a client broadcasts \(value)") : []
-        case .believed(let node, let claim, let other):
-            return step(of: [node], claim.words(about: "\(other)"))
+        case .believed(let node, _, _): return step(of: [node], event.phrase())
         case .completed(let operation):
             guard operation.action == .read else { return [] }
             let count = held[operation.node.index].count
             return step(of: [operation.node], "answers a read with \(count.valuesText)")
         case .nodes(let nodes, let change):
             if change == .killed { for node in nodes { held[node.index] = ValueSet() } }
-            return step(of: nodes, change.verb)
-        case .invoked, .timedOut, .failed, .changed, .cut, .impaired, .entered:
-            return []
+            return step(of: nodes, event.phrase())
+        default: return []
         }
     }
 

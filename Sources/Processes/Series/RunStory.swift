@@ -224,13 +224,11 @@ struct RunStory: Sendable {
             let request = isRepeated ? "txn" : step.body?.words ?? "a request"
             return StoryLine(instant, "a client asks \(node): \(request)\(outcome)")
         case .sent(let message): return line(about: message, step.body, at: instant)
-        case .cut(let links): return StoryLine(instant, text(of: links))
-        case .impaired(let faults):
-            if faults.isEmpty { return StoryLine(instant, "all links are quick and safe again") }
-            return StoryLine(instant, faults.map(\.words).joined(separator: ", "))
-        case .nodes(let nodes, let change):
-            let names = nodes.map(name).joined(separator: " ")
-            return StoryLine(instant, "\(names) \(change.verb)")
+        case .cut(let links) where !links.isEmpty: return StoryLine(instant, text(of: links))
+        case .cut, .impaired: return StoryLine(instant, step.entry.event.phrase())
+        case .nodes(let nodes, _):
+            return StoryLine(
+                instant, (nodes.map(name) + [step.entry.event.phrase()]).joined(separator: " "))
         case .entered(.recovering): return StoryLine(instant, Self.stop)
         default: return nil
         }
@@ -238,13 +236,7 @@ struct RunStory: Sendable {
 
     private func line(about message: Message, _ body: JSONObject?, at time: Instant) -> StoryLine? {
         let (source, destination) = (name(message.source), name(message.destination))
-        let loss =
-            switch losses[message.number] {
-            case .cut?: ": lost, the link is cut"
-            case .lost?: ": lost"
-            case .down?: ": lost, \(destination) is down"
-            case nil: ""
-            }
+        let loss = losses[message.number].map { ": \($0.words)" } ?? ""
         if let value {
             guard message.content.carries(value) else { return nil }
             return StoryLine(time, "\(source) sends \(value) to \(destination)", end: loss)
@@ -256,7 +248,6 @@ struct RunStory: Sendable {
     }
 
     private func text(of links: BlockedLinks) -> String {
-        if links.isEmpty { return "all links work again" }
         let nodes = (0..<nodeCount).map(NodeID.init)
         let pairs = nodes.flatMap { one in
             nodes.filter { other in
@@ -274,29 +265,5 @@ struct RunStory: Sendable {
 
     private func name(_ node: NodeID) -> String {
         names.indices.contains(node.index) ? names[node.index] : "\(node)"
-    }
-}
-
-extension Fault {
-    /// The effect of the fault as a clause.
-    fileprivate var words: String {
-        switch self {
-        case .clog(let links, let delay): "messages \(links.words) take \(delay.spaced) longer"
-        case .loss(let links, let share):
-            "\(Int((share * 100).rounded())) % of the messages \(links.words) get lost"
-        case .duplication(let links, let share):
-            "\(Int((share * 100).rounded())) % of the messages \(links.words) come twice"
-        default: description
-        }
-    }
-}
-
-extension LinkGroup {
-    /// The ends of the links, such as `from n0 to all others`.
-    fileprivate var words: String {
-        let all = NodeGroup.everyone
-        if sources == all && destinations == all { return "between all nodes" }
-        let end = destinations == all ? "all others" : "\(destinations)"
-        return isMutual ? "between \(sources) and \(end)" : "from \(sources) to \(end)"
     }
 }

@@ -4,10 +4,6 @@ package enum MemberClaim: Int, CaseIterable, Sendable {
     case suspect
     case dead
 
-    /// Returns the claim about the node called `name`, as words after the name of its believer.
-    package func words(about name: String) -> String {
-        self == .suspect ? "suspects \(name)" : "thinks \(name) \(self)"
-    }
 }
 
 /// News about a node.

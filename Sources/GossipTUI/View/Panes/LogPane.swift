@@ -88,69 +88,36 @@ struct LogLine {
     }
 
     var text: StyledText {
-        switch entry.event {
+        let (verb, object) = entry.event.words(names)
+        return switch entry.event {
         case .sent where message != nil: .figure(message ?? "")
         case .invoked where message != nil: .label("is asked ") + .figure(message ?? "")
         case .completed where message != nil: .label("answers ") + .figure(message ?? "")
         case .sent where !hasValues: .label("is sent")
-        case .delivered where !hasValues: .label("arrives")
+        case .delivered where !hasValues: .label(verb)
         case .invoked where !hasValues: .label("gets a request")
         case .completed where !hasValues: answer?.words ?? .label("answers")
-        case .sent(let message) where message.content.kind == .dissemination:
-            .label("sends ") + payload(of: message)
-        case .sent(let message): StyledText("gossips ", .repair) + payload(of: message)
-        case .delivered(let message): .label("arrives ") + payload(of: message)
-        case .dropped(_, .cut): StyledText("is lost, the link is cut", .cut)
-        case .dropped(_, .lost): StyledText("is lost", .warning)
-        case .dropped(_, .down): StyledText("is lost, its receiver is down", .crashed)
-        case .duplicated: StyledText("arrives twice", .warning)
-        case .learned(_, let value, let source):
-            StyledText("learns \(value)", .informed)
-                + .label(source.map { " from \(names[$0])" } ?? " from its client")
-        case .believed(_, let claim, let other): .label(claim.words(about: names[other]))
-        case .invoked(let operation): asked(operation.action)
-        case .completed(let operation): answered(operation.action)
-        case .timedOut: StyledText("its client gives up waiting", .warning)
-        case .failed(_, .refused): StyledText("refuses a request", .warning)
-        case .failed(_, .unclear): StyledText("its client gets an error", .warning)
-        case .changed(let change): .figure(words(for: change))
-        case .cut(let links):
-            links.isEmpty ? StyledText("no link is cut", .pass) : StyledText("links are cut", .cut)
-        case .impaired(let faults):
-            faults.isEmpty
-                ? StyledText("links work again", .pass)
-                : StyledText(
-                    names.naming(faults.map(\.description).joined(separator: ", ")), .warning)
-        case .nodes(_, let change): StyledText(change.verb, change.style)
-        case .entered(.finished): .figure("the run is over")
-        case .entered: .figure("clients stop, all faults end")
+        case .sent(let message), .delivered(let message):
+            StyledText(verb + " ", style)
+                + .figure(InFlightPane.text(of: message.content, columns: 24))
+        case .learned: StyledText(verb, style) + .label(" " + object)
+        case _ where object.isEmpty: StyledText(verb, style)
+        default: StyledText(verb + " ", style) + .figure(object)
         }
     }
 
-    private func payload(of message: Message) -> StyledText {
-        .figure(InFlightPane.text(of: message.content, columns: 24))
-    }
-
-    private func asked(_ action: ClientOperation.Action) -> StyledText {
-        switch action {
-        case .broadcast(let value): .label("is asked to broadcast ") + .figure("\(value)")
-        case .read: .label("is asked for its values")
-        case .call(let argument): .label("is called with ") + .figure("\(argument)")
+    private var style: Style {
+        switch entry.event {
+        case .sent(let message) where message.content.kind != .dissemination: .repair
+        case .cut(.none), .impaired([]): .pass
+        case .dropped(_, .cut), .cut: .cut
+        case .dropped(_, .down): .crashed
+        case .dropped, .duplicated, .timedOut, .failed, .impaired: .warning
+        case .learned: .informed
+        case .nodes(_, let change): change.style
+        case .changed, .entered: .figure
+        default: .label
         }
-    }
-
-    private func answered(_ action: ClientOperation.Action) -> StyledText {
-        switch action {
-        case .broadcast(let value): .label("acknowledges ") + .figure("\(value)")
-        case .read: .label("answers a read")
-        case .call: .label("answers a call")
-        }
-    }
-
-    /// The settings that a change covers, such as `rate 50`.
-    private func words(for change: ScenarioChange) -> String {
-        change.settings.filter { $0.value != .absent }
-            .map { "\($0.setting.name) \($0.value.text)" }.joined(separator: ", ")
     }
 }
 

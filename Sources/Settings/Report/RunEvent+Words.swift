@@ -1,0 +1,98 @@
+package import Engine
+
+/// The words for an event in the dashboard's log, in stories and in exports.
+extension RunEvent {
+    /// Returns the event as words after its node or link, if it has one. `object` follows the
+    /// verb, and may be empty; the content of a message is left out.
+    package func words(_ names: NodeNames = NodeNames()) -> (verb: String, object: String) {
+        switch self {
+        case .sent(let message): (message.content.kind == .dissemination ? "sends" : "gossips", "")
+        case .delivered: ("arrives", "")
+        case .dropped(_, let reason): ("is \(reason.words)", "")
+        case .duplicated: ("arrives twice", "")
+        case .learned(_, let value, let source):
+            ("learns \(value)", "from " + (source.map { names[$0] } ?? "its client"))
+        case .believed(_, .suspect, let other): ("suspects", names[other])
+        case .believed(_, let claim, let other): ("thinks", "\(names[other]) \(claim)")
+        case .invoked(let operation): operation.action.request
+        case .completed(let operation): operation.action.reply
+        case .timedOut: ("its client gives up waiting", "")
+        case .failed(_, .refused): ("refuses a request", "")
+        case .failed(_, .unclear): ("its client gets an error", "")
+        case .changed(let change): (change.words, "")
+        case .cut(let links): (links.isEmpty ? "all links work again" : "links are cut", "")
+        case .impaired([]): ("all links are quick and safe again", "")
+        case .impaired(let faults): (names.naming(faults.map(\.words).joined(separator: ", ")), "")
+        case .nodes(_, let change): (change.verb, "")
+        case .entered(.finished): ("the run is over", "")
+        case .entered: ("clients stop, all faults end", "")
+        }
+    }
+
+    /// Returns the same words in one piece.
+    package func phrase(_ names: NodeNames = NodeNames()) -> String {
+        let (verb, object) = words(names)
+        return object.isEmpty ? verb : "\(verb) \(object)"
+    }
+}
+
+extension DropReason {
+    /// The fate of a message.
+    package var words: String {
+        switch self {
+        case .cut: "lost, the link is cut"
+        case .lost: "lost"
+        case .down: "lost, its receiver is down"
+        }
+    }
+}
+
+extension ClientOperation.Action {
+    fileprivate var request: (verb: String, object: String) {
+        switch self {
+        case .broadcast(let value): ("is asked to broadcast", "\(value)")
+        case .read: ("is asked for its values", "")
+        case .call(let argument): ("is called with", "\(argument)")
+        }
+    }
+
+    fileprivate var reply: (verb: String, object: String) {
+        switch self {
+        case .broadcast(let value): ("acknowledges", "\(value)")
+        case .read: ("answers a read", "")
+        case .call: ("answers a call", "")
+        }
+    }
+}
+
+extension ScenarioChange {
+    /// The settings that the change covers, such as `rate 50`.
+    fileprivate var words: String {
+        settings.filter { $0.value != .absent }
+            .map { "\($0.setting.name) \($0.value.text)" }.joined(separator: ", ")
+    }
+}
+
+extension Fault {
+    /// The effect of the fault as a clause.
+    fileprivate var words: String {
+        switch self {
+        case .clog(let links, let delay): "messages \(links.words) take \(delay.spaced) longer"
+        case .loss(let links, let share):
+            "\(Int((share * 100).rounded())) % of the messages \(links.words) get lost"
+        case .duplication(let links, let share):
+            "\(Int((share * 100).rounded())) % of the messages \(links.words) come twice"
+        default: description
+        }
+    }
+}
+
+extension LinkGroup {
+    /// The ends of the links, such as `from n0 to all others`.
+    fileprivate var words: String {
+        let all = NodeGroup.everyone
+        if sources == all && destinations == all { return "between all nodes" }
+        let end = destinations == all ? "all others" : "\(destinations)"
+        return isMutual ? "between \(sources) and \(end)" : "from \(sources) to \(end)"
+    }
+}
