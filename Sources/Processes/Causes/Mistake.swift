@@ -41,8 +41,6 @@ package struct Mistake: Hashable, Sendable {
         case forgetting
         /// A node that keeps to itself what it has heard from others.
         case noRelay = "no-relay"
-        /// A message that got lost, and was never sent again.
-        case noRepetition = "no-repetition"
         /// A wrong count of what a node hears from others.
         case miscount
         /// A write over a value that another node had changed.
