@@ -82,7 +82,7 @@ let package = Package(
             name: "Drawing", dependencies: ["Charts", "Engine", "Platform", "Text"],
             swiftSettings: strict),
         .target(name: "Runs", dependencies: ["Engine"], swiftSettings: strict + quickly),
-        .target(name: "JSON", swiftSettings: strict),
+        .target(name: "JSON", swiftSettings: strict + forRealNodes),
         .target(
             name: "Maelstrom", dependencies: ["Engine", "JSON"],
             swiftSettings: strict + forRealNodes),
@@ -109,8 +109,7 @@ let package = Package(
             name: "Files",
             dependencies: [
                 "Platform", "Text", .product(name: "SystemPackage", package: "swift-system"),
-            ],
-            swiftSettings: strict),
+            ], swiftSettings: strict + forRealNodes),
         .target(name: "CRelease"),
         .target(name: "CCommit", cSettings: [.define("GOSSIP_COMMIT", to: "\"\(commit)\"")]),
         .target(

@@ -31,6 +31,7 @@ SCENARIOS = {
     "push and pull": [*SMALL, "--gossip-mode", "push-pull", "--gossip-interval", "100ms"],
     "trees": [*SMALL, "--dissemination", "plumtree"],
     "hub": [*SMALL, "--dissemination", "hub", "--batch-interval", "100ms"],
+    "deaths": [*SMALL, "--dissemination", "memberlist", "--time-limit", "12", "--fault", "kill n3 at 1s"],
     "all faults": [*SMALL, *ALL_FAULTS],
     "all faults on an ideal network": [
         *SMALL, *ALL_FAULTS, "--network", "ideal", "--topology", "heap", "--gossip-mode", "push",

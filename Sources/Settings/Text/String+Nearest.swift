@@ -8,11 +8,11 @@ extension String {
     /// Returns the most similar of `words`, for a suggestion after a typing error; nil if more than
     /// a third of its letters are wrong.
     package func nearest(among words: [String]) -> String? {
-        let near = words.map { word in
-            let distance =
-                word.lowercased() == lowercased() ? 1 : editDistance(to: word)
-            return (word: word, distance: distance, most: max(1, word.count / 3))
-        }.filter { $0.distance <= $0.most && $0.distance < $0.word.count }
+        let near = words.compactMap { word -> (word: String, distance: Int)? in
+            let distance = word.lowercased() == lowercased() ? 1 : editDistance(to: word)
+            let most: Int = max(1, word.count / 3)
+            return distance <= most && distance < word.count ? (word, distance) : nil
+        }
         return near.min { $0.distance < $1.distance }?.word
     }
 
