@@ -73,6 +73,11 @@ def test_a_line_without_end_is_refused_before_memory_runs_out(shell):
     refusal("report", "/dev/zero", says=["'/dev/zero' cannot be read: it is not text"])
 
 
+def test_endless_short_lines_are_refused_at_the_first(shell):
+    ended = shell("ulimit -v 4000000; yes | gossip-lab report -")
+    assert ended.returncode == 2 and "'-', line 1: it is not JSON" in ended.stderr
+
+
 def test_what_gnu_parallel_prints_is_reported_on_at_the_end_of_a_pipe(summary, shell):
     jobs = " ".join(["gossip-lab", *SWEEP, "--list-jobs"])
     assert shell(f"{jobs} | parallel | gossip-lab report -").stdout == summary

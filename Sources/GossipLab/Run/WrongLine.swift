@@ -105,11 +105,13 @@ extension LineFile {
         return nil
     }
 
-    /// Returns a few megabytes of lines with their numbers; none at the end.
+    /// Returns the next lines with their numbers; none at the end. The first batches are short, so
+    /// that input of another kind is refused at once.
     private mutating func nextLines() throws -> [(line: LineReader.Line, number: Int)] {
         var lines: [(LineReader.Line, Int)] = []
         var byteCount = 0
-        while byteCount < 4 << 20, let line = try next() {
+        let mostLines = min(number + 1, 2_000)
+        while lines.count < mostLines, byteCount < 4 << 20, let line = try next() {
             byteCount += line.bytes.count
             // An editor may have added blanks of any kind.
             if !line.text.allSatisfy(\.isWhitespace) { lines.append((line, number)) }
