@@ -35,13 +35,15 @@ package final class WatchedProgram: Sendable {
     /// Waits until a file has changed since the last call, and is whole. Returns its name; nil if
     /// `isWanted` returned false before.
     package func nextChange(while isWanted: () -> Bool) -> String? {
-        let versions = state.withLock(\.versions)
+        let (versions, wasTouched) = state.withLock { ($0.versions, $0.nextLook == nil) }
         var former = versions
         while isWanted() {
             let latest = paths.map { FileVersion(path: $0) }
+            // A file that was moved away and back has stopped the work of the caller, too.
+            let changed =
+                paths.indices.first { latest[$0] != versions[$0] } ?? (wasTouched ? 0 : nil)
             // A file that a compiler or an editor still writes changes again, or is not there.
-            if let place = paths.indices.first(where: { latest[$0] != versions[$0] }),
-                latest == former, !latest.contains(nil),
+            if let place = changed, latest == former, !latest.contains(nil),
                 case .executable = ProgramFile(path: paths[0])
             {
                 state.withLock { $0 = State(versions: latest) }
