@@ -39,6 +39,14 @@ def test_a_run_is_replayed_from_its_report(form):
     assert f"digest       {json.loads(report)['digest']}\n" in replay
 
 
+def test_a_report_on_who_is_alive_is_replayed():
+    options = ("--dissemination", "memberlist", "--node-count", "4", "--fault", "kill n2 at 1s")
+    report = run("run", *options, "--rate", "1", "--format", "json").stdout
+    assert "membership" in json.loads(report)
+    pathlib.Path("run.json").write_text(report)
+    assert "\nruns         1, as in the file\n" in output("replay", "run.json")
+
+
 def test_the_runs_of_a_sweep_are_replayed():
     output(
         "sweep", *SMALL, "--topology", "grid,heap", "--seeds", "5", "--output", "runs.ndjson")

@@ -40,6 +40,8 @@ struct RunLine {
     let outcome: RunOutcome
     /// True if the line has the results of the groups of a latency map.
     let hasGroups: Bool
+    /// True if the line tells how nodes found out who is alive.
+    let hasMembership: Bool
 
     /// Creates the line for a finished run.
     init(_ report: RunReport) {
@@ -47,7 +49,7 @@ struct RunLine {
         origin = .current
         scenario = report.scenario
         outcome = RunOutcome(report)
-        hasGroups = false
+        (hasGroups, hasMembership) = (false, false)
     }
 
     /// Returns true if `text` is the start of the line for a run of `scenario`, by any version. It
@@ -86,6 +88,7 @@ struct RunLine {
         }
         outcome = try Self.outcome(in: json, seed: scenario.seed)
         hasGroups = json.value(at: "groups") != nil
+        hasMembership = json.value(at: "membership") != nil
         self.text = text
     }
 

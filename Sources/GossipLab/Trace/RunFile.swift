@@ -107,8 +107,10 @@ struct RunFile: ~Copyable {
                 countBefore + progress.finishedCount, progress.shares.values.max() ?? 0)
         } handOver: { place, report in
             let run = entries[place].run
-            let groups = run.hasGroups ? Experiment(report.scenario).runByGroups().groups : nil
-            let json = run.origin.form(of: report.json(with: groups), like: run.text)
+            let experiment = Experiment(report.scenario)
+            let groups = run.hasGroups ? experiment.runByGroups().groups : nil
+            let membership = run.hasMembership ? experiment.membership() : nil
+            let json = run.origin.form(of: report.json(with: groups, membership), like: run.text)
             let text = entries[place].isPretty ? json.prettyDescription : json.description
             texts.withLock { $0.append(text) }
         }
