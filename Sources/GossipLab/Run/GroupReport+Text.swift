@@ -1,5 +1,4 @@
 import Engine
-import Maelstrom
 import Settings
 
 extension GroupReport {
@@ -115,10 +114,6 @@ extension GroupReport.Group {
 }
 
 extension GroupReport.Traffic {
-    fileprivate var json: JSONValue {
-        ["msg-count": JSONValue(messageCount), "byte-count": JSONValue(byteCount)]
-    }
-
     /// The bytes and the messages: `399 kB (5936)`.
     fileprivate var text: String { "\(Self.short(byteCount, "B")) (\(Self.short(messageCount)))" }
 
@@ -131,48 +126,5 @@ extension GroupReport.Traffic {
         else { return "\(number)\(gap)\(unit)" }
         let scaled = Double(number) / Double(scale)
         return "\(scaled.fixed(scaled < 100 ? 1 : 0))\(gap)\(prefix)\(unit)"
-    }
-}
-
-extension GroupReport {
-    /// The results of each group, with latencies in milliseconds. Unmeasured figures are null.
-    var json: JSONValue {
-        .array(
-            groups.indices.map { place in
-                let group = groups[place]
-                let sent = groups.indices.map {
-                    (groups[$0].name, traffic(from: place, to: $0).json)
-                }
-                return [
-                    "name": .string(group.name),
-                    "node-count": JSONValue(group.nodeCount),
-                    "latency-count": JSONValue(group.latencies.count),
-                    "latencies": group.latencies.json,
-                    "missed-count": JSONValue(group.missedCount),
-                    "longest-wait": JSONValue(group.longestWait?.inMilliseconds),
-                    "incomplete-count": JSONValue(group.incompleteCount),
-                    "sent": JSONValue(members: sent),
-                ]
-            })
-    }
-}
-
-extension RunReport {
-    /// Returns the report as JSON with other results on the run, if there are any.
-    func json(with groups: GroupReport?, _ membership: MembershipReport? = nil) -> JSONValue {
-        json.with("groups", groups?.json)
-            .with("probes", membership.map { _ in Experiment(scenario).probeTraffic.json })
-            .with("membership", membership?.json)
-    }
-}
-
-extension LatencyHistogram {
-    /// The latencies by their shares, as in the other parts of a report; null if there are none.
-    fileprivate var json: JSONValue {
-        guard count > 0 else { return .null }
-        return JSONValue(
-            members: Quantiles<Int>.shares.map { share in
-                (share.plain, JSONValue(quantile(share)?.inMilliseconds))
-            })
     }
 }

@@ -1,0 +1,36 @@
+import Engine
+import Maelstrom
+import Settings
+
+extension RaceReport {
+    /// The report as a JSON object. The contenders are always `a` and `b`, and latencies are in
+    /// milliseconds. Unmeasured figures are null, and so is the winner if there is none.
+    var json: JSONValue {
+        let figures = RunFigure.all.map { ($0.name, json(of: comparison(of: $0))) }
+        let results: JSONObject = [
+            "names": both { .string(self[$0].name) }, "scenarios": both { self[$0].scenario.json },
+            "seeds": .array(heats.map { JSONValue($0.seed) }),
+            "digests": both { side in .array(heats.map { .string($0[side].digest.digestText) }) },
+            "figures": JSONValue(members: figures),
+            "invalid-seeds": both { .array(invalidSeeds(of: $0).map { JSONValue($0) }) },
+            "winner": Self.json(of: verdict.winner),
+        ]
+        return .report(by: Origin.current.members, results, isPartial: isPartial)
+    }
+
+    private func json(of comparison: Comparison) -> JSONValue {
+        [
+            "a": comparison.a.json, "b": comparison.b.json,
+            "difference": comparison.difference.json,
+            "winner": Self.json(of: comparison.lower),
+        ]
+    }
+
+    private func both(_ value: (Side) -> JSONValue) -> JSONValue {
+        JSONValue(members: Side.allCases.map { ($0.rawValue, value($0)) })
+    }
+
+    private static func json(of side: Side?) -> JSONValue {
+        side.map { .string($0.rawValue) } ?? .null
+    }
+}
