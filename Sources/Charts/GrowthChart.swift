@@ -83,5 +83,4 @@ package struct GrowthChart {
     private func x(of nodeCount: Double) -> Double {
         Self.left + sizes.position(of: nodeCount) * (Self.right - Self.left)
     }
-
 }

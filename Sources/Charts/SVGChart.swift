@@ -144,5 +144,4 @@ private struct SVGChart {
             #"<g fill="\#(color)" stroke="\#(color)"><title>\#(title.escapedForXML)</title>"#
                 + #"<path d="\#(strokes)"/>\#(marker)\#(point.bestFor.isEmpty ? "" : ring)</g>"#)
     }
-
 }

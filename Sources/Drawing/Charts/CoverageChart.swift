@@ -73,5 +73,4 @@ package struct CoverageChart {
             return 1_000 * knownCount / live
         }
     }
-
 }

@@ -177,6 +177,7 @@ extension TraceDigest: TraceEventWriter {
     mutating func write(_ key: String, _ change: ScenarioChange) {
         if let shape = change.shape { return fold(shape.name) }
         switch change {
+        // It has a shape.
         case .topology: break
         case .broadcastProtocol(let spreading): fold(spreading)
         case .network(let network):

@@ -49,5 +49,4 @@ extension GroupReport.Traffic {
     fileprivate var json: JSONValue {
         ["msg-count": JSONValue(messageCount), "byte-count": JSONValue(byteCount)]
     }
-
 }

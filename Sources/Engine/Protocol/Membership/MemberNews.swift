@@ -3,7 +3,6 @@ package enum MemberClaim: Int, CaseIterable, Sendable {
     case alive
     case suspect
     case dead
-
 }
 
 /// News about a node.

@@ -264,7 +264,6 @@ struct ScreenLayout: Hashable {
             lines.append(Line(pane: pane, row: row + offset))
         }
     }
-
 }
 
 extension DashboardState {
