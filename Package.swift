@@ -24,9 +24,9 @@ let optimized: [SwiftSetting] = [.unsafeFlags(["-O"], .when(configuration: .debu
 /// Modules without hot loops are not worth the time that the optimizer takes.
 let quickly: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
-/// For the modules that only real nodes keep busy. `scripts/run` leaves them unoptimized until
-/// something needs them, so that the first picture comes a minute earlier.
-let forRealNodes = Context.environment["GOSSIP_SIMULATION_ONLY"] == nil ? [] : quickly
+/// For the modules that a simulation on the screen does not keep busy. `scripts/run` leaves them
+/// unoptimized until something needs them, so that the first picture comes a minute earlier.
+let deferred = Context.environment["GOSSIP_SIMULATION_ONLY"] == nil ? [] : quickly
 
 /// Returns one of Apple's packages: the newest that fits, or the oldest if `GOSSIP_OLDEST` is set.
 func library(_ name: String, from version: Version) -> Package.Dependency {
@@ -81,18 +81,18 @@ let package = Package(
         .target(
             name: "Drawing", dependencies: ["Charts", "Engine", "Platform", "Text"],
             swiftSettings: strict),
-        .target(name: "Runs", dependencies: ["Engine"], swiftSettings: strict + quickly),
-        .target(name: "JSON", swiftSettings: strict + forRealNodes),
+        .target(name: "Runs", dependencies: ["Engine"], swiftSettings: strict + deferred),
+        .target(name: "JSON", swiftSettings: strict + deferred),
         .target(
             name: "Maelstrom", dependencies: ["Engine", "JSON"],
-            swiftSettings: strict + forRealNodes),
+            swiftSettings: strict + deferred),
         .target(
             name: "Workloads", dependencies: ["Engine", "Histories", "Maelstrom"],
-            swiftSettings: strict + forRealNodes),
+            swiftSettings: strict + deferred),
         // Histories have a hundred thousand transactions and more.
         .target(
             name: "Histories", dependencies: ["JSON", "Text"],
-            swiftSettings: strict + optimized + forRealNodes),
+            swiftSettings: strict + optimized + deferred),
         .target(name: "CProgramTime", cSettings: [.define("_GNU_SOURCE")]),
         .target(name: "ProgramTime", dependencies: ["CProgramTime"], swiftSettings: strict),
         .target(name: "CProcesses", dependencies: ["CProgramTime"]),
@@ -104,12 +104,12 @@ let package = Package(
                 "Settings", "Traces", "Workloads",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "SystemPackage", package: "swift-system"),
-            ], swiftSettings: strict + forRealNodes),
+            ], swiftSettings: strict + deferred),
         .target(
             name: "Files",
             dependencies: [
                 "Platform", "Text", .product(name: "SystemPackage", package: "swift-system"),
-            ], swiftSettings: strict + forRealNodes),
+            ], swiftSettings: strict + deferred),
         .target(name: "CRelease"),
         .target(name: "CCommit", cSettings: [.define("GOSSIP_COMMIT", to: "\"\(commit)\"")]),
         .target(
@@ -125,7 +125,7 @@ let package = Package(
             dependencies: [
                 "Engine", "Maelstrom", "Settings",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
-            ], swiftSettings: strict + forRealNodes),
+            ], swiftSettings: strict + deferred),
         .target(
             name: "MaelstromNode",
             dependencies: [
