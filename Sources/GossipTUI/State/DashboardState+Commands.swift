@@ -135,7 +135,8 @@ extension DashboardState {
         }
         let ladder: [TimeSpan] = [20, 50, 100, 200, 500].map { .milliseconds($0) }
         var next = snapshot.scenario.broadcastProtocol
-        let interval = ladder.first { $0 > next.batching.interval ?? .zero }
+        let longer = ladder.first { $0 > next.batching.interval ?? .zero }
+        let interval = longer ?? (next.traits.alwaysBatches ? ladder.first : nil)
         if case .every(_, let sendsEmpty) = next.batching { sendsEmptyBatches = sendsEmpty }
         next.batching = interval.map { .every($0, sendsEmpty: sendsEmptyBatches) } ?? .eager
         return change(

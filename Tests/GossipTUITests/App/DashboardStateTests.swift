@@ -106,6 +106,12 @@ struct DashboardStateTests {
         #expect(seen == ladder + [nil])
     }
 
+    @Test func nodesThatAlwaysBatchGoBackToTheShortestInterval() throws {
+        var state = state(try #require(NamedScenario.named("memberlist-wan")))
+        #expect(state.apply(.cycleBatchInterval) != nil)
+        #expect(state.notice == "a batch every 20ms")
+    }
+
     @Test func emptyBatchesStayAsTheScenarioHadThem() {
         var state = state(Preset.blogHeapBatched.scenario)
         guard case .commands(let commands) = state.apply(.cycleBatchInterval),
