@@ -35,10 +35,10 @@ def test_a_link_called_maelstrom_takes_its_commands(folder):
 
 
 @pytest.mark.parametrize("words, says", [
-    (["run", "--format", "json", "--topology", "torus"], ["--topology", "heap"]),
+    (["run", "--format", "json", "--topology", "labyrinth"], ["--topology", "heap"]),
     (["run", "--gossip-fanout", "3"], ["--gossip-mode"]),
     (["run", "--fault", "cut n30|* at 2s"], ["--fault 'cut n30|* at 2s' names n30"]),
-    (["race", "grid", "torus"], ["torus", "heap"]),
+    (["race", "grid", "labyrinth"], ["labyrinth", "heap"]),
     (["explain", "5000", *SHORT], ["broadcast value 5000: the values are 0 to "]),
 ], ids=lambda words: words[0] if len(words) == 1 else " ".join(words[:3]))
 def test_wrong_words_end_with_status_2_and_no_report(words, says):

@@ -2,8 +2,9 @@
 ///
 /// To add one, write it below and name it in `all`. Everything else follows from it: the links, the
 /// limits, the option, the menu, the picture, and where people cut the cluster.
-package final class Shape: Hashable, Sendable {
-    /// The way in which the nodes are drawn.
+package final class Shape: Hashable, Sendable, CustomStringConvertible {
+    /// The way in which the nodes are drawn. Links within a row or a column lie on each other, so
+    /// a shape with long ones, such as a torus, is easier to see on a circle.
     package enum Outline: Hashable, Sendable {
         /// Rows of ceil(sqrt n) nodes.
         case square
@@ -38,6 +39,8 @@ package final class Shape: Hashable, Sendable {
         self.nodeCounts = nodeCounts
         self.candidates = candidates
     }
+
+    package var description: String { name }
 
     package static func == (left: Shape, right: Shape) -> Bool { left === right }
 

@@ -86,7 +86,7 @@ package struct ProtocolTraits: Hashable, Sendable {
         case given
         /// Always those of this shape.
         case own(Shape)
-        /// Any, at random.
+        /// Any that the nodes choose; none are drawn.
         case random
     }
 

@@ -1,5 +1,8 @@
 /// A node's part in a scheme: a rule whose nodes have messages and a state of their own. Most
 /// members have a default that does nothing.
+///
+/// The least that a node needs: `take` keeps a value, `flush` sends what is kept, and `receive`
+/// calls `host.learn` for each value and keeps the new ones.
 protocol SchemeNode: Sendable {
     /// True if the node sends batches at times of its own.
     static var keepsTime: Bool { get }
@@ -19,7 +22,7 @@ protocol SchemeNode: Sendable {
     /// Takes a value that the node has learned from a client or in an exchange.
     mutating func take(_ value: ValueID, on host: inout some NodeHost)
 
-    /// The values that may not have reached any other node.
+    /// The values that may not have reached any other node. The next protocol sends them.
     var unsent: [ValueID] { get }
 
     /// The node through which all news passes, as far as this one knows; nil if there is none.

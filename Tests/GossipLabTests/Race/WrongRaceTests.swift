@@ -13,9 +13,9 @@ import Testing
         (["grid", "--topology=heap"], ["two contenders", "only 'grid'", "outside of quotes"]),
         (["grid", "heap", "ring"], ["two contenders", "there are 3: 'grid', 'heap', 'ring'"]),
         (
-            ["grid", "torus"],
+            ["grid", "labyrinth"],
             [
-                "'torus' is not a contender", "blog-heap-batched", "tree2, tree3", "in quotes",
+                "'labyrinth' is not a contender", "blog-heap-batched", "tree2, tree3", "in quotes",
                 "No such file",
             ]
         ),

@@ -61,7 +61,7 @@ import Testing
         let line = RunLine(Experiment(try Self.scenario(Self.short)).run()).text
         let edits: [(of: String, to: String, reason: String)] = [
             ("\"node-count\":5", "\"node-count\":0", "whole number from 1"),
-            ("\"topology\":\"grid\"", "\"topology\":\"mesh\"", "it must be one of"),
+            ("\"topology\":\"grid\"", "\"topology\":\"telepathy\"", "it must be one of"),
             ("\"node-count\":5", "\"node-size\":5", "'node-size', which is no option"),
             ("\"rate\":100", "\"seed\":100", "has 'seed' twice"),
             ("\"rate\":100", "\"rate\":{}", "the scenario"),

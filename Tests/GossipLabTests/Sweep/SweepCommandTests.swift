@@ -23,7 +23,7 @@ import Testing
 
     @Test(
         arguments: [
-            (["--topology", "grid,torus"], ["--topology", "torus"]),
+            (["--topology", "grid,labyrinth"], ["--topology", "labyrinth"]),
             (["--topologie", "grid"], ["--topologie"]),
             (["--output", "runs.json"], ["--output runs.json", ".ndjson", ".csv"]),
             (["--output", "ndjson"], ["--output ndjson", ".ndjson", ".csv"]),

@@ -120,7 +120,7 @@ import Testing
         ("--topology grid heap", "'heap' belongs to no option"),
         ("--topology", "'--topology' is not an option, or lacks its value"),
         ("--topology grid --topology heap", "'--topology' is there twice"),
-        ("--topology grid,mesh", "it must be one of grid"),
+        ("--topology grid,telepathy", "it must be one of grid"),
         ("--batch-interval 500ms..0ms/50ms", "has no values"),
         ("--batch-interval 0,5x", "it must be a number of milliseconds, or have a unit"),
         ("--bogus 1,2", "Unknown option '--bogus'"),

@@ -142,7 +142,7 @@ import Testing
                 "\"version\"", "\"verse\"",
                 ["'version' is missing or wrong", "as 'gossip-lab trace' wrote"]
             ),
-            ("\"topology\":\"grid\"", "\"topology\":\"mesh\"", ["it must be one of grid"]),
+            ("\"topology\":\"grid\"", "\"topology\":\"telepathy\"", ["it must be one of grid"]),
             ("\"rate\":3,", "", ["line 1: it was edited"]),
             ("\"rate\":3,", "\"speed\":3,", ["'speed', which is no option of version"]),
             ("{\"trace\"", "{ \"trace\"", ["line 1: it was edited", "in the file: { \"trace"]),

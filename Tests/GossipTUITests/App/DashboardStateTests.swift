@@ -216,9 +216,9 @@ struct DashboardStateTests {
         #expect(try type("quit", in: &state) == .quit)
         #expect(try type("speed x100", in: &state) == nil)
         #expect(state.speed.label == "x100")
-        #expect(try type("torus", in: &state) == nil)
-        #expect(state.notice?.contains("no command 'torus'") == true)
-        #expect(state.commandLine.history == ["topology ring", "quit", "speed x100", "torus"])
+        #expect(try type("labyrinth", in: &state) == nil)
+        #expect(state.notice?.contains("no command 'labyrinth'") == true)
+        #expect(state.commandLine.history == ["topology ring", "quit", "speed x100", "labyrinth"])
     }
 
     @Test func aSmallerClusterHasASelectedNode() throws {

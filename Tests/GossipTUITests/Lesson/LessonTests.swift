@@ -199,7 +199,7 @@ import Testing
         #expect(try Lesson.chapter("Grid").name == "grid")
     }
 
-    @Test(arguments: ["0", "12", "", "gird", "mesh", "-1"])
+    @Test(arguments: ["0", "12", "", "gird", "telepathy", "-1"])
     func anUnknownChapterIsAnsweredWithThoseThereAre(_ text: String) {
         let error = #expect(throws: ValidationError.self) { try Lesson.chapter(text) }
         let description = error?.description ?? ""
