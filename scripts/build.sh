@@ -82,13 +82,13 @@ links_statically() {
     return "$status"
 }
 
-# The modules that take longest, and the seconds from the start of each to the end of a first build
-# on two cores: of everything, and with --simulation-only.
-modules=(Engine 135 Settings 75 Workloads 70 Processes 55 GossipLab 25 GossipTUI 20)
-simulation_modules=(Engine 100 Settings 42 Processes 30 GossipTUI 20)
+# Some modules, and the seconds that are left of a first build on two cores when each is done: of
+# everything, and with --simulation-only.
+modules=(Text 165 Engine 90 Maelstrom 85 Workloads 65 Processes 22)
+simulation_modules=(Text 104 Files 85 Engine 43 Processes 27 Drawing 19)
 
 # show_progress: reads what swift build prints, and shows on one line how long it will take. One build
-# system of Swift names the module that it begins, and the other says how many percent are done.
+# system of Swift names each module that is done, and the other says how many percent are done.
 show_progress() {
     local line status place left end=0 pace=100 expected=0 since=0 begin=$SECONDS
     while true; do
