@@ -217,13 +217,15 @@ def test_a_new_run_and_the_end_stop_the_search_for_the_shortest_one(watch, folde
     program.write_text(MISTAKEN.read_text())
     program.chmod(0o755)
     runs = lambda store: len(list(pathlib.Path(store, "broadcast").glob("2*")))
+    results = lambda: len(list(pathlib.Path("store/broadcast").glob("2*/results.json")))
     session = watch(*FAILING, program=program, mistake="alone")
     for count in (2, 3):
         session.wait_for("S shortest run")
         session.press("S")
         session.wait_for("S stop: ")
         session.press("R")
-        session.wait_until(lambda: runs("store") == count, "another run")
+        # Until the new run is over, the key on the screen may be that of the former one.
+        session.wait_until(lambda: results() == count, "the end of another run")
     session.wait_for("S shortest run")
     searched = runs("store/shrink")
     session.press("S")
