@@ -79,9 +79,9 @@ extension Fault {
         switch self {
         case .clog(let links, let delay): "messages \(links.words) take \(delay.spaced) longer"
         case .loss(let links, let share):
-            "\(Int((share * 100).rounded())) % of the messages \(links.words) get lost"
+            "\(share.percentage) of the messages \(links.words) get lost"
         case .duplication(let links, let share):
-            "\(Int((share * 100).rounded())) % of the messages \(links.words) come twice"
+            "\(share.percentage) of the messages \(links.words) come twice"
         default: description
         }
     }
@@ -95,4 +95,9 @@ extension LinkGroup {
         let end = destinations == all ? "all others" : "\(destinations)"
         return isMutual ? "between \(sources) and \(end)" : "from \(sources) to \(end)"
     }
+}
+
+extension Double {
+    /// The share in percent, with the decimals that it needs: `30 %`, `0.1 %`.
+    fileprivate var percentage: String { "\(((self * 1e8).rounded() / 1e6).plain) %" }
 }
