@@ -19,9 +19,20 @@ struct AdjacencyList: Sendable {
 
     /// Creates the links of `overlay` between `nodeCount` nodes.
     init(_ overlay: Overlay, nodeCount: Int) {
+        if let formula = overlay.formula {
+            self.init(nodeCount: nodeCount) { formula.neighbors(of: $0, nodeCount: nodeCount) }
+        } else {
+            self.init(overlay.neighbors(nodeCount: nodeCount))
+        }
+    }
+
+    /// Creates the links in which node i sends to `lists[i]`.
+    init(_ lists: [[NodeID]]) { self.init(nodeCount: lists.count) { lists[$0] } }
+
+    private init(nodeCount: Int, neighborsOfNode: (Int) -> [NodeID]) {
         entries.reserveCapacity(nodeCount + 1)
         for index in 0..<nodeCount {
-            let neighbors = overlay.neighbors(of: index, nodeCount: nodeCount)
+            let neighbors = neighborsOfNode(index)
             let ownDigitCount = NodeID(index).rawValue.decimalDigitCount
             entries[index].ownDigitCount = Int32(ownDigitCount)
             entries[index].digitCount = Int32(

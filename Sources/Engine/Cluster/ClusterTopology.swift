@@ -5,7 +5,7 @@
 public struct ClusterTopology: Hashable, Sendable {
     package let overlay: Overlay
 
-    package init(_ overlay: Overlay) { self.overlay = overlay }
+    package init(_ overlay: Overlay) { self.overlay = overlay.unseeded }
 
     /// The name on the command line, such as `chords`.
     public var name: String { overlay.name }
@@ -15,13 +15,21 @@ public struct ClusterTopology: Hashable, Sendable {
 
     /// Returns the nodes that `node` sends to in a cluster of `nodeCount` nodes.
     ///
-    /// `nodeCount` must be in ``nodeCounts``, and `node` must be in the cluster.
+    /// `nodeCount` must be in ``nodeCounts``, and `node` must be in the cluster. For a
+    /// generated topology this builds the whole graph, with the default seed of a ``Scenario``.
     public func neighbors(of node: NodeID, nodeCount: Int) -> [NodeID] {
         precondition(nodeCounts.contains(nodeCount), "\(name) cannot have \(nodeCount) nodes")
         precondition(
             (0..<nodeCount).contains(node.index),
             "\(node) is not in a cluster of \(nodeCount) nodes")
         return overlay.neighbors(of: node.index, nodeCount: nodeCount)
+    }
+
+    /// Returns the neighbour lists in a run with this number of nodes and this seed: entry i holds
+    /// the nodes that node i sends to. `nodeCount` must be in ``nodeCounts``.
+    public func neighbors(nodeCount: Int, seed: UInt64) -> [[NodeID]] {
+        precondition(nodeCounts.contains(nodeCount), "\(name) cannot have \(nodeCount) nodes")
+        return overlay.seeded(seed).neighbors(nodeCount: nodeCount)
     }
 }
 
@@ -49,4 +57,53 @@ extension ClusterTopology {
     public static let heap = ClusterTopology(.heap)
     /// A circulant graph with up to four links per node, and the smallest diameter of such graphs.
     public static let chords = ClusterTopology(.chords)
+}
+
+/// Generated and given graphs. Random graphs are drawn with the seed of the ``Scenario``.
+extension ClusterTopology {
+    /// The grid, with the ends of each row and of each column linked.
+    public static let torus = ClusterTopology(GraphGenerator.torus.overlay())
+    /// A three-dimensional grid, with up to six neighbours per node.
+    public static let grid3D = ClusterTopology(GraphGenerator.grid3D.overlay())
+    /// A graph in which nodes are linked if their numbers differ in one bit.
+    public static let hypercube = ClusterTopology(GraphGenerator.hypercube.overlay())
+    /// The grid with one more, random neighbour per node.
+    public static let imperfectGrid = ClusterTopology(GraphGenerator.imperfectGrid.overlay())
+
+    /// Returns a random graph in which each node has `degree` neighbours; 2...100.
+    public static func randomRegular(degree: Int = 4) -> ClusterTopology {
+        ClusterTopology(GraphGenerator.randomRegular.overlay([Double(degree)]))
+    }
+
+    /// Returns a Watts-Strogatz graph: a ring lattice of an even `degree` in 2...100, each of whose
+    /// links is rewired with `probability`.
+    public static func smallWorld(degree: Int = 4, probability: Double = 0.1) -> ClusterTopology {
+        ClusterTopology(GraphGenerator.smallWorld.overlay([Double(degree), probability]))
+    }
+
+    /// Returns a Barabási-Albert graph, in which each new node brings `links` links; 1...50.
+    public static func scaleFree(links: Int = 2) -> ClusterTopology {
+        ClusterTopology(GraphGenerator.scaleFree.overlay([Double(links)]))
+    }
+
+    /// Returns random points in the unit square, linked within `radius`, which is in 0.0001...1.5.
+    /// By default the radius depends on the number of nodes, and connects most graphs.
+    public static func geometric(radius: Double? = nil) -> ClusterTopology {
+        ClusterTopology(GraphGenerator.geometric.overlay(radius.map { [$0] } ?? []))
+    }
+
+    /// Returns the topology in which node i sends to `neighbors[i]`. An undirected link is in both
+    /// lists.
+    ///
+    /// There must be at least one list, and each must name different nodes of the graph.
+    public static func graph(neighbors: [[NodeID]], name: String = "graph") -> ClusterTopology {
+        for (index, list) in neighbors.enumerated() {
+            let sorted = list.sorted()
+            precondition(
+                sorted.allSatisfy { neighbors.indices.contains($0.index) }
+                    && zip(sorted, sorted.dropFirst()).allSatisfy { $0 != $1 },
+                "n\(index) must send to different nodes below \(neighbors.count), not to \(list)")
+        }
+        return ClusterTopology(Overlay(TopologyGraph(neighbors: neighbors), name: name))
+    }
 }

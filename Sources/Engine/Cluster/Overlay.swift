@@ -1,10 +1,9 @@
 /// A topology: the overlay network along which nodes forward values.
 ///
-/// To add a topology, define it below and list it in `all`. The links, the size limits, the option,
-/// the menu, the drawing and the dashboard's partition all follow from that definition.
+/// It is a built-in topology, a generator with its arguments, or a given graph; each may have
+/// edits. It is immutable and compared by value, and a class only so that scenarios stay small.
 package final class Overlay: Hashable, Sendable, CustomStringConvertible {
-    /// The layout in which the nodes are drawn. Links within a row or column overlap, so a topology
-    /// with long links, such as a torus, is easier to read on a circle.
+    /// The layout in which the nodes are drawn.
     package enum Outline: Hashable, Sendable {
         /// Rows of ceil(sqrt n) nodes.
         case square
@@ -15,74 +14,181 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
         case star
         /// In heap order, with this number of children per node.
         case tree(Int)
+        /// No fixed picture: the layout follows from the links, or from the graph's positions.
+        case free
     }
 
-    /// The name on a command line.
-    package let name: String
-    package let outline: Outline
-    /// True if every link goes in both directions.
-    package let isUndirected: Bool
+    /// The origin of the links before any edit.
+    enum Source: Hashable, Sendable {
+        case builtIn(BuiltInTopology)
+        case generator(GraphGenerator, arguments: [Double])
+        case graph(GivenGraph)
+    }
+
+    /// The seed of a random topology that belongs to no scenario yet.
+    static let defaultSeed: UInt64 = 42
+
+    let source: Source
+    /// The changes to the links and nodes of `base`, in order.
+    package let edits: [TopologyEdit]
+    /// The number of nodes of `base`; nil if it is that of the cluster. It is set if nodes are
+    /// added or removed, and for a given graph.
+    package let baseNodeCount: Int?
+    /// The seed of a random generator. A scenario sets it to its own seed.
+    let seed: UInt64
     /// The possible sizes of a cluster.
     package let nodeCounts: ClosedRange<Int>
-    private let candidates: @Sendable (_ index: Int, _ nodeCount: Int) -> [Int]
+    /// Entry i is the unique name of node i; empty if the nodes are called `n0`, `n1` ….
+    package let names: [String]
+    /// The names that are shown: a node's label if that is unique, and otherwise its name.
+    package let nodeNames: NodeNames
 
-    /// Creates a topology. `neighbors` returns the indices of the nodes that a node sends to, in
-    /// sending order. Indices outside the cluster are ignored.
-    private init(
-        _ name: String, drawnAs outline: Outline, isUndirected: Bool = true,
-        nodeCounts: ClosedRange<Int> = 1...Int.max,
-        neighbors candidates: @escaping @Sendable (_ index: Int, _ nodeCount: Int) -> [Int]
+    init(
+        source: Source, edits: [TopologyEdit] = [], baseNodeCount: Int? = nil,
+        seed: UInt64 = defaultSeed
     ) {
-        self.name = name
-        self.outline = outline
-        self.isUndirected = isUndirected
-        self.nodeCounts = nodeCounts
-        self.candidates = candidates
+        (self.source, self.edits, self.seed) = (source, edits, seed)
+        let given = source.given
+        self.baseNodeCount = given?.graph.nodeCount ?? baseNodeCount
+        guard let count = self.baseNodeCount else {
+            let named = edits.reduce(0) { max($0, $1.highestNumber + 1) }
+            let counts = source.nodeCounts
+            nodeCounts = min(max(named, counts.lowerBound), counts.upperBound)...counts.upperBound
+            (names, nodeNames) = ([], NodeNames())
+            return
+        }
+        var nodes = given?.graph ?? TopologyGraph(neighbors: Array(repeating: [], count: count))
+        nodes.apply(edits.filter(\.changesNodes))
+        nodeCounts = nodes.nodeCount...nodes.nodeCount
+        (names, nodeNames) = (nodes.names, NodeNames(nodes.displayNames))
     }
 
-    package var description: String { name }
+    /// Creates the topology of a graph with at least one node. `name` is usually a file's path.
+    package convenience init(_ graph: TopologyGraph, name: String) {
+        self.init(source: .graph(GivenGraph(graph, name: name)))
+    }
 
-    package static func == (left: Overlay, right: Overlay) -> Bool { left === right }
+    package static func == (left: Overlay, right: Overlay) -> Bool {
+        left === right
+            || left.seed == right.seed && left.baseNodeCount == right.baseNodeCount
+                && left.edits == right.edits && left.source == right.source
+    }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(name) }
 
-    /// Returns the nodes that node `index` of `nodeCount` sends to.
-    package func neighbors(of index: Int, nodeCount: Int) -> [NodeID] {
-        candidates(index, nodeCount).filter { (0..<nodeCount).contains($0) }.map(NodeID.init)
+    /// The topology without its edits.
+    package var base: Overlay { edits.isEmpty ? self : Overlay(source: source, seed: seed) }
+
+    /// The graph from which the topology was created, with its name; nil for built-in and generated
+    /// topologies.
+    package var givenGraph: (graph: TopologyGraph, name: String)? {
+        source.given.map { ($0.graph, $0.name) }
     }
 
-    /// Returns the neighbour lists for `nodeCount` nodes: entry i holds the nodes that node i sends
-    /// to.
-    package func neighbors(nodeCount: Int) -> [[NodeID]] {
-        precondition(nodeCount > 0, "a cluster needs at least one node, not \(nodeCount)")
-        return (0..<nodeCount).map { neighbors(of: $0, nodeCount: nodeCount) }
+    /// The only possible size of a cluster; nil if there are several.
+    package var fixedNodeCount: Int? { baseNodeCount == nil ? nil : nodeCounts.lowerBound }
+
+    /// True if the links depend on the seed.
+    package var isRandom: Bool {
+        if case .generator(let generator, _) = source { generator.isRandom } else { false }
     }
 
-    /// The name on the screen and in reports.
-    package var title: String { self == .total ? "everyone to everyone" : name }
+    /// Returns the topology whose random links are drawn with `seed`.
+    package func seeded(_ seed: UInt64) -> Overlay {
+        guard isRandom, seed != self.seed else { return self }
+        return Overlay(source: source, edits: edits, baseNodeCount: baseNodeCount, seed: seed)
+    }
 
-    /// True if there is exactly one path between any two nodes.
-    package var isTree: Bool {
-        switch outline {
-        case .line, .star, .tree: isUndirected
-        case .square, .circle: false
+    /// The topology as its name gives it, without the seed of a scenario.
+    package var unseeded: Overlay { seeded(Self.defaultSeed) }
+}
+
+// MARK: Names
+
+extension Overlay {
+    /// The name on a command line, such as `small-world:4:0.1` or `grid+n0-n24`.
+    package var name: String { baseName + editSuffix }
+
+    package var description: String { name }
+
+    /// The end of `name` that has the edits, such as `+n0-n24` or `=25~n7`.
+    package var editSuffix: String {
+        let size = source.given == nil ? baseNodeCount.map { "=\($0)" } : nil
+        return (size ?? "") + edits.map(\.description).joined()
+    }
+
+    private var baseName: String {
+        switch source {
+        case .builtIn(let topology): topology.name
+        case .generator(let generator, let arguments): generator.name(with: arguments)
+        case .graph(let given): given.name
         }
     }
 
-    /// True if the nodes are drawn as a tree, but some links are not edges of that tree.
-    package var hasMinorLinks: Bool { if case .tree = outline { !isUndirected } else { false } }
+    /// The name on the screen and in reports, such as `grid + 2 links`.
+    package var title: String {
+        let isTotal = source == Overlay.total.source
+        let base = isTotal ? "everyone to everyone" : source.given?.title ?? baseName
+        return base + TopologyEdit.summary(of: edits)
+    }
+}
 
-    /// Returns true if the link is not an edge of the tree in which the nodes are drawn.
-    package func isMinor(from source: NodeID, to destination: NodeID) -> Bool {
-        guard hasMinorLinks, case .tree(let arity) = outline else { return false }
-        return (destination.index - 1) / arity != source.index
+// MARK: Links
+
+extension Overlay {
+    /// Returns the graph for `nodeCount` nodes, with its names and positions. O(links).
+    ///
+    /// `nodeCount` has no effect if the topology has a fixed size.
+    package func graph(nodeCount: Int) -> TopologyGraph {
+        precondition(nodeCount > 0, "a cluster needs at least one node, not \(nodeCount)")
+        let count = baseNodeCount ?? nodeCount
+        var graph: TopologyGraph
+        switch source {
+        case .builtIn(let topology):
+            graph = TopologyGraph(
+                neighbors: (0..<count).map { topology.neighbors(of: $0, nodeCount: count) })
+        case .generator(let generator, let arguments):
+            // Nodes use the indices from 0, so the graph has a stream of its own.
+            var random = RandomStream(seed: seed, purpose: .node, index: -1)
+            graph = generator.generate(count, arguments, &random)
+        case .graph(let given): graph = given.graph
+        }
+        graph.apply(edits)
+        return graph
     }
 
-    /// Returns the largest number of hops from one node to another. O(n (n + links)).
+    /// Returns the neighbour lists for `nodeCount` nodes: entry i holds the nodes that node i sends
+    /// to. O(links).
+    package func neighbors(nodeCount: Int) -> [[NodeID]] { graph(nodeCount: nodeCount).neighbors }
+
+    /// Returns the nodes that node `index` of `nodeCount` sends to. This builds the whole graph
+    /// unless it is an unedited built-in, so use `neighbors(nodeCount:)` for several nodes.
+    package func neighbors(of index: Int, nodeCount: Int) -> [NodeID] {
+        formula?.neighbors(of: index, nodeCount: nodeCount)
+            ?? neighbors(nodeCount: nodeCount)[index]
+    }
+
+    /// The definition that gives each node's neighbours directly; nil if there is none.
+    var formula: BuiltInTopology? {
+        if case .builtIn(let topology) = source, edits.isEmpty { topology } else { nil }
+    }
+
+    /// True if every link goes in both directions.
+    package var isUndirected: Bool { source.isUndirected && !edits.contains(where: \.isOneWay) }
+
+    /// True if the topology is built in, and has exactly one path between any two nodes.
+    package var isTree: Bool {
+        switch outline {
+        case .line, .star, .tree: isUndirected && edits.isEmpty
+        case .square, .circle, .free: false
+        }
+    }
+
+    /// Returns the largest number of hops from a node to one that it reaches. O(n (n + links)).
     package func diameter(nodeCount: Int) -> Int {
         let neighbors = neighbors(nodeCount: nodeCount)
         return neighbors.indices.map { origin in
-            var isReached = [Bool](repeating: false, count: nodeCount)
+            var isReached = [Bool](repeating: false, count: neighbors.count)
             isReached[origin] = true
             var (frontier, hops) = ([NodeID(origin)], -1)
             while !frontier.isEmpty {
@@ -97,96 +203,47 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     }
 }
 
+// MARK: Picture
+
 extension Overlay {
-    /// All topologies, in menu order.
-    package static let all = [grid, line, total, tree2, tree3, tree4, ring, star, heap, chords]
-
-    /// Returns the topology called `name`, which may be Maelstrom's `tree`, or another common name.
-    package static func named(_ name: some StringProtocol) -> Overlay? {
-        all.first { $0.name == name } ?? synonyms[String(name)]
-    }
-
-    private static let synonyms = [
-        "tree": tree2, "binary-tree": tree2, "full": total, "full-mesh": total, "complete": total,
-        "fully-connected": total, "all-to-all": total, "chain": line, "cycle": ring,
-    ]
-
-    /// Rows of ceil(sqrt n) nodes, with up to four neighbours each; the last row may be shorter.
-    package static let grid = Overlay("grid", drawnAs: .square) { index, nodeCount in
-        let side = gridSide(nodeCount: nodeCount)
-        let column = index % side
-        return [index - side] + (column > 0 ? [index - 1] : [])
-            + (column < side - 1 ? [index + 1] : []) + [index + side]
-    }
-
-    /// Each node is linked to the previous and the next one.
-    package static let line = Overlay("line", drawnAs: .line) { index, _ in [index - 1, index + 1] }
-
-    /// Each node is linked to every other. A broadcast crosses all of these n² links.
-    package static let total = Overlay("total", drawnAs: .circle, nodeCounts: 1...1_000) {
-        index, nodeCount in (0..<nodeCount).filter { $0 != index }
-    }
-
-    package static let tree2 = tree("tree2", arity: 2)
-    package static let tree3 = tree("tree3", arity: 3)
-    package static let tree4 = tree("tree4", arity: 4)
-
-    /// Returns a tree in heap order.
-    private static func tree(_ name: String, arity: Int) -> Overlay {
-        Overlay(name, drawnAs: .tree(arity)) { index, _ in
-            (index == 0 ? [] : [(index - 1) / arity]) + (1...arity).map { arity * index + $0 }
+    /// The layout of the nodes. Edits of links keep the layout of `base`.
+    package var outline: Outline {
+        guard baseNodeCount == nil else { return .free }
+        return switch source {
+        case .builtIn(let topology): topology.outline
+        case .generator(let generator, _): generator.outline
+        case .graph: .free
         }
     }
 
-    /// A line whose ends are linked.
-    package static let ring = Overlay("ring", drawnAs: .circle, nodeCounts: 2...Int.max) {
-        index, nodeCount in around(index, at: [1], nodeCount: nodeCount)
+    /// True if the nodes are drawn as a tree, but the links of `base` do not form that tree.
+    package var hasMinorLinks: Bool {
+        if case .tree = outline { !source.isUndirected } else { false }
     }
 
-    /// `n0` is linked to every other node.
-    package static let star = Overlay("star", drawnAs: .star, nodeCounts: 2...Int.max) {
-        index, nodeCount in index == 0 ? Array(1..<max(1, nodeCount)) : [0]
+    /// Returns true if the link is not an edge of the tree in which the nodes are drawn.
+    package func isMinor(from source: NodeID, to destination: NodeID) -> Bool {
+        guard hasMinorLinks, case .tree(let arity) = outline else { return false }
+        return (destination.index - 1) / arity != source.index
     }
+}
 
-    /// Node i sends to (2i+1) mod n and (2i+2) mod n. The links are directed, and do not form a
-    /// tree.
-    ///
-    /// It is a generalised de Bruijn graph with 2n arcs and diameter ceil(log2 n). The modulus
-    /// makes nodes n-1 and n-2 neighbours of themselves.
-    package static let heap = Overlay("heap", drawnAs: .tree(2), isUndirected: false) {
-        index, nodeCount in [(2 * index + 1) % nodeCount, (2 * index + 2) % nodeCount]
-    }
+extension Overlay.Source {
+    var given: GivenGraph? { if case .graph(let given) = self { given } else { nil } }
 
-    /// A circulant graph: n nodes on a circle, each linked in both directions to the nodes k and
-    /// k+1 positions away. k is the smallest number for which 2k² + 2k + 1 is at least n.
-    ///
-    /// The diameter is k, the minimum for a circulant graph of degree four (Boesch and Wang,
-    /// "Reliable circulant networks with minimum transmission delay", 1985). With 25 nodes, a value
-    /// needs 3 hops from any origin.
-    package static let chords = Overlay("chords", drawnAs: .circle, nodeCounts: 2...Int.max) {
-        index, nodeCount in
-        var length = 1
-        while 2 * length * (length + 1) + 1 < nodeCount { length += 1 }
-        return around(index, at: [length, length + 1], nodeCount: nodeCount)
-    }
-
-    /// Returns the nodes on a circle at these distances from `index`, both ways; ascending.
-    private static func around(_ index: Int, at distances: [Int], nodeCount: Int) -> [Int] {
-        let positions = distances.flatMap { distance in
-            [index + distance, index + nodeCount - distance % nodeCount].map { $0 % nodeCount }
-        }
-        return positions.sorted().reduce(into: []) { neighbors, position in
-            if position != index && position != neighbors.last { neighbors.append(position) }
+    var nodeCounts: ClosedRange<Int> {
+        switch self {
+        case .builtIn(let topology): topology.nodeCounts
+        case .generator(let generator, let arguments): 1...generator.largestNodeCount(arguments)
+        case .graph(let given): given.graph.nodeCount...given.graph.nodeCount
         }
     }
 
-    /// Returns the length of a row in a grid: the side of the smallest square that holds
-    /// `nodeCount` nodes.
-    package static func gridSide(nodeCount: Int) -> Int {
-        // Newton's method with integers, from above; it ends at the square root, rounded down.
-        let bits = Int.bitWidth - nodeCount.leadingZeroBitCount
-        var side = 1 << ((bits + 1) / 2)
-        while nodeCount / side < side { side = (side + nodeCount / side) / 2 }
-        return side * side < nodeCount ? side + 1 : side
+    var isUndirected: Bool {
+        switch self {
+        case .builtIn(let topology): topology.isUndirected
+        case .generator: true
+        case .graph(let given): given.isUndirected
+        }
     }
 }

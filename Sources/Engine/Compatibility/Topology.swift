@@ -26,7 +26,7 @@ public enum Topology: String, CaseIterable, Hashable, Sendable {
     case heap
 
     /// Creates the topology with the links of `overlay`; nil if there is none.
-    package init?(_ overlay: Overlay) { self.init(rawValue: overlay.name) }
+    package init?(_ overlay: Overlay) { self.init(rawValue: overlay.formula?.name ?? "") }
 
     /// The overlay with the same links.
     package var overlay: Overlay {

@@ -16,6 +16,8 @@ protocol WatchedCluster: Sendable {
     var digest: UInt64 { get }
     var measurements: Measurements { get }
     var observation: Observation { get }
+    /// Entry i holds the nodes that node i sends to.
+    var neighbors: [[NodeID]] { get }
     /// The recorded stretches before the latest change, oldest first.
     var previousStretches: [WatchedRun.Stretch] { get }
 
@@ -39,6 +41,7 @@ extension SimulatedCluster: WatchedCluster {
     var digest: UInt64 { simulation.digest.value }
     var measurements: Measurements { simulation.measurements }
     var observation: Observation { simulation.observation }
+    var neighbors: [[NodeID]] { simulation.neighborLists }
     var previousStretches: [WatchedRun.Stretch] { [] }
 
     func spread(of value: ValueID) -> ValueSpread {
@@ -125,12 +128,13 @@ extension ClusterSnapshot {
         let recent = (max(0, ledger.valueCount - newest)..<ledger.valueCount).map(ValueID.init)
         self.init(
             now: cluster.now, phase: cluster.phase, scenario: scenario,
-            neighbors: scenario.overlay.neighbors(nodeCount: scenario.nodeCount),
+            neighbors: cluster.neighbors,
             blockedLinks: blockedLinks, sides: blockedLinks.sides(nodeCount: scenario.nodeCount),
             valueCount: ledger.valueCount,
             recentValues: recent.filter(ledger.isAccepted).map(cluster.spread),
             figures: cluster.measurements.figures(at: cluster.now, in: cluster.phase),
             nodeStates: nodeStates)
+        names = scenario.overlay.nodeNames
         names.groups = scenario.network.latencyMap?.division
     }
 }

@@ -46,7 +46,7 @@ extension Scenario {
     /// restart is needed.
     package func liveChanges(from previous: Scenario) -> [LiveChange]? {
         var changes: [LiveChange] = []
-        if overlay != previous.overlay { changes.append(.overlay(overlay)) }
+        if overlay != previous.overlay { changes.append(.overlay(overlay.unseeded)) }
         if broadcastProtocol != previous.broadcastProtocol {
             changes.append(.broadcastProtocol(broadcastProtocol))
         }

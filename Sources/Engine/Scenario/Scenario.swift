@@ -4,8 +4,10 @@
 public struct Scenario: Hashable, Sendable {
     /// The number of nodes in the cluster; 1 or more.
     public var nodeCount = 25
-    /// The links along which nodes disseminate at the start.
-    package var overlay = Overlay.grid
+    /// The links along which nodes disseminate at the start. Random links follow `seed`.
+    package var overlay = Overlay.grid {
+        didSet { overlay = overlay.seeded(seed) }
+    }
     /// The protocol by which nodes spread values at the start.
     public var broadcastProtocol = BroadcastProtocol(.flood)
     /// True if nodes persist a client's value before they acknowledge it, and recover it after a
@@ -25,7 +27,9 @@ public struct Scenario: Hashable, Sendable {
     /// The quiet time between the last operation and the final reads, without faults.
     public var recovery = TimeSpan.seconds(10)
     /// The seed of all random numbers in the run.
-    public var seed: UInt64 = 42
+    public var seed: UInt64 = 42 {
+        didSet { overlay = overlay.seeded(seed) }
+    }
 
     /// Creates the default scenario: Maelstrom's broadcast workload on a grid of 25 nodes, with
     /// values flooded at once.

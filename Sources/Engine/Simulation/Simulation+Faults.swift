@@ -163,7 +163,7 @@ extension Simulation {
             record(.changed(change))
             if current.overlay != previousOverlay {
                 relayBatches.close()
-                if !isLive { links = AdjacencyList(current.overlay, nodeCount: scenario.nodeCount) }
+                buildLinks()
             }
             carryOut(change, &nodes)
         case .partition(let kind):

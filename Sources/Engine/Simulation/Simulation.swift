@@ -54,7 +54,9 @@ struct Simulation: Sendable {
     /// The values that each node holds.
     var holdings: Holdings
     /// The neighbours of each node; none for real nodes.
-    var links: AdjacencyList
+    var links = AdjacencyList()
+    /// The same links as snapshots have them; empty unless the run is observed.
+    private(set) var neighborLists: [[NodeID]] = []
     var timers: Timers
     /// The values of clients that each node has stored; empty if nodes are not durable.
     var stores: [[ValueID]]
@@ -123,9 +125,6 @@ struct Simulation: Sendable {
         inboxes = isIdeal ? [] : Array(repeating: Inbox(), count: addressCount)
         delayRandom = RandomStream(seed: scenario.seed, purpose: .delay)
         holdings = Holdings(nodeCount: scenario.nodeCount)
-        links =
-            isLive
-            ? AdjacencyList() : AdjacencyList(scenario.overlay, nodeCount: scenario.nodeCount)
         timers = Timers(nodeCount: scenario.nodeCount)
         stores =
             scenario.hasDurableNodes ? Array(repeating: [], count: scenario.nodeCount) : []
@@ -136,6 +135,18 @@ struct Simulation: Sendable {
         pacer = isLive ? nil : ValuePacer(scenario)
         faultRandom = RandomStream(seed: scenario.seed, purpose: .faults)
         timelines = NemesisTimeline.timelines(of: scenario.nemesis)
+        buildLinks()
+    }
+
+    /// Builds the links of the current topology.
+    mutating func buildLinks() {
+        if isLive { return }
+        if isObserved {
+            neighborLists = current.overlay.neighbors(nodeCount: current.nodeCount)
+            links = AdjacencyList(neighborLists)
+        } else {
+            links = AdjacencyList(current.overlay, nodeCount: current.nodeCount)
+        }
     }
 
     /// Starts the nodes, and schedules everything that the scenario determines in advance.

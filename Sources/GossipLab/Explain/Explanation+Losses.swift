@@ -182,9 +182,8 @@ private struct AbsenceCauses {
         }
         let nodeCount = scenario.nodeCount
         linkSources = Array(repeating: [], count: nodeCount)
-        for index in 0..<nodeCount {
-            for neighbor in scenario.overlay.neighbors(of: index, nodeCount: nodeCount)
-            where neighbor.index != index {
+        for (index, neighbors) in scenario.overlay.neighbors(nodeCount: nodeCount).enumerated() {
+            for neighbor in neighbors where neighbor.index != index {
                 linkSources[neighbor.index].append(NodeID(index))
             }
         }
@@ -197,6 +196,7 @@ private struct AbsenceCauses {
         let sources = linkSources[absence.node.index]
         let learnings = sources.flatMap { learningsOfNode[$0] ?? [] }
         if learnings.isEmpty {
+            if sources.isEmpty { return "no node has a link to it" }
             let verb = sources.count == 1 ? "has" : "have"
             return "\(sources.names()), which \(verb) a link to it, never had it"
         }

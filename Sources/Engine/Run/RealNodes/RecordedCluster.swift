@@ -47,6 +47,9 @@ struct RecordedCluster: WatchedCluster {
 
     var scenario: Scenario { recording.scenario }
 
+    /// Empty: a snapshot gets the links that the nodes have used.
+    var neighbors: [[NodeID]] { [] }
+
     /// Zero: only simulated runs can be repeated.
     var digest: UInt64 { 0 }
 
@@ -126,8 +129,8 @@ struct RecordedCluster: WatchedCluster {
                 scenario: current, end: now,
                 figures: measurements.figures(at: now, in: phase)))
         change.apply(to: &current)
-        if let overlay = change.overlay {
-            links = UsedLinks(nodeCount: scenario.nodeCount, overlay: overlay)
+        if change.overlay != nil {
+            links = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
         }
     }
 

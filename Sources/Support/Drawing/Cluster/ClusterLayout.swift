@@ -202,7 +202,7 @@ extension ClusterLayout {
                 case .line: serpentine()
                 case .tree(let arity): tree(arity: arity)
                 case .star: [center] + ellipse(of: nodeCount - 1)
-                case .circle: nodeCount == 1 ? [center] : ellipse(of: nodeCount)
+                case .circle, .free: nodeCount == 1 ? [center] : ellipse(of: nodeCount)
                 }
             return points.map {
                 Point(column: $0.column + size.columns / 2, row: $0.row + size.rows / 2)

@@ -16,7 +16,7 @@ extension Overlay {
             }
             first = rows.union(nearestTo: nodeCount / 2)
         case .tree(let arity): first = Self.largestBranch(nodeCount, arity: arity)
-        case .square, .line, .circle, .star:
+        case .square, .line, .circle, .star, .free:
             first = NodeSet((0..<(nodeCount + 1) / 2).map(NodeID.init))
         }
         return (first, first.complement(nodeCount: nodeCount))
@@ -93,7 +93,7 @@ extension Overlay {
                 [(side - 1) / 2, side / 2].map { row * side + $0 }
             }
             return NodeSet(indices.filter { $0 < nodeCount }.map(NodeID.init))
-        case .circle, .tree: return NodeSet()
+        case .circle, .tree, .free: return NodeSet()
         }
     }
 }

@@ -135,7 +135,7 @@ extension Setting.Group {
     /// if they need a restart.
     func change(to scenario: Scenario) -> LiveChange? {
         switch self {
-        case .cluster: .overlay(scenario.overlay)
+        case .cluster: .overlay(scenario.overlay.unseeded)
         case .network: .network(scenario.network)
         case .clients: .rate(scenario.workload.rate)
         case .faults: .nemesis(scenario.nemesis)
@@ -150,7 +150,8 @@ extension LiveChange {
     package var settings: [(setting: Setting, value: SettingValue)] {
         var scenario = Scenario()
         apply(to: &scenario)
-        return Setting.all.filter { $0.isLive && $0.group.change(to: scenario) == self }
+        let change = overlay.map { LiveChange.overlay($0.unseeded) } ?? self
+        return Setting.all.filter { $0.isLive && $0.group.change(to: scenario) == change }
             .map { ($0, $0.value(scenario)) }
     }
 }

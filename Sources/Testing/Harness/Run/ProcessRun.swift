@@ -280,7 +280,7 @@ package final class ProcessRun {
         }
         bench?.apply(command)
         if case .change(let change) = command, let overlay = change.overlay {
-            _ = sendTopology(in: overlay)
+            _ = sendTopology(in: overlay.seeded(plan.scenario.seed))
         }
         deliver()
     }

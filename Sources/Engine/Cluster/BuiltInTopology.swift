@@ -1,0 +1,128 @@
+/// A topology whose links follow from the index of a node and the size of the cluster.
+///
+/// To add one, define it below and list it in `Overlay.all`. The links, the size limits, the
+/// option, the menu, the drawing and the dashboard's partition all follow from that definition.
+struct BuiltInTopology: Hashable, Sendable {
+    let name: String
+    let outline: Overlay.Outline
+    let isUndirected: Bool
+    let nodeCounts: ClosedRange<Int>
+    fileprivate let candidates: @Sendable (_ index: Int, _ nodeCount: Int) -> [Int]
+
+    static func == (left: Self, right: Self) -> Bool { left.name == right.name }
+
+    func hash(into hasher: inout Hasher) { hasher.combine(name) }
+
+    /// Returns the nodes that node `index` of `nodeCount` sends to.
+    func neighbors(of index: Int, nodeCount: Int) -> [NodeID] {
+        candidates(index, nodeCount).filter { (0..<nodeCount).contains($0) }.map(NodeID.init)
+    }
+}
+
+extension Overlay {
+    /// Creates a built-in topology. `neighbors` returns the indices of the nodes that a node sends
+    /// to, in sending order. Indices outside the cluster are ignored.
+    private convenience init(
+        _ name: String, drawnAs outline: Outline, isUndirected: Bool = true,
+        nodeCounts: ClosedRange<Int> = 1...Int.max,
+        neighbors candidates: @escaping @Sendable (_ index: Int, _ nodeCount: Int) -> [Int]
+    ) {
+        let topology = BuiltInTopology(
+            name: name, outline: outline, isUndirected: isUndirected, nodeCounts: nodeCounts,
+            candidates: candidates)
+        self.init(source: .builtIn(topology))
+    }
+
+    /// The built-in topologies, in menu order.
+    package static let all = [grid, line, total, tree2, tree3, tree4, ring, star, heap, chords]
+
+    /// Returns the built-in or generated topology called `name`, such as `small-world:4:0.1`. The
+    /// name may also be Maelstrom's `tree`, or another common name.
+    package static func named(_ name: some StringProtocol) -> Overlay? {
+        all.first { $0.name == name } ?? synonyms[String(name)] ?? (try? generated(String(name)))
+    }
+
+    private static let synonyms = [
+        "tree": tree2, "binary-tree": tree2, "full": total, "full-mesh": total, "complete": total,
+        "fully-connected": total, "all-to-all": total, "chain": line, "cycle": ring,
+    ]
+
+    /// Rows of ceil(sqrt n) nodes, with up to four neighbours each; the last row may be shorter.
+    package static let grid = Overlay("grid", drawnAs: .square) { index, nodeCount in
+        let side = gridSide(nodeCount: nodeCount)
+        let column = index % side
+        return [index - side] + (column > 0 ? [index - 1] : [])
+            + (column < side - 1 ? [index + 1] : []) + [index + side]
+    }
+
+    /// Each node is linked to the previous and the next one.
+    package static let line = Overlay("line", drawnAs: .line) { index, _ in [index - 1, index + 1] }
+
+    /// Each node is linked to every other. A broadcast crosses all of these n² links.
+    package static let total = Overlay("total", drawnAs: .circle, nodeCounts: 1...1_000) {
+        index, nodeCount in (0..<nodeCount).filter { $0 != index }
+    }
+
+    package static let tree2 = tree("tree2", arity: 2)
+    package static let tree3 = tree("tree3", arity: 3)
+    package static let tree4 = tree("tree4", arity: 4)
+
+    /// Returns a tree in heap order.
+    private static func tree(_ name: String, arity: Int) -> Overlay {
+        Overlay(name, drawnAs: .tree(arity)) { index, _ in
+            (index == 0 ? [] : [(index - 1) / arity]) + (1...arity).map { arity * index + $0 }
+        }
+    }
+
+    /// A line whose ends are linked.
+    package static let ring = Overlay("ring", drawnAs: .circle, nodeCounts: 2...Int.max) {
+        index, nodeCount in around(index, at: [1], nodeCount: nodeCount)
+    }
+
+    /// `n0` is linked to every other node.
+    package static let star = Overlay("star", drawnAs: .star, nodeCounts: 2...Int.max) {
+        index, nodeCount in index == 0 ? Array(1..<max(1, nodeCount)) : [0]
+    }
+
+    /// Node i sends to (2i+1) mod n and (2i+2) mod n. The links are directed, and do not form a
+    /// tree.
+    ///
+    /// It is a generalised de Bruijn graph with 2n arcs and diameter ceil(log2 n). The modulus
+    /// makes nodes n-1 and n-2 neighbours of themselves.
+    package static let heap = Overlay("heap", drawnAs: .tree(2), isUndirected: false) {
+        index, nodeCount in [(2 * index + 1) % nodeCount, (2 * index + 2) % nodeCount]
+    }
+
+    /// A circulant graph: n nodes on a circle, each linked in both directions to the nodes k and
+    /// k+1 positions away. k is the smallest number for which 2k² + 2k + 1 is at least n.
+    ///
+    /// The diameter is k, the minimum for a circulant graph of degree four (Boesch and Wang,
+    /// "Reliable circulant networks with minimum transmission delay", 1985). With 25 nodes, a value
+    /// needs 3 hops from any origin.
+    package static let chords = Overlay("chords", drawnAs: .circle, nodeCounts: 2...Int.max) {
+        index, nodeCount in
+        var length = 1
+        while 2 * length * (length + 1) + 1 < nodeCount { length += 1 }
+        return around(index, at: [length, length + 1], nodeCount: nodeCount)
+    }
+
+    /// Returns the nodes on a circle at these distances from `index`, both ways; ascending.
+    private static func around(_ index: Int, at distances: [Int], nodeCount: Int) -> [Int] {
+        let positions = distances.flatMap { distance in
+            [index + distance, index + nodeCount - distance % nodeCount].map { $0 % nodeCount }
+        }
+        return positions.sorted().reduce(into: []) { neighbors, position in
+            if position != index && position != neighbors.last { neighbors.append(position) }
+        }
+    }
+
+    /// Returns the length of a row in a grid: the side of the smallest square that holds
+    /// `nodeCount` nodes.
+    package static func gridSide(nodeCount: Int) -> Int {
+        // Newton's method with integers, from above; it ends at the square root, rounded down.
+        let bits = Int.bitWidth - nodeCount.leadingZeroBitCount
+        var side = 1 << ((bits + 1) / 2)
+        while nodeCount / side < side { side = (side + nodeCount / side) / 2 }
+        return side * side < nodeCount ? side + 1 : side
+    }
+}

@@ -1,0 +1,79 @@
+/// A graph that somebody has given as a topology, usually in a file.
+struct GivenGraph: Hashable, Sendable {
+    /// The graph, without names, labels and positions that say nothing.
+    let graph: TopologyGraph
+    /// The path of the file, or another name.
+    let name: String
+    /// True if every link goes in both directions.
+    let isUndirected: Bool
+
+    init(_ graph: TopologyGraph, name: String) {
+        precondition(graph.nodeCount > 0, "a topology needs at least one node")
+        var graph = graph
+        graph.labels = graph.labels.map { $0 == "" ? nil : $0 }
+        graph.removeDefaults()
+        self.graph = graph
+        self.name = name
+        isUndirected = Self.isSymmetric(graph.neighbors)
+    }
+
+    /// The name without folders and extension.
+    var title: String {
+        let file = name.split(separator: "/").last ?? "graph"
+        let stem = file[..<(file.lastIndex(of: ".") ?? file.endIndex)]
+        return String(stem.isEmpty ? file : stem).withoutControlCharacters
+    }
+
+    private static func isSymmetric(_ neighbors: [[NodeID]]) -> Bool {
+        var sources = [[NodeID]](repeating: [], count: neighbors.count)
+        for (index, list) in neighbors.enumerated() {
+            for node in list { sources[node.index].append(NodeID(index)) }
+        }
+        return neighbors.indices.allSatisfy {
+            neighbors[$0] == sources[$0] || neighbors[$0].sorted() == sources[$0]
+        }
+    }
+}
+
+extension TopologyGraph {
+    /// Empties the names, labels and positions if no node has one of its own.
+    mutating func removeDefaults() {
+        if names.indices.allSatisfy({ names[$0] == "n\($0)" }) { names = [] }
+        if labels.allSatisfy({ $0 == nil }) { labels = [] }
+        if positions.allSatisfy({ $0 == nil }) { positions = [] }
+    }
+
+    /// Entry i is the label of node i if no other node has it as its label or name, and otherwise
+    /// the name. Empty if the nodes have neither.
+    var displayNames: [String] {
+        guard !labels.isEmpty else { return names.map(\.withoutControlCharacters) }
+        var shown = names.isEmpty ? neighbors.indices.map { "n\($0)" } : names
+        var uses = shown.indices.map { (text: shown[$0], node: $0) }
+        for (node, label) in labels.enumerated() {
+            if let label, label != shown[node] { uses.append((label, node)) }
+        }
+        uses.sort { $0.text < $1.text }
+        for (index, use) in uses.enumerated() where labels[use.node] == use.text {
+            let isShared =
+                index > 0 && uses[index - 1].text == use.text
+                || index + 1 < uses.count && uses[index + 1].text == use.text
+            if !isShared { shown[use.node] = use.text }
+        }
+        return shown.map(\.withoutControlCharacters)
+    }
+}
+
+extension String {
+    /// The text with a space for each character that would control a terminal, break a line or
+    /// change the direction of writing.
+    fileprivate var withoutControlCharacters: String {
+        let isControl = { (scalar: Unicode.Scalar) -> Bool in
+            switch scalar.value {
+            case 0..<0x20, 0x7F...0x9F, 0x2028...0x202E, 0x2066...0x2069, 0xFFFE, 0xFFFF: true
+            default: false
+            }
+        }
+        guard unicodeScalars.contains(where: isControl) else { return self }
+        return String(UnicodeScalarView(unicodeScalars.map { isControl($0) ? " " : $0 }))
+    }
+}
