@@ -76,7 +76,7 @@ import Testing
         ),
         (
             "Settings",
-            [["Text"], ["Faults"], ["Table"], ["Options"], ["Report"], ["Session", "Race"]]
+            [["Text"], ["Faults", "Graphs"], ["Table"], ["Options"], ["Report"], ["Session", "Race"]]
         ),
         (
             "GossipLab",

@@ -110,7 +110,7 @@ struct LatencyMapParser {
     /// True before the first line with a group.
     private var isEmpty: Bool { groups.isEmpty && means.isEmpty && table.isEmpty }
 
-    private static let spreadsheetErrors = [
+    static let spreadsheetErrors = [
         "#N/A", "#REF!", "#DIV/0!", "#VALUE!", "#NAME?", "#NUM!", "#NULL!",
     ]
 

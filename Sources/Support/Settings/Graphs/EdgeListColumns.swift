@@ -1,0 +1,115 @@
+/// The columns of an edge list that hold the nodes, and the rows above the first link.
+struct EdgeListColumns {
+    private(set) var source = 0
+    private(set) var target = 1
+    /// The column that says `Directed` or `Undirected`, as Gephi's does; nil if there is none.
+    private(set) var type: Int?
+    private(set) var header: EdgeListRow?
+    /// The index of the first row with a link.
+    private(set) var start = 0
+
+    private static let sourceWords: Set = [
+        "source", "src", "from", "origin", "start", "sender", "parent", "tail", "von", "quelle",
+        "origen", "origem", "origine",
+    ]
+    private static let targetWords: Set = [
+        "target", "tgt", "dst", "dest", "destination", "to", "end", "receiver", "recipient",
+        "child", "head", "sink", "neighbor", "neighbour", "nach", "ziel", "destino", "cible",
+    ]
+    private static let nodeWords: Set = [
+        "node", "id", "name", "vertex", "host", "site", "city", "router", "station", "airport",
+    ]
+    /// The number of rows in which a header is looked for.
+    private static let headerDepth = 20
+
+    init(of rows: [EdgeListRow], hasSeparator: Bool) {
+        for (index, row) in rows.prefix(Self.headerDepth).enumerated() {
+            guard let source = Self.column(for: Self.sourceWords, in: row),
+                let target = Self.column(for: Self.targetWords, in: row), source != target,
+                // A title such as 'Links from A to B' is not a header.
+                hasSeparator || row.fields.count <= rows[rows.count - 1].fields.count + 2,
+                !Self.areNodes([row[source], row[target]], in: rows[(index + 1)...])
+            else { continue }
+            (self.source, self.target, header, start) = (source, target, row, index + 1)
+            type = row.fields.firstIndex {
+                ["type", "directed", "direction"].contains($0.lowercased())
+            }
+            return
+        }
+        // A title fills one cell, or consists of words above numbered nodes.
+        start = rows.prefix(Self.headerDepth).firstIndex { $0.filled.count > 1 } ?? 0
+        while start < min(Self.headerDepth, rows.count - 1), rows[start].filled.count > 1,
+            Self.isHeader(rows[start], above: rows[(start + 1)...])
+        {
+            header = rows[start]
+            start += 1
+        }
+        guard start < rows.count else { return }
+        var columns = (hasSeparator ? header ?? rows[start] : rows[start]).filled
+        if let header, hasSeparator, columns.count > 2,
+            ["id", "#", "no", "nr", "index", "edge", "link", "edge_id", "link_id"].contains(
+                header[columns[0]].lowercased())
+        {
+            columns.removeFirst()
+        }
+        // A gap in the first row is a missing node, unless the column is empty throughout.
+        guard columns.count > 1 else { return }
+        let sample = rows[start...].prefix(Self.headerDepth)
+        if header == nil { columns = Set(sample.flatMap(\.filled)).sorted() }
+        (source, target) = (columns[0], columns[1])
+    }
+
+    /// Returns the column with a heading such as `Source`, `from_node` or `FromNodeId`.
+    private static func column(for words: Set<String>, in row: EdgeListRow) -> Int? {
+        let headings = row.fields.prefix(100).map { field in
+            String(decoding: field.utf8.prefix(40), as: UTF8.self).lowercased().filter {
+                $0.isLetter || $0.isNumber
+            }
+        }
+        return headings.firstIndex(where: words.contains)
+            ?? headings.firstIndex { heading in
+                words.contains { word in
+                    guard heading.hasPrefix(word) || heading.hasSuffix(word) else { return false }
+                    let rest =
+                        heading.hasPrefix(word)
+                        ? heading.dropFirst(word.count) : heading.dropLast(word.count)
+                    return nodeWords.contains(String(rest)) || rest == "nodeid" || rest == "ip"
+                }
+            }
+    }
+
+    /// Returns true if one of `names` occurs in a row without the other: it is a node then, and not
+    /// part of a repeated header.
+    private static func areNodes(_ names: [String], in rows: ArraySlice<EdgeListRow>) -> Bool {
+        rows.contains { $0.fields.contains(names[0]) != $0.fields.contains(names[1]) }
+    }
+
+    /// Returns true if `row` is unlike the rows below it, and names none of their nodes.
+    private static func isHeader(_ row: EdgeListRow, above rows: ArraySlice<EdgeListRow>) -> Bool {
+        let (columns, sample) = (
+            row.filled,
+            rows.prefix(2 * headerDepth).suffix(headerDepth).suffix(max(1, rows.count - 3))
+        )
+        let names = [row[columns[0]], row[columns[1]]]
+        // pandas numbers its rows, and its columns too unless they have names.
+        if row.fields.starts(with: ["", "0", "1"]) && rows.first?[0] == "0" { return true }
+        guard !names.allSatisfy(\.looksLikeNumber) else { return false }
+        let hasDigit = { (text: String) in text.utf8.contains(where: \.isASCIIDigit) }
+        let isAboveNumbers = columns.prefix(100).contains { column in
+            !row[column].looksLikeNumber && sample.allSatisfy { $0[column].looksLikeNumber }
+        }
+        let isAboveNumbered =
+            !names.contains(where: hasDigit) && sample.count > 1
+            && sample.allSatisfy { hasDigit($0[0]) && hasDigit($0[1]) }
+        // 'node1 node2', 'City A, City B' or 'u v', above names of another kind.
+        let stem = names[0].dropLast()
+        let endings = names.map { $0.suffix(1).lowercased() }.joined()
+        let isPair =
+            stem == names[1].dropLast() && ["12", "01", "ab", "uv", "ij", "xy"].contains(endings)
+            && !sample.contains { other in
+                let name = other[columns[0]]
+                return stem.isEmpty ? name.count == 1 : name.hasPrefix(stem)
+            }
+        return (isAboveNumbers || isAboveNumbered || isPair) && !areNodes(names, in: rows)
+    }
+}

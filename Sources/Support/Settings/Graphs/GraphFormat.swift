@@ -1,0 +1,108 @@
+/// The format of a graph file, recognized by its content.
+enum GraphFormat {
+    case edgeList
+    case dot
+    /// JSON that begins at this offset, after any comments.
+    case json(start: Int)
+
+    /// Throws if the file has a format that is known but not read.
+    init(of bytes: [UInt8]) throws(GraphFileError) {
+        guard !bytes.prefix(4096).contains(0) else { throw GraphFileError("it is not text") }
+        var scanner = DOTScanner(bytes)
+        try scanner.skipBlanks()
+        let start = scanner.position
+        let head = String(decoding: bytes[start...].prefix(2048), as: UTF8.self).lowercased()
+        if let format = Self.foreignFormat(head: head) { throw format }
+        let tokens = (0..<4).compactMap { _ in try? scanner.next() }
+        let words = tokens.map { $0.keyword ?? "" }
+        let hasBrace = tokens.contains { $0.kind == .symbol("{") }
+        if head.utf8.first?.ascii == "{" || Self.beginsWithArray(head) {
+            self = .json(start: start)
+        } else if words.first == "digraph" || words.starts(with: ["strict", "graph"])
+            || words.starts(with: ["strict", "digraph"])
+            || words.first == "graph" && (hasBrace || bytes.last { $0 > 0x20 }?.ascii == "}")
+        {
+            self = .dot
+        } else if hasBrace, tokens.prefix(3).allSatisfy({ $0.line == tokens[0].line }),
+            bytes.last(where: { $0 > 0x20 })?.ascii == "}",
+            head.prefix(while: { $0 != "\n" }).contains("}") == false
+        {
+            // The parser names the word that should have been 'graph'.
+            self = .dot
+        } else {
+            self = .edgeList
+        }
+    }
+
+    /// Returns true unless the bracket is part of a name, as in `[::1]:80`.
+    private static func beginsWithArray(_ head: String) -> Bool {
+        head.utf8.first?.ascii == "["
+            && head.utf8.dropFirst().first { $0 > 0x20 }.map("[]{\"'(".utf8.contains) ?? true
+    }
+
+    /// Returns the refusal of a file that begins with `head`, in lower case; nil if the format is
+    /// not a foreign one.
+    private static func foreignFormat(head: String) -> GraphFileError? {
+        let words = head.split(maxSplits: 3, whereSeparator: \.isWhitespace).map(String.init)
+        let (first, second) = (words.first ?? "", words.dropFirst().first ?? "")
+        if head.hasPrefix("<")
+            && (head.hasPrefix("<?") || head.contains("</") || head.contains("=\""))
+        {
+            if head.contains("<graphml") { return refusal("GraphML", reader: "read_graphml") }
+            if head.contains("<gexf") { return refusal("GEXF", reader: "read_gexf") }
+            return refusal("XML or HTML", advice: "export the graph in one of these")
+        }
+        let hasGMLGraph = head.filter { !$0.isWhitespace }.contains("graph[")
+        if head.hasPrefix("graph[") || first == "graph" && second.hasPrefix("[")
+            || ["creator", "version"].contains(first) && hasGMLGraph
+        {
+            return refusal("GML", reader: "read_gml", arguments: ", label='id'")
+        }
+        let isFlowchart = ["td", "tb", "bt", "lr", "rl"].contains(
+            String(second.prefix { $0 != ";" }))
+        if ["graph", "flowchart"].contains(first) && isFlowchart
+            && words.dropFirst(2).first?.hasPrefix("{") != true || first == "```mermaid"
+        {
+            return refusal("Mermaid", advice: "keep only the links, one per line, as in 'a -> b'")
+        }
+        if first == "%%matrixmarket" {
+            return refusal(
+                "Matrix Market",
+                advice: "delete the lines with '%' and the line with the sizes, which leaves an "
+                    + "edge list if the matrix is in coordinate format")
+        }
+        let lines = head.split(separator: "\n")
+        if lines.contains(where: { $0.hasPrefix("*vertices") }) {
+            return refusal("Pajek", reader: "read_pajek")
+        }
+        if lines.contains(where: { line in
+            ["p edge ", "p sp ", "p col "].contains { line.hasPrefix($0) }
+        }) {
+            return refusal("DIMACS", advice: "convert it with: awk '/^[ae] / {print $2, $3}' FILE")
+        }
+        if first.hasPrefix(">>graph6") { return refusal("graph6", reader: "read_graph6") }
+        if first.hasPrefix(">>sparse6") { return refusal("sparse6", reader: "read_sparse6") }
+        if first == "leda.graph" { return refusal("LEDA", reader: "read_leda") }
+        let gephi = "open it in Gephi, and export the edge table as CSV"
+        if first.hasPrefix("nodedef>") { return refusal("GDF", advice: gephi) }
+        if first == "dl" && head.prefix(12).contains("=") {
+            return refusal("UCINET DL", advice: gephi)
+        }
+        return nil
+    }
+
+    /// Returns the refusal of a format that a function of networkx reads.
+    static func refusal(_ format: String, reader: String, arguments: String = "") -> GraphFileError
+    {
+        refusal(
+            format,
+            advice: "convert it with: python3 -c \"import json, sys, networkx as nx; "
+                + "print(json.dumps(nx.node_link_data(nx.\(reader)(sys.argv[1]\(arguments)))))\" "
+                + "FILE > graph.json")
+    }
+
+    static func refusal(_ format: String, advice: String) -> GraphFileError {
+        GraphFileError(
+            "it is \(format), but a topology must be an edge list, DOT or JSON; \(advice)")
+    }
+}

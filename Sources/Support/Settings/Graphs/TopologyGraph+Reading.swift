@@ -1,0 +1,104 @@
+package import Engine
+import Files
+import Text
+
+extension TopologyGraph {
+    /// Reads an edge list, DOT or JSON from the file at `path`; `-` is standard input. The content
+    /// decides the format.
+    ///
+    /// Errors and warnings begin with the path and, if they concern one line, its number.
+    package static func read(
+        file path: String
+    ) throws(GraphFileError) -> (graph: TopologyGraph, warnings: [String]) {
+        let text: String
+        do {
+            text = try TextFile(path: path).text
+        } catch {
+            throw GraphFileError("\(error)", file: path)
+        }
+        return try read(text, called: path)
+    }
+
+    /// Parses `text`, the contents of the file called `name`, like `read(file:)`.
+    package static func read(
+        _ text: String, called name: String?
+    ) throws(GraphFileError) -> (graph: TopologyGraph, warnings: [String]) {
+        var builder = GraphBuilder()
+        let graph: TopologyGraph
+        do throws(GraphFileError) {
+            let bytes = Array(text.utf8).withPlainLineBreaks
+            switch try GraphFormat(of: bytes) {
+            case .dot: builder = try DOTParser.parse(bytes)
+            case .json(let start): builder = try GraphJSONParser.parse(bytes, from: start)
+            case .edgeList: builder = try EdgeListParser.parse(bytes)
+            }
+            graph = try builder.finish()
+        } catch {
+            throw GraphFileError(error.problem, line: error.line, file: name)
+        }
+        let warnings = builder.warnings.map {
+            GraphFileError($0.problem, line: $0.line, file: name)
+        }
+        return (graph, warnings.map(\.description))
+    }
+
+    /// Creates the graph that `text` describes as an edge list, DOT or JSON, ignoring warnings.
+    package init(parsing text: String) throws(GraphFileError) {
+        self = try Self.read(text, called: nil).graph
+    }
+}
+
+/// A mistake in a graph file.
+package struct GraphFileError: Error, Equatable, CustomStringConvertible {
+    package let problem: String
+    /// The line number, counted from 1; 0 if the mistake is not in a single line.
+    package let line: Int
+    package let file: String?
+
+    init(_ problem: String, line: Int = 0, file: String? = nil) {
+        (self.problem, self.line, self.file) = (problem, line, file)
+    }
+
+    /// `net.dot:3: …`, or `line 3: …` without a file.
+    package var description: String {
+        guard let file else { return line > 0 ? "line \(line): \(problem)" : problem }
+        return line > 0 ? "\(file):\(line): \(problem)" : "\(file): \(problem)"
+    }
+}
+
+extension String {
+    /// The start of the text in quotes, for a message.
+    var excerpt: String { "'\(String(unicodeScalars.prefix(80)).shortened(to: 40).visible)'" }
+
+    /// The text without white space at its ends, and with one space for each run inside.
+    var withSingleSpaces: String {
+        utf8.split { $0 <= 0x20 }.map { String(decoding: $0, as: UTF8.self) }.joined(separator: " ")
+    }
+}
+
+extension UInt8 {
+    /// The byte as a character, for comparison with ASCII literals.
+    var ascii: Unicode.Scalar { Unicode.Scalar(self) }
+
+    var isASCIIDigit: Bool { self >= 0x30 && self <= 0x39 }
+}
+
+extension [UInt8] {
+    /// The text without a byte-order mark, and with LF in place of CRLF and CR.
+    fileprivate var withPlainLineBreaks: [UInt8] {
+        var start = 0
+        while self[start...].starts(with: [0xEF, 0xBB, 0xBF]) { start += 3 }
+        // Ctrl-Z ends some files from Windows.
+        let text = self[start...].dropLast(last == 0x1A ? 1 : 0)
+        guard text.contains(0x0D) else { return Array(text) }
+        var (result, isAfterReturn) = ([UInt8](), false)
+        for byte in text {
+            if !isAfterReturn || byte != 0x0A { result.append(byte == 0x0D ? 0x0A : byte) }
+            isAfterReturn = byte == 0x0D
+        }
+        return result
+    }
+
+    /// Returns the number of the line with the byte at `offset`. O(offset).
+    func line(at offset: Int) -> Int { 1 + prefix(offset).count { $0 == 0x0A } }
+}

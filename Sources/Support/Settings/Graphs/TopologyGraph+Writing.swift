@@ -1,0 +1,77 @@
+package import Engine
+import JSON
+import Text
+
+/// Both formats read back as the same graph. Only in an undirected graph, the neighbours come back
+/// in ascending order.
+extension TopologyGraph {
+    /// The graph in Graphviz's DOT language, with a line break at the end.
+    package var dotText: String {
+        let isDirected = statistics.isDirected
+        let ids = neighbors.indices.map { names.isEmpty ? "n\($0)" : Self.quoted(names[$0]) }
+        var text = isDirected ? "digraph {\n" : "graph {\n"
+        for node in neighbors.indices {
+            var attributes: [String] = []
+            if !labels.isEmpty, let label = labels[node] {
+                attributes.append("label=" + Self.quoted(label.replacing("&", with: "&amp;")))
+            }
+            if !positions.isEmpty, let position = positions[node] {
+                attributes.append("pos=\"\(position.x.plain),\(position.y.plain)\"")
+            }
+            let list = attributes.isEmpty ? "" : " [\(attributes.joined(separator: ", "))]"
+            text += "  \(ids[node])\(list);\n"
+        }
+        forEachLink(isDirected: isDirected) { source, target in
+            text += "  \(ids[source]) \(isDirected ? "->" : "--") \(ids[target]);\n"
+        }
+        return text + "}\n"
+    }
+
+    /// The graph in the node-link format of networkx and d3, with a line for each node and link,
+    /// and a line break at the end.
+    package var jsonText: String {
+        let isDirected = statistics.isDirected
+        let ids = neighbors.indices.map { JSONValue.string(names.isEmpty ? "n\($0)" : names[$0]) }
+        let nodes = neighbors.indices.map { node in
+            var object: JSONObject = ["id": ids[node]]
+            if !labels.isEmpty, let label = labels[node] { object.append("label", .string(label)) }
+            if !positions.isEmpty, let position = positions[node] {
+                object.append("pos", [JSONValue(position.x), JSONValue(position.y)])
+            }
+            return "\n    \(JSONValue.object(object))"
+        }
+        var links: [String] = []
+        forEachLink(isDirected: isDirected) { source, target in
+            let link: JSONValue = ["source": ids[source], "target": ids[target]]
+            links.append("\n    \(link)")
+        }
+        return """
+            {
+              "directed": \(isDirected),
+              "multigraph": false,
+              "nodes": [\(nodes.joined(separator: ","))
+              ],
+              "links": [\(links.joined(separator: ","))
+              ]
+            }
+
+            """
+    }
+
+    private func forEachLink(isDirected: Bool, _ body: (_ source: Int, _ target: Int) -> Void) {
+        for source in neighbors.indices {
+            for target in neighbors[source] where isDirected || target.index >= source {
+                body(source, target.index)
+            }
+        }
+    }
+
+    private static func quoted(_ text: String) -> String {
+        var bytes: [UInt8] = []
+        for byte in text.utf8 {
+            if byte.ascii == "\"" || byte.ascii == "\\" { bytes.append(0x5C) }
+            bytes.append(byte)
+        }
+        return "\"\(String(decoding: bytes, as: UTF8.self))\""
+    }
+}
