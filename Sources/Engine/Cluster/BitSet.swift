@@ -25,6 +25,9 @@ struct BitSet: Hashable, Sendable {
         self.init(words: Array(repeating: .max, count: limit >> 6) + [Self.bit(limit) - 1])
     }
 
+    /// Creates the set of the numbers below 64 whose bits are set in `word`.
+    init(word: UInt64) { low = word }
+
     var count: Int { high.reduce(low.nonzeroBitCount) { $0 + $1.nonzeroBitCount } }
 
     func count(below limit: Int) -> Int {

@@ -66,6 +66,7 @@ struct Holdings: Hashable, Sendable {
 
     /// Returns the values that `node` holds. O(values / 64).
     func values(at node: NodeID) -> ValueSet {
+        if words.count == nodeCount { return ValueSet(BitSet(word: words[node.index])) }
         let indices = stride(from: node.index, to: words.count, by: nodeCount)
         return ValueSet(BitSet(words: indices.map { words[$0] }))
     }

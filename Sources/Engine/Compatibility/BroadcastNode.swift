@@ -32,6 +32,8 @@ public struct BroadcastNode: Sendable {
     public var neighbors: [NodeID] { Array(host.neighbors) }
     /// The protocol by which it spreads values.
     public var protocolInUse: BroadcastProtocol { node.protocolInUse }
+    /// The node's estimate of the mean in push-sum; nil with any other protocol.
+    public var estimate: Double? { node.pushSum?.mass.estimate }
 
     /// Processes an input at time `now` and appends the resulting actions to `outputs`.
     ///

@@ -52,6 +52,12 @@ public struct ClusterSnapshot: Hashable, Sendable {
     /// values at once, and in large clusters.
     package var waitingCounts: [Int] = []
 
+    /// The state of push-sum; nil with any other protocol.
+    package var averaging: Averaging?
+    /// Entry i holds the live nodes that still spread `recentValues[i]` as a rumour; empty with any
+    /// other protocol.
+    package var infectiveNodes: [NodeSet] = []
+
     /// The number of live nodes that other nodes have declared dead.
     package var declaredDeadCount = 0
 

@@ -167,6 +167,25 @@ extension SpreadLedger {
             .sorted()
     }
 
+    /// The mean share of the nodes that hold an accepted value; nil if there is no value.
+    var reachedShare: Double? {
+        let counts = entries.indices.filter { isAccepted(ValueID($0)) }
+            .map { entries[$0].holderCount }
+        return counts.isEmpty ? nil : Double(counts.reduce(0, +)) / Double(counts.count * nodeCount)
+    }
+
+    /// Returns the mean number of rounds that a value took to reach every live node; nil if none
+    /// has. Synchronous rounds are counted whole; otherwise it is the latency in intervals.
+    func meanRounds(of interval: TimeSpan, areSynchronous: Bool) -> Double? {
+        let counts = entries.indices.compactMap { index -> Double? in
+            let start = entries[index].acceptedAt
+            guard let latency = entries[index].latency else { return nil }
+            guard areSynchronous else { return latency.inSeconds / interval.inSeconds }
+            return Double((start + latency).round(of: interval) - start.round(of: interval))
+        }
+        return counts.isEmpty ? nil : counts.reduce(0, +) / Double(counts.count)
+    }
+
     /// The number of values that every node holds, including nodes that do not run.
     public var completeCount: Int { entries.indices.count { entries[$0].holderCount == nodeCount } }
 

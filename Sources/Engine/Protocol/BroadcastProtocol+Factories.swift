@@ -9,13 +9,36 @@ extension BroadcastProtocol {
 
     /// Returns infect-and-die gossip: a node forwards a new value once, to `fanout` random nodes.
     ///
-    /// `fanout` must be 1 or more. The topology is ignored.
+    /// `fanout` must be 1 or more. The topology is ignored unless ``gossipsWithNeighbors`` is set.
     public static func infectAndDie(
         fanout: Int = 5, batching: Batching = .eager, antiEntropy: AntiEntropy? = nil
     ) -> BroadcastProtocol {
         precondition(fanout > 0, "the fan-out must be 1 or more, not \(fanout)")
         return BroadcastProtocol(
             .infectAndDie(fanout: fanout), batching: batching, antiEntropy: antiEntropy)
+    }
+
+    /// Returns rumour mongering: once a round, a node pushes a new value to one random peer, until
+    /// `counter` peers in a row knew it already.
+    ///
+    /// `counter` must be 1 or more, and `roundInterval` above zero.
+    public static func rumor(
+        counter: Int = 2, roundInterval: TimeSpan = .milliseconds(250),
+        antiEntropy: AntiEntropy? = nil
+    ) -> BroadcastProtocol {
+        precondition(counter > 0, "the counter must be 1 or more, not \(counter)")
+        precondition(roundInterval > .zero, "a round must be above zero, not \(roundInterval)")
+        return BroadcastProtocol(
+            .rumor(counter: counter, roundInterval: roundInterval), antiEntropy: antiEntropy)
+    }
+
+    /// Returns push-sum: the nodes estimate the mean of their inputs, where node i has the input
+    /// i + 1. Their messages also push all values.
+    ///
+    /// `roundInterval` must be above zero.
+    public static func pushSum(roundInterval: TimeSpan = .milliseconds(250)) -> BroadcastProtocol {
+        precondition(roundInterval > .zero, "a round must be above zero, not \(roundInterval)")
+        return BroadcastProtocol(.pushSum(roundInterval: roundInterval))
     }
 
     /// Returns direct mail: the client's node sends a value to all other nodes, and they do not

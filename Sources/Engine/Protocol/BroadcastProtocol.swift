@@ -10,6 +10,9 @@ public struct BroadcastProtocol: Hashable, Sendable {
     public var batching: Batching
     /// The anti-entropy that repairs what dissemination loses; nil for none.
     public var antiEntropy: AntiEntropy?
+    /// True if a node draws its random peers from its neighbours in the topology, and not from all
+    /// nodes (`--gossip-peers neighbors`). The hub and memberlist do not support this.
+    public var gossipsWithNeighbors = false
 
     package init(
         _ rule: DisseminationRule, batching: Batching = .eager, antiEntropy: AntiEntropy? = nil
@@ -29,6 +32,22 @@ extension BroadcastProtocol {
 
     /// True if a node forwards each new value at once, to all neighbours but the sender.
     var floodsAtOnce: Bool { rule.floods && batching == .eager }
+
+    /// True if `gossipsWithNeighbors` is supported. The hub and memberlist know all nodes by design.
+    package var canGossipWithNeighbors: Bool {
+        traits.library == nil && (traits.ownRepair == nil || traits.routing == .random)
+    }
+
+    /// The links that values take.
+    package var routing: ProtocolTraits.Routing {
+        traits.routing == .random && gossipsWithNeighbors && canGossipWithNeighbors
+            ? .given : traits.routing
+    }
+
+    /// The length of a round; nil unless values spread in rounds alone.
+    package var roundInterval: TimeSpan? {
+        rule.roundInterval ?? (rule.sendsNothing ? antiEntropy?.interval : nil)
+    }
 
     /// True if nodes detect and recover missing values.
     package var repairsLosses: Bool { antiEntropy != nil || traits.ownRepair != nil }
@@ -65,10 +84,13 @@ extension BroadcastProtocol {
     /// settings that it does not use.
     package mutating func adopt(_ new: DisseminationRule) {
         if new.name != rule.name {
+            // The exchanges were the way in which values spread, and the new rounds replace them.
+            if rule.sendsNothing && new.roundInterval != nil { antiEntropy = nil }
             rule = new
             traits.adoptDefaults(&self)
         }
-        if new.sendsNothing { batching = .eager }
+        if new.sendsNothing || new.roundInterval != nil { batching = .eager }
+        if !canGossipWithNeighbors { gossipsWithNeighbors = false }
         if traits.ownRepair != nil {
             antiEntropy = nil
         } else if !traits.carriesOrigins {
@@ -144,6 +166,11 @@ public struct AntiEntropy: Hashable, Sendable {
     /// True if a node disseminates the values that it learns in an exchange. Otherwise it passes
     /// them on only in its own exchanges.
     public var relays = true
+    /// True if exchanges follow the textbook's model of rounds (`--strict-rounds`).
+    ///
+    /// A reply then has only the values that the node held at the start of its round, so a value
+    /// travels one hop per round. A node without values does not push.
+    public var hasStrictRounds = false
     /// True if nodes compare version vectors, in place of `mode`. Only the rule `direct` supports
     /// this, because its messages carry the origin and sequence number of each value.
     package var usesVectors = false

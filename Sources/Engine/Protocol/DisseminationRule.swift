@@ -8,7 +8,7 @@ package struct DisseminationRule: Hashable, Sendable {
         case nobody
         /// Every neighbour except the one that sent the value.
         case neighbors
-        /// `fanout` different nodes, neighbours or not. Each batch goes to newly drawn nodes.
+        /// `fanout` different random peers. Each batch goes to newly drawn nodes.
         case random
         /// Every other node, but only from the node that got the value from a client.
         case all
@@ -21,6 +21,10 @@ package struct DisseminationRule: Hashable, Sendable {
     @RuleSetting package var multiplier: Int?
     /// The time after which a node asks for a value that was only announced to it.
     @RuleSetting package var graftTimeout: TimeSpan?
+    /// The length of a round, in which a node contacts one random peer.
+    @RuleSetting package var roundInterval: TimeSpan?
+    /// The number of consecutive peers that knew a rumour, after which a node stops spreading it.
+    @RuleSetting package var rumorCounter: Int?
     /// True if nodes probe each other to detect failures.
     @RuleSetting package var probes: Bool?
     /// True if probing nodes behave as in engine 3, so that its runs can be replayed. Values then
@@ -60,8 +64,12 @@ package struct RuleSetting<Value: Hashable & Sendable>: Hashable, Sendable {
 extension DisseminationRule {
     /// All rules with their default settings, in menu order.
     package static let all = [
-        flood, infectAndDie(), direct, gossipOnly, plumtree(), hub, memberlist(),
+        flood, infectAndDie(), direct, gossipOnly, plumtree(), hub, memberlist(), rumor(),
+        pushSum(),
     ]
+
+    /// A round that leaves time for a message and its reply at the default latency.
+    package static let standardRoundInterval = TimeSpan.milliseconds(250)
 
     package static let flood = DisseminationRule(
         receivers: .neighbors,
@@ -129,6 +137,8 @@ package struct ProtocolTraits: Hashable, Sendable {
     /// True if dissemination can miss nodes even without faults, so that only anti-entropy
     /// completes it.
     package var missesNodes = false
+    /// True if nodes estimate the mean of their inputs.
+    package var computesMean = false
     /// True if nodes cannot send a value at once.
     package var alwaysBatches = false
     package var tunableSettings: [TunableSetting] = []

@@ -37,6 +37,12 @@ protocol DisseminationStrategy: Sendable {
     /// decides how many checkpoints the dashboard keeps.
     var estimatedBytes: Int { get }
 
+    /// Returns true if the node spreads `value` as a rumour.
+    func isInfective(with value: ValueID) -> Bool
+
+    /// Adds `amount` to the node's input, if the nodes compute the mean of their inputs.
+    mutating func raiseInput(by amount: Double)
+
     /// Applies new settings. Returns false if they require a new strategy.
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
@@ -83,6 +89,10 @@ extension DisseminationStrategy {
     var leader: Leadership? { nil }
 
     var estimatedBytes: Int { 0 }
+
+    func isInfective(with value: ValueID) -> Bool { false }
+
+    mutating func raiseInput(by amount: Double) {}
 
     mutating func start(on host: inout some NodeHost) {}
 

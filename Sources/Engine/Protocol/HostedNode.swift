@@ -17,6 +17,8 @@ package struct HostedNode: Sendable {
     private var strategy: [any DisseminationStrategy] = []
     private var batchTicker: Ticker?
     private var antiEntropyTicker: Ticker?
+    /// The values that the node held at its latest exchange; kept only for strict rounds.
+    private var valuesAtRoundStart = ValueSet()
     private var random: RandomStream
 
     /// A value that waits for the next batch, and its sender; nil for a client.
@@ -77,6 +79,19 @@ package struct HostedNode: Sendable {
 
     /// The node's failure detector; nil if it has none.
     var member: SWIMNode? { strategy.first as? SWIMNode }
+
+    /// The node's state in push-sum; nil if it runs another protocol.
+    var pushSum: PushSumNode? { strategy.first as? PushSumNode }
+
+    /// Returns true if the node spreads `value` as a rumour.
+    func isInfective(with value: ValueID) -> Bool {
+        strategy.first?.isInfective(with: value) ?? false
+    }
+
+    /// Adds `amount` to the node's input, if the nodes compute the mean of their inputs.
+    mutating func raiseInput(by amount: Double) {
+        if !strategy.isEmpty { strategy[0].raiseInput(by: amount) }
+    }
 
     // MARK: Learning
 
@@ -189,13 +204,16 @@ package struct HostedNode: Sendable {
         switch protocolInUse.rule.receivers {
         case .nobody: []
         case .neighbors: neighbors
-        case .random, .all: randomPeers(count: protocolInUse.rule.fanout ?? .max)[...]
+        case .random: randomPeers(count: protocolInUse.rule.fanout ?? .max, among: neighbors)[...]
+        case .all: random.peers(count: .max, of: id, nodeCount: nodeCount)[...]
         }
     }
 
-    /// Returns `count` different other nodes, drawn uniformly, or all of them if there are fewer.
-    mutating func randomPeers(count: Int) -> [NodeID] {
-        random.peers(count: count, of: id, nodeCount: nodeCount)
+    /// Returns `count` different peers, drawn uniformly, or all of them if there are fewer.
+    private mutating func randomPeers(count: Int, among neighbors: ArraySlice<NodeID>) -> [NodeID] {
+        protocolInUse.gossipsWithNeighbors
+            ? random.peers(count: count, of: id, among: neighbors)
+            : random.peers(count: count, of: id, nodeCount: nodeCount)
     }
 
     // MARK: Timers
@@ -250,7 +268,10 @@ package struct HostedNode: Sendable {
         to newProtocol: BroadcastProtocol, at now: Instant, on host: inout some NodeHost
     ) {
         let previous = protocolInUse
-        let isNewRule = previous.rule != newProtocol.rule
+        let hasNewPeers =
+            previous.gossipsWithNeighbors != newProtocol.gossipsWithNeighbors
+            && newProtocol.rule.roundInterval != nil
+        let isNewRule = previous.rule != newProtocol.rule || hasNewPeers
         let isNewBatching = previous.batching != newProtocol.batching
         if !pending.isEmpty, isNewRule || isNewBatching { sendBatches(on: &host) }
         protocolInUse = newProtocol
@@ -295,7 +316,11 @@ extension HostedNode {
     /// Starts an exchange with random nodes.
     mutating func exchange(on host: inout some NodeHost) {
         guard let antiEntropy = protocolInUse.antiEntropy else { return }
-        let peers = randomPeers(count: antiEntropy.fanout)
+        if antiEntropy.hasStrictRounds {
+            valuesAtRoundStart = host.values
+            if antiEntropy.mode == .push && valuesAtRoundStart.isEmpty { return }
+        }
+        let peers = randomPeers(count: antiEntropy.fanout, among: host.neighbors)
         if !strategy.isEmpty, strategy[0].exchange(with: peers, on: &host) { return }
         let message =
             switch antiEntropy.mode {
@@ -314,12 +339,13 @@ extension HostedNode {
     func answer(
         _ payload: Message.Payload, to peer: NodeID, on host: inout some NodeHost
     ) {
+        let isStrict = protocolInUse.antiEntropy?.hasStrictRounds == true
+        let values = isStrict ? valuesAtRoundStart : host.values
         switch payload {
         case .one, .batch, .all:
-            let answer = Message.Content(kind: .repair, payload: .all(host.values))
+            let answer = Message.Content(kind: .repair, payload: .all(values))
             host.send(answer, to: peer)
         case .digest(let held):
-            let values = host.values
             let wanted = held.subtracting(values)
             let missing = Array(values.subtracting(held))
             if !wanted.isEmpty {

@@ -24,6 +24,10 @@ extension Message.Content {
             case .all(let values): values.listSize
             case .one, .batch, .digest, .difference: values.listSize
             }
+        // Gossip in rounds sends millions of these, and listing the members would allocate.
+        if case .all = payload, kind == .repair, controlMessages.isEmpty {
+            return valuesSize + WireText.repairFlag
+        }
         return members.reduce(valuesSize) { $0 + $1.member.size(underKey: $1.key) }
     }
 }
@@ -67,6 +71,8 @@ private enum WireText {
     static var gossip: Int {
         size(#"{"src":"n","dest":"n","body":{"type":"gossip","messages":[]}}"#) + lineEnd
     }
+
+    static var repairFlag: Int { size(#","repair":true"#) }
 
     private static let lineEnd = 1
 

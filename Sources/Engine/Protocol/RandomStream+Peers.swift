@@ -18,3 +18,29 @@ extension RandomStream {
         return chosen.map { $0 < node ? $0 : NodeID($0.index + 1) }
     }
 }
+
+extension RandomStream {
+    /// Returns one of `neighbors` other than `node`, drawn uniformly; nil if there is none.
+    mutating func peer(of node: NodeID, among neighbors: ArraySlice<NodeID>) -> NodeID? {
+        guard neighbors.contains(where: { $0 != node }) else { return nil }
+        while true {
+            let peer = neighbors[neighbors.startIndex + integer(below: neighbors.count)]
+            if peer != node { return peer }
+        }
+    }
+
+    /// Returns `count` different `neighbors` other than `node`, drawn uniformly, or all of them if
+    /// there are fewer.
+    mutating func peers(
+        count: Int, of node: NodeID, among neighbors: ArraySlice<NodeID>
+    ) -> [NodeID] {
+        if count == 1 { return peer(of: node, among: neighbors).map { [$0] } ?? [] }
+        var others: [NodeID] = neighbors.filter { $0 != node }
+        guard count < others.count else { return others }
+        for index in 0..<count {
+            others.swapAt(index, index + integer(below: others.count - index))
+        }
+        others.removeLast(others.count - count)
+        return others
+    }
+}

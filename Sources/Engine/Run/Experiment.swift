@@ -28,7 +28,7 @@ public struct Experiment: Sendable {
         let report = RunReport(
             on: groups.measurements, of: scenario, digest: cluster.digest, at: cluster.now,
             in: cluster.phase)
-        return (report, groups.report)
+        return (report.addingConvergence(of: cluster), groups.report)
     }
 
     /// Repeats the same run and returns the journey of one value through it.

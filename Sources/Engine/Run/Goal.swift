@@ -7,6 +7,10 @@ package enum GoalMetric: Hashable, Sendable {
     case nearlyEverywhere(share: Double)
     case messagesPerOperation
     case bytesPerOperation
+    /// The number of rounds until convergence.
+    case rounds
+    /// The share of the nodes that a value does not reach.
+    case residue
     /// The p95 failure detection time: milliseconds until all nodes know that a node has crashed.
     case detection
     /// The number of false positives: live nodes that are declared dead in a run.
@@ -24,7 +28,7 @@ package enum GoalMetric: Hashable, Sendable {
     package var isTime: Bool {
         switch self {
         case .everywhere, .nearlyEverywhere, .detection: true
-        case .messagesPerOperation, .bytesPerOperation, .falseDeaths: false
+        case .messagesPerOperation, .bytesPerOperation, .rounds, .residue, .falseDeaths: false
         }
     }
 
@@ -35,7 +39,7 @@ package enum GoalMetric: Hashable, Sendable {
             switch self {
             case .everywhere(let share): report.propagation.waits[share]
             case .nearlyEverywhere(let share): report.propagation.nearlyAllLatencies[share]
-            case .messagesPerOperation, .bytesPerOperation, .detection, .falseDeaths: nil
+            default: nil
             }
         return time.flatMap { $0 == .never ? nil : $0.inMilliseconds } ?? .infinity
     }
@@ -45,6 +49,8 @@ package enum GoalMetric: Hashable, Sendable {
         switch self {
         case .messagesPerOperation: return outcome[.messagesPerOperation]
         case .bytesPerOperation: return outcome[.bytesPerOperation]
+        case .rounds: return outcome.rounds
+        case .residue: return outcome.reachedShare.map { 1 - $0 }
         case .detection, .falseDeaths: return nil
         case .everywhere, .nearlyEverywhere:
             if let index = Self.waits.firstIndex(of: self), index < outcome.waits.count {

@@ -15,6 +15,8 @@ public struct RunReport: Sendable {
     public let workload: SetFullResults
     /// The true spread of the values, independent of reads.
     public let propagation: Propagation
+    /// The rounds, the reach of the values, and the state of push-sum.
+    package private(set) var epidemic = EpidemicResults()
 
     /// The spread of a run's values, taken from its trace.
     public struct Propagation: Sendable {
@@ -38,9 +40,14 @@ public struct RunReport: Sendable {
     /// True if every value reached every node and Maelstrom would accept the run.
     ///
     /// Maelstrom itself may overlook a value that only some nodes lack, because a later read at
-    /// another node shows it.
+    /// another node shows it. With push-sum, every estimate must also be within 0.1 % of the mean.
     public var isValid: Bool {
-        propagation.incomplete.isEmpty && workload.validity != .invalid
+        propagation.incomplete.isEmpty && workload.validity != .invalid && !hasWrongEstimates
+    }
+
+    /// True if push-sum has ended with an estimate that is more than 0.1 % off.
+    package var hasWrongEstimates: Bool {
+        epidemic.averaging.map { $0.latest?.error ?? 1 > Averaging.tolerance } ?? false
     }
 
     /// Messages between nodes per second of the nodes' lifetime; nil if the lifetime is zero.
@@ -66,6 +73,27 @@ public struct RunReport: Sendable {
             latencies: Quantiles(sorted: latencies), latencyCount: latencies.count,
             waits: Quantiles(sorted: ledger.waits(forNearlyAll: false, never: .never)),
             nearlyAllLatencies: Quantiles(sorted: ledger.waits(forNearlyAll: true, never: .never)))
+        let spreading = scenario.broadcastProtocol
+        let areSynchronous =
+            spreading.rule.roundInterval != nil || spreading.antiEntropy?.clock == .synchronous
+        epidemic.reachedShare = ledger.reachedShare
+        epidemic.rounds = spreading.roundInterval.flatMap {
+            ledger.meanRounds(of: $0, areSynchronous: areSynchronous)
+        }
+    }
+
+    /// Returns the report with the results that only the simulation of `cluster` knows.
+    func addingConvergence(of cluster: SimulatedCluster) -> RunReport {
+        var report = self
+        let simulation = cluster.simulation
+        if let averaging = simulation.averaging(of: cluster.nodes) {
+            report.epidemic.averaging = averaging
+            report.epidemic.rounds = averaging.convergedAfter.map(Double.init)
+        }
+        if scenario.endsAtConvergence && !isPartial {
+            report.epidemic.ending = simulation.convergence.ending ?? .limit
+        }
+        return report
     }
 }
 
@@ -86,6 +114,10 @@ public struct RunOutcome: Hashable, Sendable {
     let figures: [Double?]
     /// The values of `GoalMetric.waits`; empty if the run comes from a file without them.
     let waits: [Double]
+    /// The rounds until convergence; nil if the run has no rounds, or did not converge.
+    package var rounds: Double?
+    /// The mean share of the nodes that a value reached; nil if it is not known.
+    package var reachedShare: Double?
 
     /// Creates an outcome. `value` returns each statistic, or nil if there was nothing to measure.
     public init(
@@ -113,6 +145,7 @@ public struct RunOutcome: Hashable, Sendable {
         isValid = report.isValid
         figures = RunFigure.all.map { $0.value(in: report) }
         waits = GoalMetric.waits.map { $0.wait(in: report) }
+        (rounds, reachedShare) = (report.epidemic.rounds, report.epidemic.reachedShare)
     }
 
     /// The value of `figure`, one of `RunFigure.all`; nil if there was nothing to measure.
@@ -147,6 +180,7 @@ extension SimulatedCluster {
         RunReport(
             on: simulation.measurements,
             workload: simulation.measurements.workload(in: simulation.holdings),
-            of: simulation.scenario, digest: simulation.digest.value, at: now, in: phase)
+            of: simulation.scenario, digest: simulation.digest.value, at: now, in: phase
+        ).addingConvergence(of: self)
     }
 }

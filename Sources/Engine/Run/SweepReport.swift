@@ -18,6 +18,14 @@ public struct SweepReport: Sendable {
             MeanEstimate(of: outcomes.compactMap { $0[figure] })
         }
 
+        /// The mean number of rounds over the runs that converged.
+        package var rounds: MeanEstimate { MeanEstimate(of: outcomes.compactMap(\.rounds)) }
+
+        /// The mean share of the nodes that a value reached.
+        package var reachedShare: MeanEstimate {
+            MeanEstimate(of: outcomes.compactMap(\.reachedShare))
+        }
+
         /// True if there are runs and all of them are valid.
         public var isValid: Bool { !outcomes.isEmpty && outcomes.allSatisfy(\.isValid) }
 

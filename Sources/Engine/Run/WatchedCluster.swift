@@ -70,6 +70,12 @@ extension SimulatedCluster: WatchedCluster {
         if current.broadcastProtocol.batching != .eager, nodes.all.count <= Self.maxCountedNodes {
             snapshot.waitingCounts = nodes.all.map(\.waitingCount)
         }
+        snapshot.averaging = simulation.averaging(of: nodes)
+        if current.broadcastProtocol.rule.rumorCounter != nil {
+            snapshot.infectiveNodes = snapshot.recentValues.map { spread in
+                NodeSet(spread.holders.filter { nodes.isInfective($0, with: spread.value) })
+            }
+        }
         if current.detectsFailures { snapshot.declaredDeadCount = declaredDeadCount }
         return snapshot
     }

@@ -157,7 +157,8 @@ public struct WatchedRun: Sendable {
 
     /// The report on the run so far.
     public var report: RunReport {
-        RunReport(on: measurements, of: scenario, digest: digest, at: now, in: phase)
+        let report = RunReport(on: measurements, of: scenario, digest: digest, at: now, in: phase)
+        return (cluster as? SimulatedCluster).map(report.addingConvergence) ?? report
     }
 
     /// Returns the visible state of the cluster, with the spread of the `newest` values.

@@ -17,12 +17,12 @@ package struct NamedScenario: Hashable, Sendable {
     }
 
     /// All presets: first the stages of "Efficient Gossip in Distributed Systems", then the best
-    /// settings that we know, then memberlist's defaults.
+    /// settings that we know, then memberlist's defaults and the textbook's gossip.
     package static let all =
         [
             maelstromGrid, blogFaultTolerant, blogHeap, blogHeapBatched, frontier3d, frontier3e,
             lowLatency,
-        ] + memberlist
+        ] + memberlist + [epidemic]
 
     /// Returns the scenario called `name`; nil if there is none.
     package static func named(_ name: String) -> Scenario? {
@@ -80,6 +80,21 @@ package struct NamedScenario: Hashable, Sendable {
         var repair = AntiEntropy(.pushPullDigest, every: .seconds(1), fanout: 1)
         repair.usesVectors = true
         $0.broadcastProtocol = BroadcastProtocol(.direct, antiEntropy: repair)
+    }
+
+    /// The model of textbooks and courses: synchronous rounds, in which every node contacts one
+    /// random neighbour. The limit is 50,000 rounds.
+    package static let epidemic = NamedScenario(
+        "epidemic", "one value, pushed to one random neighbour per round until all have it"
+    ) {
+        let round = DisseminationRule.standardRoundInterval
+        var exchange = AntiEntropy(.push, every: round, fanout: 1)
+        (exchange.clock, exchange.hasStrictRounds) = (.synchronous, true)
+        $0.broadcastProtocol = .antiEntropyOnly(exchange)
+        $0.broadcastProtocol.gossipsWithNeighbors = true
+        $0.network.delivery = .ideal
+        ($0.workload.rate, $0.workload.isUntilConverged) = (0, true)
+        ($0.workload.timeLimit, $0.recovery) = (round * 50_000, .zero)
     }
 
     /// The default settings of memberlist for a LAN, a WAN and a single machine, as of 2026

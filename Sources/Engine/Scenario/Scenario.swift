@@ -35,6 +35,9 @@ public struct Scenario: Hashable, Sendable {
     /// values flooded at once.
     public init() {}
 
+    /// True if the run ends once the gossip has converged. An endless run never does.
+    package var endsAtConvergence: Bool { workload.isUntilConverged && workload.timeLimit != nil }
+
     /// Returns the same scenario with another seed.
     public func seeded(_ seed: UInt64) -> Scenario {
         var scenario = self
@@ -68,6 +71,9 @@ public struct Workload: Hashable, Sendable {
     /// except that clients stay silent while it is 0. If nodes batch, values come in bursts at the
     /// same node.
     package var rest: TimeSpan?
+    /// True if clients broadcast a single value, at a random node, and the run ends as soon as the
+    /// gossip has converged or died out. The rate is then ignored.
+    package var isUntilConverged = false
     /// The payload size of a value in bytes, in addition to its number.
     package var valueSize = 0
     /// True if every client reads once more after a quiet time. Otherwise, the run ends with the

@@ -217,6 +217,8 @@ enum PendingEvent: Hashable, Sendable {
     case awakening(NodeID)
     /// A fault begins or ends.
     case fault(FaultEvent)
+    /// A round of gossip is over, and the simulation tests for convergence.
+    case endOfRound
     /// Clients stop, and all faults end.
     case endOfOperations
     /// Every client reads one last time; then the run is over.

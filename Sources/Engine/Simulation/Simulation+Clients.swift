@@ -4,6 +4,7 @@ extension Simulation {
     static var clientTimeout: TimeSpan { .seconds(5) }
 
     mutating func scheduleOperation() {
+        if scenario.endsAtConvergence && !isLive { return }
         let limit = scenario.workload.timeLimit
         if let next = pacer?.next {
             nextOperation = limit.map { next.sinceStart < $0 } ?? true ? next : nil
@@ -53,6 +54,7 @@ extension Simulation {
     /// Broadcasts a value at the node that the user has chosen.
     mutating func broadcastManually(broadcastAt node: NodeID, _ nodes: inout some ClusterNodes) {
         broadcastFromExtraClient(node, &nodes)
+        raiseInput(of: node, &nodes)
         guard pacer != nil, phase == .operating else { return }
         pacer?.endBurst()
         scheduleBurst(at: node)

@@ -159,6 +159,7 @@ extension Simulation {
             broadcastManually(broadcastAt: node, &nodes)
         case .change(let change):
             let previousOverlay = current.overlay
+            let previousProtocol = current.broadcastProtocol
             change.apply(to: &current)
             record(.changed(change))
             if current.overlay != previousOverlay {
@@ -166,6 +167,7 @@ extension Simulation {
                 buildLinks()
             }
             carryOut(change, &nodes)
+            adaptRounds(after: previousProtocol)
         case .partition(let kind):
             faults.removeAll { $0.cut != nil && $0.isManuallyHealable }
             begin(.partition(kind), cause: .command, &nodes)

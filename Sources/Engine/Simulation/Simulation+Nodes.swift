@@ -28,10 +28,25 @@ protocol ClusterNodes: Sendable {
     /// Kills, pauses or resumes nodes, or replaces crashed nodes with empty nodes. `scenario` is
     /// the current scenario.
     mutating func carryOut(_ change: NodeChange, of nodes: NodeSet, in scenario: Scenario)
+
+    /// Returns true if `node` spreads `value` as a rumour.
+    func isInfective(_ node: NodeID, with value: ValueID) -> Bool
+
+    /// Returns the state of `node` in push-sum; nil if it runs another protocol.
+    func pushSum(at node: NodeID) -> PushSumNode?
+
+    /// Adds `amount` to the input of `node` in push-sum.
+    mutating func raiseInput(of node: NodeID, by amount: Double)
 }
 
 extension ClusterNodes {
     mutating func resume(_ node: NodeID, on host: inout some NodeHost) {}
+
+    func isInfective(_ node: NodeID, with value: ValueID) -> Bool { false }
+
+    func pushSum(at node: NodeID) -> PushSumNode? { nil }
+
+    mutating func raiseInput(of node: NodeID, by amount: Double) {}
 }
 
 /// The actions of nodes, and everything that reaches them.

@@ -73,6 +73,8 @@ struct Simulation: Sendable {
     /// The node that acts now.
     var actingNode = NodeID(0)
 
+    var convergence = ConvergenceLog()
+
     // MARK: Clients
 
     var clients: Clients
@@ -164,6 +166,7 @@ struct Simulation: Sendable {
             }
         }
         scheduleFaults()
+        startRounds(&nodes)
     }
 
     /// The time of the next event; nil if there is none.
@@ -211,6 +214,7 @@ struct Simulation: Sendable {
         case .awakening(let node): awakenUnlessStopped(node, of: &nodes)
         case .storing(let operation): finishStoring(operation, &nodes)
         case .fault(let event): handle(event, &nodes)
+        case .endOfRound: endRound(&nodes)
         case .endOfOperations: endOperations(&nodes)
         case .finalReads: beginFinalReads(&nodes)
         case .anotherFinalRead(let client): invoke(clients.repeatFinalRead(of: client), &nodes)

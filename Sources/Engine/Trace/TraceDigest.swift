@@ -220,6 +220,8 @@ extension TraceDigest: TraceEventWriter {
             fold(Int(antiEntropy.interval.microseconds))
             fold(antiEntropy.fanout)
             fold(antiEntropy.relays ? 1 : 0)
+            if antiEntropy.hasStrictRounds { fold("strict-rounds") }
         }
+        if broadcastProtocol.gossipsWithNeighbors { fold("neighbors") }
     }
 }

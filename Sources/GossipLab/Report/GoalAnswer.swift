@@ -40,7 +40,8 @@ struct GoalAnswer {
         let metrics = goals.map { goal in
             let name = GoalText.name(of: goal.metric)
             let mean = goal.estimate(in: combination.outcomes).mean
-            return mean.map { "\(name) \($0.fixed(goal.metric.isTime ? 0 : 2))" } ?? "\(name) late"
+            let decimals = goal.metric.isTime ? 0 : goal.metric == .residue ? 4 : 2
+            return mean.map { "\(name) \($0.fixed(decimals))" } ?? "\(name) late"
         }
         let cost = combination.mean(of: .messagesPerOperation).mean
         return "\(names.name(of: combination)): "

@@ -45,14 +45,20 @@ struct SweepNames {
         of report: SweepReport, without varied: Set<String>
     ) -> [(name: String, value: String)] {
         guard let first = report.combinations.first?.scenario else { return [] }
-        let always: Set = ["node-count", "topology", "rate", "time-limit", "latency"]
-        let options = zip(first.optionsWithoutSeed, Scenario().optionsWithoutSeed)
-        return options.compactMap { option, standard in
-            guard !varied.contains(option.name), option.value != .absent,
-                always.contains(option.name) || option.value != standard.value
-            else { return nil }
-            return (option.name, option.value.text)
+        var always: Set = ["node-count", "topology", "rate", "time-limit", "latency"]
+        var (base, preset) = (Scenario(), [(name: String, value: String)]())
+        if report.endsAtConvergence {
+            always = ["node-count", "topology", "gossip-mode"]
+            (base, preset) = (NamedScenario.epidemic.scenario, [("preset", "epidemic")])
         }
+        let options = zip(first.optionsWithoutSeed, base.optionsWithoutSeed)
+        return preset
+            + options.compactMap { option, standard in
+                guard !varied.contains(option.name), option.value != .absent,
+                    always.contains(option.name) || option.value != standard.value
+                else { return nil }
+                return (option.name, option.value.text)
+            }
     }
 
     /// True if the sweep shows how a cluster behaves as it grows.

@@ -107,18 +107,22 @@ extension GrowthChart {
     /// Creates the chart of a sweep over the number of nodes; nil for any other sweep.
     init?(_ report: SweepReport, _ names: SweepNames) {
         guard names.showsGrowth else { return nil }
+        let countsRounds = report.endsAtConvergence && report.hasRounds
         let series = names.clusters(of: report).map { name, clusters in
             let points = clusters.compactMap { cluster -> Point? in
-                guard let latency = cluster.mean(of: report.latency).mean,
-                    let messages = cluster.mean(of: .messagesPerBroadcast).mean
-                else { return nil }
+                let time = countsRounds ? cluster.rounds : cluster.mean(of: report.latency)
+                let cost =
+                    countsRounds ? cluster.messagesPerNode : cluster.mean(of: .messagesPerBroadcast)
+                guard let latency = time.mean, let messages = cost.mean else { return nil }
                 return Point(
                     nodeCount: cluster.scenario.nodeCount, latency: latency,
                     messagesPerBroadcast: messages)
             }
             return Series(name: name, points: points)
         }
-        self.init(series.filter { !$0.points.isEmpty }, subtitle: names.subtitle)
+        self.init(
+            series.filter { !$0.points.isEmpty }, subtitle: names.subtitle,
+            countsRounds: countsRounds)
     }
 
     /// Returns the chart as text, with a latency bar and a cost bar for each cluster size.
@@ -129,9 +133,10 @@ extension GrowthChart {
         let cost = Bar(
             upTo: points.map(\.messagesPerBroadcast).max() ?? 0, width: Self.barWidth,
             isUTF8: isUTF8)
+        let titles = countsRounds ? ("rounds", "msgs/node") : ("max, ms", "msgs/value")
         var lines = [
-            "nodes".rightAligned(to: 9) + "max, ms".rightAligned(to: 10) + "".padded(to: 23)
-                + "msgs/value".rightAligned(to: 10)
+            "nodes".rightAligned(to: 9) + titles.0.rightAligned(to: 10) + "".padded(to: 23)
+                + titles.1.rightAligned(to: 10)
         ]
         for series in series {
             if !series.name.isEmpty { lines.append(series.name) }

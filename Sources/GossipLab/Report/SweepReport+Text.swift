@@ -18,13 +18,16 @@ extension SweepReport {
     ) -> String {
         let names = SweepNames(self)
         let goals = GoalAnswer(goals: goals, report: self, names: names)
-        let parts = [
+        // Without clients at work, there is no trade-off between latency and messages per operation.
+        let hasTradeOff = !endsAtConvergence
+        let chart =
+            GrowthChart(self, names)?.text(isUTF8: isUTF8)
+            ?? (hasTradeOff
+                ? TradeOffChart(self, names).text(columns: columns, isUTF8: isUTF8) : nil)
+        let parts: [[String]] = [
             head(names).flatMap { $0.lines(columns: columns) },
             SweepTable(self, names, goals, isUTF8: isUTF8).lines(columns: columns),
-            [
-                GrowthChart(self, names)?.text(isUTF8: isUTF8)
-                    ?? TradeOffChart(self, names).text(columns: columns, isUTF8: isUTF8)
-            ],
+            chart.map { [$0] } ?? [],
             goals.goals.isEmpty ? answer(names) : goals.facts.map(\.line),
         ]
         return parts.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }
@@ -42,6 +45,12 @@ extension SweepReport {
             .filter { $0 != "node-count" || !names.showsGrowth }
         var facts = [Fact("common", names.commonText), Fact("seeds", seedsText)]
             .filter { !$0.text.isEmpty }
+        if names.varied.contains("topology"),
+            let remark = combinations.lazy.compactMap(\.scenario.unusedTopologyRemark).first
+        {
+            facts.append(Fact("caution", remark))
+        }
+        if endsAtConvergence { return facts + (unconvergedFact.map { [$0] } ?? []) }
         if invalidCount > 0 {
             facts.append(
                 Fact(
@@ -95,7 +104,7 @@ extension SweepReport {
     /// the last. If the challenges do not apply, returns the two ends of the Pareto front.
     private func answer(_ names: SweepNames) -> [String] {
         // The cluster size is a given, not a setting to optimize.
-        if names.showsGrowth { return [] }
+        if names.showsGrowth || endsAtConvergence { return [] }
         guard isChallenge else { return ends(names).map(\.line) }
         let answers = questions.map { Fact($0.name, answer(within: $0.limits, names)) }
         let command = cheapest(within: ChallengeLimits.all).flatMap(Self.command)

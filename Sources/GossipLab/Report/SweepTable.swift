@@ -30,7 +30,7 @@ struct SweepTable {
         self.goals = goals
         plusMinus = isUTF8 ? "±" : "+-"
         // A Pareto front across cluster sizes is meaningless: the smallest always wins.
-        front = names.showsGrowth ? [] : Set(report.front)
+        front = names.showsGrowth || report.endsAtConvergence ? [] : Set(report.front)
     }
 
     /// Returns the table in lines of at most `columns` characters, unless the options alone are
@@ -75,7 +75,11 @@ struct SweepTable {
         } else if !front.isEmpty {
             notes.append("* on the Pareto front: nothing else is both cheaper and faster")
         }
-        if report.combinations.contains(where: {
+        if report.endsAtConvergence && report.hasRounds {
+            if report.combinations.contains(where: { $0.rounds.count < $0.outcomes.count }) {
+                notes.append("(1) mean over this many runs: the others did not converge")
+            }
+        } else if report.combinations.contains(where: {
             $0.measuredCount(by: report.latency) < $0.outcomes.count
         }) {
             notes.append("(1) mean over this many runs: the others had nothing to measure")
@@ -110,8 +114,25 @@ struct SweepTable {
         var columns = names.varied.map { name in
             column(Self.head(name)) { names.value(of: name, in: $0) }
         }
-        columns.append(column(("", "msgs/op")) { text($0, .messagesPerOperation) })
-        if report.isChallenge {
+        if report.hasRounds {
+            columns.append(column(("", "rounds")) { text($0.rounds, of: $0, 1) })
+        }
+        let shares = combinations.compactMap(\.reachedShare.mean)
+        let isReachWanted = report.hasRounds || goals.goals.contains { $0.metric == .residue }
+        if shares.contains(where: { isReachWanted || $0 < 1 }) {
+            columns.append(
+                column(("reached,", "%"), isOptional: !isReachWanted) { combination in
+                    combination.reachedShare.mean.map { ($0 * 100).fixed(2) } ?? "-"
+                })
+        }
+        if report.endsAtConvergence {
+            columns.append(column(("messages", "per node")) { text($0.messagesPerNode, of: $0, 1) })
+        } else {
+            columns.append(column(("", "msgs/op")) { text($0, .messagesPerOperation) })
+        }
+        if report.endsAtConvergence && report.hasRounds {
+            // The rounds are the latency.
+        } else if report.isChallenge {
             columns += [
                 column(("stable", "p50, ms")) { text($0, .stable(share: 0.5)) },
                 column(("stable", "max, ms")) { text($0, .stable(share: 1)) },
@@ -124,7 +145,8 @@ struct SweepTable {
                 column(("max,", "ms")) { text($0, .propagation(share: 1)) },
             ]
         }
-        for goal in goals.goals where goal.metric != .messagesPerOperation {
+        let shown: [GoalMetric] = [.messagesPerOperation, .rounds, .residue]
+        for goal in goals.goals where !shown.contains(goal.metric) {
             columns.append(
                 column(("goal:", GoalText.name(of: goal.metric))) { combination in
                     goal.estimate(in: combination.outcomes).mean.map { $0.fixed(0) } ?? "not all"
@@ -156,13 +178,25 @@ struct SweepTable {
     /// Returns a mean with its margin of error, or with the number of runs if only some of them
     /// have the metric.
     private func text(_ combination: SweepReport.Combination, _ metric: RunFigure) -> String {
-        let estimate = combination.mean(of: metric)
+        text(combination.mean(of: metric), of: combination, metric.text)
+    }
+
+    private func text(
+        _ estimate: MeanEstimate, of combination: SweepReport.Combination, _ decimals: Int
+    ) -> String {
+        text(estimate, of: combination) { $0.fixed(decimals) }
+    }
+
+    private func text(
+        _ estimate: MeanEstimate, of combination: SweepReport.Combination,
+        _ format: (Double) -> String
+    ) -> String {
         guard let mean = estimate.mean else { return "-" }
         guard estimate.count == combination.outcomes.count else {
-            return "\(metric.text(mean)) (\(estimate.count))"
+            return "\(format(mean)) (\(estimate.count))"
         }
-        guard let marginOfError = estimate.marginOfError else { return metric.text(mean) }
-        return "\(metric.text(mean)) \(plusMinus) \(metric.text(marginOfError))"
+        guard let marginOfError = estimate.marginOfError else { return format(mean) }
+        return "\(format(mean)) \(plusMinus) \(format(marginOfError))"
     }
 
     /// Returns a line with left-aligned names and right-aligned metrics.

@@ -66,6 +66,9 @@ struct RunCommand: ParsableCommand {
 
     func run() throws {
         if let remark = session?.remark { StandardError.writeLine("gossip-lab: \(remark)") }
+        if options.given.contains("topology") {
+            Scenario.announceUnusedTopology(in: [try session?.scenario ?? options.scenario()])
+        }
         if let session, session.isRecorded { return try run(session) }
         let scenario = try session?.scenario ?? options.scenario()
         Scenario.announceCost(of: [scenario])

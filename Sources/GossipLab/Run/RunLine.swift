@@ -105,9 +105,12 @@ struct RunLine {
             throw .missing(metric.path.joined(separator: "."))
         }
         let waits = RunReport.Propagation.waits(in: json)
-        return RunOutcome(seed: seed, digest: digest, isValid: isValid, waits: waits) {
+        var outcome = RunOutcome(seed: seed, digest: digest, isValid: isValid, waits: waits) {
             json.number(at: $0.path)
         }
+        outcome.rounds = json.number(at: ["propagation", "rounds"])
+        outcome.reachedShare = json.number(at: ["propagation", "reached-share"])
+        return outcome
     }
 }
 

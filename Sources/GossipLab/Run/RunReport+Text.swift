@@ -16,7 +16,10 @@ extension RunReport {
             Fact("counts", countsText), Fact("payload", payloadText),
         ]
         if let faultsText { facts.append(Fact("faults", faultsText)) }
-        facts += [Fact("propagation", propagationText), Fact("stable", stableText)]
+        if epidemic.averaging == nil || traffic.broadcastCount > 0 {
+            facts += [Fact("propagation", propagationText), Fact("stable", stableText)]
+        }
+        facts += epidemicFacts
         var results = membership.map { [Experiment(scenario).probeTraffic.fact] + $0.facts } ?? []
         if ChallengeLimits.areMeant(for: scenario) && !isPartial {
             results += ChallengeLimits.all.compactMap { limits in
@@ -91,6 +94,7 @@ extension RunReport {
                 "ended after \(duration.inSeconds.fixed(3)) simulated seconds: "
                     + "missing values may still have been on their way")
         }
+        if let averagingVerdict { return averagingVerdict }
         if isValid {
             return Fact(
                 "valid",

@@ -27,6 +27,10 @@ extension SeriesReport {
             Self.row("", ["mean", "95 % from", "to"]),
         ]
         lines += means.map { Self.row($0.figure.title, $0.estimate) }
+        if hasRounds { lines.append(Self.row("rounds", runs.rounds)) }
+        if hasRounds || runs.reachedShare.mean ?? 1 < 1 {
+            lines.append(Self.row("nodes reached, %", runs.reachedShare, times: 100))
+        }
         lines += [Self.row("valid runs, %", validShare, times: 100), ""]
         if scenario.network.latencyMap?.groups.count ?? 0 > 1 {
             lines.append(Fact("groups", "a run without --seeds has statistics per group").line)
@@ -35,6 +39,10 @@ extension SeriesReport {
             Fact("repeat", scenario.command(beside: ["--seeds", "\(requestedCount)"])).line)
         return (lines + verdict.map(\.line)).joined(separator: "\n")
     }
+
+    private var hasRounds: Bool { scenario.broadcastProtocol.roundInterval != nil }
+
+    private var runs: SweepReport.Combination { .init(scenario: scenario, outcomes: outcomes) }
 
     private var seedsText: String {
         guard let last = outcomes.last?.seed else { return "no run finished" }
@@ -74,7 +82,9 @@ extension SeriesReport {
 
     /// The report as a JSON object; the mean and the interval of an unmeasured metric are null.
     var json: JSONValue {
-        let means = means.map { ($0.figure.name, $0.estimate.json) }
+        var means = means.map { ($0.figure.name, $0.estimate.json) }
+        means.append(("propagation.reached-share", runs.reachedShare.json))
+        if hasRounds { means.append(("propagation.rounds", runs.rounds.json)) }
         let results: JSONObject = [
             "scenario": scenario.json,
             "seeds": ["first": JSONValue(scenario.seed), "count": JSONValue(outcomes.count)],

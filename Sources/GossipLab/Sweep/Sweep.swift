@@ -64,6 +64,9 @@ extension SweepCommand {
         var sweep = Sweep(runs: runs, outcomes: file?.outcomes ?? [:], workerCount: parallel)
         Scenario.announceCost(
             of: runs.indices.filter { sweep.outcomes[$0] == nil }.map { runs[$0] })
+        if arguments.contains(where: { $0.hasPrefix("--topology") }) {
+            Scenario.announceUnusedTopology(in: plan.combinations)
+        }
         let countBefore = sweep.completedCount
         do {
             try makeRuns(of: &sweep, into: file)

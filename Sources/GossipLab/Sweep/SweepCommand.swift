@@ -151,6 +151,8 @@ extension SweepCommand {
               --batch-interval 0ms..500ms/50ms --seeds 20 --svg trade-off.svg
           gossip-lab sweep --gossip-mode push --gossip-interval 200ms,1s,5s \\
               --fault 'none;kill n12 at 5s' --output repair.csv
+          gossip-lab sweep --preset epidemic --node-count 8,64,216,1000 \\
+              --topology line,grid3d,imperfect-grid,complete --svg rounds.svg
           gossip-lab sweep --topology grid,heap --list-jobs \\
               | parallel --keep-order > runs.ndjson
 

@@ -186,7 +186,15 @@ enum RunRow {
     static let header = row(
         ["version"] + Scenario().columns.first.map(\.name)
             + ["latency-map-text", "digest", "valid"] + RunFigure.all.map(\.name) + ["engine"]
-            + Scenario().columns.later.map(\.name))
+            + withRounds(Scenario().columns.later.map(\.name), roundsColumns))
+
+    private static let roundsColumns = ["propagation.reached-share", "propagation.rounds"]
+
+    /// Inserts the cells for the reach and the rounds after the options of version 0.6.0, so that
+    /// later options do not move them.
+    private static func withRounds(_ options: [String], _ cells: [String]) -> [String] {
+        Array(options.prefix(19)) + cells + Array(options.dropFirst(19))
+    }
 
     /// Returns the row of a run. A cell is empty if the option is inactive for the run, or if
     /// there was nothing to measure.
@@ -194,11 +202,13 @@ enum RunRow {
         let scenario = report.scenario
         let metrics = RunFigure.all.map { $0.value(in: report)?.plain ?? "" }
         let options = scenario.columns
+        let rounds = [report.epidemic.reachedShare, report.epidemic.rounds].map { $0?.plain ?? "" }
+        let later = withRounds(options.later.map(\.value.text), rounds)
         return row(
             [Release.version] + options.first.map(\.value.text)
                 + [scenario.network.latencyMap.map { "\($0)" } ?? ""]
                 + [report.digest.digestText, "\(report.isValid)"] + metrics
-                + ["\(EngineVersion.current.number)"] + options.later.map(\.value.text))
+                + ["\(EngineVersion.current.number)"] + later)
     }
 
     private static func row(_ cells: [String]) -> String {

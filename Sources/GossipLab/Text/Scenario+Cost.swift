@@ -1,7 +1,8 @@
 import Engine
 import Files
+import Settings
 
-/// The warning before a run whose cost is quadratic.
+/// The warnings before a run whose cost is quadratic, or whose topology has no effect.
 extension Scenario {
     /// The largest cluster for which such a run takes only seconds.
     private static let maxNodesWithoutRemark = 500
@@ -24,6 +25,12 @@ extension Scenario {
         {
             StandardError.writeLine("gossip-lab: \(remark)")
         }
+    }
+
+    /// Prints a warning if one of `runs` ignores the topology that the user has chosen.
+    static func announceUnusedTopology(in runs: [Scenario]) {
+        guard let remark = runs.lazy.compactMap(\.unusedTopologyRemark).first else { return }
+        StandardError.writeLine("gossip-lab: \(remark)")
     }
 
     /// True if `fault` may make a tenth of the nodes seem dead.

@@ -3,7 +3,7 @@ package struct GrowthChart {
     /// The measurements of one cluster size.
     package struct Point: Hashable, Sendable {
         package let nodeCount: Int
-        /// The maximum latency in milliseconds.
+        /// The maximum latency in milliseconds, or the number of rounds if the chart `countsRounds`.
         package let latency: Double
         package let messagesPerBroadcast: Double
 
@@ -27,11 +27,13 @@ package struct GrowthChart {
     private static let (top, height, gap) = (104.0, 200.0, 66.0)
 
     package let series: [Series]
+    /// True if time is measured in rounds until convergence, and cost in messages per node.
+    package let countsRounds: Bool
     private let subtitle: String
     private let sizes: AxisScale
 
-    package init(_ series: [Series], subtitle: String) {
-        (self.series, self.subtitle) = (series, subtitle)
+    package init(_ series: [Series], subtitle: String, countsRounds: Bool = false) {
+        (self.series, self.subtitle, self.countsRounds) = (series, subtitle, countsRounds)
         sizes = AxisScale(
             .logarithmic, covering: series.flatMap(\.points).map { Double($0.nodeCount) })
     }
@@ -39,10 +41,13 @@ package struct GrowthChart {
     /// The chart as an SVG document.
     package var svg: String {
         var svg = SVGDocument(
-            title: "Latency and cost against the number of nodes", subtitle: subtitle)
+            title: "\(countsRounds ? "Rounds" : "Latency") and cost against the number of nodes",
+            subtitle: subtitle)
         let lower = Self.top + Self.height + Self.gap
-        plot("max latency, ms", top: Self.top, in: &svg) { $0.latency }
-        plot("messages per value", top: lower, in: &svg) { $0.messagesPerBroadcast }
+        let time = countsRounds ? "rounds until convergence" : "max latency, ms"
+        plot(time, top: Self.top, in: &svg) { $0.latency }
+        let cost = countsRounds ? "messages per node" : "messages per value"
+        plot(cost, top: lower, in: &svg) { $0.messagesPerBroadcast }
         let floor = lower + Self.height
         svg.write("nodes", at: ChartLayout.Point(x: Self.right, y: floor + 40), as: "end")
         for (index, series) in series.enumerated() where !series.name.isEmpty {

@@ -107,7 +107,7 @@ struct NodePane: Pane {
     }
 
     private func neighborLine(within columns: Int) -> StyledText {
-        if snapshot.scenario.broadcastProtocol.traits.routing == .random {
+        if snapshot.scenario.broadcastProtocol.routing == .random {
             return .label("sends to random nodes")
         }
         let neighbors = snapshot.neighbors[node.index]

@@ -13,7 +13,9 @@ extension ClusterSnapshot {
     package func audience(of spread: ValueSpread) -> NodeSet {
         let nodes = neighbors.indices.lazy.map(NodeID.init)
         // Random peer selection reaches every node on the same side of a partition.
-        if ignoresLinks || scenario.broadcastProtocol.repairsLosses || blockedLinks.isEmpty {
+        let spreading = scenario.broadcastProtocol
+        let repairsOffLinks = spreading.repairsLosses && !spreading.gossipsWithNeighbors
+        if ignoresLinks || repairsOffLinks || blockedLinks.isEmpty {
             let reached = Set(spread.holders.map { sides[$0.index] })
             return NodeSet(nodes.filter { reached.contains(sides[$0.index]) })
         }
@@ -32,7 +34,7 @@ extension ClusterSnapshot {
     /// True if values do not follow the topology's links, but go to random nodes, to all nodes, or
     /// through a hub.
     package var ignoresLinks: Bool {
-        switch scenario.broadcastProtocol.traits.routing {
+        switch scenario.broadcastProtocol.routing {
         case .given: false
         case .own(let own): overlay != own
         case .random: true

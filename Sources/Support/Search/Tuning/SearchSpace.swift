@@ -110,7 +110,7 @@ package struct SearchSpace: Hashable, Sendable {
         var others = traits.tunableSettings.map {
             axis($0.name, hasFaults ? $0.valuesUnderFaults ?? $0.values : $0.values)
         }
-        if traits.routing == .given {
+        if spreading.routing == .given {
             let overlays = Overlay.all.filter { $0.nodeCounts.contains(scenario.nodeCount) }
             others.append(Axis(name: "topology", values: overlays.map(\.name)))
         }
@@ -119,7 +119,8 @@ package struct SearchSpace: Hashable, Sendable {
             let intervals = hasFaults ? exchangeIntervals : ["\(exchange.interval)"]
             others.append(Axis(name: "gossip-interval", values: intervals))
         }
-        let period = spreading.rule.sendsNothing ? "gossip-interval" : "batch-interval"
+        var period = spreading.rule.sendsNothing ? "gossip-interval" : "batch-interval"
+        if spreading.rule.roundInterval != nil { period = "round-interval" }
         return (Axis(name: period, values: intervals), others)
     }
 

@@ -9,7 +9,9 @@ enum OptionSynonyms {
         "interval": "batch-interval", "batch": "batch-interval", "duration": "time-limit",
         "time": "time-limit", "latency-ms": "latency", "delay": "latency", "packet-loss": "loss",
         "faults": "fault", "partition": "nemesis", "protocol": "dissemination", "ops": "rate",
-        "qps": "rate",
+        "qps": "rate", "peers": "gossip-peers", "neighbors": "gossip-peers",
+        "neighbours": "gossip-peers", "k": "rumor-counter", "counter": "rumor-counter",
+        "algorithm": "dissemination", "rounds": "until-converged",
     ]
 
     /// Returns `message` with a better suggestion if it is about an unknown option that has a

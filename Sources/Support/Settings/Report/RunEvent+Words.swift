@@ -69,7 +69,7 @@ extension ClientOperation.Action {
 extension LiveChange {
     /// The settings that the change covers, such as `rate 50`.
     fileprivate var words: String {
-        settings.filter { $0.value != .absent }
+        statedSettings.filter { $0.value != .absent }
             .map { "\($0.setting.name) \($0.value.text)" }.joined(separator: ", ")
     }
 }

@@ -9,10 +9,34 @@ extension RunReport {
         let results: JSONObject = [
             "scenario": scenario.json, "digest": .string(digest.digestText),
             "net": traffic.json(messagesPerSecond: messagesPerSecond),
-            "workload": workload.json(isPartial: isPartial), "propagation": propagation.json,
+            "workload": workload.json(isPartial: isPartial), "propagation": propagationJSON,
             "valid?": isPartial ? "unknown" : .bool(isValid),
         ]
         return .report(by: Origin.current.members, results, isPartial: isPartial)
+            .with("push-sum", epidemic.averaging?.json)
+    }
+
+    private var propagationJSON: JSONValue {
+        let hasRounds = scenario.broadcastProtocol.roundInterval != nil
+        return propagation.json.with("reached-share", JSONValue(epidemic.reachedShare))
+            .with("rounds", hasRounds ? .some(JSONValue(epidemic.rounds)) : .none)
+            .with("ending", epidemic.ending.map { .string($0.rawValue) })
+    }
+}
+
+extension Averaging {
+    fileprivate var json: JSONValue {
+        [
+            "true-mean": JSONValue(mean),
+            "lowest-estimate": JSONValue(latest?.estimates.lowerBound),
+            "highest-estimate": JSONValue(latest?.estimates.upperBound),
+            "max-relative-error": JSONValue(latest?.error),
+            "converged?": .bool(latest?.error ?? 1 <= Self.tolerance),
+            "rounds": JSONValue(convergedAfter.map(Double.init)),
+            "lost-sum": JSONValue(isMassChanged ? lost.sum : 0),
+            "lost-weight": JSONValue(isMassChanged ? lost.weight : 0),
+            "limit": JSONValue(limit),
+        ]
     }
 }
 

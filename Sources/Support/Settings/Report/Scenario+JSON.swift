@@ -28,7 +28,8 @@ extension Scenario {
     private static let laterOptions = [
         "value-size", "round-trip", "bandwidth", "link-bandwidth", "retransmit-mult", "graft-after",
         "durable", "tcp", "rest", "probe-interval", "probe-timeout", "suspicion-mult",
-        "indirect-checks", "lifeguard", "stall", "probes",
+        "indirect-checks", "lifeguard", "stall", "probes", "legacy-memberlist", "rejoin-interval",
+        "dead-gossip-time",
     ]
 
     /// The options as CSV columns: those of version 0.4.0, and the later options, oldest first,
@@ -190,6 +191,8 @@ extension LiveChange {
     package init?(_ settings: JSONObject, in scenario: Scenario) {
         var changed = scenario
         var group: Setting.Group?
+        changed.broadcastProtocol.gossipsWithNeighbors = false
+        changed.broadcastProtocol.antiEntropy?.hasStrictRounds = false
         for member in settings.members {
             guard let setting = Setting.named(member.key), member.value != .null else { continue }
             (try? setting.read(json: member.value))?.apply(&changed)
@@ -202,7 +205,7 @@ extension LiveChange {
     /// The settings as a trace lists them. Settings newer than version 0.4.0 are omitted if they
     /// are inactive.
     package var json: JSONValue {
-        let written = settings.filter {
+        let written = statedSettings.filter {
             Scenario.firstOptions.contains($0.setting.name) || $0.value != .absent
         }
         return JSONValue(members: written.map { ($0.setting.name, $0.value.json) })

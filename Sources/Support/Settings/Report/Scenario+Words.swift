@@ -22,11 +22,28 @@ extension Scenario {
 
     /// The same line without the seed, for scenarios that differ only in their seeds.
     package var summaryWithoutSeed: String {
-        let limit = workload.timeLimit.map { " for \($0.spaced)" } ?? ""
+        let limit = workload.timeLimit.map { endsAtConvergence ? "" : " for \($0.spaced)" } ?? ""
         let phrases = phrases(faults: faultPhrases, beforeNetwork: false).dropLast()
         var cluster = "\(overlay.title) of \(nodeCount)"
         if links != overlay.title || overlay == .total { cluster = "\(nodeCount) nodes, \(links)" }
         return ([cluster] + phrases).joined(separator: ", ") + limit
+    }
+
+    /// A remark that the topology has no effect, and on what would give it one; nil if values
+    /// follow its links, or if it makes no difference that they do not.
+    package var unusedTopologyRemark: String? {
+        let spreading = broadcastProtocol
+        let repairsAlongLinks = spreading.gossipsWithNeighbors && spreading.antiEntropy != nil
+        guard spreading.routing != .given, spreading.routing != .own(overlay), !repairsAlongLinks
+        else { return nil }
+        guard spreading.routing == .random, spreading.canGossipWithNeighbors else {
+            return "the topology has no effect on '--dissemination \(spreading.rule.name)'; a "
+                + "flood follows its links, and so does random gossip with '--gossip-peers neighbors'"
+        }
+        return overlay == .total
+            ? nil
+            : "the topology has no effect, because random peers are drawn from all nodes: add "
+                + "'--gossip-peers neighbors'"
     }
 
     /// The name of the topology, or of the protocol if it picks random peers regardless of the
@@ -48,6 +65,7 @@ extension Scenario {
     }
 
     private func requestPhrase(isBrief: Bool) -> String {
+        if endsAtConvergence { return "until converged" }
         if workload.rest != nil, workload.rate > 0 { return "one value at a time" }
         return "\(workload.rate.plain) \(isBrief ? "op" : "requests")/s"
     }
@@ -59,6 +77,9 @@ extension Scenario {
             way += ", multiplier \(multiplier)"
         }
         if rule.sendsNothing { return "no dissemination" }
+        if let counter = rule.rumorCounter { way += " with k = \(counter)" }
+        if broadcastProtocol.routing != rule.traits.routing { way += " among neighbours" }
+        if let round = rule.roundInterval { return "\(way) in rounds of \(round.spaced)" }
         guard case .every(let interval, let sendsEmpty) = broadcastProtocol.batching else {
             return way
         }
@@ -69,9 +90,10 @@ extension Scenario {
     private var antiEntropyPhrase: String {
         if let repair = broadcastProtocol.traits.ownRepair { return repair }
         guard let antiEntropy = broadcastProtocol.antiEntropy else { return "no repair" }
+        let peers = antiEntropy.fanout.of(
+            broadcastProtocol.gossipsWithNeighbors ? "neighbour" : "peer")
         if antiEntropy.usesVectors {
-            return "compare vectors with \(antiEntropy.fanout.of("peer")) every "
-                + antiEntropy.interval.spaced
+            return "compare vectors with \(peers) every " + antiEntropy.interval.spaced
         }
         let exchange =
             switch antiEntropy.mode {
@@ -87,10 +109,10 @@ extension Scenario {
             switch antiEntropy.clock {
             case .periodic: "every"
             case .poisson: "about every"
-            case .synchronous: "in rounds of"
+            case .synchronous: antiEntropy.hasStrictRounds ? "in strict rounds of" : "in rounds of"
             }
         return
-            "\(exchange) \(antiEntropy.fanout.of("peer")) \(clock) \(interval.spaced)"
+            "\(exchange) \(peers) \(clock) \(interval.spaced)"
             + (antiEntropy.relays ? "" : ", not relayed")
     }
 

@@ -214,6 +214,7 @@ package struct GivenSettings: Sendable {
         }
         try checkVectorSize(of: scenario)
         try checkValueSize(of: scenario)
+        if scenario.endsAtConvergence { return }
         let operations = scenario.workload.rate * (scenario.workload.timeLimit?.inSeconds ?? 0)
         guard operations <= 1_000_000_000 else {
             throw ValidationError(

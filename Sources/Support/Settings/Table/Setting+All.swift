@@ -2,9 +2,10 @@ import Engine
 
 /// The table of settings, in the order of menus and files. A setting may depend on those before it.
 extension Setting {
-    package static let all: [Setting] =
-        [preset] + cluster + clients + network + [roundTrip] + bandwidth + faults + spreading
-        + repair + run + [tcp] + membership
+    package static let all: [Setting] = [
+        [preset], cluster, clients, [untilConverged], network, [roundTrip], bandwidth, faults,
+        spreading, rounds, repair, peers, run, [tcp], membership,
+    ].flatMap { (settings: [Setting]) in settings }
 
     static let preset = Setting(
         "preset", .run, isLive: false, "A named scenario; other options override parts of it.",
@@ -131,7 +132,11 @@ extension Setting {
             "The dissemination strategy for new values: "
                 + rules.map { "\($0.name) (\($0.traits.summary))" }.joined(separator: ", ")
                 + ". (default: flood)",
-            .choice(among: rules) { $0.name },
+            SettingFormat<DisseminationRule>(
+                read: { text in
+                    let name = text == "rumour" ? "rumor" : text
+                    return try OptionText.choice(name, among: rules.map { ($0.name, $0) })
+                }, value: { .text($0.name) }, choices: rules.map(\.name)),
             get: { $0.broadcastProtocol.rule },
             set: { $0.broadcastProtocol.adopt($1) }),
         Setting(
@@ -218,6 +223,12 @@ extension Setting {
     private static let fanouts = ["1", "2", "3", "5", "8", "13"]
 
     @Sendable private static func noValuesToCollect(_ scenario: Scenario) -> Inactivity? {
+        if scenario.broadcastProtocol.rule.roundInterval != nil {
+            return Inactivity(
+                reason: "sends once a round",
+                advice: "has no use in a protocol that sends once a round: take '--round-interval'."
+            )
+        }
         guard scenario.broadcastProtocol.rule.sendsNothing else { return nil }
         return Inactivity(
             reason: "no dissemination",
@@ -277,6 +288,12 @@ extension Setting {
     @Sendable private static func ownRepair(_ scenario: Scenario) -> Inactivity? {
         let traits = scenario.broadcastProtocol.traits
         guard traits.ownRepair != nil else { return nil }
+        if traits.computesMean {
+            return Inactivity(
+                reason: "push-sum has no repair",
+                advice: "has no use with '--dissemination push-sum', whose rounds have "
+                    + "'--round-interval': leave one out.")
+        }
         return Inactivity(
             reason: "the \(traits.name) repairs",
             advice: "has no use with '--dissemination \(traits.name)', which repairs by itself: "

@@ -154,6 +154,11 @@ extension LiveChange {
         return Setting.all.filter { $0.isLive && $0.group.change(to: scenario) == change }
             .map { ($0, $0.value(scenario)) }
     }
+
+    /// The settings that logs and traces name.
+    var statedSettings: [(setting: Setting, value: SettingValue)] {
+        settings.filter { Setting.quietDefaults[$0.setting.name] != $0.value }
+    }
 }
 
 /// A setting with a value that the user gave.

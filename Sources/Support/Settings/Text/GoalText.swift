@@ -11,6 +11,7 @@ package enum GoalText {
             + shares.map { ("near-\($0.0)", .nearlyEverywhere(share: $0.1)) }
             + [
                 ("msgs/op", .messagesPerOperation), ("bytes/op", .bytesPerOperation),
+                ("rounds", .rounds), ("residue", .residue),
                 ("detect", .detection), ("false-deaths", .falseDeaths),
             ]
     }()
@@ -19,7 +20,9 @@ package enum GoalText {
     package static let help = """
         A goal is an upper limit on a metric. 'p99 <= 1s' means that 99 % of the values reach all \
         nodes within a second. The metrics are median, p95, p99 and max; the same with the prefix \
-        near-, as in near-p99, for 99 % of the nodes instead of all; msgs/op and bytes/op.
+        near-, as in near-p99, for 99 % of the nodes instead of all; msgs/op and bytes/op; \
+        rounds, where gossip runs in rounds; and residue, the share of the nodes that a value \
+        misses. 'reached-share >= 99%' is the same as 'residue <= 1%'.
 
         advise has two more, for failure detection: 'detect <= 10s' (p95 of the time until all \
         nodes know of a crash) and 'false-deaths <= 0' (false positives per run: live nodes that \
@@ -29,6 +32,7 @@ package enum GoalText {
     /// Parses a goal. Failure detection goals need separate runs, so only `advise` sets
     /// `allowsDetectionGoals`. Throws a `ValidationError` that says what is expected.
     package static func parse(_ text: String, allowsDetectionGoals: Bool = false) throws -> Goal {
+        if text.drop(while: \.isWhitespace).hasPrefix("reached") { return try reach(in: text) }
         let parts = text.split(maxSplits: 1, omittingEmptySubsequences: false) { "<≤".contains($0) }
         let name = parts[0].filter { !$0.isWhitespace }
         let names = metrics.map(\.name)
@@ -45,13 +49,27 @@ package enum GoalText {
         let value =
             metric.isTime
             ? OptionText.span(limit[...])?.inMilliseconds
-            : OptionText.number(limit[...]) ?? bytes.map(Double.init)
+            : metric == .residue
+                ? OptionText.share(limit[...])
+                : OptionText.number(limit[...]) ?? bytes.map(Double.init)
         guard parts.count == 2, let value, value.isFinite, value >= 0 else {
             throw ValidationError(
                 "'\(text)' must have a limit, as in '\(name) <= "
-                    + (metric.isTime ? "1s' or '\(name) <= 500ms'" : "20'"))
+                    + (metric.isTime
+                        ? "1s' or '\(name) <= 500ms'" : metric == .residue ? "1%'" : "20'"))
         }
         return Goal(metric, atMost: value)
+    }
+
+    /// Parses a lower limit on the share of the nodes that a value reaches.
+    private static func reach(in text: String) throws -> Goal {
+        let parts = text.filter { !$0.isWhitespace && $0 != "=" }.split { ">≥".contains($0) }
+        guard parts.count == 2, ["reached", "reached-share"].contains(parts[0]),
+            let share = OptionText.share(parts[1])
+        else {
+            throw ValidationError("'\(text)' must have a lower limit, as in 'reached-share >= 99%'")
+        }
+        return Goal(.residue, atMost: 1 - share)
     }
 
     /// Returns the name of a metric, as in a goal.
@@ -68,6 +86,9 @@ package enum GoalText {
         case .nearlyEverywhere(let share): "\(values(share)) at 99 % of the nodes within \(time)"
         case .messagesPerOperation: "at most \(goal.limit.plain) messages per operation"
         case .bytesPerOperation: "at most \(goal.limit.plain) bytes per operation"
+        case .rounds: "convergence within \(goal.limit.plain) rounds"
+        case .residue:
+            "a value reaches at least \((((1 - goal.limit) * 1e8).rounded() / 1e6).plain) % of the nodes"
         case .detection: "95 % of the crashes are known to all within \(time)"
         case .falseDeaths where goal.limit == 0: "no live node is declared dead"
         case .falseDeaths: "at most \(goal.limit.plain) live nodes are declared dead in a run"

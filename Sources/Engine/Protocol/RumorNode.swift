@@ -1,0 +1,106 @@
+/// A node that spreads values by rumour mongering, with feedback and a counter.
+///
+/// A node that learns a value is infective: once a round, it pushes the value to one random peer,
+/// which replies whether it knew the value when the round began. After k such replies in a row the
+/// node is removed, and stops. The nodes that never hear the rumour are its residue.
+///
+/// Demers et al., "Epidemic algorithms for replicated database maintenance", 1987, table 1.
+struct RumorNode: DisseminationStrategy {
+    /// A value for which the node is infective.
+    private struct HotRumor: Sendable {
+        let value: ValueID
+        /// The number of consecutive peers that knew the value already.
+        var counter = 0
+    }
+
+    private enum Verb {
+        /// Carries the sender's hot rumours.
+        static let rumor = "rumor"
+        /// Names the values of a push, with a number for each: 1 if it was known, and 0 if not.
+        static let feedback = "feedback"
+    }
+
+    private var rounds: RoundSchedule
+    private var counterLimit: Int
+    private var hot: [HotRumor] = []
+    /// The values learned in the current round. They are new to every peer that pushes them in it.
+    private var fresh: [ValueID] = []
+    /// False while the node has nothing to do in the next round.
+    private var isTimerSet = false
+
+    init(
+        id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
+        random: inout RandomStream
+    ) {
+        rounds = RoundSchedule(id: id, nodeCount: nodeCount, in: broadcastProtocol, random: &random)
+        counterLimit = broadcastProtocol.rule.rumorCounter ?? 1
+    }
+
+    var unsent: [ValueID] { hot.map(\.value) }
+
+    var estimatedBytes: Int { hot.bufferBytes + fresh.bufferBytes }
+
+    func isInfective(with value: ValueID) -> Bool { hot.contains { $0.value == value } }
+
+    mutating func change(
+        to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
+    ) -> Bool {
+        guard let limit = broadcastProtocol.rule.rumorCounter else { return false }
+        counterLimit = limit
+        rounds.change(to: broadcastProtocol)
+        if isTimerSet { rounds.setTimer(on: &host) }
+        return true
+    }
+
+    mutating func take(_ value: ValueID, on host: inout some NodeHost) {
+        hot.append(HotRumor(value: value))
+        fresh.append(value)
+        if !isTimerSet { rounds.setTimer(on: &host) }
+        isTimerSet = true
+    }
+
+    mutating func fire(_ timer: Int, on host: inout some NodeHost) {
+        guard timer == firstStrategyTimer else { return }
+        fresh.removeAll()
+        if !hot.isEmpty, let peer = rounds.nextPeer(among: host.neighbors) {
+            host.send(ControlMessage(Verb.rumor), .dissemination, carrying: unsent, to: peer)
+            rounds.setTimer(on: &host)
+        } else {
+            hot.removeAll()
+            isTimerSet = false
+        }
+    }
+
+    mutating func receive(
+        _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
+        on host: inout some NodeHost
+    ) {
+        let known = values.map { host.holds($0) && !fresh.contains($0) ? 1 : 0 }
+        for value in values where host.learn(value, from: source) { take(value, on: &host) }
+        if controlMessage.verb == Verb.rumor {
+            let feedback = ControlMessage(Verb.feedback, naming: values, numbers: known)
+            host.send(feedback, .repair, to: source)
+        } else if controlMessage.verb == Verb.feedback {
+            for (value, wasKnown) in zip(controlMessage.named, controlMessage.numbers) {
+                guard let index = hot.firstIndex(where: { $0.value == value }) else { continue }
+                hot[index].counter = wasKnown == 0 ? 0 : hot[index].counter + 1
+                if hot[index].counter >= counterLimit { hot.remove(at: index) }
+            }
+        }
+    }
+}
+
+extension DisseminationRule {
+    /// Returns the rule of `RumorNode`.
+    package static func rumor(
+        counter: Int = 2, roundInterval: TimeSpan = standardRoundInterval
+    ) -> DisseminationRule {
+        let traits = ProtocolTraits(
+            name: "rumor", summary: "to one random node per round, until k in a row knew it",
+            routing: .random,
+            tunableSettings: [.init(name: "rumor-counter", values: [1, 2, 3, 4, 5, 6, 8])],
+            strategyType: { _ in RumorNode.self })
+        return DisseminationRule(
+            roundInterval: roundInterval, rumorCounter: counter, shared: [traits])
+    }
+}

@@ -1,0 +1,88 @@
+import Engine
+
+/// The settings of gossip in rounds, and among neighbours.
+extension Setting {
+    /// The settings that every protocol has, but that logs and traces name only if they are on, so
+    /// that the other runs read as in earlier versions.
+    static let quietDefaults: [String: SettingValue] = [
+        "gossip-peers": .text("all"), "strict-rounds": .flag(false),
+    ]
+
+    static let rounds = [
+        Setting(
+            "round-interval", .spreading,
+            """
+            The length of a round of rumor and push-sum. It should be more than twice the latency. \
+            (default: 250ms)
+            """,
+            .interval, example: "250ms", steps: ["100ms", "250ms", "500ms", "1s", "2s"],
+            get: { $0.broadcastProtocol.rule.roundInterval },
+            set: { $0.broadcastProtocol.rule.roundInterval = $1 },
+            ifAbsent: Inactivity(
+                reason: "not rumor or push-sum",
+                advice: "needs '--dissemination rumor' or 'push-sum'; the rounds of anti-entropy "
+                    + "have '--gossip-interval'.")),
+        Setting(
+            "rumor-counter", .spreading,
+            """
+            The counter k of rumour mongering: a node stops spreading a value after k peers in a \
+            row knew it. (default: 2)
+            """,
+            .wholeNumber(1...1_000), placeholder: "k", example: "2",
+            steps: ["1", "2", "3", "4", "5", "8"],
+            get: { $0.broadcastProtocol.rule.rumorCounter },
+            set: { $0.broadcastProtocol.rule.rumorCounter = $1 },
+            ifAbsent: Inactivity(
+                reason: "not rumor", advice: "needs a rumour: add '--dissemination rumor'.")),
+    ]
+
+    static let peers = [
+        Setting(
+            "gossip-peers", .repair,
+            """
+            The nodes from which random peers are drawn: all, or the neighbors in the topology. \
+            (default: all)
+            """,
+            SettingFormat<Bool>(
+                read: { text in
+                    try text == "neighbours"
+                        || OptionText.choice(text, among: [("all", false), ("neighbors", true)])
+                }, value: { .text($0 ? "neighbors" : "all") }, choices: ["all", "neighbors"]),
+            neutral: false,
+            get: { $0.broadcastProtocol.gossipsWithNeighbors },
+            set: { $0.broadcastProtocol.gossipsWithNeighbors = $1 }, inactivity: noRandomPeers),
+        Setting(
+            "strict-rounds", .repair,
+            """
+            Replies in anti-entropy have only the values from the start of the round, as in \
+            textbooks, so that a value travels one hop per round. (default: off)
+            """, .flag, neutral: false,
+            get: { $0.broadcastProtocol.antiEntropy?.hasStrictRounds ?? false },
+            set: { $0.broadcastProtocol.antiEntropy?.hasStrictRounds = $1 },
+            inactivity: {
+                guard $0.broadcastProtocol.antiEntropy == nil else { return nil }
+                return Inactivity(
+                    reason: "no repair", advice: "needs anti-entropy: add '--gossip-mode push'.")
+            }),
+    ]
+
+    static let untilConverged = Setting(
+        "until-converged", .clients, isLive: false,
+        """
+        Broadcast a single value instead of --rate, and end the run once all nodes have it, it has \
+        died out, or push-sum has converged; at --time-limit at the latest. (default: off)
+        """, .flag, steps: [], neutral: false,
+        get: { $0.workload.isUntilConverged }, set: { $0.workload.isUntilConverged = $1 })
+
+    @Sendable private static func noRandomPeers(_ scenario: Scenario) -> Inactivity? {
+        let spreading = scenario.broadcastProtocol
+        guard spreading.canGossipWithNeighbors else {
+            return Inactivity(
+                reason: "\(spreading.rule.name) knows all nodes",
+                advice: "has no use with '--dissemination \(spreading.rule.name)', in which every "
+                    + "node knows all others: leave one out.")
+        }
+        guard spreading.traits.routing != .random, spreading.antiEntropy == nil else { return nil }
+        return Inactivity(reason: "no random peers", advice: nil)
+    }
+}
