@@ -103,7 +103,7 @@ def test_each_key_gets_its_answer_at_once(dashboard):
     for keys, answer in [
         ("b", " took"), ("t", "with the grid: "), ("p", "The cut stops it."),
         ("p", "healed"), ("w", "1,024 nodes"), ("u", "cluster ── 25 nodes, 24 links"),
-        (ENTER, "latency-dist"), ("q", "who knows"),
+        (ENTER, "latency-dist"), ("q", "value sets"),
     ]:
         session.press(keys)
         session.wait_for(answer)

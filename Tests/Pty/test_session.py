@@ -73,7 +73,7 @@ def test_a_session_is_exported_and_had_again(dashboard, played):
     session.press(":export mine.csv" + ENTER)
     session.wait_for("wrote mine.csv")
     session.press(ESCAPE)
-    session.wait_for_absence("═ earlier")
+    session.wait_for_absence("╭╮ earlier")
     session.wait_for("u previous run")
     last_figures = figures(session)
     session.assert_quits()

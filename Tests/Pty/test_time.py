@@ -16,9 +16,9 @@ def test_a_change_in_the_past_keeps_the_earlier_run(dashboard):
     session.wait_for("the earlier run stays")
     session.wait_for("▶ live")
     session.press(" ")
-    session.wait_for("═ earlier median")
+    session.wait_for("╭╮ earlier median")
     session.press(ESCAPE)
-    session.wait_for_absence("═ earlier p50")
+    session.wait_for_absence("╭╮ earlier median")
 
 
 def test_a_step_that_takes_long_can_be_ended(dashboard):

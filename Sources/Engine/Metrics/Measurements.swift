@@ -253,8 +253,11 @@ public struct RunFigures: Hashable, Sendable {
     /// The times from accepting a value until every live node held it for the first time, for each
     /// value accepted since then that got that far.
     public var propagation = LatencyHistogram()
-    /// Maelstrom's stable latencies of the same values. Reads sample them, so a value's stable
-    /// latency never exceeds its propagation latency.
+    /// The times from accepting a value until each other node had it; empty unless the run is
+    /// watched.
+    package var deliveries = LatencyHistogram()
+    /// Maelstrom's stable latencies of the values in `propagation`. Reads sample them, so a
+    /// value's stable latency never exceeds its propagation latency.
     ///
     /// At the end of a run without changes, they match Maelstrom's report, which also includes
     /// values that did not reach every node.

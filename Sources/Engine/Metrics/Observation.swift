@@ -5,6 +5,7 @@ struct Observation: Sendable {
     /// The messages of each node since topology, protocol, network or rate last changed.
     private(set) var loads: [NodeLoad]
     private(set) var arrivals = ArrivalLog()
+    private(set) var deliveries = DeliveryLatencies()
     /// The messages that it took to spread each value.
     private(set) var costs = CostLog()
     /// The latest suspicions.
@@ -35,10 +36,12 @@ struct Observation: Sendable {
             alarms.add(StatusChange(at: instant, by: node, status: status, node: other))
         case .nodes(let nodes, let change):
             alarms.add(OutageChange(at: instant, nodes: nodes, change: change))
+            if change == .killed { deliveries.crash(nodes) }
         case .changed(.nemesis):
             break
         case .changed:
             loads = Array(repeating: NodeLoad(), count: loads.count)
+            deliveries.reset()
         default: break
         }
     }
@@ -94,6 +97,7 @@ struct Observation: Sendable {
     private mutating func learn(
         _ value: ValueID, by node: NodeID, from source: NodeID?, at instant: Instant
     ) {
+        deliveries.learn(value, at: node, instant: instant)
         guard let source, isNode(source) else {
             costs.begin(value)
             return arrivals.learn(value, by: ValueArrivals.Arrival(node: node, at: instant))

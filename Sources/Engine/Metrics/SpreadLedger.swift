@@ -32,7 +32,7 @@ public struct SpreadLedger: Sendable {
     private var entries = ValueTable<Entry>()
     /// The number of the first value that a live node may lack; every live node holds all earlier
     /// ones.
-    private var firstOpen = 0
+    private(set) var firstOpen = 0
 
     init(nodeCount: Int, keepsHolders: Bool = true) {
         self.nodeCount = nodeCount

@@ -138,7 +138,7 @@ extension ClusterSnapshot {
             blockedLinks: blockedLinks, sides: blockedLinks.sides(nodeCount: scenario.nodeCount),
             valueCount: ledger.valueCount,
             recentValues: recent.filter(ledger.isAccepted).map(cluster.spread),
-            figures: cluster.measurements.figures(at: cluster.now, in: cluster.phase),
+            figures: cluster.figures,
             nodeStates: nodeStates)
         names = scenario.overlay.nodeNames
         names.groups = scenario.network.latencyMap?.division

@@ -149,11 +149,24 @@ public struct WatchedRun: Sendable {
     /// The stretch since the latest change.
     private var stretch: Stretch {
         Stretch(
-            scenario: currentScenario, end: now, figures: measurements.figures(at: now, in: phase))
+            scenario: currentScenario, end: now, figures: cluster.figures)
     }
 
     /// The run so far in stretches, oldest first.
     public var stretches: [Stretch] { previousStretches + cluster.previousStretches + [stretch] }
+
+    /// The latest stretch in which values were delivered under another topology, protocol or
+    /// network; nil if there is none.
+    package var previousStretch: Stretch? {
+        let present = currentScenario
+        return (previousStretches + cluster.previousStretches).last { stretch in
+            let past = stretch.scenario
+            let isSame =
+                past.overlay == present.overlay && past.network == present.network
+                && past.broadcastProtocol == present.broadcastProtocol
+            return !isSame && stretch.figures.deliveries.count > 0
+        }
+    }
 
     /// The report on the run so far.
     public var report: RunReport {
@@ -216,6 +229,13 @@ public struct WatchedRun: Sendable {
         return values.clamped(to: 0..<ledger.valueCount).map(ValueID.init)
             .filter(ledger.isAccepted).map(cluster.spread)
     }
+
+    /// Returns the accepted values as ranges with equal holders, ascending. Of the values after the
+    /// first that a live node lacks, only the newest `limit` are included.
+    package func heldRanges(limit: Int) -> [HeldRange] { cluster.heldRanges(limit: limit) }
+
+    /// The membership lists of all nodes; nil if they run no failure detector.
+    package var membership: MembershipMatrix? { (cluster as? SimulatedCluster)?.membership }
 
     /// Returns a node's membership view; nil if it runs no failure detector.
     package func memberView(of node: NodeID) -> MemberView? {

@@ -305,8 +305,10 @@ struct ClusterRun: Sendable {
         if state.detail == .node { details.memberView = run.memberView(of: state.selectedNode) }
         details.arrivals = state.shownValue.flatMap(run.arrivals)
         details.previousCut = details.arrivals.map(cut) ?? .none
-        details.olderValues = state.valuesEnd.map { end in
-            run.spreads(of: max(0, end - max(64, state.columns))..<end)
+        details.membership = run.membership
+        details.heldRanges = run.heldRanges(limit: DashboardState.oldestValue)
+        details.previousLatencies = run.previousStretch.map {
+            LatencyComparison($0, before: run.currentScenario)
         }
         details.earlierRun = replaced.map { previous, figures, fork in
             EarlierRun(

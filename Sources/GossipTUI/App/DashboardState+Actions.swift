@@ -176,6 +176,7 @@ extension DashboardState {
             }
             preferences.glyphs = glyphs ?? GlyphSet.allCases.element(1, after: preferences.glyphs)
             notice = "symbols: \(preferences.glyphs.rawValue)"
+        case .histogram(let measure): showHistogram(of: measure)
         case .nextLatencyScale:
             preferences.latencyScale = LatencyScale.allCases.element(
                 1, after: preferences.latencyScale)

@@ -4,7 +4,7 @@ import Settings
 /// Tabs, the log, and the followed value.
 extension DashboardState {
     /// The number of values by which the values pane can scroll back.
-    private static let oldestValue = 5_000
+    static let oldestValue = 5_000
 
     mutating func toggle(_ wanted: Arrangement) {
         arrangement = arrangement == wanted ? .everything : wanted

@@ -106,13 +106,10 @@ extension DashboardState {
 
     /// Returns the value at this place; nil if there is none.
     private func value(at point: Point) -> ValueID? {
-        guard let pane = slot(.values).map(PaneFrame.inside(of:)) else { return nil }
-        let hasChart = ScreenLayout(self).hasChartBesideValues
-        let area = SpreadPane.parts(of: pane, hasChart: hasChart).values
-        guard area.contains(point) else { return nil }
-        var values = ValuesPane(snapshot: snapshot, glyphs: glyphs, older: details.olderValues)
-        values.isWide = arrangement == .projector
-        return values.value(atColumn: point.column, in: area)
+        guard suspicionView == nil, let area = slot(.values).map(PaneFrame.inside(of:)),
+            area.contains(point)
+        else { return nil }
+        return ValuesPane(self).value(at: point, in: area)
     }
 
     /// Returns the node whose symbol or name is at this cell or near it; nil if there is none.

@@ -48,6 +48,8 @@ enum Action: Hashable {
     case glyphs(GlyphSet?)
     /// Switches the latency axis between linear and logarithmic.
     case nextLatencyScale
+    /// Sets the measure of the latency histogram; nil for the next measure.
+    case histogram(LatencyMeasure?)
     case nextTab
     case previousTab
     case show(DetailTab)

@@ -182,7 +182,7 @@ extension DashboardState {
         case .toggleRace, .race, .wave, .lesson:
             return "this needs a simulated cluster: quit, and start 'gossip-tui'"
         case .toggleValue, .follow, .slowestValue, .olderValue, .newerValue, .show(.value),
-            .show(.tradeOff):
+            .show(.tradeOff), .histogram:
             return spreadsValues ? nil : "the nodes of this workload spread no values"
         case .broadcast:
             return spreadsValues ? nil : "the clients of this workload do not broadcast"

@@ -68,6 +68,7 @@ enum KeyTable {
         .init("tab-log", ["6"], "tab: log", .details, .show(.log)),
         .init(
             "next-latency-scale", ["y"], "linear or logarithmic axis", .screen, .nextLatencyScale),
+        .init("histogram", ["H"], "next measure of the histogram", .screen, .histogram(nil)),
         .init("next-log-filter", ["/"], "next filter of the log", .details, .log(nil)),
         .init("full-details", ["f"], "details on the whole screen", .details, .toggle(.details)),
         .init("projector", ["P"], "large picture, or all panes", .screen, .toggle(.projector)),

@@ -10,6 +10,8 @@ struct Preferences: Hashable {
     /// copied.
     var usesMouse = true
     var latencyScale = LatencyScale.linear
+    /// The measure of the histogram; nil until the user chooses one.
+    var latencyMeasure: LatencyMeasure?
     var stepUnit = StepUnit.wave
     /// The index of the chapter that the lesson opens with.
     var latestChapter = 0

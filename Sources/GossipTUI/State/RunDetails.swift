@@ -30,8 +30,12 @@ struct RunDetails: Hashable {
     var rivalPreviousCut = BlockedLinks.none
     /// The run before the user changed its past; nil if there is none.
     var earlierRun: EarlierRun?
-    /// The values to show instead of the newest ones, oldest first; nil for the newest.
-    var olderValues: [ValueSpread]?
+    /// The latencies before the latest change of settings; nil if there are none.
+    var previousLatencies: LatencyComparison?
+    /// The holders of all values, ascending; nil if unknown.
+    var heldRanges: [HeldRange]?
+    /// The membership lists of all nodes; nil if they run no failure detector.
+    var membership: MembershipMatrix?
 }
 
 /// The run as it was before the user changed its past.

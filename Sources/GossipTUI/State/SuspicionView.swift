@@ -2,120 +2,85 @@ import Drawing
 import Engine
 import Text
 
-/// Shows the membership updates about a suspected or dead node like a value, with the time at which
-/// each node received them. Suspicion is drawn as a pattern, and death as a colour.
+/// Shows the failure detector on the map: the status of each node, a probe that is failing, and a
+/// sentence about the latest suspicion.
 struct SuspicionView {
-    let news: FailureRumor
+    let matrix: MembershipMatrix
     let snapshot: ClusterSnapshot
-    /// The node's latest status, which is `alive` after a refutation; nil if no node has suspected
-    /// it.
-    let status: MemberStatus?
+    /// The latest suspicion; nil if none is recent.
+    let rumor: RumorView?
+    let selectedNode: NodeID
 
-    init(_ news: FailureRumor, in snapshot: ClusterSnapshot) {
-        (self.news, self.snapshot) = (news, snapshot)
-        let count = { news.count($0, snapshot.nodeStates) }
-        let isRefuted = snapshot.nodeStates[news.node.index] != .down && count(.alive) > 0
-        status = isRefuted ? .alive : [.dead, .suspect].first { count($0) > 0 }
+    /// The node whose list the map shows if the nodes disagree widely, as in a partition; nil
+    /// otherwise.
+    private var observer: NodeID? {
+        let states = snapshot.nodeStates
+        let doubted = matrix.doubts.suspects.union(matrix.doubts.dead)
+        let isDisputed =
+            !matrix.sides.isEmpty || !snapshot.blockedLinks.isEmpty
+            || 2 * doubted.count(where: { states[$0.index] == .running }) > states.count
+        guard isDisputed else { return nil }
+        return states[selectedNode.index] == .down
+            ? states.firstIndex { $0 != .down }.map(NodeID.init) : selectedNode
     }
 
-    private var name: String { snapshot.names[news.node] }
-    private var isDown: Bool { snapshot.nodeStates[news.node.index] == .down }
-
-    /// The nodes that have received the latest update, in order of arrival.
-    private var informed: [ValueArrivals.Arrival] {
-        news.beliefs.enumerated().compactMap { index, belief in
-            guard let belief, belief.status == status, snapshot.nodeStates[index] != .down else {
-                return nil
-            }
-            return ValueArrivals.Arrival(node: NodeID(index), at: belief.at)
-        }.sorted { $0.at < $1.at }
+    /// The probe to draw: that of the observer, or else the oldest probe of the node in question.
+    private var probe: MembershipMatrix.IndirectProbe? {
+        if let observer { return matrix.probes.first { $0.source == observer } }
+        return matrix.probes.first { $0.target == rumor?.news.node } ?? matrix.probes.first
     }
 
-    /// The number of live nodes other than the node in question.
-    private var audience: Int { snapshot.liveCount - (isDown ? 0 : 1) }
-
-    // MARK: Picture
-
-    /// The placeholder value ID that represents the update in the picture.
-    private static let number = ValueID(Int(Int32.max))
-
-    /// Shows the update in place of a value, and hides the marks that apply only to values. The
-    /// nodes that have received it count as its holders.
+    /// Shows the statuses in place of a value, and hides the marks that apply only to values.
     func show(in pane: inout ClusterPane) {
-        let informed = informed
-        var spread = ValueSpread(
-            value: Self.number, origin: informed.first?.node ?? news.node,
-            acceptedAt: informed.first?.at ?? news.start, holders: NodeSet(informed.map(\.node)))
-        if status == .suspect { spread.presumedHolders = spread.holders }
-        pane.focus = spread
-        pane.arrivalMap =
-            informed.isEmpty
-            ? nil
-            : ArrivalMap(
-                ValueArrivals(of: Self.number, informed), nodeCount: snapshot.neighbors.count,
-                usual: ArrivalMap.expectedTime(in: snapshot.scenario))
-        pane.snapshot.outdatedNodes = NodeSet()
-        pane.snapshot.waitingCounts = []
-        (pane.arrivals, pane.followed, pane.previousCut) = (nil, nil, .none)
+        let observer = observer
+        let list = observer.flatMap { matrix.rows[$0.index] } ?? matrix.doubts
+        pane.membership = MembershipOverlay(
+            statuses: matrix.rows.indices.map { list.status(of: NodeID($0)) }, observer: observer,
+            probe: probe)
+        (pane.snapshot.valueCount, pane.snapshot.recentValues) = (0, [])
+        (pane.snapshot.outdatedNodes, pane.snapshot.waitingCounts) = (NodeSet(), [])
+        (pane.focus, pane.arrivalMap, pane.arrivals) = (nil, nil, nil)
+        (pane.followed, pane.previousCut) = (nil, .none)
         if pane.caption != nil { pane.caption = caption }
     }
 
-    // MARK: Words
-
     /// The sentence below the picture.
     private var caption: StyledText {
-        let count = informed.count
-        let share = StyledText.metric("\(count.grouped) of \(audience.grouped)")
-        let isPaused = snapshot.nodeStates[news.node.index] == .paused
-        switch status {
-        case nil:
-            return .metric(name) + .label(" is \(isDown ? "dead" : "paused"). Nobody has noticed.")
-        case .suspect:
-            let truth = isDown ? "" : isPaused ? " It is only paused." : " It is alive."
-            return share + .label(" nodes suspect ") + .metric(name) + .label(".\(truth)")
-        case .dead where isDown:
-            return share + .label(" nodes know that ") + .metric(name) + .label(" is dead.")
-        case .dead where snapshot.declaredDeadCount > 1:
-            return StyledText(
-                "\(snapshot.declaredDeadCount.grouped) live nodes are declared dead", .fail)
-                + .label(": ") + .metric(name) + .label(" by ") + share + .label(".")
-        case .dead:
-            return share + .label(" nodes have declared ") + .metric(name) + .label(" dead. ")
-                + StyledText(isPaused ? "It is only paused." : "It is alive.", .fail)
-        case .alive:
-            return .metric(name) + .label(" refuted it: ") + share
-                + .label(" nodes see it as alive again.")
+        if let probe, matrix.doubts.status(of: probe.target) == .alive {
+            let names = snapshot.names
+            let start = StyledText.metric(names[probe.source]) + .label(" has no ack from ")
+            let helpers = probe.helpers.map { names[$0] }.listed(atMost: 3)
+            return start + .metric(names[probe.target])
+                + (helpers.isEmpty ? .empty : .label(", asks ") + .metric(helpers)) + .label(".")
         }
+        if let rumor, matrix.sides.isEmpty { return rumor.caption }
+        let (text, style) = matrix.finding(in: snapshot)
+        return StyledText(text, style)
     }
 
-    /// Returns the time from the node's failure until the latest update has reached every node.
-    func stopwatch(step: TimeSpan) -> Stopwatch {
-        let informed = informed
-        let isEverywhere = informed.count >= audience && status != .suspect
-        let end = isEverywhere ? informed.last?.at ?? snapshot.now : snapshot.now
-        let words =
-            switch status {
-            case nil: "nobody suspects \(name) yet"
-            case .suspect: "\(name) is suspected"
-            case .dead:
-                isEverywhere ? "all declared \(name) dead after" : "\(name) is declared dead"
-            case .alive: isEverywhere ? "all know \(name) is alive after" : "\(name) refutes it"
-            }
-        let suspicion = news.alarm.flatMap { $0 > news.start ? $0 : nil }.map {
-            "first suspected after \(($0 - news.start).wholeMilliseconds) ms"
-        }
-        return Stopwatch(
-            words: words, time: max(.zero, end - news.start),
-            isRunning: !isEverywhere, step: max(step, .milliseconds(100)), comparison: suspicion)
-    }
+    /// Returns the stopwatch of the latest suspicion; nil if none is recent.
+    func stopwatch(step: TimeSpan) -> Stopwatch? { rumor?.stopwatch(step: step) }
 }
 
 extension DashboardState {
-    /// The view of a suspected or dead node; nil if there is none, or if the user has since asked
-    /// for a value.
+    /// The time for which a value that the user has asked for takes precedence over membership.
+    private static let answerTime = TimeSpan.seconds(4)
+
+    /// The view of the failure detector; nil while it has nothing to show, or if the user has
+    /// since asked for a value.
     var suspicionView: SuspicionView? {
-        guard let news = details.failureRumor, selectedValue == nil else { return nil }
-        if let answer, answer.start > news.alarm ?? news.start { return nil }
-        return SuspicionView(news, in: snapshot)
+        guard let matrix = details.membership, matrix.rows.count == snapshot.nodeStates.count,
+            selectedValue == nil
+        else { return nil }
+        let news = details.failureRumor
+        guard news != nil || !matrix.isAllAlive || !matrix.probes.isEmpty else { return nil }
+        if let answer, snapshot.now < answer.start + Self.answerTime,
+            answer.start > news.map({ $0.alarm ?? $0.start }) ?? .zero
+        {
+            return nil
+        }
+        return SuspicionView(
+            matrix: matrix, snapshot: snapshot, rumor: news.map { RumorView($0, in: snapshot) },
+            selectedNode: selectedNode)
     }
 }

@@ -70,6 +70,9 @@ struct TypedCommand: Sendable {
         command("view", choices: Arrangement.allCases.map(\.rawValue), example: "details") {
             .arrange(try choice($0, of: "view"))
         },
+        command("histogram", .histogram(nil), choices: LatencyMeasure.allCases.map(\.rawValue)) {
+            .histogram(try choice($0, of: "measure"))
+        },
         command("speed", choices: Speed.all.map(\.label), example: "x0.5") {
             .speed(try Speed(text: $0))
         },
@@ -259,7 +262,7 @@ extension Scenario {
     /// Returns the scenario with the settings in `words`, which are written as on the command line.
     func changed(by words: [String]) throws -> Scenario {
         let arguments = Setting.arguments(for: TypedCommand.resolvingSynonyms(in: words))
-        return try ScenarioOptions.parse(reading: arguments).scenario(base: self)
+        return try ScenarioOptions.parse(reading: arguments).interactiveScenario(base: self)
     }
 
     /// Returns the topology `offset` places from the current topology, skipping any that do not

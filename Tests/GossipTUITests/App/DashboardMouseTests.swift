@@ -195,11 +195,14 @@ import Testing
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
         let layout = ScreenLayout(state)
         let frame = try #require(layout.slots.first { $0.pane == .values }?.frame)
-        // After the border, a space and the names.
-        let first = frame.column + 2 + 4
-        _ = state.apply(.point(Mouse(action: .press, column: first + 3, row: frame.row + 2)))
-        let newest = state.snapshot.recentValues.suffix(frame.columns - 4 - 4)
-        #expect(state.selectedValue == newest[newest.startIndex + 3].value)
+        let area = PaneFrame.inside(of: frame)
+        let cells = (area.row..<area.endRow).flatMap { row in
+            (area.column..<area.endColumn).map { Point(column: $0, row: row) }
+        }
+        let pane = ValuesPane(state)
+        let point = try #require(cells.first { pane.value(at: $0, in: area) == ValueID(1_239) })
+        _ = state.apply(.point(Mouse(action: .press, column: point.column, row: point.row)))
+        #expect(state.selectedValue == ValueID(1_239))
         #expect(state.detail == .value)
     }
 

@@ -123,9 +123,9 @@ import Testing
         state.snapshot = run.snapshot(columns: 120)
         state.details = run.details(for: state)
         let text = render(state).text
-        #expect(text.contains("═ earlier median 500  max 700 ms, Esc hides"))
+        #expect(text.contains("╭╮ earlier median 500  max 700 ms, Esc hides"))
         (state.display.columns, state.display.rows) = (80, 24)
-        #expect(render(state).text.contains("═ earlier median 500  max 700 ms"))
+        #expect(render(state).text.contains("╭╮ earlier median 500  max 700 ms"))
         #expect(state.apply(.close) == .close)
         run.hideEarlierRun()
         #expect(run.details(for: state).earlierRun == nil)

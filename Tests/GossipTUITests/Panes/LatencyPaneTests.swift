@@ -25,7 +25,7 @@ import Testing
         #expect(!text().contains(" 1,000 "))
         #expect(!text().contains("3d") && !text().contains("┊"))
         // Elsewhere there is only one kind of latencies.
-        #expect(text().contains("\nmedian 600 ") && !text().contains("stable "))
+        #expect(text().contains("\nmedian 300 ") && !text().contains("stable "))
     }
 
     @Test func `At the end, a stable latency above the true one is explained`() {
@@ -76,6 +76,77 @@ import Testing
         snapshot.figures.since = Instant(microseconds: 72_000_000)
         snapshot.scenario.workload.rate = 10
         let pane = LatencyPane(snapshot: snapshot)
-        #expect(pane.title == "latency ── to the last node, since 1:12")
+        #expect(pane.title == "latency ── of each delivery to a node, since 1:12")
+    }
+
+    // MARK: Live
+
+    /// Returns a grid of 25 nodes in which a value has just begun at n12.
+    private static func grid() -> WatchedRun {
+        var scenario = Scenario()
+        scenario.workload.rate = 0
+        scenario.network.delivery = .ideal
+        var run = WatchedRun(scenario)
+        run.apply(.broadcast(at: NodeID(12)))
+        return run
+    }
+
+    private static func picture(of run: WatchedRun) -> Canvas {
+        var pane = LatencyPane(snapshot: run.snapshot(newest: 9))
+        pane.previous = run.previousStretch.map {
+            LatencyComparison($0, before: run.currentScenario)
+        }
+        return drawn(pane, columns: 30, rows: 7)
+    }
+
+    @Test func `Each hop of the first value adds a bar, and the axis stays`() {
+        var run = Self.grid()
+        var axes: Set<Substring> = []
+        for (hop, count) in [0, 4, 12, 20, 24].enumerated() {
+            run.run(until: .zero + .milliseconds(Int64(100 * hop + 50)))
+            #expect(run.snapshot(newest: 0).figures.deliveries.count == count)
+            let canvas = Self.picture(of: run)
+            #expect((0..<30).count { canvas[$0, 4].style == .bar } == 2 * hop)
+            axes.formUnion(canvas.text.split(separator: "\n").filter { $0.contains(" 0 ") })
+        }
+        #expect(axes.count == 1)
+        #expect(Self.picture(of: run).text.hasSuffix("median 300 p95 400 max 400"))
+    }
+
+    @Test func `The previous topology stays as a labelled outline`() {
+        var run = Self.grid()
+        run.run(until: .zero + .seconds(1))
+        run.apply(.change(.overlay(.heap)))
+        #expect(run.snapshot(newest: 0).figures.deliveries.count == 0)
+        let text = Self.picture(of: run).text
+        #expect(text.contains("╭─") && text.contains("╭╮ grid median 300"), "\(text)")
+        // A topology that delivered nothing leaves no outline of its own.
+        run.run(until: .zero + .seconds(2))
+        run.apply(.change(.overlay(.line)))
+        #expect(Self.picture(of: run).text.contains("╭╮ grid"))
+    }
+
+    @Test func `A node that recovers a value after a crash adds no sample`() {
+        var scenario = Self.grid().scenario
+        scenario.broadcastProtocol.antiEntropy = .push(every: .seconds(1), fanout: 5, relays: true)
+        var run = WatchedRun(scenario)
+        run.apply(.broadcast(at: NodeID(12)))
+        run.run(until: .zero + .seconds(1))
+        run.apply(.strike(.kill(.nodes(.nodes(NodeSet([NodeID(7)]))))))
+        run.apply(.restart(NodeID(7)))
+        run.run(until: .zero + .seconds(4))
+        let snapshot = run.snapshot(newest: 1)
+        #expect(
+            snapshot.recentValues[0].holderCount == 25 && snapshot.figures.deliveries.count == 24)
+    }
+
+    @Test func `H goes through the measures`() {
+        var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
+        _ = state.apply(.histogram(.delivery))
+        for words in ["to the last node", "as Maelstrom measures it", "of each delivery to a node"]
+        {
+            _ = state.action(for: "H").map { state.apply($0) }
+            #expect(LatencyPane(state).title == "latency ── \(words)")
+        }
     }
 }

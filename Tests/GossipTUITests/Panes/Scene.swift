@@ -38,6 +38,7 @@ enum Scene {
         for (hops, count) in [(4, 10), (5, 40), (6, 80), (7, 60), (8, 15)] {
             for index in 0..<count {
                 snapshot.figures.propagation.record(.milliseconds(Int64(hops * 100)))
+                snapshot.figures.deliveries.record(.milliseconds(Int64(hops * 100 - 300)))
                 snapshot.figures.stable.record(.milliseconds(Int64(hops * 100 - 24 - index)))
             }
         }

@@ -17,10 +17,17 @@ struct SuspicionViewTests {
         return run
     }
 
-    private static func screen(_ run: WatchedRun, columns: Int = 110, rows: Int = 30) -> String {
+    private static func state(_ run: WatchedRun, columns: Int = 110, rows: Int = 30)
+        -> DashboardState
+    {
         var state = DashboardState(snapshot: run.snapshot(newest: 60), columns: columns, rows: rows)
         state.details.failureRumor = run.failureRumor(about: nil, memory: .seconds(4))
-        return Screen(state: state).drawing.text
+        state.details.membership = run.membership
+        return state
+    }
+
+    private static func screen(_ run: WatchedRun, columns: Int = 110, rows: Int = 30) -> String {
+        Screen(state: state(run, columns: columns, rows: rows)).drawing.text
     }
 
     private static let victim = NodeSet([NodeID(7)])
@@ -37,12 +44,15 @@ struct SuspicionViewTests {
             let text = Self.screen(run, columns: columns, rows: rows)
             #expect(text.contains("31 of 31 nodes know that n7 is dead."), "\(text)")
         }
-        var state = DashboardState(snapshot: run.snapshot(newest: 9), columns: 80, rows: 24)
-        state.details.failureRumor = run.failureRumor(about: nil, memory: .seconds(4))
+        let state = Self.state(run)
         var pane = ClusterPane(snapshot: run.snapshot(newest: 9), glyphs: .braille)
         pane.snapshot.waitingCounts = [1]
         state.suspicionView?.show(in: &pane)
-        #expect(pane.snapshot.waitingCounts.isEmpty && pane.focus?.holderCount == 31)
+        #expect(pane.snapshot.waitingCounts.isEmpty && pane.focus == nil)
+        #expect(pane.membership?.statuses == (0..<32).map { $0 == 7 ? .dead : .alive })
+        let map = drawn(pane, columns: 80, rows: 20)
+        #expect(map.text.contains("✗n7") && map.text.contains("✓n8"))
+        #expect(!map.styleText.contains { $0.isNumber }, "the colours of values are not used")
         let stopwatch = try #require(state.suspicionView?.stopwatch(step: .milliseconds(1)))
         #expect(stopwatch.words == "all declared n7 dead after" && !stopwatch.isRunning)
         #expect(stopwatch.time > .seconds(6) && stopwatch.time < .seconds(10))
@@ -67,7 +77,59 @@ struct SuspicionViewTests {
         run.apply(.broadcast(at: NodeID(0)))
         run.run(until: .zero + .seconds(100))
         #expect(run.snapshot(newest: 0).declaredDeadCount == 32)
-        #expect(Self.screen(run).contains("32 live nodes are declared dead."))
+        #expect(Self.screen(run).contains("Split brain: 16 and 16 nodes consider each other dead."))
+        let state = Self.state(run)
+        var map = ClusterPane(state)
+        state.suspicionView?.show(in: &map)
+        #expect(map.membership?.statuses.count { $0 == .dead } == 16)
+        // Although the halves are random, the matrix has two blocks.
+        let lines = drawn(try #require(MembershipPane(state)), columns: 40, rows: 19).text
+            .split(separator: "\n").dropFirst().prefix(16).map { String($0.suffix(32)) }
+        let (alive, dead) = (String(repeating: "·", count: 16), String(repeating: "█", count: 16))
+        #expect(lines == (0..<16).map { $0 < 8 ? alive + dead : dead + alive })
+    }
+
+    @Test func `a ping without an ack is drawn with the helpers of the indirect probe`() throws {
+        var run = try Self.cluster()
+        run.apply(.strike(.kill(.nodes(.nodes(Self.victim)))))
+        while run.membership?.probes.isEmpty == true, run.now < .zero + .seconds(20) {
+            run.run(until: run.now + .milliseconds(100))
+        }
+        let probe = try #require(run.membership?.probes.first)
+        #expect(probe.target == NodeID(7) && probe.helpers.count == 3)
+        let text = Self.screen(run)
+        #expect(text.contains("\(probe.source) has no ack from n7, asks \(probe.helpers[0]) "))
+        #expect(text.contains("╳"))
+    }
+
+    @Test func `the matrix stays in its area, and says only what is true`() throws {
+        let dead = MembershipMatrix.Row(dead: NodeSet([NodeID(2)]))
+        // n2 has not declared the others dead, so this is no split brain.
+        let matrix = MembershipMatrix(rows: [dead, dead, MembershipMatrix.Row()])
+        let pane = MembershipPane(
+            matrix: matrix, snapshot: Scene.quiet(nodeCount: 3), glyphs: .braille)
+        let text = drawn(pane, columns: 60, rows: 8).text
+        #expect(
+            text.contains("n1 ■ ■ ✗\nn2 ■ ■ ■")
+                && text.hasSuffix("n2 is alive; 2 of 2 consider it dead."))
+        for columns in 0...12 {
+            for rows in 0...7 {
+                var canvas = Canvas(columns: 20, rows: 12)
+                let area = Rect(column: 2, row: 2, columns: columns, rows: rows)
+                pane.draw(on: &canvas, in: area)
+                canvas.fill(area, with: .blank)
+                #expect(canvas == Canvas(columns: 20, rows: 12), "\(columns)x\(rows)")
+            }
+        }
+    }
+
+    @Test func `a preset with a failure detector has no time limit unless one is given`() throws {
+        func limit(_ line: String) throws -> TimeSpan? {
+            try DefaultScenario(line: line).scenario.workload.timeLimit
+        }
+        #expect(try limit("--preset memberlist-lan") == nil)
+        #expect(try limit("--preset memberlist-lan --time-limit 30") == .seconds(30))
+        #expect(try limit("--preset maelstrom-grid") == .seconds(20))
     }
 
     @Test func `messages say whom they suspect`() throws {

@@ -20,47 +20,84 @@ import Testing
 
     private static let pane = ValuesPane(snapshot: snapshot, glyphs: .braille)
 
-    @Test func `With a row per node, squares show who has what`() {
-        let canvas = drawn(Self.pane, columns: 10, rows: 4)
-        #expect(canvas.text == "n0  ■■·\nn1  ■·■\nn2  ■··\nn3  ■■·")
-        #expect(canvas.styleText == "ll  IPM\nll  IMP\nll  IMM\nll  IPM")
-    }
-
-    @Test func `With half as many rows, half blocks show two nodes each`() {
-        let canvas = drawn(Self.pane, columns: 10, rows: 2)
-        #expect(canvas.text == "n0  █▀▄\nn2  █▄·")
-    }
-
-    @Test func `With fewer rows still, the height of a bar is the share of nodes`() {
-        let canvas = drawn(Self.pane, columns: 10, rows: 1)
-        #expect(canvas.text == "all █▄▂")
-    }
-
-    @Test func `The last of an odd number of nodes is an upper half`() {
-        var snapshot = Scene.quiet(nodeCount: 3)
-        snapshot.recentValues = [Scene.spread(of: 0, to: 3)]
-        let pane = ValuesPane(snapshot: snapshot, glyphs: .braille)
-        #expect(drawn(pane, columns: 10, rows: 2).text == "n0  █\nn2  ▀")
+    @Test func `With a row per node, numbered columns show the values`() {
+        #expect(
+            drawn(Self.pane, columns: 32, rows: 5).text
+                == "    0 1 2\nn0  ■ ■ ·\nn1  ■ · ■\nn2  ■ · ·\nn3  ■ ■ ·")
     }
 
     @Test func `A node that is down has a flat line, a paused one its sign and its values`() {
         var snapshot = Self.snapshot
         snapshot.nodeStates = [.running, .down, .paused, .running]
-        snapshot.recentValues[0].holders.remove(NodeID(1))
-        snapshot.recentValues[0].holderCount = 3
-        let canvas = drawn(
-            ValuesPane(snapshot: snapshot, glyphs: .braille), columns: 10, rows: 4)
-        #expect(canvas.text == "n0  ■■·\nn1 ⊗───\nn2 ‖■··\nn3  ■■·")
-        #expect(canvas.styleText == "ll  IPM\nCC CCCC\nZZ ZIMM\nll  IPM")
-        let ascii = drawn(ValuesPane(snapshot: snapshot, glyphs: .ascii), columns: 10, rows: 4)
-        #expect(ascii.text.contains("n1 !") && ascii.text.contains("n2 \""))
+        let text = drawn(ValuesPane(snapshot: snapshot, glyphs: .braille), columns: 32, rows: 5)
+            .text
+        #expect(text.contains("n1⊗ ─ ─ ─\nn2‖ ■ · ·"))
     }
 
-    @Test func `A row of several nodes is named after the one that is down, or else paused`() {
+    /// Returns a pane in which all nodes have the values 0 to 30, and the first 8 nodes value 31.
+    private static func spreading(nodeCount: Int) -> ValuesPane {
+        let holders = { NodeSet((0..<$0).map(NodeID.init)) }
+        return ValuesPane(
+            snapshot: Scene.quiet(nodeCount: nodeCount), glyphs: .braille,
+            ranges: [
+                HeldRange(values: 0...30, holders: holders(nodeCount)),
+                HeldRange(values: 31...31, holders: holders(8)),
+            ], node: NodeID(7))
+    }
+
+    @Test func `In a small pane, each of 25 nodes has a column`() {
+        let pane = Self.spreading(nodeCount: 25)
+        let canvas = drawn(pane, columns: 32, rows: 6)
+        #expect(
+            canvas.text == """
+                       n0        n10       n20
+                       0123456789012345678901234
+                  0-30 ■■■■■■■■■■■■■■■■■■■■■■■■■
+                    31 ■■■■■■■■·················
+
+                n7 has {0-31}
+                """)
+        #expect(pane.value(at: Point(column: 9, row: 3), in: canvas.bounds) == ValueID(31))
+    }
+
+    @Test func `A thousand nodes are counted, and the selected node has its set`() {
+        let text = drawn(Self.spreading(nodeCount: 1_000), columns: 32, rows: 8).text
+        #expect(text.contains("1,000 nodes") && text.contains(" 8 nodes"))
+        #expect(text.hasSuffix("n7 has {0-31}"))
+    }
+
+    @Test func `A value that no read has shown is lighter`() {
         var snapshot = Self.snapshot
-        snapshot.nodeStates = [.paused, .down, .running, .paused]
-        let pane = ValuesPane(snapshot: snapshot, glyphs: .braille)
-        #expect(drawn(pane, columns: 10, rows: 2).text == "n1 ⊗█▀▄\nn3 ‖█▄·")
+        snapshot.recentValues[1].presumedHolders = NodeSet([NodeID(3)])
+        let pane = ValuesPane(snapshot: snapshot, glyphs: .braille, node: NodeID(3))
+        let canvas = drawn(pane, columns: 32, rows: 6)
+        #expect(canvas.text.hasSuffix("n3  ■ □ ·\nn3 has {0 1}"))
+        #expect(canvas[8, 5].style == .metric && canvas[10, 5].style == .faint)
+        #expect(pane.title.contains("□ inferred"))
+    }
+
+    @Test func `The ranges agree with every value under load, a partition and a restart`() {
+        var run = WatchedRun(Scenario())
+        let commands: [LiveCommand] = [
+            .partition(.majority), .strike(.kill(.nodes(.nodes(NodeSet([NodeID(7)]))))),
+            .restart(NodeID(7)), .heal,
+        ]
+        for (step, command) in commands.enumerated() {
+            run.run(until: .zero + .milliseconds(Int64(1_000 + 300 * step)))
+            let ranges = run.heldRanges(limit: 5_000)
+            let spreads = run.spreads(of: 0..<1_000)
+            #expect(ranges.flatMap { Array($0.values) } == spreads.map(\.value.index))
+            #expect(
+                ranges.flatMap { range in range.values.map { _ in range.holders } }
+                    == spreads.map(\.holders))
+            // However many ranges there are, a selected value has a row to itself.
+            let pane = ValuesPane(
+                snapshot: run.snapshot(newest: 9), glyphs: .braille, ranges: ranges,
+                selected: ValueID(20), node: NodeID(3))
+            let text = drawn(pane, columns: 32, rows: 8).text
+            #expect(text.contains("\n    20 ") && text.hasSuffix("}"), "\(text)")
+            run.apply(command)
+        }
     }
 
     @Test func `When all nodes are down nobody knows anything`() {
@@ -71,7 +108,7 @@ import Testing
         #expect(
             plain(pane.summary(within: 80))
                 == "3 broadcast  all nodes are down  of the newest 3")
-        #expect(drawn(pane, columns: 10, rows: 2).text == "n0 ⊗───\nn2 ⊗───")
+        #expect(drawn(pane, columns: 32, rows: 5).text.contains("n0⊗ ─"))
     }
 
     @Test func `What all live nodes know is known to all that can`() {
@@ -81,15 +118,16 @@ import Testing
         snapshot.nodeStates[3] = .down
         let pane = ValuesPane(snapshot: snapshot, glyphs: .braille)
         #expect(plain(pane.summary(within: 80)).contains("all complete"))
-        #expect(drawn(pane, columns: 10, rows: 4)[4, 0].style == .informed)
+        #expect(drawn(pane, columns: 32, rows: 5)[4, 1].style == .informed)
         snapshot.nodeStates[3] = .paused
         #expect(
             plain(ValuesPane(snapshot: snapshot, glyphs: .braille).summary(within: 80))
                 .contains("1 still spreading  "))
     }
 
-    @Test func `When columns run out the newest values stay`() {
-        #expect(drawn(Self.pane, columns: 6, rows: 4).text == "n0  ■·\nn1  ·■\nn2  ··\nn3  ■·")
+    @Test func `When room runs out, older values are merged`() {
+        let text = drawn(Self.pane, columns: 10, rows: 4).text
+        #expect(text.hasSuffix("0 ■■■■\n  1-2 ▒▒·▒"), "\(text)")
     }
 
     @Test func `The summary counts incomplete values`() {

@@ -52,7 +52,7 @@ extension SWIMNode {
         let helpers = randomMembers(count: settings.indirectProbeCount) {
             $0 != silent.node && $1.status == .alive
         }
-        probe?.indirectProbeCount = helpers.count
+        probe?.helpers = helpers
         for helper in helpers {
             send(
                 Verb.pingRequest, [silent.number, silent.node.index], nextPiggyback(on: host),
@@ -74,7 +74,7 @@ extension SWIMNode {
         // A nack shows that this node can still receive, so only missing nacks count against its
         // health.
         finishProbe(
-            health: ended.indirectProbeCount > 0 ? ended.indirectProbeCount - ended.nackCount : 1,
+            health: ended.helpers.isEmpty ? 1 : ended.helpers.count - ended.nackCount,
             on: &host)
     }
 

@@ -72,7 +72,8 @@ struct SWIMNode: DisseminationStrategy {
         let entry: MemberList.Entry
         var step = Step.starting
         var timeout = Instant.distantFuture
-        var indirectProbeCount = 0
+        /// The nodes that have been asked to probe indirectly.
+        var helpers: [NodeID] = []
         var nackCount = 0
         var isAcknowledged = false
         var stream = ConnectionAttempts()

@@ -127,7 +127,7 @@ struct RecordedCluster: WatchedCluster {
             with: change,
             WatchedRun.Stretch(
                 scenario: current, end: now,
-                figures: measurements.figures(at: now, in: phase)))
+                figures: figures))
         change.apply(to: &current)
         if change.overlay != nil {
             links = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)

@@ -2,16 +2,14 @@ import Drawing
 import Engine
 import Text
 
-/// A histogram and percentiles of the time that values take to reach every node. If the challenge's
-/// limits apply, the histogram shows Maelstrom's stable latencies instead of the true latencies.
+/// The live histogram of latencies, in front of the outline of the previous configuration.
 ///
 /// ```
-///  values
-///  80┤      ▂▅█▇▅▂
-///   0┼▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔
-///    0     200    400    600 ms
-///  true    median 640  p95 760  p99 790  max 796 ms
-///  stable  median 476  p95 690  p99 752  max 796 ms
+///   8┤     ██╭─────╮
+///    │  ╭██─██ ██  ╰──╮
+///     0    200   400   600   ms
+///  median 300  p95 400  max 400 ms
+///  ╭╮ grid  median 400  max 800 ms
 /// ```
 struct LatencyPane: Pane {
     let snapshot: ClusterSnapshot
@@ -20,20 +18,26 @@ struct LatencyPane: Pane {
     var earlierRun: EarlierRun?
     /// True if the run's verdict, which reports lost values, is also on the screen.
     var isJudged = false
+    /// The measure that the user has chosen; nil for the standard measure.
+    var chosenMeasure: LatencyMeasure?
+    /// The latencies before the latest change; nil if there are none.
+    var previous: LatencyComparison?
 
-    var title: String {
-        "latency ── " + (measured == nil ? "to the last node" : "as Maelstrom measures it")
-            + snapshot.figures.sinceNote
-    }
+    private var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
+
+    private var latencies: LatencyHistogram { snapshot.figures.latencies(measure) }
+
+    var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        title.columns <= columns ? title : String(title.prefix { $0 != "," })
+        let notes = [measure.descriptions[0] + snapshot.figures.sinceNote] + measure.descriptions
+        return notes.map { "latency ── \($0)" }.first { $0.columns <= columns } ?? "latency"
     }
 
-    private var isSinceChange: Bool { snapshot.figures.since > .zero }
-
     func summary(within columns: Int) -> StyledText {
-        let earlier = StyledText.joining(earlierRun.map(figures) ?? [], by: "")
+        let earlier =
+            earlierRun.map { Self.outline("earlier") + quantiles(of: $0.figures.propagation) }
+            ?? .empty
         guard propagation.count > 0 else {
             return .joining([.faint("no value complete yet"), earlier], within: columns)
         }
@@ -44,91 +48,148 @@ struct LatencyPane: Pane {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        guard propagation.count > 0 else {
-            let start =
-                "No value\(isSinceChange ? " since the last change" : "") has reached every node"
-            let promise =
-                "This pane will show how long values take from the client to the last node."
-            canvas.write(
-                start + (snapshot.phase == .finished ? "." : " yet. \(promise)"), wrappedIn: area)
-            return canvas.writeLine(earlierLine(width: area.columns) ?? .empty, in: area.lowest(1))
+        let comparison = comparison
+        guard latencies.count > 0 || comparison != nil || measure == .delivery else {
+            return canvas.write(placeholder, wrappedIn: area)
         }
-        let lines = lines(width: area.columns, rows: area.rows)
-        let (chart, smallest) = (area.highest(area.rows - lines.count), LatencyChart.smallest)
-        guard chart.rows >= smallest.rows && chart.columns >= smallest.columns else {
+        let smallest = LatencyChart.smallestLive
+        let lines = lines(width: area.columns)
+        guard area.rows > smallest.rows && area.columns >= smallest.columns else {
             return canvas.write(lines, in: area)
         }
-        LatencyChart(
-            latencies: measured ?? propagation, hasLimits: measured != nil, scale: scale,
-            comparison: measured == nil
-                ? earlierRun?.figures.propagation : earlierRun?.figures.stable
-        ).draw(on: &canvas, in: chart)
-        canvas.write(lines, in: area.lowest(lines.count))
+        let shown = Array(lines.prefix(area.rows - smallest.rows))
+        var chart = LatencyChart(
+            latencies: latencies, hasLimits: areLimitsMeant && measure == .stable, scale: scale,
+            comparison: comparison?.latencies)
+        chart.growth = LatencyChart.Growth(
+            expectedLatency: expectedLatency,
+            samplesPerValue: measure == .delivery ? snapshot.scenario.nodeCount - 1 : 1)
+        if measure != .stable { chart.growth?.hop = constantHop }
+        chart.noun = measure == .delivery ? "deliveries" : "values"
+        chart.draw(on: &canvas, in: area.highest(area.rows - shown.count))
+        canvas.write(shown, in: area.lowest(shown.count))
+    }
+
+    private var placeholder: String {
+        let since = snapshot.figures.since > .zero ? " since the last change" : ""
+        return "No value\(since) has reached every node"
+            + (snapshot.phase == .finished ? "." : " yet.")
+    }
+
+    /// The time that the axis covers from the start.
+    private var expectedLatency: TimeSpan {
+        let scenario = snapshot.scenario
+        let isInstant =
+            scenario.network.latency.meanMilliseconds == 0 && scenario.network.latencyMap == nil
+            && scenario.broadcastProtocol.batching == .eager
+        return isInstant ? .milliseconds(8) : ArrivalMap.expectedTime(in: scenario)
+    }
+
+    /// The time of each hop; zero if it varies.
+    private var constantHop: TimeSpan {
+        let (network, batching) = (
+            snapshot.scenario.network, snapshot.scenario.broadcastProtocol.batching
+        )
+        guard network.latency.distribution == .constant, network.latencyMap == nil,
+            batching == .eager
+        else { return .zero }
+        return .milliseconds(Int64(network.latency.meanMilliseconds))
     }
 
     private var propagation: LatencyHistogram { snapshot.figures.propagation }
 
     private var areLimitsMeant: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
 
-    /// The stable latencies if the challenge's limits apply, because the limits are defined for
-    /// them; otherwise nil.
-    private var measured: LatencyHistogram? { areLimitsMeant ? snapshot.stableLatencies : nil }
-
-    /// Returns the lines below the chart, omitting the less important lines if rows are scarce.
-    private func lines(width: Int, rows: Int) -> [StyledText] {
-        let earlier = earlierLine(width: width)
-        // Stable latencies matter only for the challenges and for judged runs.
-        guard areLimitsMeant || isJudged else {
-            return [named("", propagation, width: width), earlier, waiting].compactMap(\.self)
-        }
-        let stable = snapshot.stableLatencies.map { named("stable", $0, width: width) }
-        let rest = [rows >= 3 ? stable : nil, rows >= 4 ? earlier : nil, waiting]
-        return [named("true", propagation, width: width)] + rest.compactMap(\.self)
+    /// The latencies of the outline: those of the earlier run, or else those before the latest
+    /// change. Nil if there are none.
+    private var comparison: (name: String, latencies: LatencyHistogram)? {
+        if let earlierRun { return ("earlier", earlierRun.figures.latencies(measure)) }
+        guard let previous, previous.figures.latencies(measure).count > 0 else { return nil }
+        return (previous.name, previous.figures.latencies(measure))
     }
 
-    /// A warning about values that should have reached every node by now; nil if there are none.
-    private var waiting: StyledText? {
+    /// Returns the lines below the chart, the most important first.
+    private func lines(width: Int) -> [StyledText] {
+        // Two measures are compared only in the challenges and in judged runs.
+        let hasBoth = areLimitsMeant || isJudged
+        let name = hasBoth && width >= 44 ? Self.name(of: measure) : ""
+        var lines = [line(.label(name), latencies, width: width)]
+        if let comparison {
+            let hint: [StyledText] = earlierRun == nil ? [] : [.label(", Esc hides")]
+            let text = line(Self.outline(comparison.name), comparison.latencies, width: width)
+            lines.append(
+                text.columns > width
+                    ? Self.outline(comparison.name) : .joining([text] + hint, by: "", within: width)
+            )
+        }
+        if hasBoth {
+            let other: LatencyMeasure = measure == .stable ? .lastNode : .stable
+            if other == .lastNode || snapshot.stableLatencies != nil {
+                lines.append(
+                    line(
+                        .label(Self.name(of: other)), snapshot.figures.latencies(other),
+                        width: width))
+            }
+        }
+        if let warning = warning(within: width) { lines.insert(warning, at: min(2, lines.count)) }
+        return lines
+    }
+
+    private static func name(of measure: LatencyMeasure) -> String {
+        (measure == .stable ? "stable" : measure == .lastNode ? "true" : "to each").padded(to: 8)
+    }
+
+    private static func outline(_ name: String) -> StyledText {
+        StyledText("╭╮ ", .comparison) + .label("\(name) ")
+    }
+
+    /// Returns a warning about values that should have reached every node by now; nil if there are
+    /// none.
+    private func warning(within width: Int) -> StyledText? {
         guard let values = OverdueValues(snapshot.figures) else { return nil }
+        // At the end of a run without changes, stable latencies cover all values.
+        let isFinal =
+            snapshot.phase == .finished && snapshot.figures.since == .zero
+            && snapshot.stableLatencies != nil
         // The verdict counts only values that no read returned. A second count would confuse.
-        if isJudged { return StyledText("lost values are only in stable", .fail) }
-        return StyledText(isFinal ? values.finalText : values.text, .fail)
+        let text =
+            isJudged ? "lost values are only in stable" : isFinal ? values.finalText : values.text
+        return StyledText(text.columns <= width || isJudged ? text : values.briefText, .fail)
     }
 
-    /// True if the stable latencies cover all values, as in Maelstrom's report.
-    private var isFinal: Bool {
-        snapshot.phase == .finished && !isSinceChange && snapshot.stableLatencies != nil
-    }
-
-    /// Returns the latencies of the run before the user changed it; nil if there is none.
-    private func earlierLine(width: Int) -> StyledText? {
-        earlierRun.map {
-            .joining(figures(of: $0) + [.label(", Esc hides")], by: "", within: width)
-        }
-    }
-
-    private func figures(of run: EarlierRun) -> [StyledText] {
-        [
-            StyledText("═ ", .comparison) + .label("earlier "),
-            quantiles(of: run.figures.propagation),
+    /// Returns as many quantiles as fit after `start`.
+    private func line(_ start: StyledText, _ latencies: LatencyHistogram, width: Int) -> StyledText
+    {
+        let choices: [(percents: [Int], isTight: Bool)] = [
+            ([50, 95, 99], false), ([50, 95], false), ([50, 95], true), ([50], false), ([50], true),
         ]
-    }
-
-    /// Returns as many quantiles as fit after `name`.
-    private func named(_ name: String, _ latencies: LatencyHistogram, width: Int) -> StyledText {
-        let start = StyledText.label(name.isEmpty ? "" : name.padded(to: 8))
-        let choices = [[50, 95, 99], [50, 95], [50]].lazy.map {
-            start + quantiles($0, of: latencies)
+        for (percents, isTight) in choices {
+            let text = start + quantiles(percents, of: latencies, isTight: isTight)
+            if text.columns <= width { return text }
         }
-        return choices.first { $0.columns <= width } ?? start + quantiles([], of: latencies)
+        return start + quantiles([], of: latencies)
     }
 
-    /// Returns these percentiles and the maximum: `median 470  p95 700  max 700 ms`.
-    private func quantiles(_ percents: [Int] = [50], of latencies: LatencyHistogram) -> StyledText {
+    /// Returns these percentiles and the maximum: `median 470  p95 700  max 700 ms`. A tight text
+    /// has single spaces and no unit.
+    private func quantiles(
+        _ percents: [Int] = [50], of latencies: LatencyHistogram, isTight: Bool = false
+    ) -> StyledText {
         let parts = (percents + [100]).map { percent -> StyledText in
             let name = percent == 50 ? "median" : percent == 100 ? "max" : "p\(percent)"
             let latency = latencies.quantile(Double(percent) / 100)
             return .label("\(name) ") + .metric(latency?.wholeMilliseconds ?? "—")
         }
-        return .joining(parts) + .label(" ms")
+        return isTight ? .joining(parts, by: " ") : .joining(parts) + .label(" ms")
+    }
+}
+
+extension LatencyPane {
+    init(_ state: DashboardState) {
+        self.init(
+            snapshot: state.snapshot, scale: state.preferences.latencyScale,
+            earlierRun: state.details.earlierRun, isJudged: state.realNodes?.verdict != nil,
+            chosenMeasure: state.preferences.latencyMeasure,
+            previous: state.details.previousLatencies)
     }
 }

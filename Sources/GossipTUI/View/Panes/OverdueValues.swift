@@ -26,6 +26,9 @@ struct OverdueValues {
             + (count == 1 ? "" : " the oldest") + " for \(Int(age.inSeconds).grouped) s"
     }
 
+    /// The warning for a narrow pane: `87 values are overdue`.
+    var briefText: String { count.grouped("value is", plural: "values are") + " overdue" }
+
     /// The warning at the end of a run: `87 values never arrived; stable counts them`.
     var finalText: String { "\(count.grouped("value")) never arrived; stable counts them" }
 }

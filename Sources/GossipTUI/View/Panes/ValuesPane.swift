@@ -2,62 +2,50 @@ import Drawing
 import Engine
 import Text
 
-/// A matrix of which nodes know which values, with a column per value (newest last) and a row per
-/// node.
+/// The values that each node holds: a matrix, and below it the set of the selected node.
 ///
 /// ```
-///  n0  ■■■■■■■■■■■■■■■■■■■■■■■■■■■■■·■··
-///  n1  ■■■■■■■■■■■■■■■■■■■■■■■■■■■■■■■··
+///        n0        n10       n20
+///        0123456789012345678901234
+///   0-30 ■■■■■■■■■■■■■■■■■■■■■■■■■
+///     31 ··■···■■■·■■■■■·■■■···■··
+///  n12 has {0-31}
 /// ```
-///
-/// A node that is down has a flat line, and a paused node has a symbol before its row. If rows are
-/// scarce, half blocks show two nodes per row, labelled with a node that is down, else a paused
-/// node, else the first node. With even fewer rows, each value is a bar whose height is the share
-/// of nodes that know it.
 struct ValuesPane: Pane {
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
-    /// Older values that the user has scrolled to; nil to show the newest values.
-    var older: [ValueSpread]?
+    /// The holders of all values; nil to use only the values of the snapshot.
+    var ranges: [HeldRange]?
+    /// One more than the newest value that the user has scrolled to; nil for the newest values.
+    var end: Int?
     /// The marked value; nil for none.
     var selected: ValueID?
-    /// True to widen the columns while there are few values.
-    var isWide = false
+    /// The node whose set is written out; nil for none.
+    var node: NodeID?
 
-    private var nodeCount: Int { snapshot.scenario.nodeCount }
-
-    var title: String { title(within: 60) }
+    var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        guard snapshot.valueCount > 0 else { return "values" }
-        if let last = older?.last?.value {
-            return "values ── up to \(last) of \(snapshot.valueCount - 1), PgDn for newer"
-        }
-        // The title is a cell shorter than a row.
-        return "values ── who knows the last \(shown(in: columns + 1).count)"
+        let hasPresumed = snapshot.recentValues.contains { !$0.presumedHolders.isEmpty }
+        let presumed = ClusterGlyphs(glyphs).pick("□", "o", "o")
+        var notes = ["■ has it", "■ has"]
+        if hasPresumed { notes = ["■ read, \(presumed) inferred", "\(presumed) inferred"] }
+        if let end { notes = ["up to \(end - 1), PgDn for newer", "up to \(end - 1)"] }
+        return notes.map { "value sets ── \($0)" }.first { $0.columns <= columns } ?? "value sets"
     }
 
-    /// The values that fit into `columns`, oldest first.
-    private func shown(in columns: Int) -> ArraySlice<ValueSpread> {
-        (older ?? snapshot.recentValues).suffix(max(0, columns - nameColumns))
+    private var sets: ValueSets {
+        let all = ranges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
+        var sets = ValueSets(all, liveCount: snapshot.liveCount)
+        (sets.end, sets.selected) = (end, selected)
+        return sets
     }
 
-    /// Returns the distance between values in cells. A gap makes a few values easy to count.
-    private func valueColumns(in columns: Int) -> Int {
-        let (count, room) = (shown(in: columns).count, columns - nameColumns)
-        return isWide && older == nil ? [3, 2].first { count * $0 <= room } ?? 1 : 1
-    }
-
-    private var nameColumns: Int {
-        max(3, snapshot.names[NodeID(max(0, nodeCount - 1))].columns) + 1
-    }
-
-    /// Returns the value at a column of the area; nil if there is none.
-    func value(atColumn column: Int, in area: Rect) -> ValueID? {
-        let values = shown(in: area.columns)
-        let place = (column - area.column - nameColumns) / valueColumns(in: area.columns)
-        return column >= area.column + nameColumns && place < values.count
-            ? values[values.startIndex + place].value : nil
+    /// Returns the value at a point of the area, or the newest of a range; nil if there is none.
+    func value(at point: Point, in area: Rect) -> ValueID? {
+        var nowhere = Canvas(columns: 0, rows: 0)
+        return chart(of: sets, in: area).draw(on: &nowhere).first { $0.place.contains(point) }?
+            .value
     }
 
     func summary(within columns: Int) -> StyledText {
@@ -83,74 +71,43 @@ struct ValuesPane: Pane {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        guard !snapshot.recentValues.isEmpty else {
-            let text = "No value yet. Each value will be a column, and each node a row."
+        let sets = sets
+        guard !sets.isEmpty else {
+            let text = "No value yet. This pane will show the values of each node."
             return canvas.write(text, wrappedIn: area)
         }
-        guard area.rows > 0, nodeCount > 0 else { return }
-        let nodesPerRow = (nodeCount + area.rows - 1) / area.rows
-        guard nodesPerRow <= 2 else { return drawBars(on: &canvas, in: area) }
-        let columns = columns(in: area)
-        for (row, first) in stride(from: 0, to: nodeCount, by: nodesPerRow).enumerated() {
-            let nodes = first..<min(first + nodesPerRow, nodeCount)
-            drawName(of: nodes, on: &canvas, in: area.line(row))
-            let isDown = nodes.allSatisfy { snapshot.nodeStates[$0] == .down }
-            for (value, place, style) in columns {
-                let cell =
-                    isDown
-                    ? Cell(glyph: "─", style: .crashed)
-                    : cell(of: value, at: nodes, nodesPerRow: nodesPerRow, style: style)
-                canvas.fill(place.line(row), with: cell)
-            }
+        chart(of: sets, in: area).draw(on: &canvas)
+        guard let node, snapshot.nodeStates.indices.contains(node.index) else { return }
+        let below = area.lowest(setRows(in: area))
+        let name = StyledText.metric(snapshot.names[node])
+        guard snapshot.nodeStates[node.index] != .down else {
+            return canvas.writeLine(name + StyledText(" is down", .crashed), in: below)
         }
+        let lines = sets.lines(
+            of: node, after: name + .label(" has "), columns: area.columns, rows: below.rows)
+        canvas.write(lines, in: below.lowest(lines.count))
     }
 
-    /// Returns the values in `area` with their cells, and a style that shows if they are complete.
-    private func columns(in area: Rect) -> [(value: ValueSpread, place: Rect, style: Style)] {
-        let (live, step) = (snapshot.liveCount, valueColumns(in: area.columns))
-        let rest = area.droppingColumns(nameColumns)
-        return shown(in: area.columns).enumerated().map { offset, value in
-            let isComplete = value.holderCount >= max(1, live)
-            let style: Style =
-                value.value == selected ? .followed : isComplete ? .informed : .partlyInformed
-            return (value, rest.droppingColumns(offset * step).leftmost(max(1, step - 1)), style)
-        }
+    /// Returns the number of rows for the selected node's set. It never takes a row that would
+    /// let each node have its own.
+    private func setRows(in area: Rect) -> Int {
+        guard node != nil else { return 0 }
+        let spare = area.rows - 1 - snapshot.nodeStates.count
+        if spare >= 0 { return min(3, spare) }
+        return snapshot.nodeStates.count > area.columns ? max(1, area.rows / 4) : 1
     }
 
-    /// Draws a bar for each value, as high as the share of live nodes that know it.
-    private func drawBars(on canvas: inout Canvas, in area: Rect) {
-        let live = max(1, snapshot.liveCount)
-        canvas.write("all", column: area.column, row: area.row, style: .label, width: area.columns)
-        for (value, place, style) in columns(in: area) {
-            ColumnChart(heights: [value.holderCount], peak: live, barColumns: place.columns)
-                .draw(on: &canvas, in: place, style: style)
-        }
+    private func chart(of sets: ValueSets, in area: Rect) -> ValueSetChart {
+        ValueSetChart(
+            sets, in: snapshot, glyphs: glyphs, selectedNode: node,
+            area: area.highest(area.rows - setRows(in: area)))
     }
+}
 
-    /// Draws the name of a row, and a symbol if a node of it is down or paused.
-    private func drawName(of nodes: Range<Int>, on canvas: inout Canvas, in line: Rect) {
-        let states = snapshot.nodeStates
-        let faulty = nodes.first { states[$0] == .down } ?? nodes.first { states[$0] == .paused }
-        let sign = faulty.flatMap { states[$0].sign(in: ClusterGlyphs(glyphs)) }
-        canvas.write(
-            snapshot.names[NodeID(faulty ?? nodes.lowerBound)], column: line.column, row: line.row,
-            style: sign?.style ?? .label, width: line.columns)
-        if let sign, nameColumns <= line.columns {
-            canvas[line.column + nameColumns - 1, line.row] = sign
-        }
-    }
-
-    /// Returns the cell for one value in one row; `style` shows if the value is complete.
-    private func cell(
-        of value: ValueSpread, at nodes: Range<Int>, nodesPerRow: Int, style: Style
-    ) -> Cell {
-        let holds = { (node: Int) in nodes.contains(node) && value.holders.contains(NodeID(node)) }
-        guard let halves = LargeText.half(holds(nodes.lowerBound), holds(nodes.lowerBound + 1))
-        else {
-            return Cell(
-                glyph: glyphs == .ascii ? "." : "·", style: style == .followed ? style : .missing)
-        }
-        let isPresumed = value.presumedHolders.contains(NodeID(nodes.lowerBound))
-        return Cell(glyph: nodesPerRow == 2 ? halves : isPresumed ? "□" : "■", style: style)
+extension ValuesPane {
+    init(_ state: DashboardState) {
+        self.init(
+            snapshot: state.snapshot, glyphs: state.glyphs, ranges: state.details.heldRanges,
+            end: state.valuesEnd, selected: state.selectedValue, node: state.selectedNode)
     }
 }

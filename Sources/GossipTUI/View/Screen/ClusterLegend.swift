@@ -58,6 +58,9 @@ struct ClusterLegend {
             let hasHops = state.selectedValue != nil && !isTerritory
             add(StyledText("⁰¹²", .informed), "hop of the followed value", if: hasHops)
         }
+        add(
+            .sign("✓", .informed) + .sign("?", .suspect) + .sign("✗", .outdated),
+            "a node that is considered alive, suspect or dead", if: state.suspicionView != nil)
         add(.sign(signs.fullNode, .plain), "the node that heard the value first", if: isTerritory)
         add(.sign("·", .frame), "a node that has not heard it", if: isTerritory)
         add(

@@ -169,11 +169,8 @@ struct Screen {
         case .latency where state.snapshot.answers != nil:
             AnswersPane(snapshot: state.snapshot)
         case .values where state.snapshot.answers != nil: keysPane ?? nodePane
-        case .values: valuesPane(in: layout)
-        case .latency:
-            LatencyPane(
-                snapshot: state.snapshot, scale: state.preferences.latencyScale,
-                earlierRun: state.details.earlierRun, isJudged: state.realNodes?.verdict != nil)
+        case .values: valuesPane
+        case .latency: LatencyPane(state)
         case .traffic: TrafficPane(snapshot: state.snapshot)
         case .challenge:
             if let nodes = state.realNodes {
@@ -195,15 +192,10 @@ struct Screen {
         }
     }
 
-    private func valuesPane(in layout: ScreenLayout) -> any Pane {
-        var values = ValuesPane(
-            snapshot: state.snapshot, glyphs: state.glyphs, older: state.details.olderValues,
-            selected: state.selectedValue)
-        guard state.arrangement == .projector else { return values }
-        values.isWide = true
-        return SpreadPane(
-            values: values,
-            latencies: layout.hasChartBesideValues ? state.snapshot.figures.propagation : nil)
+    /// The value sets, or the membership matrix while the map shows the failure detector.
+    private var valuesPane: any Pane {
+        if state.suspicionView != nil, let pane = MembershipPane(state) { return pane }
+        return ValuesPane(state)
     }
 
     /// The events of the minimal run; nil unless that run is on the screen.

@@ -16,8 +16,10 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case key = "k"
     /// A filled node with its name: it holds the value in focus.
     case holder = "H"
-    /// A filled node that made a mistake.
+    /// A filled node that made a mistake, or has been declared dead.
     case outdated = "O"
+    /// A filled node that the failure detector suspects.
+    case suspect = "S"
     /// A value that every node holds; an area whose nodes hold the value in focus.
     case informed = "I"
     /// A value that some nodes hold.

@@ -58,6 +58,7 @@ extension Theme {
         case .frame, .faint, .link, .redundant: Appearance(nil, .dim)
         case .holder: Appearance(.green, .reverse)
         case .outdated: Appearance(.red, .reverse)
+        case .suspect: Appearance(.yellow, .reverse)
         case .informed, .pass: Appearance(.green)
         case .partlyInformed: Appearance(.yellow)
         case .missing: Appearance(.red)

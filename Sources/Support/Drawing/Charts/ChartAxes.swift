@@ -11,6 +11,8 @@ import Text
 struct ChartAxes {
     /// The area of the data; the axes are to the left and below.
     let plot: Rect
+    /// False to save a row by putting the labels directly below the data.
+    var hasBaseLine = true
 
     /// Draws the axes. Rows and columns are relative to the plot. A label that would touch the
     /// previous label is omitted.
@@ -18,9 +20,9 @@ struct ChartAxes {
         vertical: [(row: Int, label: String)], horizontal: [(column: Int, label: String)],
         unit: String, on canvas: inout Canvas
     ) {
-        let (line, bottom) = (plot.column - 1, plot.endRow)
+        let (line, bottom) = (plot.column - 1, plot.endRow - (hasBaseLine ? 0 : 1))
         for row in plot.rowRange { canvas[line, row] = Cell(glyph: "│", style: .frame) }
-        canvas.fill(plot.line(plot.rows), with: Cell(glyph: "▔", style: .frame))
+        if hasBaseLine { canvas.fill(plot.line(plot.rows), with: Cell(glyph: "▔", style: .frame)) }
         for (row, label) in vertical {
             if row < plot.rows { canvas[line, plot.row + row] = Cell(glyph: "┤", style: .frame) }
             canvas.write(label, column: line - label.columns, row: plot.row + row, style: .label)

@@ -48,10 +48,14 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     /// The distance between two ticks, a multiple of a bar.
     let tickMilliseconds: Int
 
-    /// Creates an axis for latencies up to `maximum` in `columns` cells, 1 or more.
-    init(upTo maximum: TimeSpan, columns: Int) {
+    /// Creates an axis for latencies up to `maximum` in `columns` cells, 1 or more. If all
+    /// latencies are multiples of a `hop`, the bars are as wide as that allows.
+    init(upTo maximum: TimeSpan, columns: Int, hop: TimeSpan = .zero) {
         let widestBar = 6
         var bar = 1
+        while Double(Self.nextRoundNumber(than: bar)) <= hop.inMilliseconds {
+            bar = Self.nextRoundNumber(than: bar)
+        }
         while Self.bars(upTo: maximum, each: bar) > max(1, columns / 2) {
             bar = Self.nextRoundNumber(than: bar)
         }

@@ -21,6 +21,8 @@ package struct ClusterPane {
     package var losses: [Message] = []
     /// Links that were cut while the value in focus spread, and may have healed since.
     package var previousCut = BlockedLinks.none
+    /// The statuses that the failure detector gives the nodes; nil to show a value instead.
+    package var membership: MembershipOverlay?
     /// Real nodes that made mistakes.
     package var misbehaving = NodeSet()
     /// The minimum simulated time for which something must be drawn to be noticed.
@@ -69,16 +71,18 @@ package struct ClusterPane {
         if let morph, !layout.isGrouped {
             layout = layout.interpolated(morph, columns: columns, rows: rows)
         }
-        let drawn =
+        var drawn =
             layout.isTerritory && !layout.isGrouped
             ? TerritoryPicture(self, columns: columns, rows: rows).canvas
             : ClusterPicture(self, layout: layout, columns: columns, rows: rows).canvas
+        membership?.draw(on: &drawn, layout: layout, of: self)
         canvas.draw(drawn, column: area.column, row: area.row)
         return layout
     }
 
     /// Returns the arrival time scale, and a note if some links between groups are hidden.
     private func legend(of layout: ClusterLayout, within columns: Int) -> StyledText {
+        if let membership { return membership.legend(names: snapshot.names, within: columns) }
         let scale = arrivalMap?.legend(within: columns, scale(in: layout)) ?? .empty
         guard let groups = layout.groups, groups.hiddenLinkCount > 0 else { return scale }
         let shown = groups.links.count

@@ -1,0 +1,29 @@
+/// Consecutive values that the same nodes hold.
+package struct HeldRange: Hashable, Sendable {
+    /// The numbers of the values.
+    package var values: ClosedRange<Int>
+    package let holders: NodeSet
+    /// The holders that are known only from messages, as in `ValueSpread`.
+    package let presumedHolders: NodeSet
+
+    package init(values: ClosedRange<Int>, holders: NodeSet, presumedHolders: NodeSet = NodeSet()) {
+        (self.values, self.holders, self.presumedHolders) = (values, holders, presumedHolders)
+    }
+}
+
+extension [HeldRange] {
+    /// Adds a value that is newer than all others, extending the last range if possible.
+    package mutating func add(_ spread: ValueSpread) {
+        let index = spread.value.index
+        if let last, last.values.upperBound == index - 1, last.holders == spread.holders,
+            last.presumedHolders == spread.presumedHolders
+        {
+            self[count - 1].values = last.values.lowerBound...index
+        } else {
+            append(
+                HeldRange(
+                    values: index...index, holders: spread.holders,
+                    presumedHolders: spread.presumedHolders))
+        }
+    }
+}

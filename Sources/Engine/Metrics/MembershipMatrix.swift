@@ -1,0 +1,81 @@
+/// The status that each node's failure detector gives to each other node.
+package struct MembershipMatrix: Hashable, Sendable {
+    /// The membership list of one node.
+    package struct Row: Hashable, Sendable {
+        package var suspects: NodeSet
+        package var dead: NodeSet
+
+        package init(suspects: NodeSet = NodeSet(), dead: NodeSet = NodeSet()) {
+            (self.suspects, self.dead) = (suspects, dead)
+        }
+
+        package func status(of node: NodeID) -> MemberStatus {
+            dead.contains(node) ? .dead : suspects.contains(node) ? .suspect : .alive
+        }
+    }
+
+    /// A probe whose ping has timed out, so that other nodes have been asked to ping the target.
+    package struct IndirectProbe: Hashable, Sendable {
+        package let source: NodeID
+        package let target: NodeID
+        package let helpers: [NodeID]
+        /// The time at which the target becomes suspect unless it has answered.
+        package let deadline: Instant
+    }
+
+    /// Entry i is the list of node i; nil if the node is down.
+    package let rows: [Row?]
+    /// The indirect probes of running nodes, earliest deadline first.
+    package let probes: [IndirectProbe]
+    /// The nodes that at least one node suspects, or has declared dead.
+    package let doubts: Row
+    /// The sides of a split brain, by their first nodes: each node has declared all nodes of the
+    /// other sides dead. Empty if there is no split brain.
+    package let sides: [[NodeID]]
+
+    /// Creates the matrix. O(nodes²) in a split brain.
+    package init(rows: [Row?], probes: [IndirectProbe] = []) {
+        (self.rows, self.probes) = (rows, probes)
+        var doubts = Row()
+        for case let row? in rows {
+            if !row.suspects.isEmpty { doubts.suspects = doubts.suspects.union(row.suspects) }
+            if !row.dead.isEmpty { doubts.dead = doubts.dead.union(row.dead) }
+        }
+        self.doubts = doubts
+        let components = doubts.dead.isEmpty ? [] : Self.components(of: rows)
+        sides = components.count > 1 ? components : []
+    }
+
+    /// True if no node suspects another node or has declared it dead.
+    package var isAllAlive: Bool { doubts.suspects.isEmpty && doubts.dead.isEmpty }
+
+    /// Returns the number of nodes that give `node` this status, without `node` itself.
+    package func count(_ status: MemberStatus, of node: NodeID) -> Int {
+        rows.indices.count { $0 != node.index && rows[$0]?.status(of: node) == status }
+    }
+
+    /// Returns the connected components of the live nodes, where two nodes are connected unless
+    /// each has declared the other dead.
+    private static func components(of rows: [Row?]) -> [[NodeID]] {
+        var rest = rows.indices.filter { rows[$0] != nil }.map(NodeID.init)
+        var components: [[NodeID]] = []
+        while !rest.isEmpty {
+            var component = [rest.removeFirst()]
+            var next = 0
+            while next < component.count, !rest.isEmpty {
+                let node = component[next]
+                let dead = rows[node.index]?.dead ?? NodeSet()
+                rest.removeAll { other in
+                    if dead.contains(other), rows[other.index]?.dead.contains(node) == true {
+                        return false
+                    }
+                    component.append(other)
+                    return true
+                }
+                next += 1
+            }
+            components.append(component.sorted())
+        }
+        return components
+    }
+}

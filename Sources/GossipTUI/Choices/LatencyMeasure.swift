@@ -1,0 +1,18 @@
+/// The quantity that the latency histogram shows.
+enum LatencyMeasure: String, CaseIterable, Hashable {
+    /// The time until a node has a value, with a sample for each node.
+    case delivery
+    /// The time until the last node has a value.
+    case lastNode = "last-node"
+    /// Maelstrom's stable latency, an estimate from reads.
+    case stable
+
+    /// Descriptions for a title, longest first.
+    var descriptions: [String] {
+        switch self {
+        case .delivery: ["of each delivery to a node", "per delivery"]
+        case .lastNode: ["to the last node", "last node"]
+        case .stable: ["as Maelstrom measures it", "stable"]
+        }
+    }
+}

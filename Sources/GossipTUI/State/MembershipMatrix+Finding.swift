@@ -1,0 +1,52 @@
+import Drawing
+import Engine
+import Text
+
+extension MembershipMatrix {
+    /// Returns the most important fact of the matrix, as a sentence with its style.
+    func finding(in snapshot: ClusterSnapshot) -> (text: String, style: Style) {
+        let states = snapshot.nodeStates
+        guard snapshot.liveCount > 0 else { return ("All nodes are down.", .crashed) }
+        if !sides.isEmpty {
+            let who =
+                sides.count > 2
+                ? "\(sides.count.grouped) groups"
+                : "\(sides[0].count.grouped) and \(sides[1].count.grouped) nodes"
+            return ("Split brain: \(who) consider each other dead.", .fail)
+        }
+        let wronglyDead = doubts.dead.filter { states[$0.index] != .down }
+        if wronglyDead.count > 1 {
+            return ("\(wronglyDead.count.grouped) live nodes are declared dead.", .fail)
+        }
+        if let node = wronglyDead.first {
+            return (sentence(about: node, .dead, in: snapshot), .fail)
+        }
+        let suspects = Array(doubts.suspects)
+        if suspects.count > 1 {
+            return ("\(suspects.count.grouped) nodes are suspected.", .partlyInformed)
+        }
+        if let node = suspects.first {
+            let status: MemberStatus = doubts.dead.contains(node) ? .dead : .suspect
+            return (sentence(about: node, status, in: snapshot), .partlyInformed)
+        }
+        let down = states.indices.filter { states[$0] == .down }.map(NodeID.init)
+        guard let first = down.first else { return ("All nodes consider each other alive.", .pass) }
+        if down.count == 1 { return (sentence(about: first, .dead, in: snapshot), .label) }
+        let detected = down.count { count(.dead, of: $0) == snapshot.liveCount }
+        return (
+            "\(down.count.grouped) nodes are down; all have declared \(detected.grouped) of them dead.",
+            .label
+        )
+    }
+
+    /// Returns the true state of `node`, and the number of nodes that give it `status`.
+    private func sentence(
+        about node: NodeID, _ status: MemberStatus, in snapshot: ClusterSnapshot
+    ) -> String {
+        let state = snapshot.nodeStates[node.index]
+        let truth = state == .down ? "down" : state == .paused ? "paused" : "alive"
+        let others = snapshot.liveCount - (state == .down ? 0 : 1)
+        let share = "\(count(status, of: node).grouped) of \(others.grouped)"
+        return "\(snapshot.names[node]) is \(truth); \(share) consider it \(status)."
+    }
+}

@@ -1,0 +1,133 @@
+package import Engine
+import Text
+
+/// The values of all nodes, as ranges of values that the same nodes hold.
+package struct ValueSets {
+    /// A row or column of the chart: one range, or several ranges for which there is no room.
+    struct Entry {
+        let ranges: ArraySlice<HeldRange>
+        let values: ClosedRange<Int>
+
+        /// Creates an entry of at least one range.
+        init(_ ranges: ArraySlice<HeldRange>) {
+            self.ranges = ranges
+            let first = ranges[ranges.startIndex].values.lowerBound
+            values = first...ranges[ranges.endIndex - 1].values.upperBound
+        }
+
+        /// Returns the numbers of the values, or only the last number if `columns` are too few.
+        func label(within columns: Int = .max) -> String {
+            let whole = ValueSets.text(of: values)
+            return whole.columns <= columns || values.count == 1 ? whole : "…\(values.upperBound)"
+        }
+    }
+
+    /// All values, ascending.
+    private let ranges: [HeldRange]
+    let liveCount: Int
+    /// One more than the newest value to show; nil for no limit.
+    package var end: Int?
+    /// A value that is marked, and never folded into a range; nil for none.
+    package var selected: ValueID?
+
+    package init(_ ranges: [HeldRange], liveCount: Int) {
+        (self.ranges, self.liveCount) = (ranges, liveCount)
+    }
+
+    package var isEmpty: Bool { ranges.isEmpty }
+
+    /// The ranges before `end`, in which the newest and the selected value stand alone.
+    private var shownRanges: [HeldRange] {
+        let last = min(end.map { $0 - 1 } ?? .max, ranges.last?.values.upperBound ?? 0)
+        let singles = Set([selected?.index ?? last, last]).sorted()
+        var shown: [HeldRange] = []
+        for range in ranges where range.values.lowerBound <= last {
+            var (first, piece) = (range.values.lowerBound, range)
+            let limit = min(last, range.values.upperBound)
+            for single in singles where single >= first && single <= limit {
+                if first < single {
+                    piece.values = first...single - 1
+                    shown.append(piece)
+                }
+                piece.values = single...single
+                shown.append(piece)
+                first = single + 1
+            }
+            guard first <= limit else { continue }
+            piece.values = first...limit
+            shown.append(piece)
+        }
+        return shown
+    }
+
+    /// Returns at most `count` entries that cover all values. The oldest ranges are merged first,
+    /// apart from a first range that all nodes hold; ranges after the selected value come next.
+    func entries(atMost count: Int) -> [Entry] {
+        let shown = shownRanges
+        guard shown.count > count else { return shown.indices.map { Entry(shown[$0...$0]) } }
+        guard count > 1 else { return count == 1 ? [Entry(shown[...])] : [] }
+        let head = shown[0].holders.count >= liveCount ? 1 : 0
+        var singles = shown.count - (count - head - 1)..<shown.count
+        if let index = shown.firstIndex(where: { $0.values.lowerBound == selected?.index }),
+            index >= head, index < singles.lowerBound, singles.count > 1
+        {
+            singles = index..<index + singles.count - 1
+        }
+        let parts: [Range<Int>] =
+            [0..<head, head..<singles.lowerBound] + singles.map { $0..<$0 + 1 }
+            + [singles.upperBound..<shown.count]
+        return parts.filter { !$0.isEmpty }.map { Entry(shown[$0]) }
+    }
+
+    /// Returns the style of an entry's label and of the nodes that hold it.
+    func style(of entry: Entry) -> Style {
+        if let selected, entry.values == selected.index...selected.index { return .followed }
+        let isComplete = entry.ranges.allSatisfy { $0.holders.count >= max(1, liveCount) }
+        return isComplete ? .informed : .partlyInformed
+    }
+
+    static func text(of values: ClosedRange<Int>) -> String {
+        values.count == 1 ? "\(values.lowerBound)" : "\(values.lowerBound)-\(values.upperBound)"
+    }
+
+    /// Returns the set of `node` after `start`, such as `{0-30 32}`, in at most `rows` lines.
+    /// Presumed values are faint. If the set is too long, an ellipsis replaces its middle.
+    package func lines(of node: NodeID, after start: StyledText, columns: Int, rows: Int)
+        -> [StyledText]
+    {
+        var held: [(values: ClosedRange<Int>, isPresumed: Bool)] = []
+        for range in ranges where range.holders.contains(node) {
+            let isPresumed = range.presumedHolders.contains(node)
+            if let last = held.last, last.isPresumed == isPresumed,
+                last.values.upperBound + 1 == range.values.lowerBound
+            {
+                held[held.count - 1].values = last.values.lowerBound...range.values.upperBound
+            } else {
+                held.append((range.values, isPresumed))
+            }
+        }
+        func word(_ index: Int) -> StyledText {
+            StyledText(Self.text(of: held[index].values), held[index].isPresumed ? .faint : .metric)
+        }
+        guard let last = held.indices.last else { return [start + .label("{}")] }
+        let ending = word(last) + .label("}")
+        var (lines, line, gap) = ([StyledText](), start + .label("{"), "")
+        for index in held.indices {
+            let next = index == last ? ending : word(index)
+            if !gap.isEmpty, lines.count + 1 < rows, line.columns + 1 + next.columns > columns {
+                lines.append(line)
+                (line, gap) = (.label(" "), "")
+            }
+            // The last line keeps room for the newest range.
+            let reserve = index == last ? 0 : ending.columns + (index == last - 1 ? 1 : 3)
+            if lines.count + 1 >= rows, index < last,
+                line.columns + gap.count + next.columns + reserve > columns
+            {
+                return lines + [line + .label("\(gap)… ") + ending]
+            }
+            line += .label(gap) + next
+            gap = " "
+        }
+        return lines + [line]
+    }
+}

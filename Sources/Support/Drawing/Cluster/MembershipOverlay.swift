@@ -1,0 +1,146 @@
+package import Engine
+import Text
+
+/// The failure detector on the cluster's picture: the status of each node, and an indirect probe.
+///
+/// ```
+///  ✓n3 ••••••✗•••• ?n7
+///     ··        ··
+///       ·· ✓n9 ·
+/// ```
+package struct MembershipOverlay {
+    /// Entry i is the status of node i.
+    package let statuses: [MemberStatus]
+    /// The node whose list is shown; nil if each node has the worst status that any node gives it.
+    package let observer: NodeID?
+    package let probe: MembershipMatrix.IndirectProbe?
+
+    package init(
+        statuses: [MemberStatus], observer: NodeID?, probe: MembershipMatrix.IndirectProbe?
+    ) {
+        (self.statuses, self.observer, self.probe) = (statuses, observer, probe)
+    }
+
+    /// Returns the meaning of the symbols in at most `columns`.
+    func legend(names: NodeNames, within columns: Int) -> StyledText {
+        var signs = MemberStatus.allCases.map {
+            StyledText.sign($0.sign, $0.style) + .label(" \($0)")
+        }
+        if probe != nil { signs.append(StyledText("··", .useful) + .label(" indirect probe")) }
+        guard let observer else { return .joining(signs, within: columns) }
+        let start = StyledText.metric(names[observer]) + .label(" sees:")
+        return .joining([start] + signs, within: columns)
+    }
+
+    /// Draws over the nodes of a finished picture.
+    func draw(on canvas: inout Canvas, layout: ClusterLayout, of pane: ClusterPane) {
+        let nodes = Array(layout.positions.indices.prefix(statuses.count))
+        if let probe { draw(probe, on: &canvas, layout: layout, glyphs: pane.glyphs) }
+        // If nodes share a cell, the worst status is drawn last.
+        for status in MemberStatus.allCases {
+            for index in nodes where statuses[index] == status {
+                if layout.isTerritory || layout.area(of: index).columns < 2 {
+                    drawDot(NodeID(index), on: &canvas, at: layout.positions[index], of: pane)
+                } else {
+                    drawNode(NodeID(index), on: &canvas, in: layout.area(of: index), of: pane)
+                }
+            }
+        }
+    }
+
+    private func drawDot(
+        _ node: NodeID, on canvas: inout Canvas, at point: Point, of pane: ClusterPane
+    ) {
+        let status = statuses[node.index]
+        let outage = pane.snapshot.nodeStates[node.index].sign(in: ClusterGlyphs(pane.glyphs))
+        var cell = Cell(glyph: status.sign, style: status.fillStyle)
+        if status == .alive, let outage { cell = outage }
+        if node == pane.selectedNode { cell.style = .selected }
+        canvas[point] = cell
+    }
+
+    /// Draws the status before the name, and a real outage after it.
+    private func drawNode(
+        _ node: NodeID, on canvas: inout Canvas, in area: Rect, of pane: ClusterPane
+    ) {
+        let status = statuses[node.index]
+        let isProbing = probe.map { $0.source == node || $0.helpers.contains(node) } ?? false
+        let style = isProbing && status == .alive ? .useful : status.fillStyle
+        canvas.fill(area, with: status == .alive ? .blank : Cell(glyph: " ", style: style))
+        if status == .alive && area.rows > 2 {
+            canvas.drawBox(area, style: isProbing ? .useful : style)
+        }
+        let name =
+            area.columns == 2
+            ? "\(node.index)" : pane.snapshot.names[node].shortened(to: area.columns)
+        let (start, row) = (area.column + (area.columns - name.columns + 1) / 2, area.middle.row)
+        canvas.write(
+            name, column: start, row: row, style: node == pane.selectedNode ? .selected : style)
+        // Without room inside the node, only a suspect or dead node takes a cell beside it.
+        if start > area.column || status != .alive {
+            let column = start > 0 ? start - 1 : name.columns
+            canvas[column, row] = Cell(glyph: status.sign, style: style)
+        }
+        if let outage = pane.snapshot.nodeStates[node.index].sign(in: ClusterGlyphs(pane.glyphs)) {
+            canvas[start + name.columns, row] =
+                status == .alive ? outage : Cell(glyph: outage.glyph, style: style)
+        }
+    }
+
+    /// Draws the paths through the helpers, and the direct ping with a cross.
+    private func draw(
+        _ probe: MembershipMatrix.IndirectProbe, on canvas: inout Canvas, layout: ClusterLayout,
+        glyphs: GlyphSet
+    ) {
+        func cells(from source: NodeID, to destination: NodeID) -> [Point] {
+            guard max(source, destination).index < layout.positions.count else { return [] }
+            let path = LinkPath(
+                from: layout.positions[source.index], to: layout.positions[destination.index],
+                resolution: .cell)
+            return (0...path.lastStep).map(path.cell)
+        }
+        let signs = ClusterGlyphs(glyphs)
+        let dot = Cell(glyph: signs.pick("·", "·", "."), style: .useful)
+        for helper in probe.helpers {
+            let detour =
+                cells(from: probe.source, to: helper) + cells(from: helper, to: probe.target)
+            for cell in detour { canvas[cell] = dot }
+        }
+        let direct = cells(from: probe.source, to: probe.target)
+        for cell in direct {
+            canvas[cell] = Cell(glyph: signs.pick("•", "•", "*"), style: .missing)
+        }
+        let free = direct.filter { cell in
+            layout.isTerritory
+                || !layout.positions.indices.contains { layout.area(of: $0).contains(cell) }
+        }
+        if !free.isEmpty { canvas[free[free.count / 2]] = Cell(glyph: signs.cut, style: .fail) }
+    }
+}
+
+extension MemberStatus {
+    package var sign: Unicode.Scalar {
+        switch self {
+        case .alive: "✓"
+        case .suspect: "?"
+        case .dead: "✗"
+        }
+    }
+
+    package var style: Style {
+        switch self {
+        case .alive: .informed
+        case .suspect: .partlyInformed
+        case .dead: .missing
+        }
+    }
+
+    /// The style of a node on the map. Only suspect and dead nodes are filled.
+    fileprivate var fillStyle: Style {
+        switch self {
+        case .alive: .informed
+        case .suspect: .suspect
+        case .dead: .outdated
+        }
+    }
+}
