@@ -14,7 +14,7 @@ import Testing
         "JSON": [],
         "Checkers": ["JSON", "Text"],
         "Harness": [
-            "ArgumentParser", "CProcesses", "Checkers", "Dispatch", "Engine", "Files", "Maelstrom",
+            "ArgumentParser", "CProcesses", "Charts", "Checkers", "Dispatch", "Engine", "Files", "Maelstrom",
             "Platform", "Search", "Settings", "Synchronization", "SystemPackage", "Text",
             "TraceFormat", "VirtualTime", "Workloads",
         ],

@@ -26,6 +26,10 @@ extension ClusterCommand {
         case .healLinks(let links): self = .healLinks(links)
         case .restart(let node): self = .restart(node)
         case .resume(let node): self = .resume(node)
+        case .message:
+            // Only the package gives these commands. They appear as a command without an effect.
+            self = .healLinks(
+                LinkGroup(from: .nodes(NodeSet()), to: .nodes(NodeSet()), isMutual: false))
         }
     }
 }

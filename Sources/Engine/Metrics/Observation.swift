@@ -2,6 +2,7 @@
 /// node and the arrivals of values.
 struct Observation: Sendable {
     private(set) var journal = Journal()
+    var messages = MessageLog()
     /// The messages of each node since topology, protocol, network or rate last changed.
     private(set) var loads: [NodeLoad]
     private(set) var arrivals = ArrivalLog()
@@ -25,6 +26,7 @@ struct Observation: Sendable {
     }
 
     mutating func fold(_ event: RunEvent, at instant: Instant) {
+        messages.fold(event, number: journal.eventCount, at: instant)
         journal.fold(event, at: instant)
         switch event {
         case .sent(let message): count(message.content, sentBy: message.source)
@@ -52,6 +54,10 @@ struct Observation: Sendable {
     mutating func recordSending(
         of message: QueuedMessage, _ content: Message.Content, at instant: Instant
     ) {
+        let sent = Message(
+            number: message.number, source: message.source, destination: message.destination,
+            content: content, sentAt: message.sentAt)
+        messages.recordSending(of: sent, event: journal.eventCount)
         journal.recordSending(of: message, content, at: instant)
         count(content, sentBy: message.source)
     }
@@ -60,6 +66,7 @@ struct Observation: Sendable {
     mutating func recordDelivery(
         of content: Message.Content, in message: QueuedMessage, at instant: Instant
     ) {
+        messages.recordDelivery(of: message.number, at: instant)
         journal.recordDelivery(of: content, in: message, at: instant)
         count(content.kind, sentAt: message.sentAt, to: message.destination)
     }
@@ -68,6 +75,7 @@ struct Observation: Sendable {
     mutating func recordLearning(
         of value: ValueID, by node: NodeID, from source: NodeID?, at instant: Instant
     ) {
+        if source != nil { messages.recordLearning(of: value, by: node) }
         journal.recordLearning(of: value, by: node, from: source, at: instant)
         learn(value, by: node, from: source, at: instant)
     }

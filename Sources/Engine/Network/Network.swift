@@ -8,7 +8,11 @@ struct Network: Sendable {
     var impairments: [LinkImpairment] = [] {
         didSet { updateCachedValues() }
     }
-    /// True if any link is blocked or impaired.
+    /// True if a command waits for a message, so that each message must be looked at.
+    var isIntercepted = false {
+        didSet { updateCachedValues() }
+    }
+    /// True if any link is blocked or impaired, or messages are intercepted.
     private(set) var hasFaults = false
     /// The latency of all messages sent now; nil if it may differ, or if some may be lost.
     private(set) var uniformLatency: TimeSpan?
@@ -46,7 +50,7 @@ struct Network: Sendable {
     private mutating func updateCachedValues() {
         constantLatency = model.constantLatency
         loss = Probability(model.loss)
-        hasFaults = !blockedLinks.isEmpty || !impairments.isEmpty
+        hasFaults = !blockedLinks.isEmpty || !impairments.isEmpty || isIntercepted
         uniformLatency = hasFaults || hasLimits || model.loss > 0 ? nil : constantLatency
     }
 

@@ -22,6 +22,7 @@ public struct Recording: Sendable {
     /// True if nodes keep logs, registers or lists under keys.
     public let hasKeys: Bool
     private(set) var events = ValueTable<RecordedEvent>()
+    private var firstKeptEvent = 0
     /// The time up to which all events are known.
     public private(set) var end = Instant.zero
     /// True if there will be no more events.
@@ -70,8 +71,19 @@ public struct Recording: Sendable {
         events.indices.contains(number) ? events[number].words : nil
     }
 
+    /// Returns the body of the message that this event sent; nil if it is no longer kept.
+    func body(atEvent number: Int) -> MessageBody? {
+        guard (firstKeptEvent..<events.count).contains(number) else { return nil }
+        var body = events[number].body
+        body?.words = events[number].words
+        return body
+    }
+
     /// Frees the memory of the events numbered below `eventCount`. They can no longer be shown.
-    public mutating func forget(before eventCount: Int) { events.forget(before: eventCount) }
+    public mutating func forget(before eventCount: Int) {
+        events.forget(before: eventCount)
+        firstKeptEvent = max(firstKeptEvent, min(eventCount, events.count))
+    }
 
     /// Ends the recording.
     public mutating func close() { isClosed = true }
@@ -86,6 +98,8 @@ package struct RecordedEvent: Hashable, Sendable {
     package let keyedAnswer: KeyedAnswer?
     /// A short description of the message or request; nil if its values describe it fully.
     package var words: String?
+    /// The body of the message that the event sends; nil for other events.
+    package var body: MessageBody?
 
     package init(
         _ event: RunEvent, at instant: Instant, answer: Recording.Answer? = nil,

@@ -44,7 +44,7 @@ public struct WatchedRun: Sendable {
         public let figures: RunFigures
     }
 
-    private var cluster: any WatchedCluster
+    private(set) var cluster: any WatchedCluster
     /// The stretches before the latest change, oldest first.
     private var previousStretches: [Stretch] = []
 
@@ -125,6 +125,8 @@ public struct WatchedRun: Sendable {
             + nodeCount * measurements.ledger.valueCount / 8 + measurements.checkerBytes
             + cluster.observation.arrivals.bytes(
                 notSharedWith: previous.cluster.observation.arrivals)
+            + cluster.observation.messages.bytes(
+                notSharedWith: previous.cluster.observation.messages)
             + journal.contentBytes + ((cluster as? SimulatedCluster)?.protocolBytes ?? 0)
     }
 

@@ -11,6 +11,7 @@ package enum LiveCommand: Hashable, Sendable {
     case healLinks(LinkGroup)
     case restart(NodeID)
     case resume(NodeID)
+    case message(MessageCommand)
 }
 
 /// A change to the scenario of a running cluster: a `ScenarioChange` that can name any topology.

@@ -73,6 +73,7 @@ extension Simulation {
     /// Queues `message`. On an ideal network, a blocked link drops it at the time of sending.
     private mutating func queueUnlessCut(_ message: QueuedMessage, due: Instant) {
         if isIdeal && !passesCuts(message) { return }
+        guard let due = network.isIntercepted ? intercept(message, due: due) : due else { return }
         enqueue(message, due: due)
     }
 
@@ -128,6 +129,9 @@ extension Simulation {
         }
         if outages.states[item.receiver.index] == .paused {
             outages.keep(item, at: now)
+            if isObserved, case .message(let message) = item {
+                observation.messages.noteWaiting(of: message.number, since: now)
+            }
         } else {
             lose(item)
         }
@@ -138,7 +142,7 @@ extension Simulation {
         if case .message(let message) = item { drop(message, .down) }
     }
 
-    private mutating func drop(_ message: QueuedMessage, _ reason: DropReason) {
+    mutating func drop(_ message: QueuedMessage, _ reason: DropReason) {
         record(.dropped(Message(message, messages.remove(message.content)), reason))
     }
 
@@ -239,7 +243,7 @@ extension Simulation {
         return (shown, queued.count - shown.count)
     }
 
-    private var queuedMessages: [(message: QueuedMessage, due: Instant, canBeCut: Bool)] {
+    var queuedMessages: [(message: QueuedMessage, due: Instant, canBeCut: Bool)] {
         var found: [(message: QueuedMessage, due: Instant, canBeCut: Bool)] = []
         for (instant, event) in queue.events {
             if case .arrival(let message) = event { found.append((message, instant, true)) }

@@ -173,6 +173,8 @@ extension Simulation {
             begin(.partition(kind), cause: .command, &nodes)
         case .strike(let fault):
             begin(fault, cause: .command, &nodes)
+        case .message(let command):
+            alter(command)
         case .heal:
             endFaults(&nodes, where: \.isManuallyHealable)
         case .healLinks(let links):

@@ -48,6 +48,10 @@ struct Simulation: Sendable {
     var messageCount = 0
     /// The messages that travel together, on an ideal network.
     var relayBatches = RelayBatches()
+    /// The commands for messages that have not been sent yet.
+    var pendingCommands: [MessageCommand] = [] {
+        didSet { network.isIntercepted = !pendingCommands.isEmpty }
+    }
 
     // MARK: Nodes
 

@@ -122,6 +122,10 @@ struct RunCommand: ParsableCommand {
         }
         line.clear()
         let report = history.run.report
+        for command in history.run.pendingMessageCommands {
+            StandardError.writeLine(
+                "gossip-lab: '\(command.line)' had no effect: no such message was sent")
+        }
         if session.digest != nil && !ProgressLine.isInterrupted {
             try repetition.check(session, against: report.digest)
         }

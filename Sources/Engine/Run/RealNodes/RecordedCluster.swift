@@ -142,6 +142,12 @@ struct RecordedCluster: WatchedCluster {
     }
 
     private mutating func note(_ change: NodeChange, of nodes: NodeSet) {
+        if change == .resumed {
+            for copies in transfers.values where nodes.contains(copies.message.destination) {
+                let due = expected(copies.message).due
+                if due < now { observation.messages.noteWaiting(of: copies.message.number, since: due) }
+            }
+        }
         for node in nodes {
             switch change {
             case .killed:

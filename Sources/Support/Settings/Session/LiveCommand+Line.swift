@@ -15,6 +15,7 @@ extension LiveCommand {
         case .healLinks(let links): "heal \(links)"
         case .restart(let node): "restart \(node)"
         case .resume(let node): "resume \(node)"
+        case .message(let command): command.line
         }
     }
 
@@ -94,6 +95,9 @@ extension LiveCommand {
                 throw ValidationError("'\(line)' must name one node, such as broadcast n3")
             }
             return [.broadcast(at: try NodeID(name: words[1], nodeCount: scenario.nodeCount))]
+        }
+        if let command = try MessageCommand(words: words, nodeCount: scenario.nodeCount) {
+            return [.message(command)]
         }
         if isFault(words) {
             return try ImmediateFault.commands(in: line, over: scenario)

@@ -56,8 +56,10 @@ package struct SessionOptions: ParsableArguments {
         guard !commands.isEmpty else { return nil }
         let base = try options.scenario(base: .opening)
         do {
-            return try Session(
+            let session = try Session(
                 doing: commands.joined(separator: " "), in: base, given: options.given)
+            try session.checkMessageCommands()
+            return session
         } catch {
             throw ValidationError("'--do': \(error)")
         }

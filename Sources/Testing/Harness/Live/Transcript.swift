@@ -32,6 +32,7 @@ package struct Transcript: Sendable {
         case .event(let entry, let text, let message):
             var event = event(entry, message)
             event?.words = words(for: entry.event, text, message)
+            event?.body = MessageBody(entry.event, text: text, message)
             return event
         case .mistake(let mistake): return ending(mistake)
         case .story, .withdrawn, .forwarded, .clientMessage: return nil

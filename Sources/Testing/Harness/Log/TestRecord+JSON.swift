@@ -242,9 +242,9 @@ extension TestRecord {
             }
         }
 
-        /// Returns the text of a message that carries no values; nil for other events.
+        /// Returns the text of a message between nodes; nil for other events.
         private func text(of event: RunEvent, in line: JSONValue) -> [UInt8]? {
-            guard case .sent = event, record.plan.workload.valueKeys.isEmpty else { return nil }
+            guard case .sent = event else { return nil }
             return line.value(at: "body")?.object?.bytes
         }
 

@@ -17,6 +17,7 @@ package final class TestRun {
     /// The time at which the log was last written to the disk.
     private var flushedAt = Instant.zero
     private var differences = ReadDeltaCodec()
+    private var picture: MessagePicture
     /// The monitor that detects the first anomaly; nil if no caller needs it.
     private var monitor: AnomalyMonitor?
     /// The time at which the run was stopped because it could no longer be valid; nil otherwise.
@@ -49,6 +50,7 @@ package final class TestRun {
         let path = FileIdentity.resolved(store.path)
         nodes = try ProcessRun(plan, on: machine, errorFolder: NodeLogs.folder(in: path))
         record = TestRecord(plan)
+        picture = MessagePicture(plan)
         monitor = plan.failsFast ? AnomalyMonitor(record.plan) : nil
         store.linkAsLatest()
         store.append(plan.json)
@@ -143,6 +145,7 @@ package final class TestRun {
                 note(item)
                 continue
             }
+            picture.record(entry, text: text, message)
             let body = body(of: entry.event, text, message)
             store.append { bytes in
                 entry.writeJSON(into: &bytes, names: names, client: message?.client, body: body)
@@ -221,6 +224,7 @@ package final class TestRun {
         store.write(record.json.prettyDescription, to: "results.json")
         store.write(record.resultsText, to: "results.edn")
         store.write(record.logText, to: "jepsen.log")
+        store.write(picture.svg(of: record.plan), to: "messages.svg")
         return news
     }
 }
