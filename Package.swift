@@ -105,7 +105,8 @@ let tester: [Target] = [
     .target(
         name: "Harness",
         dependencies: [
-            "CProcesses", "Charts", "Checkers", "Engine", "Files", "Maelstrom", "Platform", "Search",
+            "CProcesses", "Charts", "Checkers", "Engine", "Files", "Maelstrom", "Platform",
+            "Search",
             "Settings", "Text", "TraceFormat", "VirtualTime", "Workloads", argumentParser, system,
         ], path: "Sources/Testing/Harness", swiftSettings: strict + offCriticalPath),
     .target(

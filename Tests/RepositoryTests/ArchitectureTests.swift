@@ -14,7 +14,8 @@ import Testing
         "JSON": [],
         "Checkers": ["JSON", "Text"],
         "Harness": [
-            "ArgumentParser", "CProcesses", "Charts", "Checkers", "Dispatch", "Engine", "Files", "Maelstrom",
+            "ArgumentParser", "CProcesses", "Charts", "Checkers", "Dispatch", "Engine", "Files",
+            "Maelstrom",
             "Platform", "Search", "Settings", "Synchronization", "SystemPackage", "Text",
             "TraceFormat", "VirtualTime", "Workloads",
         ],
@@ -76,7 +77,10 @@ import Testing
         ),
         (
             "Settings",
-            [["Text"], ["Faults", "Graphs"], ["Table"], ["Options"], ["Report"], ["Session", "Race"]]
+            [
+                ["Text"], ["Faults", "Graphs"], ["Table"], ["Options"], ["Report"],
+                ["Session", "Race"],
+            ]
         ),
         (
             "GossipLab",

@@ -90,7 +90,8 @@ extension Simulation {
             }
         }
         while true {
-            while relayBatches.arriving.remainingCount > 0, let next = relayBatches.arriving.next() {
+            while relayBatches.arriving.remainingCount > 0, let next = relayBatches.arriving.next()
+            {
                 keep(.arrival(next), at: relayBatches.arriving.due, in: &queue)
             }
             guard let (instant, event) = previous.popNext(until: .distantFuture) else { return }

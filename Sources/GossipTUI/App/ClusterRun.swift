@@ -242,6 +242,28 @@ struct ClusterRun: Sendable {
         return history.apply(command)
     }
 
+    /// Applies a command to a message. If the message has arrived, the run goes back to its sending
+    /// and branches there. Returns false if there is no moment before its arrival.
+    mutating func alter(_ command: MessageCommand) -> Bool {
+        advance(to: now)
+        guard let record = command.number.flatMap(history.run.message(number:)),
+            record.fate != .inFlight || history.run.phase == .finished
+        else {
+            apply(.message(command))
+            return true
+        }
+        // A message without latency is never seen in flight, so the command must precede it, and
+        // also the commands that may have caused it.
+        let isInstant = record.endedAt == record.sentAt
+        guard !isInstant || record.sentAt > .zero else { return false }
+        let causes = history.entries.filter { isInstant && $0.moment.instant == record.sentAt }
+        seek(to: record.sentAt - .microseconds(isInstant ? 1 : 0))
+        apply(.message(command))
+        history.advance(to: record.sentAt)
+        for entry in causes { history.apply(entry.liveCommand) }
+        return true
+    }
+
     /// Broadcasts a value for a race. It does not count as a user command.
     mutating func startValue(at node: NodeID) {
         raceTimes.insert(now)
@@ -300,6 +322,7 @@ struct ClusterRun: Sendable {
             }
         }
         details.losses = losses
+        details.messageWindow = run.messageWindow(for: state)
         if state.detail == .load { details.loads = run.loads }
         details.failureRumor = run.failureRumor(about: state.selectedNode, memory: .seconds(4))
         if state.detail == .node { details.memberView = run.memberView(of: state.selectedNode) }

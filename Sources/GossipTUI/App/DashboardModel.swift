@@ -163,14 +163,13 @@ extension DashboardModel {
     mutating func perform(_ action: Action) {
         let previous = state
         guard let rest = state.apply(action) else { return }
-        if replaces(rest, of: action, from: previous) {
-            runStack = runStack.suffix(Self.maxRunStackDepth - 1) + [(clusters, previous)]
-        }
+        if replaces(rest, of: action, from: previous) { pushRun(previous) }
         switch rest {
         case .quit:
             hasQuit = true
             return
         case .export(let path): export(to: path)
+        case .message(let action): perform(action, from: previous)
         case .share: share()
         case .popRun: popRun()
         case .again where !runStack.isEmpty, .newSeed where !runStack.isEmpty:
@@ -208,6 +207,11 @@ extension DashboardModel {
     }
 
     // MARK: The run stack
+
+    /// Keeps the clusters and their `screen`, so that the user can return to them.
+    mutating func pushRun(_ screen: DashboardState) {
+        runStack = runStack.suffix(Self.maxRunStackDepth - 1) + [(clusters, screen)]
+    }
 
     /// Returns true if `rest`, the follow-up of `action`, replaces the run that `previous` shows.
     private func replaces(_ rest: Action, of action: Action, from previous: DashboardState) -> Bool

@@ -128,6 +128,7 @@ extension DashboardState {
         // The minimal run is only for viewing: the model reruns the user's own run instead.
         if shortest.shownRun != nil && (action == .again || action == .newSeed) { return action }
         if let rejection = rejection(to: action) { return refuse(rejection) }
+        if let meaning = messageAction(for: action) { return browse(meaning) }
         switch action {
         case .close: return close()
         case .toggleHelp:
@@ -200,6 +201,7 @@ extension DashboardState {
         case .slowestValue: followSlowestValue()
         case .olderValue: moveValue(by: -1)
         case .newerValue: moveValue(by: 1)
+        case .message(let action): return browse(action)
         case .searchFront: toggleSearch()
         case .chooseCombination(let step): front.choose(step)
         case .runCombination: return runCombination()
@@ -258,6 +260,7 @@ extension DashboardState {
     /// Closes the open overlay or mode, or returns to the previous run.
     private mutating func close() -> Action? {
         if mode == .watching {
+            if deselectMessage() { return nil }
             if details.earlierRun != nil { return .close }
             if lesson != nil { return .popRun }
             if race != nil { return toggleRace() }

@@ -69,6 +69,8 @@ enum Action: Hashable {
     case slowestValue
     case olderValue
     case newerValue
+    /// Filters, selects, alters or exports messages.
+    case message(MessageAction)
 
     // MARK: Time
 

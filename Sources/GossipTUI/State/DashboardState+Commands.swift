@@ -171,6 +171,7 @@ extension DashboardState {
 
     /// Returns the reason why `action` never applies to this kind of node; nil if it can apply.
     func obstacle(to action: Action) -> String? {
+        if case .message(let action) = action { return obstacle(toMessage: action) }
         guard realNodes != nil else {
             return action == .stopAtMistake
                 ? "this applies only to your own nodes: run 'gossip-tui test'" : nil

@@ -51,6 +51,7 @@ struct DashboardState: Hashable {
     var helpOffset = 0
     var detail = DetailTab.value
     var arrangement = Arrangement.everything
+    @Indirect var messageBrowser = MessageBrowser()
     var logFilter = LogFilter()
     /// The event count when the user began to scroll, which freezes the log; nil if the log follows
     /// the newest events.
@@ -101,6 +102,7 @@ struct DashboardState: Hashable {
         (draggedNode, dragStart) = (nil, nil)
         (valuesEnd, selectedValue, focus) = (nil, nil, nil)
         (logOffset, logEnd) = (0, nil)
+        messageBrowser = MessageBrowser()
         if let node = logFilter.node, node.index >= nodeCount { logFilter.node = nil }
         (morph, sessionEnd, answer, previousCluster) = (nil, nil, nil, nil)
         (race, lesson, isIntro) = (nil, nil, false)

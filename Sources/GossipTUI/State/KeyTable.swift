@@ -37,6 +37,20 @@ enum KeyTable {
         .init("slowest-value", ["V"], "follow the slowest value", .cluster, .slowestValue),
         .init("older-value", ["<"], "follow the previous value", .cluster, .olderValue),
         .init("newer-value", [">"], "follow the next value", .cluster, .newerValue),
+        .init(
+            "next-message", ["o"], "select the next message", footer: "open", .cluster,
+            .message(.move(1))),
+        .init(
+            "previous-message", ["O"], "select the previous message", .cluster, .message(.move(-1))),
+        .init(
+            "drop", ["d"], "drop the selected message", footer: "drop", .cluster,
+            .message(.alter(.drop))),
+        .init(
+            "duplicate", ["D"], "duplicate the selected message", footer: "duplicate", .cluster,
+            .message(.alter(.duplicate))),
+        .init(
+            "delay", ["W"], "delay the selected message", footer: "delay", .cluster,
+            .message(.delay)),
         .init("select-up", [.up, "k"], "select the node above", .cluster, .select(.up)),
         .init("select-down", [.down, "j"], "select the node below", .cluster, .select(.down)),
         .init(

@@ -12,6 +12,8 @@ struct RunDetails: Hashable {
     var messages: [Int: String] = [:]
     /// The number of events so far, without regard to the filter.
     var eventCount = 0
+    /// The rows of the sequence diagram, and the selected message.
+    @Indirect var messageWindow = MessageWindow()
     /// Messages that the network has just lost.
     var losses: [Message] = []
     /// Entry i is the load of node i; empty unless the load tab is open.

@@ -39,7 +39,9 @@ struct TypedCommand: Sendable {
     private static let commands: [TypedCommand] = [
         fault("cut", example: "n3|n7, n0-n4|n5-n24, n1>n2"),
         fault("partition", choices: PartitionKind.allCases.map(\.rawValue)),
-        fault("duplicate", example: "0.3 n0>n1"),
+        messageCommand("duplicate", example: "0.3 n0>n1, message 17, or next n1>n4"),
+        messageCommand("drop", example: "message 17, next n1>n4, or Enter for the selected one"),
+        messageCommand("delay", example: "message 17 500ms, next n1>n4 1s, or 200ms"),
         fault("clog", example: "500ms n0|*"),
         fault("heal", example: "n3|n7, or Enter for all"),
         fault("kill", example: "n3, n0-n4, one, minority"),
@@ -60,6 +62,13 @@ struct TypedCommand: Sendable {
         },
         command("value", .toggleValue, example: "124, slowest, or Enter for the newest") {
             $0 == "slowest" ? .slowestValue : .follow(try ValueID(text: $0))
+        },
+        TypedCommand(name: "messages", choices: MessageAction.scopeWords, example: "all, or n1 n4")
+        {
+            .message(try MessageAction(filter: $0, nodeCount: $1.nodeCount))
+        },
+        command("message", choices: ["next", "previous"], example: "17, next, previous") {
+            .message(try MessageAction(selecting: $0))
         },
         TypedCommand(name: "log", choices: ["all"] + Journal.Kind.allCases.map(\.word)) {
             .log(try LogFilter(words: $0, nodeCount: $1.nodeCount))
@@ -93,10 +102,20 @@ struct TypedCommand: Sendable {
         command("lesson", .lesson(nil), choices: Lesson.chapters.map(\.name)) {
             .lesson(try Lesson.index(of: $0))
         },
-        command(
-            "export", .export(nil),
-            example: "run.json, run.csv, screen.svg, screen.txt, last.cast, or Enter for all"
-        ) { .export($0) },
+        TypedCommand(
+            name: "export", choices: [],
+            example:
+                "run.json, run.csv, screen.svg, screen.txt, last.cast, messages, or Enter for all"
+        ) { words, _ in
+            if words.first == "messages", words.count <= 2 {
+                return .message(.export(words.dropFirst().first))
+            }
+            guard words.count <= 1 else {
+                throw ValidationError("'export' does not need '\(words.last ?? "")': leave it out")
+            }
+            let isMermaid = words.first?.hasSuffix(".mmd") ?? false
+            return isMermaid ? .message(.export(words.first)) : .export(words.first)
+        },
         command("share", .share),
         command("help", .toggleHelp),
         command("quit", .quit),
@@ -109,6 +128,13 @@ struct TypedCommand: Sendable {
     ) -> TypedCommand {
         TypedCommand(name: name, choices: choices, example: example) { words, _ in
             words.isEmpty ? alone : nil
+        }
+    }
+
+    /// Returns a command that acts on a single message.
+    private static func messageCommand(_ name: String, example: String) -> TypedCommand {
+        TypedCommand(name: name, choices: [], example: example) { words, scenario in
+            try MessageAction(verb: name, words, nodeCount: scenario.nodeCount).map(Action.message)
         }
     }
 

@@ -123,11 +123,13 @@ extension SequenceDiagram {
         case .dropped, .timedOut: "lost"
         case .delivered:
             record.number == nil
-                ? "client" : record.wasUseful ? "useful" : record.isRedundant ? "redundant" : "other"
+                ? "client"
+                : record.wasUseful ? "useful" : record.isRedundant ? "redundant" : "other"
         }
     }
 
-    private static func arrow(_ path: String, _ style: String, head: String, tip: String) -> String {
+    private static func arrow(_ path: String, _ style: String, head: String, tip: String) -> String
+    {
         let look = looks.first { $0.name == style } ?? looks[0]
         return #"<path d="\#(path)" fill="none" stroke="\#(look.color)" \#(look.stroke) "#
             + #"marker-end="url(#\#(head))"><title>\#(tip.escapedForXML)</title></path>"#
@@ -149,7 +151,8 @@ extension SequenceDiagram {
     ]
 
     private static var legend: [String] {
-        let entries = looks.map { ($0.name, $0.name, $0.words) } + [("other", "twice", "duplicated")]
+        let entries =
+            looks.map { ($0.name, $0.name, $0.words) } + [("other", "twice", "duplicated")]
         return entries.enumerated().flatMap { index, entry -> [String] in
             let x = 20 + 118 * Double(index)
             return [

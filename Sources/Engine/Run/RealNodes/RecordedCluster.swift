@@ -145,7 +145,9 @@ struct RecordedCluster: WatchedCluster {
         if change == .resumed {
             for copies in transfers.values where nodes.contains(copies.message.destination) {
                 let due = expected(copies.message).due
-                if due < now { observation.messages.noteWaiting(of: copies.message.number, since: due) }
+                if due < now {
+                    observation.messages.noteWaiting(of: copies.message.number, since: due)
+                }
             }
         }
         for node in nodes {

@@ -81,7 +81,7 @@ struct Screen {
     /// Redraws only the clusters on the previous frame's canvas. Returns false if the whole screen
     /// must be redrawn.
     func drawMotion(on canvas: inout Canvas) -> Bool {
-        guard !state.isIntro, state.lesson == nil,
+        guard !state.isIntro, state.lesson == nil, state.selectedMessage == nil,
             state.mode == .watching || state.mode == .commandLine,
             canvas.columns == state.columns, canvas.rows == state.rows
         else { return false }
@@ -115,6 +115,9 @@ struct Screen {
         canvas.drawFrame(slot.frame, title: title, isFirst: slot.isFirst)
         let inside = slot.pane == .cluster ? slot.frame.inner : PaneFrame.inside(of: slot.frame)
         pane.draw(on: &canvas, in: inside)
+        if slot.pane == .cluster {
+            MessageBox(state, in: ClusterPane.pictureArea(in: inside))?.draw(on: &canvas)
+        }
         if slot.pane == .details { TabStrip(frame: slot.frame, state: state).draw(on: &canvas) }
     }
 
@@ -230,7 +233,7 @@ struct Screen {
 
     private var details: any Pane {
         switch state.detail {
-        case .inFlight: InFlightPane(snapshot: state.snapshot, glyphs: state.glyphs)
+        case .inFlight: MessagesPane(state: state)
         case .node: nodePane
         case .value:
             ValuePane(

@@ -1,0 +1,146 @@
+import Charts
+import Engine
+import Settings
+import Text
+
+/// Selecting, altering and exporting messages.
+extension DashboardModel {
+    private var run: WatchedRun { clusters.first.history.run }
+
+    /// Performs the follow-up of an action about messages; `previous` is the screen before it.
+    mutating func perform(_ action: MessageAction, from previous: DashboardState) {
+        switch action {
+        case .filter, .page, .alter(_, nil): break
+        case .move(let step): moveSelection(by: step)
+        case .selectEvent(let event): run.message(event: event).map { select($0) }
+        case .selectNumber(let number):
+            guard let record = run.message(number: number) else {
+                state.notice = absence(of: number)
+                return
+            }
+            select(record)
+        case .alter(let effect, let target?):
+            alter(MessageCommand(effect, target), from: previous)
+        case .export(let path): exportDiagram(to: path)
+        }
+    }
+
+    private func absence(of number: Int) -> String {
+        if number < run.messageCount { return "message \(number) is no longer kept: rewind to it" }
+        return run.messageCount == 0
+            ? "no message has been sent yet"
+            : "no message \(number) yet: the newest is \(run.messageCount - 1)"
+    }
+
+    // MARK: Selection
+
+    /// Selects a message and pauses, so that it can be read. The diagram scrolls as little as
+    /// possible.
+    private mutating func select(_ record: MessageRecord) {
+        let (rows, count) = (state.details.messageWindow.rows, state.messageRowCount)
+        var first = min(record.event, rows.first?.event ?? .max)
+        if record.event > rows.last?.event ?? .max {
+            let page = run.messages(count, before: record.event + 1, state.messageFilter)
+            first = page.first?.event ?? record.event
+        }
+        (state.messageBrowser.selection, state.messageBrowser.firstRow) = (record.event, first)
+        state.playback = .paused
+    }
+
+    /// Moves the selection in the diagram. Without one, the last row is selected.
+    private mutating func moveSelection(by step: Int) {
+        let filter = state.messageFilter
+        guard let current = state.selectedMessage?.event else {
+            guard let last = state.details.messageWindow.rows.last else {
+                state.notice = "there is no message to select"
+                return
+            }
+            return select(last)
+        }
+        let next =
+            step < 0
+            ? run.messages(-step, before: current, filter).first
+            : run.messages(step, from: current + 1, filter).last
+        if let next { return select(next) }
+        guard step < 0, run.hasForgottenMessages else { return }
+        state.notice =
+            "to see older messages, rewind with \(state.keys.label(for: .skip(.seconds(-1))))"
+    }
+
+    // MARK: Commands
+
+    private mutating func alter(_ command: MessageCommand, from previous: DashboardState) {
+        if let reason = obstacle(to: command) {
+            state.notice = reason
+            return
+        }
+        var changed = clusters
+        state.reachRoundTime(of: &changed)
+        let now = changed.now
+        guard changed.first.alter(command) else {
+            state.notice = "this message took no time, at the very start: use some latency"
+            return
+        }
+        pushRun(previous)
+        clusters = changed
+        state.sessionEnd = nil
+        if let minimal = state.shortest.shownRun { state.shortest = .found(minimal) }
+        let done =
+            switch command.effect {
+            case .drop: "dropped"
+            case .duplicate: "duplicated"
+            case .delay(let span): "delayed by \(span.spaced)"
+            }
+        let subject =
+            switch command.target {
+            case .number(let number): "message \(number)"
+            case .next(let source, let destination):
+                "the next message from \(state.snapshot.names[source]) to "
+                    + state.snapshot.names[destination]
+            }
+        let start = clusters.now < now ? "back at \(clusters.now.timestamp) s: " : ""
+        let resume =
+            state.playback == .paused ? "\(state.keys.label(for: .togglePause)) resumes, " : ""
+        state.notice =
+            "\(start)\(subject) is \(done); \(resume)\(state.keys.label(for: .popRun)) undoes it"
+    }
+
+    private func obstacle(to command: MessageCommand) -> String? {
+        guard let number = command.number else {
+            return run.phase == .finished ? "the run is over: no message will be sent" : nil
+        }
+        guard let record = run.message(number: number) else {
+            return run.isInFlight(message: number) && run.phase != .finished
+                ? nil : absence(of: number)
+        }
+        guard case .dropped = record.fate else { return nil }
+        return "message \(number) is already lost"
+    }
+
+    // MARK: Export
+
+    private mutating func exportDiagram(to path: String?) {
+        let (filter, names) = (state.messageFilter, state.snapshot.names)
+        let first = state.isMoving ? nil : state.messageBrowser.firstRow
+        let records = run.messages(SequenceDiagram.maxMermaidMessages, near: first, filter)
+        guard let top = records.first, let bottom = records.last else {
+            state.notice = "there are no messages to export"
+            return
+        }
+        var diagram = SequenceDiagram(
+            title: "Messages: \(filter.words(names))", records, names: names)
+        let hasEarlier =
+            !run.messages(1, before: top.event, filter).isEmpty
+            || run.hasForgottenMessages && filter != .inFlight && top.number != nil
+        let hasLater = !run.messages(1, from: bottom.event + 1, filter).isEmpty
+        let missing = [(hasEarlier, "earlier"), (hasLater, "later")].filter(\.0).map(\.1)
+        if !missing.isEmpty {
+            diagram.omission =
+                "\(records.count.grouped("message")) from \(top.sentAt.timestamp) s to "
+                + "\(bottom.sentAt.timestamp) s, without \(missing.joined(separator: " and ")) ones."
+        }
+        let receipt = DiagramExport(diagram: diagram, ownFiles: exportedFiles).write(to: path)
+        exportedFiles.formUnion(receipt.files)
+        state.notice = receipt.notice
+    }
+}

@@ -1,0 +1,135 @@
+import Drawing
+import Engine
+
+/// The effects of actions about messages on the screen. The model has the messages themselves.
+extension DashboardState {
+    /// The area of the diagram's pane; nil if it is not on the screen.
+    var messagesArea: Rect? {
+        guard detail == .inFlight, race == nil, lesson == nil else { return nil }
+        return ScreenLayout(self).frame(of: .details).map(PaneFrame.inside(of:))
+    }
+
+    private mutating func showMessages() { (detail, arrangement) = (.inFlight, .details) }
+
+    /// The number of messages that the diagram has room for.
+    var messageRowCount: Int { messagesArea.map { MessagesPane.parts(of: $0).rows.rows } ?? 0 }
+
+    /// Applies `action`, and returns the follow-up action for the model; nil if there is none.
+    mutating func browse(_ action: MessageAction) -> Action? {
+        switch action {
+        case .filter(let scope):
+            showMessages()
+            messageBrowser = MessageBrowser(scope: scope ?? nextScope)
+            if messageBrowser.scope == .followedValue, shownValue == nil {
+                notice = "no value is followed, so all messages are shown"
+            }
+            return .message(action)
+        case .move(let step) where messagesArea == nil: return selectOnMap(step)
+        case .page(let count): return browse(.move(count * max(1, messageRowCount - 1)))
+        case .alter(let effect, nil):
+            guard let selected = selectedMessage else {
+                let key = keys.label(for: .message(.move(1)))
+                return refuse("no message is selected: press \(key), or click one")
+            }
+            guard let number = selected.number else {
+                return refuse("this works on messages between nodes, not on those of clients")
+            }
+            return .message(.alter(effect, .number(number)))
+        default: return .message(action)
+        }
+    }
+
+    /// Returns the meaning of a general action while the diagram is open; nil if it has no other.
+    func messageAction(for action: Action) -> MessageAction? {
+        let meaning: MessageAction? =
+            switch action {
+            case .select(.up): .move(-1)
+            case .select(.down): .move(1)
+            case .scroll(let lines): .page(lines.signum())
+            case .log(nil): .filter(nil)
+            case .export(nil): .export(nil)
+            case .point(let mouse) where mode == .watching: messageAction(for: mouse)
+            default: nil
+            }
+        return meaning != nil && messagesArea != nil ? meaning : nil
+    }
+
+    private var nextScope: MessageBrowser.Scope {
+        switch messageBrowser.scope {
+        case .followedValue where snapshot.answers == nil: .all
+        case .followedValue, .all: .nodes(NodeSet([selectedNode]))
+        case .nodes: .inFlight
+        case .inFlight: .followedValue
+        }
+    }
+
+    /// Selects another message in flight, in the order of sending. The first selection prefers a
+    /// useful message of the followed value.
+    private mutating func selectOnMap(_ step: Int) -> Action? {
+        let numbers = snapshot.messages.map(\.number).sorted()
+        guard let first = numbers.first, let last = numbers.last else {
+            return refuse("no message is in flight; the messages view has the earlier ones")
+        }
+        guard let current = selectedMessage?.number else {
+            let useful = snapshot.messages.filter {
+                $0.role != .redundant && shownValue.map($0.content.carries) ?? true
+            }.map(\.number)
+            return .message(.selectNumber(step > 0 ? useful.min() ?? first : useful.max() ?? last))
+        }
+        let next =
+            step > 0
+            ? numbers.first { $0 > current } ?? first : numbers.last { $0 < current } ?? last
+        return .message(.selectNumber(next))
+    }
+
+    /// Returns the action of a click or of the wheel in the diagram; nil if there is none.
+    private func messageAction(for mouse: Mouse) -> MessageAction? {
+        guard let area = messagesArea, area.contains(mouse.point) else { return nil }
+        switch mouse.action {
+        case .wheelUp: return .move(-3)
+        case .wheelDown: return .move(3)
+        case .release: return nil
+        case .press:
+            let (rows, records) = (MessagesPane.parts(of: area).rows, details.messageWindow.rows)
+            let index = mouse.row - rows.row
+            guard rows.contains(mouse.point), index < records.count else { return nil }
+            return .selectEvent(records[index].event)
+        }
+    }
+
+    /// Clears the selection, and returns false if there was none.
+    mutating func deselectMessage() -> Bool {
+        defer { (messageBrowser.selection, messageBrowser.firstRow) = (nil, nil) }
+        return selectedMessage != nil
+    }
+}
+
+extension WatchedRun {
+    /// Returns the rows of the diagram, if it is open, and the selected message.
+    func messageWindow(for state: DashboardState) -> MessageWindow {
+        var window = MessageWindow(filter: state.messageFilter)
+        window.selected = state.messageBrowser.selection.flatMap(message(event:))
+        window.batchWait = window.selected.flatMap(batchWait)
+        let count = state.messageRowCount
+        guard count > 0 else { return window }
+        // While the run plays, the diagram follows it.
+        let first = state.isMoving ? nil : state.messageBrowser.firstRow
+        window.rows = messages(count, near: first, window.filter)
+        if let top = window.rows.first, let bottom = window.rows.last {
+            window.hasEarlier = !messages(1, before: top.event, window.filter).isEmpty
+            window.hasLater = !messages(1, from: bottom.event + 1, window.filter).isEmpty
+        }
+        return window
+    }
+
+    /// Returns `count` messages from the event `first` on; the newest if it is nil, or if too few
+    /// follow it.
+    func messages(_ count: Int, near first: Int?, _ filter: MessageFilter) -> [MessageRecord] {
+        let following = first.map { messages(count, from: $0, filter) } ?? []
+        return following.count == count ? following : messages(count, before: .max, filter)
+    }
+
+    func message(event: Int) -> MessageRecord? {
+        messages(1, from: event, .all).first { $0.event == event }
+    }
+}

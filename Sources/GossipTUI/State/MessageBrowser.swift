@@ -1,0 +1,138 @@
+import ArgumentParser
+import Engine
+import Settings
+
+/// The user's choices about messages: the filter of the sequence diagram, and the selection.
+struct MessageBrowser: Hashable {
+    enum Scope: Hashable {
+        /// The messages of the followed value, or all messages if there is none.
+        case followedValue
+        case all
+        case nodes(NodeSet)
+        case inFlight
+    }
+
+    var scope = Scope.followedValue
+    /// The event that sent the selected message; nil if none is selected.
+    var selection: Int?
+    /// The event of the diagram's first row; nil to show the newest messages.
+    var firstRow: Int?
+}
+
+/// The messages on the screen, which are fetched only for the diagram and the selection.
+struct MessageWindow: Hashable {
+    var filter = MessageFilter.all
+    var rows: [MessageRecord] = []
+    /// True if there are matching messages above the rows, and below them.
+    var hasEarlier = false
+    var hasLater = false
+    var selected: MessageRecord?
+    /// The time for which the oldest value of the selected message waited for its batch.
+    var batchWait: TimeSpan?
+}
+
+/// A request about messages.
+enum MessageAction: Hashable {
+    /// Opens the diagram with this filter; nil for the next filter.
+    case filter(MessageBrowser.Scope?)
+    /// Moves the selection by this many rows of the diagram, or messages on the map.
+    case move(Int)
+    /// Moves the selection by this many pages.
+    case page(Int)
+    /// Selects the message that this event sent.
+    case selectEvent(Int)
+    case selectNumber(Int)
+    /// Drops, duplicates or delays a message; nil for the selected message.
+    case alter(MessageCommand.Effect, MessageCommand.Target? = nil)
+    /// Writes the diagram to a file; nil for files of both kinds.
+    case export(String?)
+
+    static let delay = MessageAction.alter(.delay(MessageCommand.defaultDelay))
+
+    /// True for an action that changes the run.
+    var altersMessage: Bool { if case .alter = self { true } else { false } }
+}
+
+/// The words after `:`.
+extension MessageAction {
+    static let scopeWords = ["value", "all", "flight"]
+
+    /// Creates the action of `drop`, `duplicate` or `delay` and its arguments; nil for the fault
+    /// `duplicate`.
+    init?(verb: String, _ words: [String], nodeCount: Int) throws {
+        if words.isEmpty {
+            self = verb == "delay" ? .delay : .alter(verb == "drop" ? .drop : .duplicate)
+        } else if verb == "delay", words.count == 1, !words[0].contains(">"),
+            words[0].first?.isNumber == true, words[0].last?.isLetter == true
+        {
+            self = .alter(.delay(try MessageCommand.delay(words[0])))
+        } else if let command = try MessageCommand(words: [verb] + words, nodeCount: nodeCount) {
+            self = .alter(command.effect, command.target)
+        } else {
+            return nil
+        }
+    }
+
+    /// Creates the action of `messages` and its arguments.
+    init(filter words: [String], nodeCount: Int) throws {
+        switch words {
+        case [], ["value"]: self = .filter(.followedValue)
+        case ["all"]: self = .filter(.all)
+        case ["flight"]: self = .filter(.inFlight)
+        default:
+            var nodes = NodeSet()
+            for word in words.flatMap({ $0.split(separator: ",") }) {
+                let ends = word.split(separator: "-", maxSplits: 1)
+                guard !ends.isEmpty, ends.allSatisfy({ $0.wholeMatch(of: /n\d+/) != nil }) else {
+                    throw ValidationError(
+                        "'\(word)' is not a filter: use value, all, flight, or nodes such as n1 n4")
+                }
+                let indices = try ends.map {
+                    try NodeID(name: String($0), nodeCount: nodeCount).index
+                }
+                for index in (indices.min() ?? 0)...(indices.max() ?? 0) {
+                    nodes.insert(NodeID(index))
+                }
+            }
+            self = .filter(nodes.isEmpty ? .all : .nodes(nodes))
+        }
+    }
+
+    /// Creates the action of `message` and its argument.
+    init(selecting word: String) throws {
+        if let step = ["next": 1, "previous": -1][word] {
+            self = .move(step)
+        } else if let number = Int(word), number >= 0 {
+            self = .selectNumber(number)
+        } else {
+            throw ValidationError("'\(word)' is not a message: give its number, next or previous")
+        }
+    }
+}
+
+extension DashboardState {
+    /// The filter of the diagram now.
+    var messageFilter: MessageFilter {
+        switch messageBrowser.scope {
+        case .followedValue: shownValue.map(MessageFilter.value) ?? .all
+        case .all: .all
+        case .nodes(let nodes): .nodes(nodes)
+        case .inFlight: .inFlight
+        }
+    }
+
+    /// The selected message; nil if there is none, or if it has not been sent by the moment shown.
+    var selectedMessage: MessageRecord? {
+        messageBrowser.selection == nil ? nil : details.messageWindow.selected
+    }
+
+    /// Returns the reason why `action` is not possible in this kind of run; nil if it is.
+    func obstacle(toMessage action: MessageAction) -> String? {
+        if race != nil {
+            return "each cluster of a race has its own messages; "
+                + "\(keys.label(for: .toggleRace)) ends the race"
+        }
+        guard realNodes != nil, action.altersMessage else { return nil }
+        return "real nodes cannot go back to a sending: use a fault of the link, such as :cut n0>n1"
+    }
+}
