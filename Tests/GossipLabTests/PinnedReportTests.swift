@@ -103,6 +103,11 @@ import Testing
         report["version"] = nil
         report["engine"] = nil
         report["digest"] = nil
+        // The pinned reports are older than these members.
+        if case .object(var propagation) = report["propagation"] {
+            (propagation["reached-share"], propagation["rounds"]) = (.none, .none)
+            report["propagation"] = .object(propagation)
+        }
         return "\(JSONValue.object(report))"
     }
 

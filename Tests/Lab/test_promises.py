@@ -27,6 +27,14 @@ def without(members, *names):
     return {name: value for name, value in members.items() if name not in names}
 
 
+def as_released(value):
+    """Returns a report without the members that are newer than the stored files."""
+    if not isinstance(value, dict):
+        return value
+    newer = ("reached-share", "propagation.reached-share")
+    return {name: as_released(member) for name, member in without(value, *newer).items()}
+
+
 def lines_of(path):
     return [json.loads(line) for line in pathlib.Path(path).read_text().splitlines()]
 
@@ -44,13 +52,13 @@ def test_a_stored_run_is_the_same_again(name):
 def test_a_report_on_many_seeds_is_the_same_again():
     path = LATEST / "report-seeds.json"
     stored = json.loads(path.read_text())
-    again = report("--scenario", path, "--seeds", "3")
+    again = as_released(report("--scenario", path, "--seeds", "3"))
     assert {name: again[name] for name in stored} == stored | {"engine": again["engine"]}
 
 
 @pytest.mark.parametrize("name", EXPECTED["do"])
 def test_a_command_of_the_dashboard_gives_its_figures(name):
-    again = report(*shlex.split((LATEST / name).read_text())[1:])
+    again = as_released(report(*shlex.split((LATEST / name).read_text())[1:]))
     assert {part: again[part] for part in EXPECTED["do"][name]} == EXPECTED["do"][name]
 
 
@@ -80,7 +88,8 @@ def test_a_sweep_is_continued_and_its_columns_keep_their_places():
         ended = run(*words)
         assert f"{count} of 4 runs were in" in ended.stdout
         assert "--legacy-memberlist" in ended.stderr
-    assert [without(line, "version", "engine") for line in lines_of("sweep.ndjson")] == [
+    continued = map(as_released, lines_of("sweep.ndjson"))
+    assert [without(line, "version", "engine") for line in continued] == [
         without(json.loads(line), "version", "engine") for line in stored]
     output(*words[:-1], "sweep.csv", "--legacy-memberlist")
     paths = (LATEST / "sweep.csv", pathlib.Path("sweep.csv"))

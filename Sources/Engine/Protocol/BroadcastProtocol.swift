@@ -33,7 +33,7 @@ extension BroadcastProtocol {
     /// True if a node forwards each new value at once, to all neighbours but the sender.
     var floodsAtOnce: Bool { rule.floods && batching == .eager }
 
-    /// True if `gossipsWithNeighbors` is supported. The hub and memberlist know all nodes by design.
+    /// True if `gossipsWithNeighbors` is supported. The hub and memberlist know all nodes.
     package var canGossipWithNeighbors: Bool {
         traits.library == nil && (traits.ownRepair == nil || traits.routing == .random)
     }

@@ -18,7 +18,7 @@ extension SweepReport {
     ) -> String {
         let names = SweepNames(self)
         let goals = GoalAnswer(goals: goals, report: self, names: names)
-        // Without clients at work, there is no trade-off between latency and messages per operation.
+        // A single value has no trade-off between latency and messages per operation.
         let hasTradeOff = !endsAtConvergence
         let chart =
             GrowthChart(self, names)?.text(isUTF8: isUTF8)

@@ -3,7 +3,7 @@ package struct GrowthChart {
     /// The measurements of one cluster size.
     package struct Point: Hashable, Sendable {
         package let nodeCount: Int
-        /// The maximum latency in milliseconds, or the number of rounds if the chart `countsRounds`.
+        /// The maximum latency in milliseconds, or the rounds if the chart `countsRounds`.
         package let latency: Double
         package let messagesPerBroadcast: Double
 

@@ -67,7 +67,7 @@ import Text
         let means = try #require(json["means"] as? [String: [String: Double]])
         let shares = ["0", "0.5", "0.95", "0.99", "1"]
         #expect(
-            Set(means.keys)
+            Set(means.keys).symmetricDifference(["propagation.reached-share"])
                 == Set(
                     [
                         "servers.msgs-per-op", "servers.msgs-per-broadcast",

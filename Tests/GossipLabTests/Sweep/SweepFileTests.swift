@@ -166,7 +166,7 @@ import Testing
             + "\(report.digest.digestText),false,"
         #expect(RunRow.text(of: report).hasPrefix(start))
         let outcome = RunOutcome(report)
-        let metrics = cells.dropLast(19).suffix(RunFigure.all.count + 1).map { Double($0) }
+        let metrics = cells.dropLast(26).suffix(RunFigure.all.count + 1).map { Double($0) }
         #expect(metrics.dropLast() == RunFigure.all.map { outcome[$0] })
         #expect(metrics.last == Double(EngineVersion.current.number))
         #expect(
@@ -183,7 +183,9 @@ import Testing
                 + "workload.stable-latencies.1,workload.lost-count,propagation.incomplete-count,engine,"
                 + "value-size,round-trip,bandwidth,link-bandwidth,retransmit-mult,graft-after,"
                 + "durable,tcp,rest,probe-interval,probe-timeout,suspicion-mult,indirect-checks,"
-                + "lifeguard,stall,probes,legacy-memberlist,rejoin-interval,dead-gossip-time")
+                + "lifeguard,stall,probes,legacy-memberlist,rejoin-interval,dead-gossip-time,"
+                + "propagation.reached-share,propagation.rounds,until-converged,round-interval,"
+                + "rumor-counter,gossip-peers,strict-rounds")
     }
 
     @Test func quotesAndLineBreaksStayWithinTheirCell() throws {

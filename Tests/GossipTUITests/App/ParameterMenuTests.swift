@@ -33,7 +33,8 @@ import Text
         let leftOut: Set = [
             "time-limit", "recovery", "network", "no-send-empty-batches", "no-gossip-relay",
             "latency-map", "no-durable", "round-trip", "no-round-trip",
-            "value-size", "tcp", "no-tcp",
+            "value-size", "tcp", "no-tcp", "until-converged", "no-until-converged",
+            "no-strict-rounds",
             "probe-interval", "probe-timeout", "suspicion-mult", "indirect-checks", "lifeguard",
             "stall", "no-stall", "probes", "no-probes", "legacy-memberlist",
             "no-legacy-memberlist", "rejoin-interval", "dead-gossip-time",

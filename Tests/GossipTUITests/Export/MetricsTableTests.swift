@@ -62,7 +62,8 @@ struct MetricsTableTests {
             workload.stable-latencies.1,propagation.incomplete-count,value-size,round-trip,\
             bandwidth,link-bandwidth,retransmit-mult,graft-after,durable,tcp,rest,\
             probe-interval,probe-timeout,suspicion-mult,indirect-checks,lifeguard,stall,probes,\
-            legacy-memberlist,rejoin-interval,dead-gossip-time
+            legacy-memberlist,rejoin-interval,dead-gossip-time,until-converged,round-interval,\
+            rumor-counter,gossip-peers,strict-rounds
             """
         #expect(header == expected)
         let options = Scenario().options.map(\.name)

@@ -148,11 +148,18 @@ struct Screen {
                 isRepaired: pane.arrivalMap?.isRepaired ?? false, hasTime: !layout.shows(.figures)
             ).text(within: (layout.frame(of: .cluster)?.inner.columns ?? 0) - 2)
         }
+        if let epidemic = pane.epidemic, let frame = layout?.frame(of: .cluster) {
+            pane.caption = epidemic.caption(in: state.snapshot, within: frame.inner.columns - 2)
+        }
         state.suspicionView?.show(in: &pane)
         return pane
     }
 
     private func name(of pane: PaneKind) -> String {
+        AveragingPane(replacing: pane, in: state.snapshot)?.name ?? usualName(of: pane)
+    }
+
+    private func usualName(of pane: PaneKind) -> String {
         switch pane {
         case .cluster: "cluster"
         case .values: valuesName
@@ -166,6 +173,10 @@ struct Screen {
     }
 
     private func pane(_ kind: PaneKind, in layout: ScreenLayout) -> any Pane {
+        AveragingPane(replacing: kind, in: state.snapshot) ?? usualPane(kind, in: layout)
+    }
+
+    private func usualPane(_ kind: PaneKind, in layout: ScreenLayout) -> any Pane {
         switch kind {
         case .cluster: clusterPane(in: layout)
         // Workloads that broadcast no values have only replies to show.

@@ -51,6 +51,7 @@ package struct ClusterPane {
 
     /// Returns the arrival time scale for a picture in `area`, at most `columns` wide.
     package func legend(ofPictureIn area: Rect, within columns: Int) -> StyledText {
+        if let epidemic { return epidemic.legend(scale, within: columns) }
         guard arrivalMap != nil else { return .empty }
         let layout = ClusterLayout(snapshot, columns: area.columns, rows: area.rows)
         return arrivalMap?.legend(within: columns, scale(in: layout)) ?? .empty
@@ -73,9 +74,10 @@ package struct ClusterPane {
         }
         var drawn =
             layout.isTerritory && !layout.isGrouped
-            ? TerritoryPicture(self, columns: columns, rows: rows).canvas
-            : ClusterPicture(self, layout: layout, columns: columns, rows: rows).canvas
+            ? TerritoryPicture(belowEpidemic, columns: columns, rows: rows).canvas
+            : ClusterPicture(belowEpidemic, layout: layout, columns: columns, rows: rows).canvas
         membership?.draw(on: &drawn, layout: layout, of: self)
+        epidemic?.draw(on: &drawn, layout: layout, of: self)
         canvas.draw(drawn, column: area.column, row: area.row)
         return layout
     }
@@ -83,6 +85,7 @@ package struct ClusterPane {
     /// Returns the arrival time scale, and a note if some links between groups are hidden.
     private func legend(of layout: ClusterLayout, within columns: Int) -> StyledText {
         if let membership { return membership.legend(names: snapshot.names, within: columns) }
+        if let epidemic { return epidemic.legend(self.scale, within: columns) }
         let scale = arrivalMap?.legend(within: columns, scale(in: layout)) ?? .empty
         guard let groups = layout.groups, groups.hiddenLinkCount > 0 else { return scale }
         let shown = groups.links.count
@@ -139,7 +142,9 @@ extension ClusterPane {
             [nodes] + parts + outages + brief,
             [nodes] + parts + outages + ["\(brief.count) more"],
         ].prefix(brief.isEmpty ? 4 : 5)
-        let titles = choices.map { "cluster ── " + $0.joined(separator: ", ") }
+        let remarks =
+            partition.isEmpty && outages.isEmpty && brief.isEmpty ? unusedTopologyTitles : []
+        let titles = remarks + choices.map { "cluster ── " + $0.joined(separator: ", ") }
         return titles.first { $0.columns <= columns } ?? titles[titles.count - 1]
     }
 

@@ -1,0 +1,48 @@
+import ArgumentParser
+import Engine
+import Testing
+
+@testable import GossipLab
+@testable import Settings
+
+/// The options and reports of gossip in rounds.
+struct EpidemicReportTests {
+    private func scenario(_ options: String) throws -> Scenario {
+        try ScenarioOptions.parse(options.split(separator: " ").map(String.init)).scenario()
+    }
+
+    @Test(arguments: [
+        "--preset epidemic --gossip-mode pull", "--preset epidemic --dissemination push-sum",
+        "--dissemination rumour --rumor-counter 3 --gossip-peers neighbours",
+    ])
+    func theArgumentsAndTheJSONGiveTheSameScenario(options: String) throws {
+        let scenario = try scenario(options)
+        #expect(try ScenarioOptions.parse(scenario.arguments).scenario() == scenario)
+        #expect(try Scenario(scenario.json) == scenario)
+    }
+
+    @Test func anUnusedTopologyIsRemarkedWithTheOption() throws {
+        let options = "--topology line --dissemination rumor"
+        #expect(try scenario(options).unusedTopologyRemark?.contains("--gossip-peers") == true)
+        #expect(try scenario(options + " --gossip-peers neighbors").unusedTopologyRemark == nil)
+        #expect(try scenario("--topology line").unusedTopologyRemark == nil)
+    }
+
+    @Test func aStoredRunKeepsItsRoundsAndItsReach() throws {
+        let report = Experiment(try scenario("--preset epidemic")).run()
+        let outcome = try RunLine(parsing: RunLine(report).text).outcome
+        #expect(outcome.rounds != nil && outcome.rounds == report.epidemic.rounds)
+        #expect(try GoalText.parse("reached-share >= 100%").limitRatio(in: [outcome]) <= 1)
+        #expect(try GoalText.parse("rounds <= 3").limitRatio(in: [outcome]) > 1)
+    }
+
+    @Test(arguments: [
+        ("--dissemination push-sum", "conserved"),
+        ("--dissemination push-sum --loss 0.01", "lost, which shifts the result"),
+        ("--topology line --time-limit 2", "not converged at the limit of 8 rounds"),
+        ("--topology line --dissemination rumor", "died out"),
+    ])
+    func theReportSaysHowTheRunEnded(options: String, words: String) throws {
+        #expect(Experiment(try scenario("--preset epidemic " + options)).run().text.contains(words))
+    }
+}

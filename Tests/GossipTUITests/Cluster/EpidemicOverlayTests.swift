@@ -1,0 +1,39 @@
+import Drawing
+import Engine
+import Testing
+
+/// The estimates of push-sum and the state of a rumour on the map.
+struct EpidemicOverlayTests {
+    private func picture(
+        of spreading: BroadcastProtocol, nodeCount: Int = 25, after seconds: Int64
+    ) -> String {
+        var scenario = Scenario(nodeCount: nodeCount, protocol: spreading)
+        (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
+        var run = WatchedRun(scenario)
+        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.run(until: .zero + .seconds(seconds))
+        let snapshot = run.snapshot(newest: 1)
+        var pane = ClusterPane(
+            snapshot: snapshot, glyphs: .braille, focus: snapshot.recentValues.first)
+        (pane.scale, pane.caption) = (.digits, pane.epidemic?.caption(in: snapshot, within: 78))
+        var canvas = Canvas(columns: 80, rows: 20)
+        pane.draw(on: &canvas, in: canvas.bounds)
+        return canvas.text
+    }
+
+    @Test func theScaleIsSymmetricAroundTheTrueMean() {
+        let estimates: [Double] = [50, 80, 95, 99.5, 100.05, 100.5, 105, 120, 150]
+        #expect(estimates.map { EpidemicOverlay.step(of: $0, mean: 100) } == Array(1...9))
+    }
+
+    @Test func theEstimatesEvenOut() {
+        #expect(picture(of: .pushSum(), after: 1).contains("true mean 13.00"))
+        #expect(picture(of: .pushSum(), after: 15).contains("within 0.1 % of 13.00"))
+        #expect(picture(of: .pushSum(), nodeCount: 900, after: 12).contains("5555555555"))
+    }
+
+    @Test func aRumorIsInfectiveUntilItDiesOut() {
+        #expect(picture(of: .rumor(), after: 1).contains(" infective, 0 removed"))
+        #expect(picture(of: .rumor(), after: 15).contains("has died out"))
+    }
+}
