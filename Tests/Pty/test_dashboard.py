@@ -49,7 +49,7 @@ def test_without_a_terminal_it_says_what_to_do():
 def test_it_sends_nothing_but_ascii_if_told_so(dashboard, name):
     session = dashboard("--ascii", environment={"TERM": name})
     session.press("?")
-    session.wait_for("Partitions")
+    session.wait_for("Start here")
     session.press(CTRL_C)
     session.assert_ends(0)
     assert session.output.isascii()
@@ -99,7 +99,7 @@ def test_a_theme_on_the_command_line_overrules_NO_COLOR(dashboard):
 
 
 def test_each_key_gets_its_answer_at_once(dashboard):
-    session = dashboard("--projector")
+    session = dashboard()
     for keys, answer in [
         ("b", " took"), ("t", "with the grid: "), ("p", "The cut stops it."),
         ("p", "healed"), ("w", "1,024 nodes"), ("u", "cluster ── 25 nodes, 24 links"),
@@ -167,10 +167,12 @@ def test_a_click_selects_and_m_gives_the_mouse_back(dashboard):
     assert "mode 1006" in session.left_behind()
     session.press("2")
     session.wait_for("node ── n12")
+    session.press("P")
+    session.wait_for("[map]")
     # Column and row of n0, counted from 1.
     row, line = next(
         (row, line) for row, line in enumerate(session.text.split("\n"), 1) if "n0" in line)
-    session.press(f"{ESCAPE}[<0;{line.index('n0') + 1};{row}M")
+    session.press(f"{ESCAPE}[<0;{line.index('n0') + 1};{row}M2")
     session.wait_for("node ── n0 and")
     session.press("m")
     session.wait_for("mouse off")

@@ -64,5 +64,5 @@ def test_escape_returns_to_the_cluster_before_the_lesson(start_in_terminal):
 def test_a_lesson_from_the_shell_is_left_for_the_usual_cluster(lesson):
     session = lesson("ring")
     session.press(ESCAPE)
-    session.wait_for("Your turn: b sends a value")
+    session.wait_for("Your turn: b broadcasts")
     assert "grid" in session.row(0)

@@ -74,7 +74,7 @@ def test_a_session_is_exported_and_had_again(dashboard, played):
     session.wait_for("wrote mine.csv")
     session.press(ESCAPE)
     session.wait_for_absence("╭╮ earlier")
-    session.wait_for("u previous run")
+    session.wait_for("u undo")
     last_figures = figures(session)
     session.assert_quits()
     assert {"mine.csv", "gossip-1.txt"} <= set(os.listdir())

@@ -287,8 +287,8 @@ struct ClusterRun: Sendable {
     func realNodes(for state: DashboardState) -> RealNodes? {
         nodes?.facts(
             at: now, isLatest: history.isLive, scenario,
-            node: state.detail == .node ? state.selectedNode : nil,
-            errorRows: state.arrangement == .details ? state.rows : nil)
+            node: state.shows(.node) ? state.selectedNode : nil,
+            errorRows: state.isZoomed ? state.rows : nil)
     }
 
     /// Messages that the network lost within the last 60 ms.
@@ -304,12 +304,12 @@ struct ClusterRun: Sendable {
     /// Returns the path of a value; nil if it is unknown.
     func arrivals(of value: ValueID) -> ValueArrivals? { history.run.arrivals(of: value) }
 
-    /// Returns the details for the open tab and the selection.
+    /// Returns the details for the panes on the screen and the selection.
     func details(for state: DashboardState) -> RunDetails {
         let run = history.run
         var details = RunDetails()
         details.eventCount = run.journal.eventCount
-        if state.detail == .log {
+        if state.shows(.log) {
             let entries = run.journal.latest(
                 state.rows + state.logOffset, of: state.logFilter.kinds,
                 about: state.logFilter.node, before: state.logEnd ?? .max)
@@ -323,9 +323,9 @@ struct ClusterRun: Sendable {
         }
         details.losses = losses
         details.messageWindow = run.messageWindow(for: state)
-        if state.detail == .load { details.loads = run.loads }
+        if state.shows(.load) { details.loads = run.loads }
         details.failureRumor = run.failureRumor(about: state.selectedNode, memory: .seconds(4))
-        if state.detail == .node { details.memberView = run.memberView(of: state.selectedNode) }
+        if state.shows(.node) { details.memberView = run.memberView(of: state.selectedNode) }
         details.arrivals = state.shownValue.flatMap(run.arrivals)
         details.previousCut = details.arrivals.map(cut) ?? .none
         details.membership = run.membership

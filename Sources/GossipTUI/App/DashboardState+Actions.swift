@@ -48,7 +48,7 @@ extension DashboardState {
         }
         if case .mouse(let mouse) = key { return action(for: mouse) }
         if let lesson, mode == .watching { return action(for: key, in: lesson) }
-        let usual = KeyMap.action(for: key, in: keys.watching)
+        let usual = KeyMap.action(for: key, in: keys.bindings(in: mode == .help ? .map : view))
         // Only Ctrl-C ends the program while something is open.
         if mode != .watching, helpSearch == nil, usual == .quit, key != .control("c") {
             return .close
@@ -182,13 +182,14 @@ extension DashboardState {
             preferences.latencyScale = LatencyScale.allCases.element(
                 1, after: preferences.latencyScale)
             notice = "latency axis: \(preferences.latencyScale.rawValue)"
-        case .nextTab: show(tabs.element(1, after: detail))
-        case .previousTab: show(tabs.element(-1, after: detail))
-        case .show(let tab): show(tab)
-        case .arrange(let arrangement): self.arrangement = arrangement
-        case .toggle(let arrangement): toggle(arrangement)
+        case .nextView: mainPane = ViewKind.allCases.element(1, after: view).mainPane
+        case .previousView: mainPane = ViewKind.allCases.element(-1, after: view).mainPane
+        case .show(let pane): mainPane = pane
+        case .open(let view): self.view = view
+        case .toggleStatistics: view = view == .map ? .statistics : .map
+        case .zoom(let isZoomed): zoom(isZoomed ?? !self.isZoomed)
         case .scroll(let lines):
-            if detail == .log { scrollLog(by: lines) } else { scrollValues(by: lines) }
+            if shows(.log) { scrollLog(by: lines) } else { scrollValues(by: lines) }
         case .log(let filter): filterLog(by: filter ?? logFilter.next)
         case .select(let direction):
             marksSelection = true
@@ -264,8 +265,8 @@ extension DashboardState {
             if details.earlierRun != nil { return .close }
             if lesson != nil { return .popRun }
             if race != nil { return toggleRace() }
-            if arrangement == .details {
-                arrangement = .everything
+            if isZoomed {
+                isZoomed = false
             } else if shortest.shownRun != nil || hasPreviousRun && snapshot.scenario == .wave {
                 return .popRun
             }
@@ -300,18 +301,18 @@ extension DashboardState {
     private mutating func play() -> Action? {
         reset(nodeCount: Scenario.playground.nodeCount)
         selectedNode = NodeID(Scenario.playground.nodeCount / 2)
-        (speed, arrangement) = (.opening, .projector)
+        (speed, view) = (.opening, .map)
         notice =
-            "Your turn: \(keys.label(for: .broadcast(at: nil))) sends a value, "
-            + "\(keys.label(for: .nextTopology)) changes the topology, "
-            + "\(keys.label(for: .toggleCut)) cuts, "
-            + "\(keys.label(for: .lesson(nil))) starts the lesson."
+            "Your turn: \(keys.label(for: .broadcast(at: nil))) broadcasts, "
+            + "\(keys.label(for: .nextTopology)) changes topology, "
+            + "\(keys.label(for: .toggleCut)) partitions, "
+            + "\(keys.label(for: .lesson(nil))) is a lesson."
         return .restart(.playground)
     }
 
     private mutating func startWave() -> Action? {
         reset(nodeCount: Scenario.wave.nodeCount)
-        (speed, arrangement) = (.real, .projector)
+        (speed, view) = (.real, .map)
         notice =
             "a wave through \(Scenario.wave.nodeCount.grouped) nodes; a partition starts at 6 s, and "
             + "\(keys.label(for: .popRun)) goes back"

@@ -1,28 +1,19 @@
 import Engine
 import Settings
 
-/// Tabs, the log, and the followed value.
+/// Zoom, the log, and the followed value.
 extension DashboardState {
     /// The number of values by which the values pane can scroll back.
     static let oldestValue = 5_000
 
-    mutating func toggle(_ wanted: Arrangement) {
-        arrangement = arrangement == wanted ? .everything : wanted
-        if arrangement == .details {
-            notice = "\(keys.label(for: .toggle(.details))) brings the other panes back"
-        }
-    }
-
-    /// Opens a tab. The arrangement with the large picture has no tabs, so all panes are restored.
-    mutating func show(_ tab: DetailTab) {
-        detail = tab
-        guard arrangement == .projector else { return }
-        arrangement = .everything
-        notice = "\(keys.label(for: .toggle(.projector))) brings the large picture back"
+    /// Gives the main pane the whole screen, or brings the other panes back.
+    mutating func zoom(_ isZoomed: Bool) {
+        self.isZoomed = isZoomed
+        if isZoomed { notice = "\(keys.label(for: .zoom(nil))) brings the other panes back" }
     }
 
     mutating func filterLog(by filter: LogFilter) {
-        show(.log)
+        mainPane = .log
         logFilter = filter
         (logOffset, logEnd) = (0, nil)
         notice = "the log shows \(snapshot.names.naming(filter.words))"
@@ -65,7 +56,7 @@ extension DashboardState {
         }
         selectedValue = value
         isValuePinned = true
-        detail = .value
+        if view == .statistics { mainPane = .value }
         notice = "following value \(value); \(keys.label(for: .toggleValue)) stops following"
     }
 

@@ -5,11 +5,11 @@ import Engine
 extension DashboardState {
     /// The area of the diagram's pane; nil if it is not on the screen.
     var messagesArea: Rect? {
-        guard detail == .inFlight, race == nil, lesson == nil else { return nil }
-        return ScreenLayout(self).frame(of: .details).map(PaneFrame.inside(of:))
+        guard view == .messages, race == nil, lesson == nil else { return nil }
+        return ScreenLayout(self).frame(of: .messages).map(PaneFrame.inside(of:))
     }
 
-    private mutating func showMessages() { (detail, arrangement) = (.inFlight, .details) }
+    private mutating func showMessages() { mainPane = .messages }
 
     /// The number of messages that the diagram has room for.
     var messageRowCount: Int { messagesArea.map { MessagesPane.parts(of: $0).rows.rows } ?? 0 }

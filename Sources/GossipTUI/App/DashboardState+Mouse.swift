@@ -7,11 +7,10 @@ extension DashboardState {
 
     /// Returns the action of the footer key that was clicked; nil if there is none.
     func footerAction(at mouse: Mouse) -> Action? {
-        guard mouse.action == .press, [.watching, .menu].contains(mode), notice == nil,
-            lesson == nil, mouse.row == ScreenLayout(self).footerRow
+        guard mouse.action == .press, [.watching, .menu].contains(mode), lesson == nil,
+            mouse.row == ScreenLayout(self).footerRow
         else { return nil }
-        return Footer(bindings: footerBindings, notice: nil)
-            .action(atColumn: mouse.column, of: columns)
+        return Footer(self).action(atColumn: mouse.column, of: columns)
     }
 
     /// Handles a mouse event. A click on a node starts a value there, in a race in both clusters. A
@@ -61,9 +60,8 @@ extension DashboardState {
         guard node == nil else { return nil }
         if let moment = moment(at: mouse.point) { return seek(to: moment) }
         guard race == nil else { return nil }
-        let strip = slot(.details).map { TabStrip(frame: $0, state: self) }
-        if let tab = strip?.detail(at: mouse.point) {
-            detail = tab
+        if let view = ScreenLayout(self).viewBar?.view(at: mouse.point) {
+            mainPane = view.mainPane
         } else if let value = value(at: mouse.point) {
             follow(value)
         }
@@ -93,7 +91,7 @@ extension DashboardState {
     private mutating func wheel(_ mouse: Mouse, by lines: Int) {
         if slot(.values)?.contains(mouse.point) ?? false {
             scrollValues(by: lines)
-        } else if detail == .log, slot(.details)?.contains(mouse.point) ?? false {
+        } else if slot(.log)?.contains(mouse.point) ?? false {
             scrollLog(by: lines)
         }
     }
@@ -106,7 +104,8 @@ extension DashboardState {
 
     /// Returns the value at this place; nil if there is none.
     private func value(at point: Point) -> ValueID? {
-        guard suspicionView == nil, let area = slot(.values).map(PaneFrame.inside(of:)),
+        guard view != .map || suspicionView == nil,
+            let area = slot(.values).map(PaneFrame.inside(of:)),
             area.contains(point)
         else { return nil }
         return ValuesPane(self).value(at: point, in: area)

@@ -4,7 +4,7 @@ import Text
 
 /// The search for the Pareto front of latency and messages, and the choice of a point on it.
 extension DashboardState {
-    /// Opens the tab and searches for the front, or stops the search.
+    /// Opens the trade-off pane and searches for the front, or stops the search.
     mutating func toggleSearch() {
         if front.isSearching {
             front.stop()
@@ -13,16 +13,14 @@ extension DashboardState {
         }
         if let obstacle = ParetoPlan.obstacle(for: snapshot.scenario) { return setNotice(obstacle) }
         front.search(for: snapshot.scenario)
-        detail = .tradeOff
-        if !ScreenLayout(self).showsDetails { arrangement = .everything }
-        if !ScreenLayout(self).showsDetails { toggle(.details) }
+        mainPane = .tradeOff
     }
 
     /// Applies the chosen combination to the cluster, without a restart if possible.
     mutating func runCombination() -> Action? {
         guard let choice = front.choice else { return nil }
         // The cluster must be visible.
-        if arrangement == .details { arrangement = .everything }
+        if !shows(.cluster) { view = .map }
         let present = snapshot.scenario
         let scenario = choice.scenario(from: present)
         let rate = scenario.workload.rate

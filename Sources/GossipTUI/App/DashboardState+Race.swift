@@ -17,7 +17,7 @@ extension DashboardState {
         // A restarted race keeps the workload of its load test.
         let scenarios = scenarios.map { $0.withRequests(of: race?.scenarios.first) }
         reset(nodeCount: scenarios[0].nodeCount)
-        (mode, arrangement) = (.watching, .projector)
+        (mode, view) = (.watching, .map)
         speed = .slowMotion(
             of: scenarios.map { ArrivalMap.expectedTime(in: $0) }.reduce(.zero, max))
         var rival = snapshot

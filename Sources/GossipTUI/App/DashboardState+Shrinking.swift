@@ -57,7 +57,7 @@ extension DashboardState {
         reset(nodeCount: nodeCount)
         shortest = .shown(run)
         speed = Self.speed(for: run)
-        (arrangement, detail, mode) = (.everything, .log, .watching)
+        (view, mode) = (.map, .watching)
         marksSelection = false
         notice =
             "the minimal failing run, at \(speed.label); \(keys.label(for: .popRun)) returns "

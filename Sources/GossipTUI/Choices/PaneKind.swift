@@ -4,37 +4,40 @@ enum PaneKind: CaseIterable, Hashable {
     case values
     case latency
     case traffic
-    /// The verdict on the challenges.
+    /// The verdict on the challenges, or on real nodes.
     case challenge
-    /// The tab that the user chose.
-    case details
     /// A few statistics in large type.
     case figures
     /// The events of the minimal failing run.
     case story
-}
-
-/// The tabs of the details pane.
-enum DetailTab: String, CaseIterable, Hashable {
-    case inFlight = "flight"
+    /// The table of the topologies tried.
+    case topologies
+    case messages
+    /// The selected node.
     case node
+    /// The matrix of who considers whom alive.
+    case membership
     /// The path of the followed value.
     case value
     /// Messages per node.
     case load
-    case tradeOff = "trade"
+    case tradeOff
     case log
 
-    /// The name of the tab on the screen and in commands.
-    var tabName: String { rawValue }
-}
+    /// The panes that the keys 1 to 6 show, with their names after `:tab`.
+    static let shortcuts: [(name: String, pane: PaneKind)] = [
+        ("flight", .messages), ("node", .node), ("value", .value), ("load", .load),
+        ("trade", .tradeOff), ("log", .log),
+    ]
 
-/// The panes that share the screen.
-enum Arrangement: String, CaseIterable, Hashable {
-    /// All that fit.
-    case everything
-    /// Only the details pane.
-    case details
-    /// The cluster and a few large numbers, readable across a room.
-    case projector
+    /// The view that opens when the user asks for this pane.
+    var view: ViewKind {
+        switch self {
+        case .cluster, .figures, .story: .map
+        case .messages: .messages
+        case .values, .node, .membership, .load: .nodes
+        case .latency, .traffic, .challenge, .topologies, .value, .tradeOff: .statistics
+        case .log: .log
+        }
+    }
 }

@@ -16,8 +16,8 @@ struct Configuration: Hashable {
     /// The scenario that replaces the opening scenario.
     var scenario: DefaultScenario?
     var keys = KeyMap.standard
-    /// The panes at the start, which only an option sets.
-    var arrangement = Arrangement.everything
+    /// True to show a run's outcome in large letters; only an option sets it.
+    var isForProjector = false
 }
 
 /// An error in a configuration file, with its location and advice.

@@ -20,7 +20,7 @@ struct ScreenOptions: ParsableArguments {
             "The colour theme, even if NO_COLOR is set. (default: terminal)", valueName: "name"))
     var theme: Theme?
 
-    @Flag(help: "Show fewer, larger panes, for a projector.")
+    @Flag(help: "Show a run's outcome in large letters, for a projector.")
     var projector = false
 
     @Option(
@@ -82,7 +82,7 @@ struct ScreenOptions: ParsableArguments {
         configuration.theme = theme ?? configuration.theme
         configuration.speed = speed ?? configuration.speed
         configuration.framesPerSecond = fps ?? configuration.framesPerSecond
-        if projector { configuration.arrangement = .projector }
+        configuration.isForProjector = projector
         return configuration
     }
 
@@ -122,12 +122,6 @@ struct ScreenOptions: ParsableArguments {
             showing: run, size: terminal.size, glyphs: terminal.glyphs, speed: speed)
         state.display.hasColor = terminal.screen.hasColor
         state.display.hasFewColors = terminal.screen.hasFewColors
-        // Workloads without broadcast values have no paths to show.
-        if state.snapshot.answers != nil { state.detail = .log }
-        // A checked run starts with all panes, because they include its limits.
-        let isJudged =
-            run.canBeRebuilt || run.store != nil || ChallengeLimits.areMeant(for: run.scenario)
-        if !isJudged { state.arrangement = .projector }
         var model = DashboardModel(run, state, framesPerSecond: configuration.framesPerSecond ?? 30)
         prepare(&model)
         var dashboard = Dashboard(terminal: terminal, model)
@@ -159,7 +153,7 @@ extension Configuration {
             snapshot: run.snapshot(columns: size.columns), speed: self.speed ?? speed,
             glyphs: glyphs, columns: size.columns, rows: size.rows)
         (state.preferences.theme, state.preferences.keys) = (theme ?? .terminal, keys)
-        state.arrangement = arrangement
+        state.preferences.isForProjector = isForProjector
         return state
     }
 }

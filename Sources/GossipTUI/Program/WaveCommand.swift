@@ -18,8 +18,7 @@ struct WaveCommand: FirstWordCommand {
     @OptionGroup(title: "Output without a terminal") var output: PrintOptions
 
     func run() throws {
-        var configuration = try screen.configuration(readsDefaultFile: output.print == nil)
-        configuration.arrangement = .projector
+        let configuration = try screen.configuration(readsDefaultFile: output.print == nil)
         let run = ClusterRun(Intro.wave)
         if try output.write(run, speed: .real, configuration) { return }
         try screen.openDashboard(on: run, speed: .real, configuration) {

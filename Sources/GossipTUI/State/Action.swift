@@ -50,12 +50,16 @@ enum Action: Hashable {
     case nextLatencyScale
     /// Sets the measure of the latency histogram; nil for the next measure.
     case histogram(LatencyMeasure?)
-    case nextTab
-    case previousTab
-    case show(DetailTab)
-    case arrange(Arrangement)
-    /// Switches to this arrangement, or back to all panes.
-    case toggle(Arrangement)
+    case nextView
+    case previousView
+    /// Opens the view that has this pane, and makes it the main pane.
+    case show(PaneKind)
+    /// Switches between the map and the statistics.
+    case toggleStatistics
+    /// Gives the main pane the whole screen if true; nil toggles.
+    case zoom(Bool?)
+    /// Opens a view with all its panes.
+    case open(ViewKind)
     /// Scrolls the log or the values by this many lines, down if positive.
     case scroll(Int)
     /// Shows these events in the log; nil for the next filter.
@@ -138,7 +142,7 @@ enum Action: Hashable {
     case lessonMore
     /// Returns to the previous run.
     case popRun
-    /// Opens the trade-off tab and searches for the Pareto front, or stops the search.
+    /// Opens the trade-off pane and searches for the Pareto front, or stops the search.
     case searchFront
     /// Chooses the next combination of the front (1) or the previous one (-1).
     case chooseCombination(Int)

@@ -13,6 +13,8 @@ struct CommandLine: Hashable {
     private var historyIndex = 0
     /// The unfinished line, kept while the user browses the history.
     private var draft = ""
+    /// True once Tab has asked for all words on this line.
+    private var listsAllWords = false
 
     /// Applies an editing key. Other keys are ignored.
     mutating func edit(with key: Key) {
@@ -62,11 +64,16 @@ struct CommandLine: Hashable {
     mutating func begin(with text: String = "") {
         set(text)
         historyIndex = history.count
-        draft = ""
+        (draft, listsAllWords) = ("", false)
     }
 
     /// The possible completions of the word at the cursor.
-    var candidates: [String] { TypedCommand.candidates(after: left) }
+    var candidates: [String] {
+        offersCommonWords ? TypedCommand.commonWords : TypedCommand.candidates(after: left)
+    }
+
+    /// True if the line is empty, and only the common words are offered until Tab is pressed.
+    var offersCommonWords: Bool { text.isEmpty && !listsAllWords }
 
     /// An example of the value expected at the cursor, such as `50ms`; nil if there are candidates
     /// or nothing is expected.
@@ -75,6 +82,7 @@ struct CommandLine: Hashable {
     private var left: String { String(text.prefix(cursor)) }
 
     private mutating func complete() {
+        listsAllWords = true
         let candidates = candidates
         guard let first = candidates.first else { return }
         let common = candidates.dropFirst().reduce(first) { common, candidate in

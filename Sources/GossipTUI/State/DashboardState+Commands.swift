@@ -199,7 +199,8 @@ extension DashboardState {
         return switch action {
         case .nextTopology, .previousTopology, .cycleBatchInterval:
             "in a race each cluster keeps its topology and protocol\(end)"
-        case .nextTab, .previousTab, .show, .arrange(.details), .toggle(.details), .scroll,
+        case .nextView, .previousView, .show, .zoom, .open(.messages), .open(.nodes), .open(.log),
+            .scroll,
             .log, .searchFront:
             "a race has no tabs\(end)"
         default: nil
@@ -283,7 +284,7 @@ extension DashboardState {
 
     /// The keys that work at the moment.
     var activeBindings: [KeyBinding] {
-        keys.watching.filter { binding in
+        keys.bindings(in: view).filter { binding in
             let needsTime = binding.action == .togglePause || binding.action.changesCluster
             return !(isOver && needsTime) && rejection(to: binding.action) == nil
         }
@@ -293,9 +294,6 @@ extension DashboardState {
     var inapplicableActions: [Action] {
         keys.watching.map(\.action).filter { obstacle(to: $0) != nil }
     }
-
-    /// The available tabs. Workloads without broadcast values have no value or trade-off tab.
-    var tabs: [DetailTab] { DetailTab.allCases.filter { obstacle(to: .show($0)) == nil } }
 }
 
 extension LiveCommand {

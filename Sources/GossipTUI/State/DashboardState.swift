@@ -49,8 +49,10 @@ struct DashboardState: Hashable {
     var parameter = Parameter.topology
     /// The number of lines scrolled away.
     var helpOffset = 0
-    var detail = DetailTab.value
-    var arrangement = Arrangement.everything
+    /// The pane that has priority on the screen. It determines the view.
+    var mainPane = PaneKind.cluster
+    /// True if the main pane has the whole screen.
+    var isZoomed = false
     @Indirect var messageBrowser = MessageBrowser()
     var logFilter = LogFilter()
     /// The event count when the user began to scroll, which freezes the log; nil if the log follows
@@ -131,6 +133,12 @@ struct DashboardState: Hashable {
         display = Display(columns: columns, rows: rows, hasUnicode: glyphs != .ascii)
         // For a square grid this is the middle.
         selectedNode = NodeID(snapshot.scenario.nodeCount / 2)
+    }
+
+    /// The current view. Setting it shows all its panes.
+    var view: ViewKind {
+        get { mainPane.view }
+        set { (mainPane, isZoomed) = (newValue.mainPane, false) }
     }
 
     /// The memory limit for a run's measurements, in bytes.

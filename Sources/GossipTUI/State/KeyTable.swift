@@ -6,7 +6,7 @@ import Engine
 enum KeyTable {
     /// The keys of the main screen, in the order of the help and the footer.
     static let watching: [KeyBinding] = [
-        .init("pause", [" "], "pause or resume", footer: "pause", .time, .togglePause),
+        .init("pause", [" "], "pause or resume", footer: "pause", .essential, .togglePause),
         .init("step", ["."], "one step, then pause", footer: "step", .time, .step(nil)),
         .init("step-back", [","], "one step back", footer: "back", .time, .stepBack(nil)),
         .init("next-step-length", [";"], "next step length", .time, .nextStepUnit),
@@ -19,22 +19,29 @@ enum KeyTable {
         .init("slower", ["-"], and: ["_"], "slower", footer: "slower", .time, .slower),
         .init(
             "stop-at-mistake", ["!"], "stop your nodes at the next mistake", .time, .stopAtMistake),
-        .init("next-topology", ["t"], "next topology", footer: "topology", .cluster, .nextTopology),
+        .init(
+            "next-topology", ["t"], "next topology", footer: "topology", .essential, .nextTopology),
         .init("previous-topology", ["T"], "previous topology", .cluster, .previousTopology),
         .init(
-            "next-batch-interval", ["i"], "next batch interval", footer: "batch", .cluster,
+            "next-batch-interval", ["i"], "next batch interval", footer: "batch", .essential,
             .cycleBatchInterval),
         .init(
-            "partition", ["p"], "partition in halves, or heal", footer: "cut", .cluster,
+            "partition", ["p"], "partition in halves, or heal", footer: "partition", .essential,
             .toggleCut),
         .init("other-cuts", ["C"], "other partitions", .cluster, .openPartitionMenu),
         .init(
-            "broadcast", ["b"], "broadcast at the selected node", footer: "new value", .cluster,
+            "broadcast", ["b"], "broadcast at the selected node", footer: "broadcast", .essential,
             .broadcast(at: nil)),
-        .init("kill-node", ["x"], "kill or restart selected node", .cluster, .killOrRestart),
-        .init("pause-node", ["z"], "pause or resume selected node", .cluster, .pauseOrResume),
+        .init(
+            "kill-node", ["x"], "kill or restart selected node", footer: "kill", .cluster,
+            .killOrRestart),
+        .init(
+            "pause-node", ["z"], "pause or resume selected node", footer: "stall", .cluster,
+            .pauseOrResume),
         .init("follow-value", ["v"], "follow the newest value, or stop", .cluster, .toggleValue),
-        .init("slowest-value", ["V"], "follow the slowest value", .cluster, .slowestValue),
+        .init(
+            "slowest-value", ["V"], "follow the slowest value", footer: "slowest value", .cluster,
+            .slowestValue),
         .init("older-value", ["<"], "follow the previous value", .cluster, .olderValue),
         .init("newer-value", [">"], "follow the next value", .cluster, .newerValue),
         .init(
@@ -58,36 +65,44 @@ enum KeyTable {
         .init(
             "select-right", [.right, "l"], "select the node to the right", .cluster, .select(.right)
         ),
-        .init("race", ["r"], "start or end a race", footer: "race", .time, .toggleRace),
+        .init("race", ["r"], "start or end a race", footer: "race", .essential, .toggleRace),
         .init("wave", ["w"], "a wave through 1,024 nodes", footer: "wave", .time, .wave),
         .init("lesson", ["L"], "open or leave the lesson", footer: "lesson", .time, .lesson(nil)),
         .init("again", ["R"], "run again with the same seed", footer: "again", .time, .again),
         .init("new-seed", ["N"], "run again with a new seed", footer: "new seed", .time, .newSeed),
         .init("shortest-run", ["S"], "shrink to a minimal run", .time, .shrinkRun),
         .init("take-back", ["u"], "back to the previous run", .time, .popRun),
-        .init("menu", [.enter], "menu of all settings", footer: "menu", .screen, .openMenu),
+        .init("menu", [.enter], "menu of all settings", footer: "menu", .essential, .openMenu),
         .init(
-            "command-line", [":"], "command line, Tab completes", footer: "command", .screen,
+            "command-line", [":"], "command line, Tab completes", footer: "command", .essential,
             .type("")),
         .init(
-            "next-tab", [.control("i")], "next tab of details", footer: "tabs", .details,
-            .nextTab),
-        .init("previous-tab", [.backTab], "previous tab", .details, .previousTab),
-        .init("tab-flight", ["1"], "tab: messages in flight", .details, .show(.inFlight)),
-        .init("tab-node", ["2"], "tab: the selected node", .details, .show(.node)),
-        .init("tab-value", ["3"], "tab: path of a value", .details, .show(.value)),
-        .init("tab-load", ["4"], "tab: load of each node", .details, .show(.load)),
-        .init("tab-trade", ["5"], "tab: latency vs. messages", .details, .show(.tradeOff)),
-        .init("front", ["F"], "find the best settings", .details, .searchFront),
-        .init("tab-log", ["6"], "tab: log", .details, .show(.log)),
+            "next-tab", [.control("i")], "next view", footer: "view", .essential, .nextView),
+        .init("previous-tab", [.backTab], "previous view", .views, .previousView),
+        .init("tab-flight", ["1"], "messages", .views, .show(.messages)),
+        .init("tab-node", ["2"], "nodes: the selected node", .views, .show(.node)),
+        .init("tab-value", ["3"], "statistics: path of a value", .views, .show(.value)),
+        .init("tab-load", ["4"], "nodes: load of each node", .views, .show(.load)),
+        .init("tab-trade", ["5"], "statistics: trade-off", .views, .show(.tradeOff)),
         .init(
-            "next-latency-scale", ["y"], "linear or logarithmic axis", .screen, .nextLatencyScale),
-        .init("histogram", ["H"], "next measure of the histogram", .screen, .histogram(nil)),
-        .init("next-log-filter", ["/"], "next filter of the log", .details, .log(nil)),
-        .init("full-details", ["f"], "details on the whole screen", .details, .toggle(.details)),
-        .init("projector", ["P"], "large picture, or all panes", .screen, .toggle(.projector)),
-        .init("scroll-back", [.pageUp], "scroll log or values back", .details, .scroll(-10)),
-        .init("scroll-forward", [.pageDown], "scroll log or values forward", .details, .scroll(10)),
+            "front", ["F"], "find the best settings", footer: "best settings", .views, .searchFront),
+        .init("tab-log", ["6"], "log", .views, .show(.log)),
+        .init(
+            "next-latency-scale", ["y"], "linear or logarithmic axis", footer: "axis", .screen,
+            .nextLatencyScale),
+        .init(
+            "histogram", ["H"], "next measure of the histogram", footer: "measure", .screen,
+            .histogram(nil)),
+        .init(
+            "next-log-filter", ["/"], "next filter of the log", footer: "filter", .views, .log(nil)),
+        .init(
+            "full-details", ["f"], "main pane on the whole screen", footer: "zoom", .views,
+            .zoom(nil)),
+        .init("projector", ["P"], "statistics, or the map", .views, .toggleStatistics),
+        .init(
+            "scroll-back", [.pageUp], "scroll log or values back", footer: "scroll", .views,
+            .scroll(-10)),
+        .init("scroll-forward", [.pageDown], "scroll log or values forward", .views, .scroll(10)),
         .init("mouse", ["m"], "mouse on, or off to copy text", .screen, .toggleMouse),
         .init("next-theme", ["c"], "next colour theme", .screen, .theme(nil)),
         .init("next-glyphs", ["g"], "next set of symbols", .screen, .glyphs(nil)),
@@ -98,7 +113,8 @@ enum KeyTable {
         .init("help", ["?"], "this help", footer: "help", .screen, .toggleHelp),
         .init("close", [.escape], "close, or hide the earlier run", .screen, .close),
         .init(
-            "quit", ["q"], and: [.control("c")], "quit (or Ctrl-C)", footer: "quit", .screen, .quit),
+            "quit", ["q"], and: [.control("c")], "quit (or Ctrl-C)", footer: "quit", .essential,
+            .quit),
     ]
 
     /// The keys of the menu of parameters, for the footer.
@@ -111,13 +127,16 @@ enum KeyTable {
 
     /// The keys of the partition menu, in the order of its entries.
     static let partitionMenu: [KeyBinding] = [
-        .init(nil, ["1"], "one: isolate a random node", .partition, .partition(.one)),
+        .init(nil, ["1"], "one: isolate a random node (one)", .partition, .partition(.one)),
         .init(
-            nil, ["2"], "third: isolate less than a third", .partition, .partition(.minorityThird)),
+            nil, ["2"], "third: a small minority (minority-third)", .partition,
+            .partition(.minorityThird)),
         .init(nil, ["3"], "half: neighbours stay together", .partition, .cutInHalves),
         .init(
-            nil, ["4"], "ring: each has its own majority", .partition, .partition(.majoritiesRing)),
-        .init(nil, ["5"], "mixed: two random halves", .partition, .partition(.majority)),
+            nil, ["4"], "ring: all sides overlap (majorities-ring)", .partition,
+            .partition(.majoritiesRing)),
+        .init(
+            nil, ["5"], "mixed: two random halves (majority)", .partition, .partition(.majority)),
         .init(nil, ["0"], "heal: all links work again", .partition, .heal),
         .init(nil, [.escape], and: ["C"], "close this menu", .partition, .close),
     ]

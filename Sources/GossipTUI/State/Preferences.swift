@@ -9,6 +9,8 @@ struct Preferences: Hashable {
     /// True if the dashboard gets mouse events. Otherwise the terminal does, so that text can be
     /// copied.
     var usesMouse = true
+    /// True if a run's outcome is in large letters wherever they fit.
+    var isForProjector = false
     var latencyScale = LatencyScale.linear
     /// The measure of the histogram; nil until the user chooses one.
     var latencyMeasure: LatencyMeasure?

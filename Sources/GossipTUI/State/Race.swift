@@ -38,7 +38,7 @@ struct Race: Hashable {
 
 extension DashboardState {
     /// True if the screen shows the statistics of a race's load test.
-    var showsRaceMetrics: Bool { race?.course != nil && arrangement != .projector }
+    var showsRaceMetrics: Bool { race?.course != nil && view == .statistics }
 
     /// Returns the word for a key in the footer of a race; nil to leave it out there.
     func raceWord(for binding: KeyBinding) -> String? {
@@ -46,7 +46,7 @@ extension DashboardState {
         let isNarrow = columns < 100
         return switch binding.action {
         case .broadcast: "next value"
-        case .toggle(.projector): showsRaceMetrics ? "the race" : "statistics"
+        case .toggleStatistics: showsRaceMetrics ? "the race" : "statistics"
         case .toggleRace: "end the race"
         case .toggleCut: isNarrow ? "cut" : "cut both"
         case .faster, .slower: isNarrow ? nil : binding.footer

@@ -36,6 +36,11 @@ struct TypedCommand: Sendable {
         }
     }
 
+    /// The words after `view` that released versions know.
+    private static let formerViews: [String: Action] = [
+        "projector": .open(.map), "everything": .open(.statistics), "details": .zoom(true),
+    ]
+
     private static let commands: [TypedCommand] = [
         fault("cut", example: "n3|n7, n0-n4|n5-n24, n1>n2"),
         fault("partition", choices: PartitionKind.allCases.map(\.rawValue)),
@@ -73,12 +78,16 @@ struct TypedCommand: Sendable {
         TypedCommand(name: "log", choices: ["all"] + Journal.Kind.allCases.map(\.word)) {
             .log(try LogFilter(words: $0, nodeCount: $1.nodeCount))
         },
-        command("tab", choices: DetailTab.allCases.map(\.rawValue), example: "load") {
-            .show(try choice($0, of: "tab"))
+        command("view", choices: ViewKind.allCases.map(\.rawValue), example: "nodes") {
+            try formerViews[$0] ?? .open(choice($0, of: "view"))
         },
-        command("view", choices: Arrangement.allCases.map(\.rawValue), example: "details") {
-            .arrange(try choice($0, of: "view"))
+        command("tab", choices: PaneKind.shortcuts.map(\.name), example: "load") { name in
+            guard let shortcut = PaneKind.shortcuts.first(where: { $0.name == name }) else {
+                throw unknown(name, of: "tab", among: PaneKind.shortcuts.map(\.name))
+            }
+            return .show(shortcut.pane)
         },
+        command("zoom", .zoom(nil)),
         command("histogram", .histogram(nil), choices: LatencyMeasure.allCases.map(\.rawValue)) {
             .histogram(try choice($0, of: "measure"))
         },
@@ -163,8 +172,13 @@ struct TypedCommand: Sendable {
         _ text: String, of noun: String
     ) throws -> Choice {
         if let choice = Choice(rawValue: text) { return choice }
-        let names = Choice.allCases.map(\.rawValue)
-        throw ValidationError(
+        throw unknown(text, of: noun, among: Choice.allCases.map(\.rawValue))
+    }
+
+    private static func unknown(
+        _ text: String, of noun: String, among names: [String]
+    ) -> ValidationError {
+        ValidationError(
             "there is no \(noun) '\(text)'"
                 + text.suggestion(among: names, or: ": use one of \(names.joined(separator: ", "))")
         )
@@ -253,6 +267,16 @@ extension TypedCommand {
 
 /// Completion.
 extension TypedCommand {
+    /// The words that an empty line offers.
+    static let commonWords = [
+        "topology", "node-count", "batch-interval", "latency", "loss", "partition", "heal", "kill",
+        "race", "seek",
+    ]
+
+    /// All words that can begin a line, the common words first.
+    private static let firstWords =
+        commonWords + all.map(\.name).filter { !commonWords.contains($0) }
+
     /// Returns the possible completions of the last word of `line`.
     static func candidates(after line: String) -> [String] {
         let words = words(of: line)
@@ -260,7 +284,7 @@ extension TypedCommand {
         let isSetting = named(words.first ?? "")?.kind != .command
         let next =
             owner(ofLast: words)?.choices
-            ?? (words.count < 2 ? all : isSetting ? settings : []).map(\.name)
+            ?? (words.count < 2 ? firstWords : isSetting ? settings.map(\.name) : [])
         return next.filter { $0.hasPrefix(last) && $0 != last }
     }
 

@@ -10,16 +10,31 @@ extension String {
         String(repeating: " ", count: max(0, width - columns)) + self
     }
 
+    /// The width of the longest run without spaces that counts as a word. Longer runs, such as JSON
+    /// or a path, may be cut anywhere.
+    private static let longestWord = 24
+
     /// Returns the text cut to `columns`; it ends in an ellipsis if it was longer.
     package func shortened(to columns: Int) -> String {
         guard self.columns > columns else { return self }
         guard columns > 0 else { return "" }
+        return start(within: columns - 1) + "…"
+    }
+
+    /// Returns the whole words, with the space after them, that fit into `columns`. If not even
+    /// the first word fits, returns its start.
+    package func start(within columns: Int) -> String {
+        let scalars = visible.unicodeScalars
         var width = 0
-        let start = visible.unicodeScalars.prefix { scalar in
+        let start = scalars.prefix { scalar in
             width += scalar.columns
-            return width < columns
+            return width <= columns
         }
-        return String(start) + "…"
+        guard start.endIndex < scalars.endIndex else { return String(start) }
+        let wordStart = start.lastIndex(of: " ").map(start.index(after:)) ?? start.startIndex
+        let word = String(scalars[wordStart...].prefix { $0 != " " })
+        let isOnlyWord = scalars[..<wordStart].allSatisfy { $0 == " " }
+        return String(isOnlyWord || word.columns > Self.longestWord ? start : scalars[..<wordStart])
     }
 
     /// The text without spaces at its end.

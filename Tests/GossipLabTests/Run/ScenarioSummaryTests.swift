@@ -7,14 +7,14 @@ import Testing
 
 @Suite struct ScenarioSummaryTests {
     @Test func theSummarySaysHowValuesSpread() {
-        #expect(Scenario().summary.contains(", flood, no repair, "))
+        #expect(Scenario().summary.contains(", flood, no anti-entropy, "))
         let words: [(BroadcastProtocol, String)] = [
-            (BroadcastProtocol(dissemination: .none), "no dissemination, no repair"),
+            (BroadcastProtocol(dissemination: .none), "no dissemination, no anti-entropy"),
             (
                 BroadcastProtocol(
                     dissemination: .infectAndDie(fanout: 3),
                     batching: .every(.milliseconds(50), sendsEmpty: true)),
-                "fan-out 3, batches every 50 ms, empty ones too, no repair"
+                "fan-out 3, batches every 50 ms, empty ones too, no anti-entropy"
             ),
             (exchanging(.push, .periodic), "flood, push to 2 peers every 5 s"),
             (exchanging(.pull, .poisson), "flood, pull from 2 peers about every 5 s"),

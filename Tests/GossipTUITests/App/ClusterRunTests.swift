@@ -159,8 +159,9 @@ extension ClusterRun {
         snapshot.figures.incompleteCount = 87
         let words = "87 values have not arrived everywhere, the"
         var state = Scene.state(snapshot, columns: 120, rows: 40)
+        state.view = .statistics
         #expect(render(state).text.contains(words))
-        state.arrangement = .projector
+        state.view = .map
         let projected = render(state).text
         #expect(projected.contains("max latency so far"))
         #expect(!projected.contains("values reach every node within"))

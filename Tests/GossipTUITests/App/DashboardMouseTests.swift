@@ -177,20 +177,6 @@ import Testing
         #expect(drag(from: node, to: away) == nil)
     }
 
-    @Test func aClickOnATabShowsIt() throws {
-        var state = state
-        let layout = ScreenLayout(state)
-        let frame = try #require(layout.slots.first { $0.pane == .details }?.frame)
-        for tab in TabStrip(frame: frame, state: state).tabs {
-            let row = frame.row + frame.rows - 1
-            let text = render(state).text.split(separator: "\n", omittingEmptySubsequences: false)
-            let shown = text[row].dropFirst(tab.column).prefix(tab.columns)
-            #expect(shown == tab.key + tab.detail.tabName)
-            _ = state.apply(.point(Mouse(action: .press, column: tab.column, row: row)))
-            #expect(state.detail == tab.detail)
-        }
-    }
-
     @Test func aClickOnAValueFollowsIt() throws {
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
         let layout = ScreenLayout(state)
@@ -203,14 +189,13 @@ import Testing
         let point = try #require(cells.first { pane.value(at: $0, in: area) == ValueID(1_239) })
         _ = state.apply(.point(Mouse(action: .press, column: point.column, row: point.row)))
         #expect(state.selectedValue == ValueID(1_239))
-        #expect(state.detail == .value)
     }
 
     @Test func theWheelScrollsWhatIsUnderIt() throws {
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
         let layout = ScreenLayout(state)
         let values = try #require(layout.slots.first { $0.pane == .values }?.frame)
-        let details = try #require(layout.slots.first { $0.pane == .details }?.frame)
+        let details = try #require(layout.frame(of: .latency))
         func wheel(_ action: Mouse.Gesture, _ frame: Rect) {
             _ = state.apply(
                 .point(Mouse(action: action, column: frame.column + 3, row: frame.row + 2)))
@@ -221,7 +206,7 @@ import Testing
         #expect(state.valuesEnd == nil)
         wheel(.wheelUp, details)
         #expect(state.logOffset == 0)
-        state.detail = .log
+        state.view = .log
         wheel(.wheelUp, details)
         #expect(state.logOffset == 3)
         wheel(.wheelDown, details)

@@ -10,11 +10,11 @@ import Testing
 
     @Test func everyTabHasAKey() {
         var state = state()
-        for (detail, key) in zip(DetailTab.allCases, "123456") {
+        for (detail, key) in zip(PaneKind.shortcuts.map(\.pane), "123456") {
             let action = state.action(for: .character(key))
             #expect(action == .show(detail))
             _ = action.map { state.apply($0) }
-            #expect(state.detail == detail)
+            #expect(state.shows(detail))
         }
     }
 
@@ -22,7 +22,7 @@ import Testing
         var state = state()
         let newest = state.snapshot.recentValues.last?.value
         _ = state.apply(.toggleValue)
-        #expect(state.selectedValue == newest && state.detail == .value)
+        #expect(state.selectedValue == newest && state.view == .map)
         _ = state.apply(.olderValue)
         #expect(state.selectedValue?.index == newest.map { $0.index - 1 })
         for _ in 0..<3 { _ = state.apply(.newerValue) }
@@ -67,6 +67,7 @@ import Testing
 
     @Test func theSlowestValueIsFollowed() {
         var state = state()
+        state.view = .statistics
         #expect(state.action(for: "V") == .slowestValue)
         state.snapshot.figures.slowestValue = nil
         _ = state.apply(.slowestValue)
@@ -74,7 +75,7 @@ import Testing
         let slowest = state.snapshot.recentValues[2].value
         state.snapshot.figures.slowestValue = slowest
         _ = state.run("value slowest").flatMap { _ in state.apply(.slowestValue) }
-        #expect(state.selectedValue == slowest && state.detail == .value)
+        #expect(state.selectedValue == slowest && state.mainPane == .value)
     }
 
     @Test func theFilterOfTheLogGoesRoundAndKeepsItsNode() {
@@ -90,7 +91,7 @@ import Testing
                 "faults n3", "changes n3", "operations n3", "values n3", "messages n3",
                 "losses n3", "all n3",
             ])
-        #expect(state.detail == .log)
+        #expect(state.mainPane == .log)
     }
 
     @Test func theLengthOfAStepGoesRound() {
@@ -107,7 +108,7 @@ import Testing
         #expect(state.valuesEnd == state.snapshot.valueCount - 10)
         _ = state.apply(.scroll(20))
         #expect(state.valuesEnd == nil)
-        state.detail = .log
+        state.mainPane = .log
         state.details.eventCount = 5_000
         _ = state.apply(.scroll(-10))
         #expect(state.logOffset == 10 && state.valuesEnd == nil)
@@ -122,12 +123,11 @@ import Testing
     @Test func theDetailsTakeTheWholeScreenAndGiveItBack() {
         var state = state()
         let before = render(state).text
-        _ = state.apply(.toggle(.details))
-        let layout = ScreenLayout(
-            columns: 120, rows: 40, nodeCount: 25, arrangement: state.arrangement)
-        #expect(layout.slots.map(\.pane) == [.details])
+        _ = state.apply(.zoom(nil))
+        let layout = ScreenLayout(state)
+        #expect(layout.slots.map(\.pane) == [.cluster])
         #expect(layout.slots[0].frame == Rect(column: 0, row: 1, columns: 120, rows: 37))
-        _ = state.apply(.toggle(.details))
+        _ = state.apply(.zoom(nil))
         state.notice = nil
         #expect(render(state).text == before)
     }
@@ -136,7 +136,9 @@ import Testing
         ("step batch", Action.step(.batch)),
         ("step 50ms", .step(.time(.milliseconds(50)))), ("value 12", .follow(ValueID(12))),
         ("value", .toggleValue), ("tab load", .show(.load)),
-        ("view details", .arrange(.details)), ("log", .log(LogFilter())),
+        ("view details", .zoom(true)), ("view nodes", .open(.nodes)),
+        ("view projector", .open(.map)), ("view everything", .open(.statistics)),
+        ("tab flight", .show(.messages)), ("log", .log(LogFilter())),
         ("log losses faults n3", .log(LogFilter(kinds: [.faults, .losses], node: NodeID(3)))),
     ])
     func aLineIsUnderstood(line: String, expected: Action) throws {
@@ -145,7 +147,7 @@ import Testing
 
     @Test(arguments: [
         ("step 0ms", "such as 50ms"), ("step far", "event, delivery, batch"),
-        ("tab", "tab load"), ("tab nothing", "trade"), ("view all", "projector"),
+        ("tab", "tab load"), ("tab nothing", "trade"), ("view all", "statistics"),
         ("log rumours", "messages"), ("log n99", "n0 to n24"), ("log n1 n2", "one node"),
         ("value x", "0, 1, 2"), ("value 1 2", "leave it out"),
     ])

@@ -13,7 +13,7 @@ import Testing
     /// Returns a state with the front on the screen.
     private func choosing() -> DashboardState {
         var state = state()
-        (state.front, state.detail) = (.example, .tradeOff)
+        (state.front, state.mainPane) = (.example, .tradeOff)
         return state
     }
 
@@ -24,16 +24,16 @@ import Testing
     @Test func `F opens the tab and searches, and stops the search`() {
         var state = state()
         #expect(press("F", in: &state) == nil)
-        #expect(state.detail == .tradeOff && state.front.isSearching)
-        #expect(state.arrangement == .everything)
+        #expect(state.mainPane == .tradeOff && state.front.isSearching)
+        #expect(state.view == .statistics)
         #expect(press("F", in: &state) == nil)
         #expect(!state.front.isSearching && state.notice?.contains("F resumes it") == true)
     }
 
-    @Test func `Where tabs are only a line, the tab takes the whole screen`() {
+    @Test func `On a small screen, the trade-off takes the whole screen`() {
         var state = state(columns: 80, rows: 24)
         _ = press("F", in: &state)
-        #expect(state.arrangement == .details)
+        #expect(ScreenLayout(state).slots.map(\.pane) == [.tradeOff])
         #expect(render(state).text.contains("3e┐"))
     }
 
@@ -48,8 +48,8 @@ import Testing
         #expect(state.action(for: .left) == .changeParameter(-1))
         state.mode = .watching
         for hide in [
-            { $0.detail = .log }, { $0.arrangement = .projector }, { $0.front = ParetoSearch() },
-            { $0.display.rows = 24 },
+            { $0.view = .log }, { $0.view = .map }, { $0.front = ParetoSearch() },
+            { $0.display.rows = 4 },
         ] as [(inout DashboardState) -> Void] {
             var other = state
             hide(&other)
@@ -90,7 +90,7 @@ import Testing
         )
         #expect(press(.enter, in: &state) == .restart(wanted))
         #expect(state.notice == "a new run of tree4, 100 ms; u brings yours back")
-        #expect(state.detail == .tradeOff)
+        #expect(state.mainPane == .tradeOff)
         state = choosing()
         state.snapshot = Scene.busy(nodeCount: 100)
         let screen = render(state).text

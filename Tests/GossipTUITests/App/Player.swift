@@ -20,7 +20,6 @@ struct Player {
 
     init(_ scenario: Scenario = .playground, columns: Int = 120, rows: Int = 40) {
         self.init(ClusterRun(scenario), columns: columns, rows: rows)
-        state.arrangement = .projector
     }
 
     var clusters: Clusters {

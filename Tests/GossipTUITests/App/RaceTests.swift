@@ -15,7 +15,7 @@ import Testing
         var state = state(columns: columns, rows: rows)
         _ = state.run("race heap")
         state.notice = nil
-        state.arrangement = .everything
+        state.view = .statistics
         var rival = Scene.busy()
         rival.scenario.topology = .heap
         var latencies = LatencyHistogram()
@@ -158,7 +158,7 @@ import Testing
         #expect(
             short(["blog-heap", "blog-heap-batched"], within: 12) == ["blog-heap", "blog-heap-b…"])
         #expect(short(["blog-heap", "blog-heap-batched"], within: 6) == ["left", "right"])
-        #expect(short(["no faults", "1 fault"], within: 7) == ["no fau…", "1 fault"])
+        #expect(short(["no faults", "1 fault"], within: 7) == ["no …", "1 fault"])
     }
 
     @Test func whatIsDoneToBothLeavesTheirDifferences() throws {

@@ -112,35 +112,26 @@ struct RealNodesTests {
             costs: [Judgement.Costs(limits: limits, excesses: excesses)])
         var state = state { $0.verdict = verdict }
         #expect(render(state).text.contains("VALID every value is there."))
-        for (arrangement, rows) in [(Arrangement.everything, 40), (.details, 40), (.projector, 24)]
-        {
-            (state.arrangement, state.display.rows) = (arrangement, rows)
+        for (view, rows) in [(ViewKind.statistics, 40), (.log, 40), (.map, 24)] {
+            (state.view, state.display.rows) = (view, rows)
             #expect(render(state).text.contains(" 3d NOT PASSED  77.6 of 30 messages"))
         }
     }
 
     @Test func nothingIsOfferedThatBelongsToOtherWorkloads() {
         var state = state()
-        #expect(state.tabs == DetailTab.allCases)
         let names = { (state: DashboardState) in state.parameters.map(\.name) }
         #expect(names(state).contains("topology") && !names(state).contains("gossip-mode"))
         state.snapshot.answers = NodeAnswers(nodeCount: 5)
-        #expect(state.tabs == [.inFlight, .node, .load, .log])
+        state.view = .statistics
+        #expect(!state.shows(.value) && !state.shows(.tradeOff))
         #expect(!names(state).contains("topology") && names(state).contains("latency"))
         #expect(state.apply(.show(.value)) == nil)
         #expect(state.notice == "the nodes of this workload spread no values")
         _ = state.apply(.openMenu)
         #expect(state.parameters.contains(state.parameter))
         let keys = state.help.sections.flatMap(\.entries).map(\.summary)
-        #expect(!keys.contains("tab: path of a value") && keys.contains("tab: log"))
-    }
-
-    @Test func aKeyOfATabBringsItsPaneBack() {
-        var state = state()
-        state.arrangement = .projector
-        #expect(state.apply(.show(.load)) == nil)
-        #expect(state.arrangement == .everything && state.detail == .load)
-        #expect(state.notice == "P brings the large picture back")
+        #expect(!keys.contains("statistics: path of a value") && keys.contains("log"))
     }
 
     @Test func mistakesAreMarkedOnTheTimeLine() throws {

@@ -75,11 +75,11 @@ import Testing
         }
     }
 
-    @Test(arguments: Arrangement.allCases)
-    func `The outcome is below the header in every arrangement`(arrangement: Arrangement) throws {
+    @Test(arguments: ViewKind.allCases)
+    func `The outcome is below the header in every view`(view: ViewKind) throws {
         for (columns, rows) in [(40, 12), (80, 24), (100, 40), (120, 30)] {
             var state = Scene.state(run(500, messages: 1_500), columns: columns, rows: rows)
-            state.arrangement = arrangement
+            state.view = view
             let row = try #require(render(state).text.split(separator: "\n").dropFirst().first)
             #expect(row.contains("3d NOT PASSED"), "\(columns)x\(rows)")
             state.snapshot.scenario.workload.rate = 2
@@ -89,7 +89,7 @@ import Testing
 
     @Test func `For a room the outcome has large letters`() {
         var state = Scene.state(run(500, messages: 1_500), columns: 120, rows: 40)
-        state.arrangement = .projector
+        state.preferences.isForProjector = true
         let rows = render(state).text.split(separator: "\n", omittingEmptySubsequences: false)
         // The first row of NOT.
         #expect(rows[1].contains("█▄ █ █▀█ ▀█▀"))

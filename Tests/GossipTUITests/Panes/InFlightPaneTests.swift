@@ -149,17 +149,4 @@ import Text
             }
         }
     }
-
-    @Test func `Tab goes through all tabs, and Shift-Tab back`() {
-        var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
-        state.detail = .inFlight
-        let before = render(state).text
-        #expect(before.contains("in flight ──"))
-        _ = state.apply(.nextTab)
-        #expect(render(state).text.contains("node ── n12 and its messages"))
-        for _ in DetailTab.allCases.dropFirst() { _ = state.apply(.nextTab) }
-        #expect(render(state).text == before)
-        _ = state.apply(.previousTab)
-        #expect(state.detail == DetailTab.allCases.last)
-    }
 }

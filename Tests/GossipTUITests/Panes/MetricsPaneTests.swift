@@ -54,7 +54,6 @@ import Testing
         var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
         state.snapshot.scenario.broadcastProtocol.antiEntropy = nil
         state.snapshot.scenario.workload.rate = 2
-        state.arrangement = .projector
         func legend() -> String {
             let pane = MetricsPane(
                 snapshot: state.snapshot, glyphs: .braille, value: nil, signs: state.signs)
@@ -94,16 +93,6 @@ import Testing
                 #expect((canvas.columns, canvas.rows) == (columns, rows))
             }
         }
-    }
-
-    @Test func `The projector shows the cluster and the statistics, if there is room`() {
-        let layout = ScreenLayout(columns: 120, rows: 40, nodeCount: 25, arrangement: .projector)
-        #expect(layout.slots.map(\.pane) == [.cluster, .figures, .latency, .values])
-        let usual = ScreenLayout(columns: 80, rows: 24, nodeCount: 25, arrangement: .projector)
-        #expect(usual.slots.map(\.pane) == [.cluster, .figures, .values])
-        #expect(usual.hasChartBesideValues)
-        let small = ScreenLayout(columns: 60, rows: 24, nodeCount: 25, arrangement: .projector)
-        #expect(small.slots.map(\.pane) == [.cluster] && small.lines.isEmpty)
     }
 
     // MARK: Moving to another topology

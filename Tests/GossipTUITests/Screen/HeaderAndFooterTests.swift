@@ -106,7 +106,7 @@ import Text
         scenario.faults = [ScheduledFault(.kill(.one), from: .seconds(2), to: .seconds(6))]
         #expect(
             scenario.words == [
-                "grid", "flood", "no repair", "partition,clog about every 10 s",
+                "grid", "flood", "no anti-entropy", "partition,clog about every 10 s",
                 "kill one at 2s for 4s", "links 100 ms", "100 requests/s", "seed 42",
             ])
         #expect(Array(scenario.briefPhrases[3...4]) == ["nemesis", "1 fault"])
@@ -126,19 +126,19 @@ import Text
     }
 
     @Test func `Help and quit are in the footer from the width that they take`() {
-        let footer = Footer(bindings: KeyTable.watching, notice: nil)
+        let footer = Footer(Scene.state(Scene.quiet(), columns: 80, rows: 24))
         for width in 14...200 {
             let actions = footer.fitting(within: width).map(\.action)
             #expect(actions.suffix(2) == [.toggleHelp, .quit], "\(width)")
         }
-        let all = KeyTable.watching.filter { $0.footer != nil }
-        #expect(footer.fitting(within: 240) == all)
     }
 
     @Test func `The footer never exceeds its width`() {
         for width in 0...140 {
-            let line = Footer(bindings: KeyTable.watching, notice: nil).fitting(within: width)
-                .map { "\($0.label) \($0.footer ?? "")" }.joined(separator: "  ")
+            let line = Footer(Scene.state(Scene.quiet(), columns: 80, rows: 24)).fitting(
+                within: width
+            )
+            .map { "\($0.label) \($0.footer ?? "")" }.joined(separator: "  ")
             #expect(line.columns <= width)
         }
     }
@@ -169,7 +169,8 @@ import Text
         state.mode = .watching
         state.notice = "a notice of many words " + String(repeating: "word ", count: 12) + "end"
         let notice = render(state).text.split(separator: "\n")
-        #expect(notice.suffix(3).first == " a notice of many words word word word")
-        #expect(notice.last?.hasSuffix("word end") == true)
+        #expect(notice.suffix(4).first == " a notice of many words word word word")
+        #expect(notice.suffix(2).first?.hasSuffix("word end") == true)
+        #expect(notice.last?.hasSuffix("q quit") == true)
     }
 }

@@ -9,10 +9,17 @@ import Testing
             (1...70).filter { $0 % 4 == 0 || $0 < 20 }.map { (columns, $0) }
         }
 
-    @Test(arguments: [1, 5, 25, 40, 1_000])
+    @Test(arguments: [1, 25, 1_000])
     func `Panes stay between header and footer and share at most an edge`(nodeCount: Int) {
-        for (columns, rows) in Self.sizes {
-            let layout = ScreenLayout(columns: columns, rows: rows, nodeCount: nodeCount)
+        for (index, (columns, rows)) in Self.sizes.enumerated() {
+            var content = ScreenLayout.Content(nodeCount: nodeCount)
+            let panes = PaneKind.allCases
+            content.mainPane = index % 2 == 0 ? .cluster : panes[index / 2 % panes.count]
+            content.outcomeRows = rows >= 10 && index % 7 < 3 ? 1 : 0
+            (content.hasAdvice, content.hasKeys) = (index % 7 == 0, index % 11 == 0)
+            (content.topologyRows, content.hasMembership) = (index % 3 * 4, index % 13 < 4)
+            content.answerRows = index % 11 < 2 ? (nodeCount + 1) / 2 : nil
+            let layout = ScreenLayout(columns: columns, rows: rows, content)
             let size = "\(columns)x\(rows)"
             var taken = [Int](repeating: 0, count: columns * rows)
             for slot in layout.slots {
@@ -39,40 +46,49 @@ import Testing
         }
     }
 
-    @Test(arguments: [0, 1, 4])
-    func `No pane is shown twice, and from 80x24 on none is missing`(outcomeRows: Int) {
-        for (columns, rows) in Self.sizes {
-            let layout = ScreenLayout(
-                columns: columns, rows: rows, nodeCount: 25, outcomeRows: outcomeRows)
-            let panes = layout.slots.map(\.pane) + layout.lines.map(\.pane)
-            #expect(Set(panes).count == panes.count, "\(columns)x\(rows)")
-            guard columns >= 80 && rows >= 24 else { continue }
-            // The reasons of the outcome need room.
-            let missing = Set(PaneKind.allCases).subtracting(panes)
-            #expect(missing.isSubset(of: [.figures, .challenge, .story]), "\(columns)x\(rows)")
-            #expect(layout.body.row == 1 + outcomeRows)
+    @Test func `The pane asked for is shown, and no pane twice`() {
+        for (columns, rows) in Self.sizes where columns >= 30 && rows >= 12 {
+            for pane in [.cluster] + PaneKind.shortcuts.map(\.pane) {
+                let content = ScreenLayout.Content(nodeCount: 25, mainPane: pane, outcomeRows: 1)
+                let layout = ScreenLayout(columns: columns, rows: rows, content)
+                let panes = layout.slots.map(\.pane) + layout.lines.map(\.pane)
+                #expect(Set(panes).count == panes.count, "\(columns)x\(rows)")
+                #expect(layout.shows(pane), "\(pane) at \(columns)x\(rows)")
+            }
         }
     }
 
-    @Test func `80x24 has the cluster in a frame and a line for each of the others`() {
-        let layout = ScreenLayout(columns: 80, rows: 24, nodeCount: 25)
-        #expect(layout.slots.map(\.pane) == [.cluster])
-        #expect(layout.slots[0].frame.inner.rows == 15)
-        #expect(layout.lines.map(\.pane) == [.values, .latency, .traffic, .details])
-        #expect(layout.lines.map(\.row) == [18, 19, 20, 21])
+    @Test(arguments: [0, 1], [0, 9])
+    func `From 80x24 on, the map view has legible value sets, histogram and table`(
+        outcomeRows: Int, topologyRows: Int
+    ) throws {
+        for (columns, rows) in Self.sizes + [(80, 24)] where columns >= 80 && rows >= 24 {
+            let content = ScreenLayout.Content(
+                nodeCount: 25, outcomeRows: outcomeRows, topologyRows: topologyRows)
+            let layout = ScreenLayout(columns: columns, rows: rows, content)
+            let least: [(PaneKind, Int)] = [
+                (.cluster, 12), (.values, 7), (.latency, 7), (.topologies, min(4, topologyRows)),
+            ]
+            for (pane, paneRows) in least where paneRows > 0 {
+                let area = PaneFrame.inside(of: try #require(layout.frame(of: pane)))
+                #expect(area.columns >= 30 && area.rows >= paneRows, "\(pane) \(columns)x\(rows)")
+            }
+        }
     }
 
-    @Test func `120x40 has every pane in a frame`() {
-        for outcomeRows in [0, 1] {
-            let layout = ScreenLayout(
-                columns: 120, rows: 40, nodeCount: 25, outcomeRows: outcomeRows)
-            #expect(layout.slots.count == 5 + outcomeRows)
-            #expect(layout.lines.isEmpty)
+    @Test func `The stopwatch needs room to spare, and advice is always shown`() {
+        var content = ScreenLayout.Content(nodeCount: 25)
+        #expect(ScreenLayout(columns: 120, rows: 40, content).shows(.figures))
+        #expect(!ScreenLayout(columns: 80, rows: 24, content).shows(.figures))
+        (content.outcomeRows, content.verdictRows, content.hasAdvice) = (1, 11, true)
+        for (columns, rows) in Self.sizes where columns >= 30 && rows >= 16 {
+            let layout = ScreenLayout(columns: columns, rows: rows, content)
+            #expect(layout.includes(.challenge), "\(columns)x\(rows)")
         }
     }
 
     @Test func `A tiny screen keeps only numbers, the most important first`() {
-        let layout = ScreenLayout(columns: 20, rows: 3, nodeCount: 25)
+        let layout = ScreenLayout(columns: 20, rows: 3, .init(nodeCount: 25))
         #expect(layout.slots.isEmpty)
         #expect(layout.footerRow == nil)
         #expect(layout.lines.map(\.pane) == [.latency, .traffic])

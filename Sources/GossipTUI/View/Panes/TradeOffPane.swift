@@ -206,7 +206,8 @@ struct TradeOffPane: Pane {
 extension DashboardState {
     /// True if the Pareto front is on the screen, so that the arrow keys select from it.
     var isFrontOpen: Bool {
-        detail == .tradeOff && race == nil && front.choice != nil && ScreenLayout(self).showsDetails
+        mainPane == .tradeOff && race == nil && front.choice != nil
+            && ScreenLayout(self).shows(.tradeOff)
     }
 }
 

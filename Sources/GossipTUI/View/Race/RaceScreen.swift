@@ -16,7 +16,7 @@ import Text
 ///  heap: 0.51 s at most. grid: 0.81 s. The path to the farthest node is shorter: 5 hops …
 /// ```
 ///
-/// In the other arrangement of the panes, the screen shows `RaceMetrics` instead.
+/// In the statistics view, the screen shows `RaceMetrics` instead.
 struct RaceScreen {
     let state: DashboardState
     let race: Race

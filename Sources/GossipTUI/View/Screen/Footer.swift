@@ -1,33 +1,24 @@
 import Drawing
+import Engine
 import Text
 
-/// The last line: the keys, a notice, or the command line.
+/// The last line: the keys of the current view and protocol, or the command line.
 ///
 /// ```
-///  space pause  t topology  p partition  b broadcast  ? help  q quit
+///  t topology  i batch  p partition  b broadcast  r race  Tab view  ? help  q quit
 /// ```
 struct Footer {
     let bindings: [KeyBinding]
-    /// Shown in place of the keys; nil for none.
-    let notice: String?
+    /// The actions to show, most important first.
+    let priorities: [Action]
     /// The line that is being typed; nil for none.
     var commandLine: CommandLine?
-
-    /// The actions that are shown first, however narrow the screen is.
-    private static let essential: [Action] = [.quit, .toggleHelp]
-    /// The next actions, in order of priority. The rest follow in the order of the key bindings.
-    private static let important: [Action] = [
-        .popRun, .shrinkRun, .togglePause, .nextTopology, .toggleCut, .broadcast(at: nil),
-        .openMenu, .lesson(nil), .cycleBatchInterval, .nextTab, .toggle(.projector),
-    ]
 
     func draw(on canvas: inout Canvas, row: Int) {
         let width = max(0, canvas.columns - 1)
         canvas.fill(canvas.bounds.line(row), with: .blank)
         if let commandLine {
             draw(commandLine, on: &canvas, row: row, width: width)
-        } else if let notice {
-            write(notice.wrapped(to: width, style: .warning), on: &canvas, endingAt: row)
         } else {
             let line = StyledText.joining(fitting(within: width).map(Self.entry), style: .plain)
             canvas.write(line, column: 1, row: row, width: width)
@@ -59,6 +50,12 @@ struct Footer {
         let start = max(cursor, 1 + line.text.columns - skipped) + 3
         let space = max(0, width - start + 1)
         let parts = next.map(StyledText.faint)
+        if line.offersCommonWords {
+            let more = StyledText.key("Tab", "for all")
+            let some = StyledText.joining(parts, within: space - more.columns - 2)
+            let offer = StyledText.joining([some, more], within: space)
+            return canvas.write(offer, column: start, row: row, width: space)
+        }
         let all = StyledText.joining(parts)
         if all.columns <= space || row == 0 {
             let some = StyledText.joining(parts, within: space - 3) + .faint("  …")
@@ -79,12 +76,10 @@ struct Footer {
     /// Returns the key bindings that fit, in their original order.
     func fitting(within width: Int) -> [KeyBinding] {
         let shown = bindings.filter { $0.footer != nil && !$0.keys.isEmpty }
-        let important = (Self.essential + Self.important).compactMap { action in
-            shown.firstIndex { $0.action == action }
-        }
         var room = width + 2
         var kept: [Int] = []
-        for index in important + shown.indices.filter({ !important.contains($0) }) {
+        for index in priorities.compactMap({ action in shown.firstIndex { $0.action == action } })
+        where !kept.contains(index) {
             let needed = Self.entry(for: shown[index]).columns + 2
             guard needed <= room else { continue }
             room -= needed
@@ -94,7 +89,63 @@ struct Footer {
     }
 }
 
+extension Footer {
+    init(_ state: DashboardState) {
+        let bindings = state.footerBindings
+        self.init(
+            bindings: bindings, priorities: state.footerPriorities(among: bindings),
+            commandLine: state.mode == .commandLine ? state.commandLine : nil)
+    }
+}
+
 extension DashboardState {
+    /// Returns the actions for the footer, most important first.
+    fileprivate func footerPriorities(among bindings: [KeyBinding]) -> [Action] {
+        let first: [Action] = [.quit, .toggleHelp, .popRun, .shrinkRun]
+        if mode == .menu || race != nil {
+            let next: [Action] = [.togglePause, .toggleRace, .toggleStatistics, .toggleCut]
+            return first + next + Self.clusterActions
+                + bindings.map(\.action)
+                .filter { mode == .menu || race?.course != nil || Self.commonActions.contains($0) }
+        }
+        let faults: [Action] = [.killOrRestart, .pauseOrResume]
+        let limited = bindings.filter { $0.views != nil }.map(\.action)
+        let own: [Action] =
+            switch view {
+            case .map:
+                (hasMembership ? faults : [])
+                    + Self.clusterActions + [.nextView, .togglePause, .message(.move(1))]
+            case .messages:
+                [.nextView, .message(.move(1))] + Self.messageActions + limited + [
+                    .log(nil), .step(nil),
+                ]
+            case .nodes: [.nextView] + faults + [.broadcast(at: nil), .toggleCut, .zoom(nil)]
+            case .statistics:
+                [.nextView, .nextTopology, .cycleBatchInterval, .searchFront] + limited
+                    + [.histogram(nil), .slowestValue, .nextLatencyScale]
+            case .log: [.nextView, .log(nil), .scroll(-10), .togglePause, .step(nil)]
+            }
+        let selected = view == .map && selectedMessage != nil ? Self.messageActions : []
+        let rest: [Action] = [.togglePause, .openMenu] + limited + Self.commonActions
+        return first + selected + own + rest
+    }
+
+    /// The experiments with a cluster.
+    private static let clusterActions: [Action] = [
+        .nextTopology, .toggleCut, .broadcast(at: nil), .cycleBatchInterval, .toggleRace,
+    ]
+
+    /// The actions on the selected message.
+    private static let messageActions: [Action] = [
+        .message(.alter(.drop)), .message(.alter(.duplicate)), .message(.delay),
+    ]
+
+    /// The actions that fill a wide footer in any view.
+    private static let commonActions: [Action] = [
+        .togglePause, .openMenu, .lesson(nil), .step(nil), .stepBack(nil), .type(""), .faster,
+        .slower, .skip(.seconds(-1)), .goLive, .again, .export(nil),
+    ]
+
     /// The key bindings that apply now. Enter is omitted while it selects from the Pareto front.
     var footerBindings: [KeyBinding] {
         if mode == .menu { return KeyTable.menu }
@@ -103,8 +154,10 @@ extension DashboardState {
             switch binding.action {
             case .openMenu: return isFrontOpen ? nil : binding
             case .popRun:
-                let word = shortest.shownRun == nil ? "previous run" : "your run"
+                let word = shortest.shownRun == nil ? "undo" : "your run"
                 return binding.called(hasPreviousRun || shortest.shownRun != nil ? word : nil)
+            // Protocols that choose their own peers ignore the topology.
+            case .nextTopology where snapshot.ignoresLinks: return nil
             case .shrinkRun: return binding.called(shortestWord)
             case .togglePause where playback == .paused: return binding.called("resume")
             default: return binding

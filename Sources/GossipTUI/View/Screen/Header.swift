@@ -6,7 +6,7 @@ import Text
 /// The first line: the scenario, the speed and the cluster's clock.
 ///
 /// ```
-///  GossipTUI  grid · flood · no repair · 100 ms · 10 op/s · seed 42        ▶ x0.25  0:12.34
+///  GossipTUI  grid · flood · no anti-entropy · 100 ms · 10 op/s · seed 42  ▶ x0.25  0:12.34
 /// ```
 ///
 /// If space is tight, parts are dropped in this order: the details of faults, the scenario from

@@ -1,7 +1,8 @@
 import Drawing
 import Engine
+import Text
 
-/// The help: all key bindings by group, and the legend of symbols.
+/// The help: the ten keys that matter most, all other key bindings by group, and the legend of symbols.
 struct HelpOverlay {
     let state: DashboardState
 
@@ -23,7 +24,9 @@ struct HelpOverlay {
     /// Draws the help, scrolled by `skipped` lines or as far as possible.
     func draw(on canvas: inout Canvas, skipping skipped: Int = 0) {
         guard let page = page(in: canvas.bounds) else { return }
-        let columns = page.texts.count * (page.width + 2) + 2
+        let title = title(isLong: page.height + 2 > canvas.rows)
+        let textColumns = page.texts.count * (page.width + 2) + 2
+        let columns = max(textColumns, min(canvas.columns, title.columns + 6))
         let rows = min(canvas.rows, page.height + 2)
         let box = Rect(
             column: (canvas.columns - columns) / 2, row: (canvas.rows - rows) / 2,
@@ -31,7 +34,7 @@ struct HelpOverlay {
         // Next to the edge of the screen, only a strip of the panes would be left.
         if box.column < Self.narrowestMargin { canvas.fill(canvas.bounds, with: .blank) }
         let overflow = page.height + 2 - rows
-        canvas.drawFrame(box, title: title(isLong: overflow > 0))
+        canvas.drawFrame(box, title: title)
         for (index, text) in page.texts.enumerated() {
             let area = PaneFrame.inside(of: box).droppingColumns(index * (page.width + 2))
             let shown = text.dropFirst(min(max(0, skipped), overflow))
@@ -62,7 +65,14 @@ struct HelpOverlay {
         let blocks = sections.map { section in
             [StyledText(section.heading, .title)] + Self.lines(of: section.entries, width: width)
         }
-        let texts = Self.balanced(blocks, over: columnCount)
+        var texts = Self.balanced(blocks, over: columnCount)
+        if columnCount == 2, blocks.count > 3, state.helpSearch == nil {
+            // The first page of a small screen has the first two groups, and no rare keys.
+            let height = max(blocks[0].count, blocks[1].count) + 1
+            texts = zip(blocks, Self.balanced(Array(blocks[2...]), over: 2)).map { top, rest in
+                top + Array(repeating: .empty, count: height - top.count) + rest
+            }
+        }
         return (texts, width, texts.map(\.count).max() ?? 0)
     }
 
@@ -82,7 +92,7 @@ struct HelpOverlay {
                     : group.rawValue,
                 entries: bindings.filter { $0.group == group && !$0.keys.isEmpty }.map {
                     Entry(
-                        label: StyledText($0.label, .key), summary: $0.summary,
+                        label: StyledText($0.label, .key), summary: Self.summary(of: $0),
                         keywords: Self.keywords(for: $0))
                 })
         }
@@ -96,6 +106,12 @@ struct HelpOverlay {
                 entries: entries.filter(isNamed) + entries.filter { !isNamed($0) })
         }.filter { !$0.entries.isEmpty }
         return found.isEmpty ? [Section(heading: "No matches.", entries: [])] : found
+    }
+
+    /// The description, with the views to which the keys are limited.
+    private static func summary(of binding: KeyBinding) -> String {
+        guard let views = binding.views else { return binding.summary }
+        return "\(binding.summary) (\(views.map(\.rawValue).joined(separator: ", ")))"
     }
 
     /// Other names of the action: in the footer, in a configuration file, and as a command.

@@ -41,7 +41,7 @@ struct LessonScreen {
         let number = StyledText.label("\(progress.index + 1) of \(Lesson.chapters.count)  ")
         canvas.write(
             number + StyledText(chapter.title, .title), column: margin, row: 0, width: width)
-        canvas.write(state.notice ?? "", column: margin, row: 1, style: .label, width: width)
+        canvas.write(.label(state.notice ?? ""), column: margin, row: 1, width: width)
         drawPictures(on: &canvas, in: Rect(row: 2, columns: canvas.columns, rows: text.row - 3))
         canvas.write(lines, in: text)
         let footer = StyledText.joining(keys.map(\.text), by: Self.gap, within: width)

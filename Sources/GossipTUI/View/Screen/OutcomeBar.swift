@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Harness
 
-/// The outcome below the header, in every arrangement of the panes: in large letters if there is
-/// room, and otherwise in one line.
+/// The outcome below the header, in every view: in large letters if there is room, and
+/// otherwise in one line.
 ///
 /// ```
 ///  3d NOT PASSED  77.6 of 30 messages
@@ -18,7 +18,7 @@ struct OutcomeBar {
     /// Returns the rows that the bar takes; 0 if the run has no outcome.
     static func rows(for state: DashboardState) -> Int {
         guard state.hasOutcome, state.rows >= 10 else { return 0 }
-        let isForRoom = state.arrangement == .projector && state.rows >= 36
+        let isForRoom = state.preferences.isForProjector && state.rows >= 36
         let isLarge = state.columns >= 110 && (isForRoom || state.rows >= 50)
         return isLarge && state.glyphs != .ascii ? largeRows : 1
     }

@@ -7,36 +7,21 @@ func render(_ state: DashboardState) -> Canvas { Screen(state: state).canvas }
 
 /// The main screen, and the menus and overlays above it.
 ///
-/// A judged run has its outcome below the header. With enough room, there are two columns. A wide
-/// but short screen has three (cluster, values over in flight, latency over traffic):
+/// A judged run has its outcome below the header. `ScreenLayout` places the panes of the current
+/// view. This is the map view; a smaller screen has one column and summary lines, and a tiny
+/// screen only the lines:
 ///
 /// ```
-///  GossipTUI  grid · flood · …               ▶ x1  0:12.34
-/// ╭ cluster ─────────────────────╮╭ latency ──────────────╮
-/// │                              ││                       │
-/// │                              │├ traffic ──────────────┤
-/// ├ values ──────────────────────┤├ in flight ────────────┤
-/// │                              ││                       │
-/// ╰──────────────────────────────╯╰───────────────────────╯
-///  space pause  …                           ? help  q quit
+///  GossipTUI  grid · flood · …                             ▶ x1  0:12.34
+/// ╭ cluster ────────────────────────────────╮╭ values ──────────────────╮
+/// │                                         ││                          │
+/// │                                         │├ latency ─────────────────┤
+/// ├ topologies ─────────────────────────────┤│                          │
+/// │                                         ││                          │
+/// ╰─[map] messages  nodes  statistics  log ─╯╰─ 12 in flight · 56/value ╯
+///  a notice  ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┃▶ live
+///  t topology  i batch  p partition  b broadcast  r race  ? help  q quit
 /// ```
-///
-/// A smaller screen has one column: the cluster, the panes that fit, and a summary line for each
-/// other pane:
-///
-/// ```
-///  GossipTUI  grid · …     ▶ x1  0:12.34
-/// ╭ cluster ───────────────────────────╮
-/// │                                    │
-/// ╰────────────────────────────────────╯
-///  values     …
-///  in flight  …
-///  latency    …
-///  traffic    …
-///  space pause  …         ? help  q quit
-/// ```
-///
-/// A tiny screen has only the summary lines.
 struct Screen {
     let state: DashboardState
 
@@ -63,16 +48,18 @@ struct Screen {
         } else {
             drawPanes(of: layout, on: &canvas)
         }
+        var clearColumns = 0
         if let row = layout.timelineRow {
-            TimelineBar(state: state, columns: canvas.columns).draw(on: &canvas, row: row)
+            let timeline = TimelineBar(state: state, columns: canvas.columns)
+            timeline.draw(on: &canvas, row: row)
+            clearColumns = timeline.lineColumns
         }
-        let isTyping = state.mode == .commandLine
-        let isNeeded = isTyping || state.notice != nil
-        if let row = layout.footerRow ?? (isNeeded ? canvas.rows - 1 : nil) {
-            Footer(
-                bindings: state.footerBindings, notice: state.notice,
-                commandLine: isTyping ? state.commandLine : nil
-            ).draw(on: &canvas, row: row)
+        if let notice = state.notice {
+            NoticeLine(text: notice)
+                .draw(on: &canvas, endingAt: layout.noticeRow, clearColumns: clearColumns)
+        }
+        if let row = layout.footerRow ?? (state.mode == .commandLine ? canvas.rows - 1 : nil) {
+            Footer(state).draw(on: &canvas, row: row)
         }
         drawPopup(on: &canvas)
         return canvas
@@ -83,7 +70,9 @@ struct Screen {
     func drawMotion(on canvas: inout Canvas) -> Bool {
         guard !state.isIntro, state.lesson == nil, state.selectedMessage == nil,
             state.mode == .watching || state.mode == .commandLine,
-            canvas.columns == state.columns, canvas.rows == state.rows
+            canvas.columns == state.columns, canvas.rows == state.rows,
+            // A long notice lies over the picture.
+            (state.notice?.columns ?? 0) < 2 * state.columns
         else { return false }
         let layout = ScreenLayout(state)
         if let race = state.race {
@@ -97,6 +86,14 @@ struct Screen {
 
     private func drawPanes(of layout: ScreenLayout, on canvas: inout Canvas) {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
+        if let bar = layout.viewBar {
+            bar.draw(on: &canvas)
+            if state.view == .map, let last = layout.slots.last?.frame {
+                let start = max(last.column, bar.entries.last?.area.endColumn ?? 0)
+                TrafficCounter(snapshot: state.snapshot)
+                    .draw(on: &canvas, in: bar.edge.droppingColumns(start))
+            }
+        }
         let nameColumns = layout.lines.map { name(of: $0.pane).columns }.max() ?? 0
         for line in layout.lines {
             let name = StyledText(name(of: line.pane).padded(to: nameColumns + 2), .title)
@@ -118,7 +115,6 @@ struct Screen {
         if slot.pane == .cluster {
             MessageBox(state, in: ClusterPane.pictureArea(in: inside))?.draw(on: &canvas)
         }
-        if slot.pane == .details { TabStrip(frame: slot.frame, state: state).draw(on: &canvas) }
     }
 
     private func drawPopup(on canvas: inout Canvas) {
@@ -168,7 +164,14 @@ struct Screen {
         case .challenge: state.realNodes == nil ? "challenge" : "advice"
         case .figures: "statistics"
         case .story: "minimal run"
-        case .details: state.detail == .inFlight ? "in flight" : state.detail.tabName
+        case .topologies: "topologies"
+        case .messages: "in flight"
+        case .node: "node"
+        case .membership: "members"
+        case .value: "value"
+        case .load: "load"
+        case .tradeOff: "trade-off"
+        case .log: "log"
         }
     }
 
@@ -192,23 +195,38 @@ struct Screen {
             } else {
                 ChallengePane(snapshot: state.snapshot)
             }
-        case .figures where state.snapshot.answers != nil:
-            keysPane ?? AnswersPane(snapshot: state.snapshot)
         case .figures:
             MetricsPane(
                 snapshot: state.snapshot, glyphs: state.glyphs, value: state.shownValue,
                 stopwatch: state.suspicionView?.stopwatch(
                     step: state.speed.clusterTime(of: .milliseconds(400))) ?? state.stopwatch,
-                signs: layout.shows(.values) ? [] : state.signs,
+                signs: (layout.frame(of: .figures)?.rows ?? 0) >= 20 ? state.signs : [],
                 isJudged: state.realNodes?.verdict != nil)
-        case .details: details
-        case .story: storyPane ?? details
+        case .story: storyPane ?? logPane
+        case .topologies: TrafficPane(snapshot: state.snapshot)
+        case .messages where state.view == .messages: MessagesPane(state: state)
+        case .messages: InFlightPane(snapshot: state.snapshot, glyphs: state.glyphs)
+        case .node: nodePane
+        case .membership: MembershipPane(state) ?? nodePane
+        case .value:
+            ValuePane(
+                snapshot: state.snapshot, value: state.shownValue,
+                arrivals: state.details.arrivals, glyphs: state.glyphs, keys: state.keys,
+                comparison: state.details.earlierRun?.arrivals)
+        case .load: LoadPane(snapshot: state.snapshot, loads: state.details.loads)
+        case .tradeOff:
+            TradeOffPane(
+                snapshot: state.snapshot, front: state.front, glyphs: state.glyphs,
+                keys: state.keys)
+        case .log: logPane
         }
     }
 
     /// The value sets, or the membership matrix while the map shows the failure detector.
     private var valuesPane: any Pane {
-        if state.suspicionView != nil, let pane = MembershipPane(state) { return pane }
+        if state.view == .map, state.suspicionView != nil, let pane = MembershipPane(state) {
+            return pane
+        }
         return ValuesPane(state)
     }
 
@@ -242,26 +260,11 @@ struct Screen {
             realNodes: state.realNodes, memberView: state.details.memberView)
     }
 
-    private var details: any Pane {
-        switch state.detail {
-        case .inFlight: MessagesPane(state: state)
-        case .node: nodePane
-        case .value:
-            ValuePane(
-                snapshot: state.snapshot, value: state.shownValue,
-                arrivals: state.details.arrivals, glyphs: state.glyphs, keys: state.keys,
-                comparison: state.details.earlierRun?.arrivals)
-        case .load: LoadPane(snapshot: state.snapshot, loads: state.details.loads)
-        case .tradeOff:
-            TradeOffPane(
-                snapshot: state.snapshot, front: state.front, glyphs: state.glyphs,
-                keys: state.keys)
-        case .log:
-            LogPane(
-                entries: state.details.entries, filter: state.logFilter, offset: state.logOffset,
-                glyphs: state.glyphs, keys: state.keys, names: state.snapshot.names,
-                hasValues: state.snapshot.answers == nil, answers: state.details.answers,
-                messages: state.details.messages)
-        }
+    private var logPane: LogPane {
+        LogPane(
+            entries: state.details.entries, filter: state.logFilter, offset: state.logOffset,
+            glyphs: state.glyphs, keys: state.keys, names: state.snapshot.names,
+            hasValues: state.snapshot.answers == nil, answers: state.details.answers,
+            messages: state.details.messages)
     }
 }

@@ -27,6 +27,9 @@ struct TimelineBar {
         length = max(0, columns - start - words.columns - 4)
     }
 
+    /// The columns before the words at the right end.
+    var lineColumns: Int { start + length }
+
     func draw(on canvas: inout Canvas, row: Int) {
         guard length > 0 else { return }
         canvas[start - 1, row] = Cell(glyph: "◀", style: .frame)

@@ -30,7 +30,10 @@ extension Canvas {
         var heading = StyledText(" \(name.joined(separator: " ")) ", .title)
         if name.count < words.count {
             let note = words.dropFirst(name.count + 1).joined(separator: " ")
-            heading += StyledText("── ", .frame) + .label("\(note) ")
+            let whole = heading + StyledText("── ", .frame) + .label("\(note) ")
+            // A note of which not even the first word fits is left out.
+            let least = heading.columns + 5 + note.prefix { $0 != " " }.count
+            if min(least, whole.columns) <= area.columns - 3 { heading = whole }
         }
         write(heading, column: area.column + 1, row: area.row, width: max(0, area.columns - 3))
     }

@@ -94,10 +94,11 @@ extension String {
 }
 
 extension Canvas {
-    /// Writes a line within `width` cells, truncating it with an ellipsis if necessary.
+    /// Writes a line within `width` cells, cut after a whole word if necessary.
     package mutating func write(_ line: StyledText, column: Int, row: Int, width: Int) {
         let isShortened = line.columns > width
-        let end = column + (isShortened ? width - 1 : width)
+        let kept = isShortened ? line.spans.map(\.text).joined().start(within: width - 1) : nil
+        let end = column + (kept?.columns ?? width)
         var next = column
         for span in line.spans {
             write(span.text, column: next, row: row, style: span.style, width: max(0, end - next))
@@ -132,8 +133,12 @@ extension Canvas {
 
     /// Writes a sentence, wrapped to `area`. The default style suits placeholder text.
     package mutating func write(_ sentence: String, wrappedIn area: Rect, style: Style = .faint) {
-        let lines = sentence.wrapped(to: area.columns).prefix(max(0, area.rows))
-        for (offset, line) in lines.enumerated() {
+        var lines = sentence.wrapped(to: area.columns)
+        if area.rows > 0, lines.count > area.rows {
+            // The last line ends in an ellipsis.
+            lines[(area.rows - 1)...] = [lines[(area.rows - 1)...].joined(separator: " ")]
+        }
+        for (offset, line) in lines.prefix(max(0, area.rows)).enumerated() {
             write(
                 line.shortened(to: area.columns), column: area.column, row: area.row + offset,
                 style: style)

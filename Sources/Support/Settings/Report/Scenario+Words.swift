@@ -3,8 +3,8 @@ import Text
 
 /// Descriptions of a scenario, with a phrase for each of its parts.
 extension Scenario {
-    /// The phrases for a running cluster, without its size: `grid`, `flood`, `no repair`, `links
-    /// 100 ms` ….
+    /// The phrases for a running cluster, without its size: `grid`, `flood`, `no anti-entropy`,
+    /// `links 100 ms` ….
     package var words: [String] { [links] + phrases(faults: faultPhrases) }
 
     /// The same phrases, but with only the number of faults.
@@ -17,7 +17,7 @@ extension Scenario {
     }
 
     /// The whole scenario in one line:
-    /// `grid of 25, flood, no repair, 100 ms, 100 op/s for 20 s, seed 42`.
+    /// `grid of 25, flood, no anti-entropy, 100 ms, 100 op/s for 20 s, seed 42`.
     package var summary: String { "\(summaryWithoutSeed), seed \(seed)" }
 
     /// The same line without the seed, for scenarios that differ only in their seeds.
@@ -89,7 +89,7 @@ extension Scenario {
 
     private var antiEntropyPhrase: String {
         if let repair = broadcastProtocol.traits.ownRepair { return repair }
-        guard let antiEntropy = broadcastProtocol.antiEntropy else { return "no repair" }
+        guard let antiEntropy = broadcastProtocol.antiEntropy else { return "no anti-entropy" }
         let peers = antiEntropy.fanout.of(
             broadcastProtocol.gossipsWithNeighbors ? "neighbour" : "peer")
         if antiEntropy.usesVectors {

@@ -301,7 +301,7 @@ extension Setting {
     }
 
     private static let noRepair = Inactivity(
-        reason: "no repair", advice: "needs anti-entropy: add '--gossip-mode push'.")
+        reason: "no anti-entropy", advice: "needs anti-entropy: add '--gossip-mode push'.")
 
     // MARK: Run
 

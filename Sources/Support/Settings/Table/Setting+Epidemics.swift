@@ -62,7 +62,8 @@ extension Setting {
             inactivity: {
                 guard $0.broadcastProtocol.antiEntropy == nil else { return nil }
                 return Inactivity(
-                    reason: "no repair", advice: "needs anti-entropy: add '--gossip-mode push'.")
+                    reason: "no anti-entropy",
+                    advice: "needs anti-entropy: add '--gossip-mode push'.")
             }),
     ]
 

@@ -18,7 +18,7 @@ package struct Setting: Sendable {
 
     /// The reason why a setting is inactive in a scenario.
     struct Inactivity {
-        /// The reason as the menu shows it, such as `no repair`.
+        /// The reason as the menu shows it, such as `no anti-entropy`.
         let reason: String
         /// The advice, as the rest of a sentence that begins with the option; nil if the setting
         /// may be given anyway.

@@ -1,0 +1,20 @@
+import Drawing
+import Text
+
+/// The response to the last key, above the footer. It covers only as much of the timeline as it
+/// needs; a long notice grows upwards, to at most half the screen.
+struct NoticeLine {
+    let text: String
+
+    /// Draws the notice. `clearColumns` is the width that it can take in its last row without
+    /// touching other text.
+    func draw(on canvas: inout Canvas, endingAt row: Int, clearColumns: Int) {
+        let lines = text.wrapped(to: max(0, canvas.columns - 1), style: .warning)
+        var area = canvas.bounds.highest(row + 1).lowest(min(lines.count, max(1, canvas.rows / 2)))
+        if lines.count == 1, lines[0].columns + 3 <= clearColumns {
+            area = area.leftmost(lines[0].columns + 3)
+        }
+        canvas.fill(area, with: .blank)
+        canvas.write(lines, in: area.droppingColumns(1))
+    }
+}

@@ -1,0 +1,41 @@
+import Drawing
+import Text
+
+/// The row of views, in the lower edge of the panes.
+///
+/// ```
+/// ╰─[map] messages  nodes  statistics  log ──────╯
+/// ```
+///
+/// A narrow screen names only the current view.
+struct ViewBar {
+    /// The lower edge of the panes, corners included.
+    let edge: Rect
+    let current: ViewKind
+
+    /// The views with their cells, left to right.
+    var entries: [(view: ViewKind, area: Rect)] {
+        for views in [ViewKind.allCases, [current]] {
+            var rest = edge.inset(columns: 1).droppingColumns(1)
+            guard views.reduce(0, { $0 + Self.columns(of: $1) }) <= rest.columns else { continue }
+            return views.map { view in
+                defer { rest = rest.droppingColumns(Self.columns(of: view)) }
+                return (view, rest.leftmost(Self.columns(of: view)))
+            }
+        }
+        return []
+    }
+
+    /// Returns the view at `point`; nil if there is none.
+    func view(at point: Point) -> ViewKind? { entries.first { $0.area.contains(point) }?.view }
+
+    func draw(on canvas: inout Canvas) {
+        for (view, area) in entries {
+            let name = view.rawValue
+            let text = view == current ? StyledText("[\(name)]", .selected) : .label(" \(name) ")
+            canvas.writeLine(text, in: area)
+        }
+    }
+
+    private static func columns(of view: ViewKind) -> Int { view.rawValue.columns + 2 }
+}
