@@ -4,7 +4,9 @@ import Rates
 
 let benchmarks: @Sendable () -> Void = {
     for (nodeCount, valueCount) in [(25, 50_000), (1_000, 1_000), (1_000_000, 1)] {
-        benchmarkFlood(nodeCount: nodeCount, valueCount: valueCount)
+        for topology in [ClusterTopology.grid, .randomRegular(degree: 4)] {
+            benchmarkFlood(topology, nodeCount: nodeCount, valueCount: valueCount)
+        }
     }
     for pendingCount in [100, 10_000, 1_000_000] { benchmarkQueue(pendingCount: pendingCount) }
     benchmarkHistogram()
@@ -15,9 +17,9 @@ let benchmarks: @Sendable () -> Void = {
 }
 
 /// The flood of `gossip-lab bench`, from the first broadcast to the last delivery.
-private func benchmarkFlood(nodeCount: Int, valueCount: Int) {
-    benchmark("flood, \(nodeCount) nodes", of: "deliveries") { benchmark in
-        var flood = GridFlood(nodeCount: nodeCount, valueCount: valueCount)
+private func benchmarkFlood(_ topology: ClusterTopology, nodeCount: Int, valueCount: Int) {
+    benchmark("flood, \(topology.name) of \(nodeCount)", of: "deliveries") { benchmark in
+        var flood = GridFlood(nodeCount: nodeCount, valueCount: valueCount, topology: topology)
         measureRate(of: "deliveries", in: benchmark) {
             flood.run()
             return flood.deliveryCount

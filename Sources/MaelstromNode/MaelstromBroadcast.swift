@@ -25,7 +25,8 @@ struct MaelstromBroadcast: ParsableCommand {
             'maelstrom-broadcast --help-hidden' lists these options. A flood sends each value only \
             once, so partitions need anti-entropy, such as '--gossip-mode push'. Without \
             '--topology' or '--preset', the node uses the neighbours that Maelstrom suggests, and \
-            all nodes until then. Without '--seed', the seed is random.
+            all nodes until then. Without '--seed', the seed is random, but a random topology is \
+            the same for all nodes.
             """,
         version: Release.description)
 

@@ -17,6 +17,13 @@ import Testing
         #expect(flood.isExact)
     }
 
+    /// The checksum is that of the Rust program in `Benchmarks/peers`.
+    @Test func aFloodOfTheRandomRegularGraphCrossesItsFiftyLinks() {
+        let flood = BenchCommand.Flood(nodeCount: 25, valueCount: 3, graph: .randomRegular)
+        #expect(flood.deliveryCount == 3 * (2 * 50 - 24) && flood.isExact)
+        #expect(flood.linkChecksum == 13808)
+    }
+
     @Test func theClusterIsBuiltBeforeAnythingIsSent() {
         let flood = GridFlood(nodeCount: 25, valueCount: 2)
         #expect(flood.deliveryCount == 0)

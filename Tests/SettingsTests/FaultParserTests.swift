@@ -124,7 +124,8 @@ import Testing
     @Test(arguments: wrong)
     func theAnswerNamesTheTextAndWhatWouldBeRight(text: String, parts: [String]) throws {
         let error = try #require(throws: (any Error).self) {
-            try ScenarioOptions.parse(["--fault", text])
+            // Whether a word names a node is known only with the topology.
+            try ScenarioOptions.parse(["--fault", text]).scenario()
         }
         let message = ScenarioOptions.message(for: error)
         #expect(message.contains("The value '\(text)' is invalid for '--fault <text>': "))

@@ -6,16 +6,24 @@ struct GivenGraph: Hashable, Sendable {
     let name: String
     /// True if every link goes in both directions.
     let isUndirected: Bool
+    /// The remarks of the file's reader, which do not count for equality.
+    let warnings: [String]
 
-    init(_ graph: TopologyGraph, name: String) {
+    init(_ graph: TopologyGraph, name: String, warnings: [String]) {
         precondition(graph.nodeCount > 0, "a topology needs at least one node")
         var graph = graph
         graph.labels = graph.labels.map { $0 == "" ? nil : $0 }
         graph.removeDefaults()
         self.graph = graph
-        self.name = name
+        (self.name, self.warnings) = (name, warnings)
         isUndirected = Self.isSymmetric(graph.neighbors)
     }
+
+    static func == (left: Self, right: Self) -> Bool {
+        left.name == right.name && left.graph == right.graph
+    }
+
+    func hash(into hasher: inout Hasher) { hasher.combine(name) }
 
     /// The name without folders and extension.
     var title: String {

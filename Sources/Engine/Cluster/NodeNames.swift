@@ -1,5 +1,5 @@
-/// The names of the nodes in a cluster. Simulated nodes are called `n0`, `n1` …; real nodes have
-/// the names that their run gave them.
+/// The names of the nodes in a cluster. They are `n0`, `n1` …, unless the topology or the run of
+/// real nodes gives others.
 public struct NodeNames: Hashable, Sendable {
     /// The names of all nodes, followed by the names of the services; empty if nodes are called
     /// `n0`, `n1` ….
@@ -32,7 +32,7 @@ public struct NodeNames: Hashable, Sendable {
         return given.isEmpty
             ? text
             : text.replacing(#/\bn(\d+)\b/#) { match in
-                Int(match.output.1).map { self[NodeID($0)] } ?? String(match.output.0)
+                Int32(match.output.1).map { self[NodeID(Int($0))] } ?? String(match.output.0)
             }
     }
 }

@@ -64,8 +64,8 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     }
 
     /// Creates the topology of a graph with at least one node. `name` is usually a file's path.
-    package convenience init(_ graph: TopologyGraph, name: String) {
-        self.init(source: .graph(GivenGraph(graph, name: name)))
+    package convenience init(_ graph: TopologyGraph, name: String, warnings: [String] = []) {
+        self.init(source: .graph(GivenGraph(graph, name: name, warnings: warnings)))
     }
 
     package static func == (left: Overlay, right: Overlay) -> Bool {
@@ -84,6 +84,9 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     package var givenGraph: (graph: TopologyGraph, name: String)? {
         source.given.map { ($0.graph, $0.name) }
     }
+
+    /// The remarks that came up when the graph's file was read.
+    package var warnings: [String] { source.given?.warnings ?? [] }
 
     /// The only possible size of a cluster; nil if there are several.
     package var fixedNodeCount: Int? { baseNodeCount == nil ? nil : nodeCounts.lowerBound }

@@ -13,7 +13,14 @@ public struct GridFlood: Sendable {
 
     /// Creates a cluster that has not sent anything yet.
     public init(nodeCount: Int, valueCount: Int) {
+        self.init(nodeCount: nodeCount, valueCount: valueCount, topology: .grid)
+    }
+
+    /// Creates the same load on another topology, which must be connected and undirected for
+    /// ``expectedDeliveryCount`` to hold.
+    public init(nodeCount: Int, valueCount: Int, topology: ClusterTopology) {
         var scenario = Scenario()
+        scenario.clusterTopology = topology
         scenario.nodeCount = nodeCount
         scenario.network.delivery = .ideal
         scenario.network.latency = LatencyModel(meanMilliseconds: 100)
@@ -43,10 +50,18 @@ public struct GridFlood: Sendable {
     /// The expected number of messages: 2E - (n-1) per flood, since a node forwards a value on all
     /// its links except the link it came from.
     public var expectedDeliveryCount: Int {
-        let width = Overlay.gridSide(nodeCount: nodeCount)
-        let rowCount = (nodeCount + width - 1) / width
-        let linkCount = (nodeCount - rowCount) + (nodeCount - width)
-        return valueCount * (2 * linkCount - (nodeCount - 1))
+        let links = cluster.simulation.links
+        let arcCount = (0..<nodeCount).reduce(0) { $0 + links.indices(of: NodeID($1)).count }
+        return valueCount * (arcCount - (nodeCount - 1))
+    }
+
+    /// The sum of i × j over all arcs from node i to node j, modulo 2^32. It shows that another
+    /// program has built the same graph.
+    package var linkChecksum: Int {
+        let links = cluster.simulation.links
+        return (0..<nodeCount).reduce(0) { sum, index in
+            links.neighbors(of: NodeID(index)).reduce(sum) { $0 + index * $1.index } & 0xFFFF_FFFF
+        }
     }
 }
 

@@ -11,17 +11,26 @@ struct BenchCommand: ParsableCommand {
         abstract: "Measure how fast the engine is on this machine.",
         usage: "gossip-lab bench <options>",
         discussion: """
-            Floods grids with a new value every 10 ms, in an ideal network with a latency of 100 \
-            ms and all metrics on; building the cluster is not timed. Then runs the preset \
-            maelstrom-grid, including setup and report. Each time is the median of three runs. \
+            Floods grids and random regular graphs with a new value every 10 ms, in an ideal \
+            network with a latency of 100 ms and all metrics on; building the cluster is not \
+            timed. Then runs the preset maelstrom-grid, including setup and report. Each time is \
+            the median of three runs. \
             Exit status: 0 when every count matches theory, 1 when a count does not, 2 when the \
             options are wrong.
             """)
 
+    /// The graphs that are flooded.
+    enum Graph: String, CaseIterable, ExpressibleByArgument {
+        case grid
+        case randomRegular = "random-regular:4"
+
+        var topology: ClusterTopology { self == .grid ? .grid : .randomRegular(degree: 4) }
+    }
+
     /// The number of repetitions of each measurement.
     private static let roundCount = 3
 
-    /// The sizes of the grids, and the numbers of values that flood them. Each flood has about
+    /// The sizes of the graphs, and the numbers of values that flood them. Each flood has about
     /// three million deliveries.
     private static let usualFloods = [
         (nodeCount: 25, valueCount: 50_000),
@@ -43,6 +52,9 @@ struct BenchCommand: ParsableCommand {
         "The number of values that flood that grid; 1 to 1000000. (default: 1)", in: 1...1_000_000)
     var valueCount: Int?
 
+    @Option(help: "Flood only this kind of graph. (default: both; with --node-count, the grid)")
+    var topology: Graph?
+
     func validate() throws {
         if valueCount != nil && nodeCount == nil {
             throw ValidationError("--value-count is for one grid: give its --node-count too")
@@ -60,14 +72,17 @@ struct BenchCommand: ParsableCommand {
 
     private func measured() -> Report {
         if let nodeCount {
-            let flood = Flood(nodeCount: nodeCount, valueCount: valueCount ?? 1)
+            let flood = Flood(
+                nodeCount: nodeCount, valueCount: valueCount ?? 1, graph: topology ?? .grid)
             return Report(floods: [flood], preset: nil)
         }
         let floods = Self.usualFloods + (large ? [Self.largeFlood] : [])
         return Report(
-            floods: floods.map { nodeCount, valueCount in
-                Self.median(by: \.seconds) {
-                    Flood(nodeCount: nodeCount, valueCount: valueCount)
+            floods: (topology.map { [$0] } ?? Graph.allCases).flatMap { graph in
+                floods.map { nodeCount, valueCount in
+                    Self.median(by: \.seconds) {
+                        Flood(nodeCount: nodeCount, valueCount: valueCount, graph: graph)
+                    }
                 }
             },
             preset: Self.median(by: \.seconds) { PresetRun() })
@@ -83,8 +98,10 @@ struct BenchCommand: ParsableCommand {
 }
 
 extension BenchCommand {
-    /// A flood of a grid, timed from the first broadcast to the last delivery.
+    /// A flood of a graph, timed from the first broadcast to the last delivery.
     struct Flood {
+        let graph: Graph
+        let linkChecksum: Int
         let nodeCount: Int
         let valueCount: Int
         /// The number of messages that arrived.
@@ -96,8 +113,10 @@ extension BenchCommand {
         /// The wall time, without building the cluster.
         let seconds: Double
 
-        init(nodeCount: Int, valueCount: Int) {
-            var flood = GridFlood(nodeCount: nodeCount, valueCount: valueCount)
+        init(nodeCount: Int, valueCount: Int, graph: Graph = .grid) {
+            var flood = GridFlood(
+                nodeCount: nodeCount, valueCount: valueCount, topology: graph.topology)
+            (self.graph, linkChecksum) = (graph, flood.linkChecksum)
             let start = ContinuousClock.now
             flood.run()
             seconds = (ContinuousClock.now - start) / .seconds(1)
@@ -116,6 +135,8 @@ extension BenchCommand {
         fileprivate var json: JSONValue {
             [
                 "node-count": JSONValue(nodeCount),
+                "topology": .string(graph.rawValue),
+                "link-checksum": JSONValue(linkChecksum),
                 "value-count": JSONValue(valueCount),
                 "complete-count": JSONValue(completeCount),
                 "delivery-count": JSONValue(deliveryCount),
@@ -177,8 +198,9 @@ extension BenchCommand {
                 ]
             }
             let widths = (0..<3).map { column in rows.map { $0[column].count }.max() ?? 0 }
-            var lines = rows.map { row in
-                zip(row, widths).map { $0.rightAligned(to: $1) }.joined(separator: "   ")
+            var lines = zip(rows, floods).map { row, flood in
+                let cells = zip(row, widths).map { $0.rightAligned(to: $1) }
+                return (cells + [flood.graph.rawValue]).joined(separator: "   ")
             }
             if let preset {
                 lines.append("\(preset.name)   \((1_000 * preset.seconds).fixed(1)) ms")

@@ -65,6 +65,7 @@ struct ExplainCommand: ParsableCommand {
         defer { line.clear() }
         guard let trace else {
             let scenario = try options.scenario()
+            Scenario.announceTopologies(of: [scenario])
             let journey = Experiment(scenario).journey(of: value) { progress in
                 line.update { progress.text }
             }

@@ -12,7 +12,7 @@ struct Explanation {
     let journey: ValueJourney
     /// The run in one line; nil for a simulated run of `scenario`.
     var title: String?
-    /// The names of the nodes; empty if they are n0, n1 ….
+    /// The names of real nodes; empty if they are n0, n1 ….
     var names: [String] = []
     /// The last reads of real nodes; nil for a simulated run, in which a node keeps what it gets.
     var lastReads: LastReads?
@@ -37,15 +37,14 @@ struct Explanation {
 
     /// The explanation, 80 columns wide.
     var text: String {
-        let text = facts.flatMap { $0.lines() }.joined(separator: "\n")
-        if names.isEmpty { return text }
-        return text.replacing(/\bn(\d+)\b/) { match in
-            Int(match.1).flatMap { $0 < names.count ? names[$0] : nil } ?? String(match.0)
-        }
+        let names = title == nil ? scenario.overlay.nodeNames : NodeNames(names)
+        let named = facts.map { $0.naming(names) }
+        return ([Fact("scenario", title ?? scenario.summary)] + named).flatMap { $0.lines() }
+            .joined(separator: "\n")
     }
 
     private var facts: [Fact] {
-        var facts = [Fact("scenario", title ?? scenario.summary)]
+        var facts: [Fact] = []
         if let broadcast = journey.broadcast {
             facts.append(Fact("value \(journey.value)", text(of: broadcast)))
             if journey.acceptedAt != nil {

@@ -21,6 +21,7 @@ extension RunReport {
         }
         facts += epidemicFacts
         var results = membership.map { [Experiment(scenario).probeTraffic.fact] + $0.facts } ?? []
+        results = results.map { $0.naming(scenario.overlay.nodeNames) }
         if ChallengeLimits.areMeant(for: scenario) && !isPartial {
             results += ChallengeLimits.all.compactMap { limits in
                 verdict(on: limits).map { Fact(limits.name, $0) }

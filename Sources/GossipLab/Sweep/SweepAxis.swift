@@ -63,7 +63,8 @@ struct SweepAxis: Equatable {
         do {
             return try values.flatMap { value -> [[String]] in
                 if option == "--fault" && value == "none" { return [[]] }
-                if hasCommas { return [[option, value]] }
+                // The path of a topology may begin with '..', which is no range.
+                if hasCommas || option == "--topology" { return [[option, value]] }
                 return try ValueRange.values(in: value, of: option).map { [option, $0] }
             }
         } catch {

@@ -117,6 +117,7 @@ struct TestCommand: ParsableCommand {
         for note in options.notes { StandardError.writeLine("Note: \(note)") }
         if watch { return try runWatchMode() }
         let plan = try plan
+        for note in plan.scenario.topologyWarnings { StandardError.writeLine("Note: \(note).") }
         let isBuilt = try build { shouldContinue throws(Build.Failure) in
             try plan.build?.run(for: plan.program, while: shouldContinue)
         }

@@ -17,6 +17,9 @@ struct Fact {
         self.text = text
     }
 
+    /// Returns the fact with `names` in place of `n0`, `n1` ….
+    func naming(_ names: NodeNames) -> Fact { Fact(names.naming(name), names.naming(text)) }
+
     /// The fact in one line of any length.
     var line: String { name.padded(to: Self.nameWidth) + " " + text }
 

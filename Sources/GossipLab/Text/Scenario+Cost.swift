@@ -18,8 +18,20 @@ extension Scenario {
             + "2000 nodes; '--no-probes' has none."
     }
 
-    /// Prints the cost warning for the largest of `runs` that needs it.
-    static func announceCost(of runs: some Sequence<Scenario>, with injected: [Fault] = []) {
+    /// Prints the warnings about the topologies of `runs`, for the first seed of each.
+    static func announceTopologies(of runs: some Sequence<Scenario>) {
+        var seen: Set<String> = []
+        for run in runs where seen.insert("\(run.nodeCount) \(run.overlay.name)").inserted {
+            for warning in run.topologyWarnings where seen.insert(warning).inserted {
+                StandardError.writeLine("gossip-lab: \(warning)")
+            }
+        }
+    }
+
+    /// Prints the warnings about topologies, and the cost warning for the largest of `runs` that
+    /// needs it.
+    static func announceCost(of runs: some Collection<Scenario>, with injected: [Fault] = []) {
+        announceTopologies(of: runs)
         let costly = runs.lazy.filter { $0.costRemark(with: injected) != nil }
         if let remark = costly.max(by: { $0.nodeCount < $1.nodeCount })?.costRemark(with: injected)
         {

@@ -31,7 +31,9 @@ struct NDJSONTrace: TraceEncoder {
 
     var start: String {
         let head = [("trace", JSONValue(Self.format))] + Origin.current.members
-        return "\(JSONValue.report(by: head, ["scenario": scenario.json]))\n"
+        let names = scenario.overlay.nodeNames.list.map(JSONValue.string)
+        let line = JSONValue.report(by: head, ["scenario": scenario.json])
+        return "\(names.isEmpty ? line : line.with("node-names", .array(names)))\n"
     }
 
     func append(_ entry: TimedEvent, to bytes: inout [UInt8]) {

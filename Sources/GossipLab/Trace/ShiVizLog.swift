@@ -14,8 +14,17 @@ struct ShiVizLog: TraceEncoder {
     private var clocks: VectorClocks
     /// The values that each node holds.
     private var held: [ValueSet]
+    private let names: NodeNames
+    /// The names as ShiViz takes them: one word each, which needs no escaping in JSON.
+    private let hosts: [String]
 
     init(_ scenario: Scenario) {
+        let names = scenario.overlay.nodeNames
+        let words = (0..<scenario.nodeCount).map { index in
+            String(names[NodeID(index)].map { $0.isWhitespace || "\"\\{}".contains($0) ? "_" : $0 })
+        }
+        self.names = names
+        hosts = Set(words).count == words.count ? words : words.indices.map { "n\($0)" }
         clocks = VectorClocks(nodeCount: scenario.nodeCount)
         held = Array(repeating: ValueSet(), count: scenario.nodeCount)
     }
@@ -28,9 +37,9 @@ struct ShiVizLog: TraceEncoder {
     mutating func append(_ entry: TimedEvent, to bytes: inout [UInt8]) {
         let time = entry.instant.sinceStart.inSeconds.fixed(3)
         for (node, text) in take(entry.event) {
-            bytes += "\(node) ".utf8
-            clocks.write(node, into: &bytes)
-            bytes += "\n\(time) s  \(text)\n".utf8
+            bytes += "\(hosts[node.index]) ".utf8
+            clocks.write(node, hosts: hosts, into: &bytes)
+            bytes += "\n\(time) s  \(names.naming(text))\n".utf8
         }
     }
 
@@ -173,11 +182,11 @@ struct VectorClocks {
 
     /// Appends the clock of `node` as a JSON object, with its own entry first and without zero
     /// entries.
-    func write(_ node: NodeID, into bytes: inout [UInt8]) {
+    func write(_ node: NodeID, hosts: [String], into bytes: inout [UInt8]) {
         let clock = clocks[node.index]
-        bytes += "{\"\(node)\":\(clock[node.index])".utf8
+        bytes += "{\"\(hosts[node.index])\":\(clock[node.index])".utf8
         for (other, count) in clock.enumerated() where other != node.index && count > 0 {
-            bytes += ",\"\(NodeID(other))\":\(count)".utf8
+            bytes += ",\"\(hosts[other])\":\(count)".utf8
         }
         bytes.append(UInt8(ascii: "}"))
     }

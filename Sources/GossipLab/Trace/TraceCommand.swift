@@ -52,11 +52,13 @@ struct TraceCommand: ParsableCommand {
         if output == "" { throw ValidationError("'--output' needs the name of a file.") }
         try checkFilesDiffer(
             outputs: ["--output": output],
-            inputs: [scenario.network.latencyMap?.name].compactMap(\.self))
+            inputs: [scenario.network.latencyMap?.name, scenario.overlay.givenGraph?.name]
+                .compactMap(\.self))
     }
 
     func run() throws {
         let scenario = try options.scenario()
+        Scenario.announceTopologies(of: [scenario])
         switch format {
         case .ndjson: try write(scenario, as: NDJSONTrace(scenario))
         case .shiviz: try write(scenario, as: ShiVizLog(scenario))

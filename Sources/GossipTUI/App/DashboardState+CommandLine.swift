@@ -20,7 +20,8 @@ extension DashboardState {
 
     private mutating func execute(_ line: String) throws -> Action? {
         let words = LiveCommand.words(of: line)
-        for (name, path) in zip(words, words.dropFirst()) where name == "latency-map" {
+        for (name, path) in zip(words, words.dropFirst())
+        where ["latency-map", "topology"].contains(name) {
             // The dashboard cannot do anything else while it reads the file.
             guard !TextFile.mayBlock(path: path) else {
                 throw ValidationError("'\(path)' is not a regular file: copy it into one")
@@ -28,13 +29,26 @@ extension DashboardState {
         }
         switch try action(in: line) {
         case nil: return nil
-        case .commands(let commands)?: return change(by: commands, notice: line)
+        case .commands(let commands)?:
+            var changed = snapshot.scenario
+            for case .change(let change) in commands { change.apply(to: &changed) }
+            return change(by: commands, notice: line + topologyWarning(in: changed))
         case .restart(let scenario)?:
+            guard
+                realNodes == nil || scenario.overlay.unseeded == snapshot.scenario.overlay.unseeded
+            else {
+                return refuse("the number of real nodes is fixed: quit, and give '--topology'")
+            }
             if let rejection = rejection(to: .restart(scenario)) { return refuse(rejection) }
             guard let race else {
                 reset(nodeCount: scenario.nodeCount)
-                notice = "new run: \(line)" + changedFanouts(in: scenario)
+                notice =
+                    "new run: \(line)" + changedFanouts(in: scenario)
+                    + topologyWarning(in: scenario)
                 return .restart(scenario)
+            }
+            guard !Scenario.editVerbs.contains(words.first ?? "") else {
+                return refuse(rejection(to: .nextTopology) ?? "")
             }
             // A new run in a race restarts both clusters.
             let scenarios = [scenario, try race.rival.scenario.changed(by: words)]
@@ -51,7 +65,9 @@ extension DashboardState {
 
     /// Parses `line`, which may use the nodes' own names. Returns nil for an empty line.
     private func action(in line: String) throws -> Action? {
-        let numbered = try snapshot.names.numbering(line)
+        let numbered =
+            realNodes == nil
+            ? try snapshot.scenario.numbering(line) : try snapshot.names.numbering(line)
         do {
             return try TypedCommand.action(in: numbered, over: snapshot.scenario)
         } catch {
@@ -77,6 +93,13 @@ extension DashboardState {
         let effect = run(line)
         if notice == line { notice = "\(parameter.label): \(parameter.phrase(for: value))" }
         return effect
+    }
+
+    /// Returns a note about a new topology that is not connected, or whose file has a flaw.
+    private func topologyWarning(in scenario: Scenario) -> String {
+        guard scenario.overlay != snapshot.scenario.overlay else { return "" }
+        let ofFile = scenario.overlay.edits.isEmpty ? scenario.overlay.warnings.first : nil
+        return (scenario.connectivityWarning ?? ofFile).map { "; \($0)" } ?? ""
     }
 
     /// Returns a note about the fan-outs that are reduced in a smaller cluster; empty if there are

@@ -79,7 +79,11 @@ struct GossipTUI: ParsableCommand {
             return try screen.openDashboard(on: run, speed: .real, configuration)
         }
         let opening = configuration.scenario ?? .standard
-        let run = ClusterRun(try opening.scenario(with: options))
+        let scenario = try opening.scenario(with: options)
+        let (run, warnings) = (ClusterRun(scenario), scenario.topologyWarnings)
+        if output.print != nil {
+            for warning in warnings { StandardError.writeLine("gossip-tui: \(warning)") }
+        }
         // A preset runs at normal speed, the opening scenario slowly.
         let speed = options.presetWasGiven ? .real : opening.speed
         let hasStory =
@@ -91,6 +95,7 @@ struct GossipTUI: ParsableCommand {
         ) { $0.isIntro = hasStory }
         if isWritten { return }
         try screen.openDashboard(on: run, speed: speed, configuration) {
+            if let warning = warnings.last { $0.showNotice(warning) }
             guard hasStory else { return }
             $0.begin(with: .start([Intro.scene]), speed: .real)
             $0.state.isIntro = true

@@ -53,6 +53,10 @@ struct TypedCommand: Sendable {
         fault("restart", example: "n3, or Enter for all nodes that are down"),
         fault("pause", .pause(true), example: "n3, or Enter to pause the clock"),
         fault("resume", example: "n3, or Enter for all nodes"),
+        edit("link", example: "n0 n24, or n0>n24 for one direction"),
+        edit("unlink", example: "n0 n1, or n0>n1 for one direction"),
+        edit("add-node", example: "n3 n4, the nodes to link it to"),
+        edit("remove-node", example: "n7"),
         command("play", .pause(false)),
         command("again", .again),
         command("shortest", .shrinkRun),
@@ -100,8 +104,7 @@ struct TypedCommand: Sendable {
         command("glyphs", choices: GlyphSet.allCases.map(\.rawValue), example: "blocks") {
             .glyphs(try choice($0, of: "set of symbols"))
         },
-        TypedCommand(name: "race", choices: Overlay.all.map(\.name) + NamedScenario.all.map(\.name))
-        {
+        TypedCommand(name: "race", choices: Overlay.choices + NamedScenario.all.map(\.name)) {
             try race(of: $1, against: $0)
         },
         command(
@@ -144,6 +147,15 @@ struct TypedCommand: Sendable {
     private static func messageCommand(_ name: String, example: String) -> TypedCommand {
         TypedCommand(name: name, choices: [], example: example) { words, scenario in
             try MessageAction(verb: name, words, nodeCount: scenario.nodeCount).map(Action.message)
+        }
+    }
+
+    /// Returns a command that edits the topology.
+    private static func edit(_ name: String, example: String) -> TypedCommand {
+        TypedCommand(name: name, choices: [], example: example) { words, scenario in
+            let edited = try scenario.edited(by: [name] + words)
+            return edited.liveChanges(from: scenario).map { .commands($0.map(LiveCommand.change)) }
+                ?? .restart(edited)
         }
     }
 
@@ -219,7 +231,7 @@ extension TypedCommand {
             throw ValidationError(
                 "there is no command '\(name)'"
                     + name.suggestion(
-                        among: all.map(\.name) + Overlay.all.map(\.name),
+                        among: all.map(\.name) + Overlay.choices,
                         or: ": press : and Tab for a list"))
         }
         if let action = try command.action(Array(words.dropFirst()), scenario) { return action }
@@ -239,7 +251,7 @@ extension TypedCommand {
     /// the next topology if `words` is empty.
     private static func race(of present: Scenario, against words: [String]) throws -> Action {
         let words = words.isEmpty ? [present.topology(offset: 1).name] : words
-        let isTopology = words.count == 1 && Overlay.named(words[0]) != nil
+        let isTopology = words.count == 1 && Overlay.isName(words[0])
         let isPreset = words.count == 1 && NamedScenario.named(words[0]) != nil
         guard isTopology || isPreset || named(words[0]).map({ $0.kind != .command }) ?? false else {
             let areNames =

@@ -210,15 +210,34 @@ extension BroadcastService {
             let summary = JSONValue.string(name).summary
             throw .malformed("init: node_id must be one of node_ids, and \(summary) is not")
         }
+        let neighbors = try firstNeighbors(of: id, among: nodeNames)
         try openStore(of: name, at: now)
-        // Maelstrom does not resend the topology to a restarted node. Other nodes may depend on
-        // this node for their values, so it sends to all nodes until it is told its neighbours.
-        let overlay = settings.overlay ?? .total
-        host.neighbors = overlay.neighbors(of: id.index, nodeCount: nodeNames.count)[...]
+        host.neighbors = neighbors[...]
         node = HostedNode(
             id: id, nodeCount: nodeNames.count, protocol: settings.broadcastProtocol.withoutProbes,
             random: RandomStream(seed: settings.seed, purpose: .node, index: id.index))
         host.member = ClusterMember(name: name, names: nodeNames)
+    }
+
+    /// Returns the neighbours of node `id` before any `topology` message.
+    private func firstNeighbors(
+        of id: NodeID, among names: NodeNames
+    ) throws(RequestError) -> [NodeID] {
+        // Maelstrom does not resend the topology to a restarted node. Other nodes may depend on
+        // this node for their values, so it sends to all nodes until it is told its neighbours.
+        let overlay = settings.overlay ?? .total
+        guard let count = overlay.fixedNodeCount else {
+            return overlay.neighbors(of: id.index, nodeCount: names.count)
+        }
+        guard count == names.count else {
+            throw .malformed(
+                "init: node_ids must have the \(count) nodes of the topology, not \(names.count)")
+        }
+        // A graph's nodes are matched by name if all names agree, and otherwise by their order.
+        let matched = overlay.names.compactMap(names.number(of:))
+        let ids = matched.count == count ? matched : (0..<count).map(NodeID.init)
+        return overlay.neighbors(of: ids.firstIndex(of: id) ?? id.index, nodeCount: count)
+            .map { ids[$0.index] }
     }
 
     /// Reads the values that the node called `name` stored before a restart, if it is durable.

@@ -42,6 +42,22 @@ struct SpreadingTests {
         #expect(destinations(of: sent) == ["aachen", "n0"])
     }
 
+    @Test func `the nodes of a graph are matched by name, or else by their order`() throws {
+        let lists = [[1], [0, 2], [1]].map { $0.map(NodeID.init) }
+        var settings = NodeSettings(seed: 1)
+        settings.overlay = Overlay(
+            TopologyGraph(neighbors: lists, names: ["a", "b", "c"]), name: "p")
+        for (ids, expected) in [(#""b","c","a""#, ["a", "c"]), (#""b","x","y""#, ["x"])] {
+            var driver = ServiceDriver(settings: settings)
+            _ = try driver.body(#""type":"init","msg_id":1,"node_id":"b","node_ids":[\#(ids)]"#)
+            let sent = try driver.body(#""type":"broadcast","message":1"#)
+            #expect(destinations(of: sent) == expected.map(JSONValue.string))
+        }
+        var driver = ServiceDriver(settings: settings)
+        let reply = try driver.body(#""type":"init","msg_id":1,"node_id":"b","node_ids":["b"]"#)
+        #expect(reply.first?["body"]["type"] == "error")
+    }
+
     @Test func `a batch goes out every interval, empty ones only when asked for`() throws {
         for sendsEmpty in [false, true] {
             let batching = Batching.every(.milliseconds(50), sendsEmpty: sendsEmpty)

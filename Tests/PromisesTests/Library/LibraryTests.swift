@@ -8,6 +8,11 @@ import Testing
     private static let batches = Batching.every(.milliseconds(50), sendsEmpty: false)
     private static let push = AntiEntropy(.push, every: .seconds(5), fanout: 5)
 
+    static let generated: [ClusterTopology] = [
+        .torus, .grid3D, .hypercube, .imperfectGrid, .randomRegular(degree: 3),
+        .smallWorld(degree: 4, probability: 0.3), .scaleFree(links: 2), .geometric(radius: 0.5),
+    ]
+
     static let topologies: [ClusterTopology] = [
         .grid, .line, .total, .tree2, .tree3, .tree4, .ring, .star, .heap, .chords,
     ]
@@ -69,7 +74,8 @@ import Testing
     }
 
     @Test func everyChoiceOfTheSettingsTableIsCovered() throws {
-        #expect(try choices(of: "topology") == Set(Self.topologies.map(\.name)))
+        let names = (Self.topologies + Self.generated).map { String($0.name.prefix { $0 != ":" }) }
+        #expect(try choices(of: "topology") == Set(names))
         #expect(ClusterTopology.all == Self.topologies)
         let scenarios = Self.protocols.map { Scenario(protocol: $0.1) }
         for setting in ["dissemination", "gossip-mode"] {
@@ -77,7 +83,17 @@ import Testing
         }
     }
 
-    @Test(arguments: topologies)
+    @Test func adjacencyListsGiveTheRunOfTheTopologyWithTheseLinks() {
+        let lists = ClusterTopology.randomRegular().neighbors(nodeCount: 12, seed: 7)
+        let digests = [ClusterTopology.graph(neighbors: lists), .randomRegular()].map {
+            var scenario = Scenario(nodeCount: 12, topology: $0, protocol: .flood()).seeded(7)
+            scenario.workload.timeLimit = .seconds(1)
+            return Experiment(scenario).run().digest
+        }
+        #expect(digests[0] == digests[1])
+    }
+
+    @Test(arguments: topologies + generated)
     func aTopologyGivesTheRunOfTheCommandLine(topology: ClusterTopology) throws {
         try expectSameRun(
             Scenario(nodeCount: 12, topology: topology, protocol: .flood()),
@@ -101,7 +117,7 @@ import Testing
         #expect(embedNodes(protocol: chosen) == Array(repeating: [ValueID(0)], count: 5))
     }
 
-    @Test(arguments: topologies)
+    @Test(arguments: topologies + generated)
     func aMaelstromNodeTakesTheTopology(topology: ClusterTopology) {
         var settings = NodeSettings(seed: 1)
         settings.clusterTopology = topology

@@ -12,6 +12,8 @@ extension Scenario {
 
     private static let latencyMap = "latency-map"
     private static let latencyMapText = "latency-map-text"
+    private static let topology = Setting.topology.name
+    private static let topologyGraph = "topology-graph"
     /// Written only if false, because files of engine 3 lack it and mean true.
     private static let legacy = Setting.legacyMemberlist.name
 
@@ -45,8 +47,8 @@ extension Scenario {
 
     private static let standardOptions = Scenario().options
 
-    /// The options by name, and the text of the latency map, so that the scenario can be run again
-    /// without any other file.
+    /// The options by name, and the contents of the latency map and of the topology's file, so that
+    /// the scenario can be run again without any other file.
     package var json: JSONValue {
         let written = zip(options, Self.standardOptions).filter { option, standard in
             Self.firstOptions.contains(option.name)
@@ -57,6 +59,7 @@ extension Scenario {
         if let map = network.latencyMap {
             object.append(Self.latencyMapText, .string("\(map)"))
         }
+        if overlay.givenGraph != nil { object.append(Self.topologyGraph, .string(overlay.text)) }
         return .object(object)
     }
 
@@ -72,7 +75,9 @@ extension Scenario {
         let map = (object[Self.latencyMap] ?? .null, object[Self.latencyMapText] ?? .null)
         object[Self.latencyMap] = .none
         object[Self.latencyMapText] = .none
+        let overlay = try Self.takeTopology(from: &object)
         var settings = try object.members.flatMap(Self.settings)
+        if let overlay { settings.append(GivenSetting(overlay)) }
         switch map {
         case (.null, .null): break
         case (.string(let name), .string(let text)):
@@ -97,10 +102,28 @@ extension Scenario {
         }
     }
 
+    /// Removes the topology from `object` and returns it. A stored scenario reads no file.
+    private static func takeTopology(from object: inout JSONObject) throws -> Overlay? {
+        defer { object[topologyGraph] = .none }
+        guard case .string(let name)? = object[topology] else { return nil }
+        object[topology] = .none
+        do {
+            guard case .string(let text)? = object[topologyGraph] else {
+                return try Overlay.parse(name)
+            }
+            let overlay = try Overlay.parse(text)
+            if overlay.name == name { return overlay }
+            throw ValidationError("it must be the name in '\(topologyGraph)', \(overlay.name)")
+        } catch {
+            throw ValidationError("the scenario: '\(name)' is invalid for '\(topology)': \(error)")
+        }
+    }
+
     private static func checkNames(in object: JSONObject) throws {
         var names: Set<String> = []
         for name in object.members.map(\.key) {
-            guard name == latencyMapText || Setting.named(name) != nil else {
+            guard name == latencyMapText || name == topologyGraph || Setting.named(name) != nil
+            else {
                 throw ValidationError(
                     "the scenario has '\(name)', which is no option of version "
                         + "\(Release.version): use the version that wrote it, or correct the name")
@@ -189,6 +212,13 @@ extension LiveChange {
     /// Creates the change from its settings, as a trace lists them; nil if there are none. The
     /// other settings stay as in `scenario`.
     package init?(_ settings: JSONObject, in scenario: Scenario) {
+        if case .string(let text)? = settings[Setting.topology.name] {
+            guard let overlay = try? Overlay.parse(text),
+                overlay.nodeCounts.contains(scenario.nodeCount)
+            else { return nil }
+            self = .overlay(overlay)
+            return
+        }
         var changed = scenario
         var group: Setting.Group?
         changed.broadcastProtocol.gossipsWithNeighbors = false
@@ -205,6 +235,9 @@ extension LiveChange {
     /// The settings as a trace lists them. Settings newer than version 0.4.0 are omitted if they
     /// are inactive.
     package var json: JSONValue {
+        if let overlay {
+            return JSONValue(members: [(Setting.topology.name, .string(overlay.text))])
+        }
         let written = statedSettings.filter {
             Scenario.firstOptions.contains($0.setting.name) || $0.value != .absent
         }

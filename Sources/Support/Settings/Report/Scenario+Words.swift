@@ -25,7 +25,8 @@ extension Scenario {
         let limit = workload.timeLimit.map { endsAtConvergence ? "" : " for \($0.spaced)" } ?? ""
         let phrases = phrases(faults: faultPhrases, beforeNetwork: false).dropLast()
         var cluster = "\(overlay.title) of \(nodeCount)"
-        if links != overlay.title || overlay == .total { cluster = "\(nodeCount) nodes, \(links)" }
+        let isPhrase = overlay.title.contains(" ") || overlay.givenGraph != nil
+        if links != overlay.title || isPhrase { cluster = "\(nodeCount) nodes, \(links)" }
         return ([cluster] + phrases).joined(separator: ", ") + limit
     }
 
@@ -129,7 +130,7 @@ extension Scenario {
             words.append("\(families) about every \(nemesis.interval.spaced)")
         }
         if let fault = faults.first {
-            words.append(faults.count == 1 ? network.naming("\(fault)") : "\(faults.count) faults")
+            words.append(faults.count == 1 ? naming("\(fault)") : "\(faults.count) faults")
         }
         return words
     }

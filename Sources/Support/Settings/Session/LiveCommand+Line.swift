@@ -6,9 +6,16 @@ extension LiveCommand {
     /// Returns the command as text, such as `heap`, `loss 0.3 *|*` or `broadcast n4`. A change
     /// names only the settings that differ from `scenario`, the current scenario.
     func line(over scenario: Scenario) -> String {
+        let line = numberedLine(over: scenario)
+        if case .change = self { return line }
+        return scenario.unambiguous(line)
+    }
+
+    private func numberedLine(over scenario: Scenario) -> String {
         switch self {
         case .broadcast(let node): "broadcast \(node)"
-        case .change(let change): change.overlay?.name ?? Self.line(of: change, over: scenario)
+        case .change(let change):
+            change.overlay.map(scenario.line(changingTo:)) ?? Self.line(of: change, over: scenario)
         case .partition(let kind): "partition \(kind.rawValue)"
         case .strike(let fault): "\(fault)"
         case .heal: "heal"
@@ -55,6 +62,7 @@ extension LiveCommand {
     /// Returns the words of a command. The name of a topology is short for `topology` and that
     /// name. A number and its unit are one word.
     package static func words(of line: String) -> [String] {
+        let line = line.hasPrefix("topology ") ? line.withQuotationsAsWords : line
         // In a fault, 'us' may be a group of nodes.
         let mayHaveGroups = FaultParser.begins(line)
         var words: [String] = []
@@ -66,7 +74,7 @@ extension LiveCommand {
                 words.append(String(word))
             }
         }
-        return words.first.flatMap(Overlay.named) == nil ? words : ["topology"] + words
+        return words.first.map(Overlay.isName) == true ? ["topology"] + words : words
     }
 
     private static func isQuantity(_ text: Substring) -> Bool {
@@ -88,8 +96,14 @@ extension LiveCommand {
     ///
     /// Throws a `ValidationError` if `line` does not change a running cluster.
     static func commands(in line: String, over scenario: Scenario) throws -> [LiveCommand] {
+        let line = try scenario.numbering(line)
         let words = words(of: line)
         let first = words.first ?? ""
+        if Scenario.editVerbs.contains(first) {
+            let edited = try scenario.edited(by: words)
+            try checkSize(of: edited, after: line, over: scenario)
+            return [.change(.overlay(edited.overlay.unseeded))]
+        }
         if first == "broadcast" {
             guard words.count == 2 else {
                 throw ValidationError("'\(line)' must name one node, such as broadcast n3")
@@ -116,10 +130,20 @@ extension LiveCommand {
                     + "'--\(fixed.name)'")
         }
         let changed = try ScenarioOptions.parse(reading: arguments).scenario(base: scenario)
+        try checkSize(of: changed, after: line, over: scenario)
         return settings.compactMap { $0.group.change(to: changed) }
             .reduce(into: []) { changes, change in
                 if !changes.contains(change) { changes.append(change) }
             }.map(LiveCommand.change)
+    }
+
+    private static func checkSize(
+        of changed: Scenario, after line: String, over scenario: Scenario
+    ) throws {
+        guard changed.nodeCount != scenario.nodeCount else { return }
+        throw ValidationError(
+            "'\(line.prefix(60))' changes the number of nodes, which needs a new run: begin with "
+                + "'--topology \(changed.overlay.name)'")
     }
 }
 

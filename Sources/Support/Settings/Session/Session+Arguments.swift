@@ -9,6 +9,7 @@ extension Session {
     package var arguments: [String]? {
         guard let options = scenario.shortestArguments else { return nil }
         var commands = zip(entries, lines).map { "\($1)@\($0.moment.instant.inSeconds)" }
+        guard commands.allSatisfy({ !$0.isLongGraph }) else { return nil }
         if let first = scenario.firstBroadcast {
             // The scenes of a lesson begin in another way.
             guard let entry = entries.first, entry.liveCommand == first,
@@ -33,7 +34,7 @@ extension Session {
     ///
     /// Throws a `ValidationError` that says what is wrong.
     init(doing text: String, in scenario: Scenario, given: GivenSettings = GivenSettings()) throws {
-        let text = text.replacing(/\s+at\s+|\s*@\s*/, with: "@")
+        let text = text.withQuotationsAsWords.replacing(/\s+at\s+|\s*@\s*/, with: "@")
         let items = text.split(whereSeparator: \.isWhitespace)
         let named = try items.first.flatMap(EngineVersion.init(word:))
         let hasNewOptions = Setting.sinceEngine4.contains(where: given.contains)
@@ -74,6 +75,15 @@ extension Session {
                 end = moment
                 continue
             }
+            // Before anything has happened, the run can still begin with other nodes.
+            let isUntouched = entries.dropFirst(scenario.firstBroadcast == nil ? 0 : 1)
+                .allSatisfy(\.liveCommand.changesTopology)
+            if instant == .zero, isUntouched, let resized = try live.resized(by: line) {
+                (scenario, live) = (resized, resized)
+                entries = [scenario.firstBroadcast].compactMap(\.self)
+                    .map { RunHistory.Entry(moment: .start, command: $0) }
+                continue
+            }
             for typed in try LiveCommand.commands(in: line, over: live) {
                 let command = typed.meaning(in: engine)
                 if case .change(let change) = command { change.apply(to: &live) }
@@ -108,16 +118,33 @@ extension Scenario {
     /// if there are none, as with a latency map, which needs a file.
     fileprivate var shortestArguments: [String]? {
         guard network.latencyMap == nil else { return nil }
+        let inline = overlay.text
+        let topology = inline.isLongGraph ? overlay.argument : inline
+        guard !topology.isLongGraph else { return nil }
         let presets = NamedScenario.all.map { (["--preset", $0.name], $0.scenario) }
         let candidates = ([([], .opening)] + presets).map { start, base in
             start
-                + zip(options, base.options).flatMap { option, usual in
-                    option.value == usual.value ? [] : option.value.arguments(of: option.name)
+                + zip(options, base.options).flatMap { option, usual -> [String] in
+                    let isImplied = option.name == "node-count" && overlay.fixedNodeCount != nil
+                    if isImplied || option.value == usual.value { return [] }
+                    if option.name == Setting.topology.name { return ["--topology", topology] }
+                    return option.value.arguments(of: option.name)
                 }
         }
         return candidates.filter {
             (try? ScenarioOptions.parse(reading: $0).scenario(base: .opening)) == self
         }.min { $0.joined(separator: " ").count < $1.joined(separator: " ").count }
+    }
+}
+
+extension String {
+    /// True if the text has an inline graph that is too long for a line that people pass on.
+    fileprivate var isLongGraph: Bool { hasPrefix(InlineGraph.prefix) && utf8.count > 2_500 }
+}
+
+extension LiveCommand {
+    fileprivate var changesTopology: Bool {
+        if case .change(let change) = self { change.overlay != nil } else { false }
     }
 }
 

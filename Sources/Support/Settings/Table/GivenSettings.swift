@@ -59,6 +59,7 @@ package struct GivenSettings: Sendable {
             }
             value.apply(&scenario)
         }
+        try checkNodeCount(of: scenario, skipsInactive: skipsInactive)
         if !contains("recovery"), scenario.broadcastProtocol.traits.missesNodes {
             scenario.recovery = scenario.recoveryForExchanges
         }
@@ -67,7 +68,7 @@ package struct GivenSettings: Sendable {
         if skipsInactive && scenario.nodeCount == 1 {
             scenario.nemesis.families.removeAll(where: \.needsLinks)
         }
-        let faults = try statements(with: scenario.network.latencyMap)
+        let faults = try statements(in: scenario)
         if !contains("time-limit") && scenario.detectsFailures {
             extendTimeLimit(for: faults, in: &scenario)
         }
@@ -78,6 +79,17 @@ package struct GivenSettings: Sendable {
     }
 
     // MARK: Checks
+
+    /// Rejects a `--node-count` that contradicts a topology of a fixed size.
+    private func checkNodeCount(of scenario: Scenario, skipsInactive: Bool) throws {
+        guard let fixed = scenario.overlay.fixedNodeCount else { return }
+        var wanted = scenario
+        if !skipsInactive { values["node-count"]?.apply(&wanted) }
+        guard wanted.nodeCount != fixed else { return }
+        throw ValidationError(
+            "'--topology \(scenario.overlay.name)' has \(fixed) nodes, not \(wanted.nodeCount): "
+                + "leave '--node-count' out, or choose another topology.")
+    }
 
     private func checkLatencyMap(of scenario: Scenario) throws {
         guard let map = scenario.network.latencyMap, map.nodeCount != scenario.nodeCount else {
@@ -99,14 +111,23 @@ package struct GivenSettings: Sendable {
                 + "'--dissemination direct', or take 'push-pull-digest'.")
     }
 
-    /// Returns the faults, with group names resolved by `map`. Throws a `ValidationError` that
-    /// lists the groups if a fault names an unknown group.
-    private func statements(with map: LatencyMap?) throws -> [FaultStatement] {
-        try faults.map { text in
+    /// Returns the faults, with the names of nodes and groups resolved. Throws a `ValidationError`
+    /// that lists the names if a fault has an unknown one.
+    private func statements(in scenario: Scenario) throws -> [FaultStatement] {
+        let (map, resolver) = (scenario.network.latencyMap, NodeResolver(scenario))
+        return try faults.map { text in
             do {
-                return try FaultParser.statement(in: text, groups: .known(map?.division))
+                if resolver == nil { _ = try FaultParser.statement(in: text, groups: .unknown) }
             } catch {
-                let advice = map == nil ? "; groups have names only with '--latency-map'" : ""
+                throw ValidationError(
+                    "The value '\(text)' is invalid for '--fault <text>': \(error)")
+            }
+            do {
+                return try FaultParser.statement(
+                    in: resolver?.numbering(text) ?? text, groups: .known(map?.division))
+            } catch {
+                let hasNames = map != nil || resolver != nil
+                let advice = hasNames ? "" : "; groups have names only with '--latency-map'"
                 throw ValidationError("--fault '\(text)': \(error)\(advice)")
             }
         }
@@ -267,6 +288,7 @@ extension Scenario {
         }
         return zip(options, standard.options).flatMap { option, standard -> [String] in
             guard option.value != standard.value || stated.contains(option.name) else { return [] }
+            if option.name == Setting.topology.name { return ["--topology", overlay.argument] }
             guard option.name == "fault" else { return option.value.arguments(of: option.name) }
             return faults.flatMap { ["--fault", text(of: $0)] }
         }
@@ -278,8 +300,11 @@ extension Scenario {
         let text = network.naming("\(fault)")
         let groups = FaultParser.Groups.known(network.latencyMap?.division)
         let statement = try? FaultParser.statement(in: text, groups: groups)
-        return statement?.meaning == .fault(fault) ? text : "\(fault)"
+        return unambiguous(statement?.meaning == .fault(fault) ? text : "\(fault)")
     }
+
+    /// Returns a fault or command with the nodes' names if `n0`, `n1` … would be misunderstood.
+    func unambiguous(_ line: String) -> String { NodeResolver(self)?.unambiguous(line) ?? line }
 }
 
 extension SettingValue {

@@ -25,19 +25,8 @@ extension Setting {
                 "1", "2", "3", "5", "9", "16", "25", "36", "49", "64", "100", "225", "400", "1000",
             ],
             get: { $0.nodeCount }, set: { $0.nodeCount = $1 }),
-        Setting(
-            "topology", .cluster, "The topology: which nodes are linked.",
-            discussion: topologies.map(\.0).joined(separator: ", "),
-            SettingFormat<Overlay>(
-                read: { try Overlay.named($0) ?? OptionText.choice($0, among: topologies) },
-                value: { .text($0.name) }, choices: Overlay.all.map(\.name)),
-            get: { $0.overlay }, set: { $0.overlay = $1 }),
+        topology,
     ]
-
-    /// All topologies by name, including Maelstrom's `tree`.
-    private static let topologies: [(String, Overlay)] = Overlay.all.flatMap { overlay in
-        (overlay == .tree2 ? [("tree", overlay)] : []) + [(overlay.name, overlay)]
-    }
 
     // MARK: Clients and faults
 
@@ -116,11 +105,18 @@ extension Setting {
             --fault 'kill one at 5s' --fault 'restart at 8s'
             """,
         SettingFormat<[String]>(
-            read: { [try FaultParser.statement(in: $0, groups: .unknown).text] },
+            read: { text in
+                // The topology is not known yet, so any word may be the name of a node.
+                if (try? FaultParser.statement(in: NodeResolver.anonymizing(text))) != nil {
+                    return [text]
+                }
+                return [try FaultParser.statement(in: text, groups: .unknown).text]
+            },
             value: { .texts($0) }),
         placeholder: "text", example: "cut n3|* at 2s", hasCommas: true,
         // Faults take effect only together, in `GivenSettings`.
-        get: { $0.faults.map(\.description) }, set: { _, _ in })
+        get: { scenario in scenario.faults.map { scenario.unambiguous("\($0)") } },
+        set: { _, _ in })
 
     private static let families = Nemesis.Family.allCases.map(\.rawValue)
 

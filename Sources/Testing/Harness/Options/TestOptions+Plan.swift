@@ -11,6 +11,11 @@ extension TestOptions {
     package func plan() throws -> TestPlan {
         let challenge = try chosenChallenge
         let names = try nodeNames(challenge)
+        if let count = topology?.fixedNodeCount, count != names.count {
+            throw ValidationError(
+                "the topology has \(count) nodes, not \(names.count): leave '--node-count' out, or "
+                    + "name \(count) nodes.")
+        }
         let areNumbered = names == names.indices.map { "n\($0)" }
         guard areNumbered || fault.isEmpty && latencyMap == nil else {
             throw ValidationError(
@@ -189,6 +194,7 @@ extension TestOptions {
                     + "\(Services.names.joined(separator: ", ")), and a name has no slash.")
         }
         if !names.isEmpty { return names }
+        if let count = topology?.fixedNodeCount { return (0..<count).map { "n\($0)" } }
         return challenge.map { challenge in (0..<challenge.nodeCount).map { "n\($0)" } }
             ?? (1...5).map { "n\($0)" }
     }

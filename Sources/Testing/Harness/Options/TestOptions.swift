@@ -55,8 +55,10 @@ package struct TestOptions: ParsableArguments {
         help: ArgumentHelp(
             "The topology that broadcast nodes receive: "
                 + Overlay.all.map(\.name).joined(separator: ", ")
-                + ". Maelstrom's tree is tree2. (default: grid)", valueName: "name"),
-        completion: .list(Overlay.all.map(\.name)),
+                + ", a generator such as random-regular:4, or a file with a graph, which sets the "
+                + "number of nodes. Maelstrom's tree is tree2. (default: grid)",
+            valueName: "name|file"),
+        completion: .list(Overlay.choices),
         transform: Setting.reader(of: "topology"))
     var topology: GivenSetting?
 

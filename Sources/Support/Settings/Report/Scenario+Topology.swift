@@ -1,0 +1,55 @@
+package import Engine
+
+/// What reports say about the topology and its nodes.
+extension Scenario {
+    /// Returns `text` with the names of groups and nodes in place of `n0`, `n1` ….
+    package func naming(_ text: String) -> String { overlay.nodeNames.naming(network.naming(text)) }
+
+    /// The warnings about the topology's file, and about a graph that is not connected.
+    package var topologyWarnings: [String] {
+        let isTold = overlay.edits.isEmpty && overlay.warnings.contains { $0.contains("connected") }
+        return overlay.warnings + [isTold ? nil : connectivityWarning].compactMap(\.self)
+    }
+
+    /// A warning if the links do not lead from every node to every other; otherwise nil. O(links).
+    package var connectivityWarning: String? {
+        guard overlay.isRandom || overlay.givenGraph != nil || !overlay.edits.isEmpty else {
+            return nil
+        }
+        let targets = overlay.neighbors(nodeCount: nodeCount)
+        var sources = targets
+        if !overlay.isUndirected {
+            sources = Array(repeating: [], count: targets.count)
+            for (index, list) in targets.enumerated() {
+                for node in list { sources[node.index].append(NodeID(index)) }
+            }
+        }
+        let name = overlay.title + (overlay.isRandom ? " with seed \(seed)" : "")
+        let count = Self.searchCount(along: [targets, sources])
+        if count > 1 { return "\(name) has \(count) parts that are not connected" }
+        guard !overlay.isUndirected,
+            Self.searchCount(along: [targets]) > 1 || Self.searchCount(along: [sources]) > 1
+        else { return nil }
+        return "the one-way links of \(name) do not lead from every node to every other"
+    }
+
+    /// Returns the number of depth-first searches that it takes to visit all nodes.
+    private static func searchCount(along graphs: [[[NodeID]]]) -> Int {
+        var isVisited = [Bool](repeating: false, count: graphs[0].count)
+        var count = 0
+        for start in isVisited.indices where !isVisited[start] {
+            count += 1
+            isVisited[start] = true
+            var stack = [start]
+            while let node = stack.popLast() {
+                for graph in graphs {
+                    for next in graph[node] where !isVisited[next.index] {
+                        isVisited[next.index] = true
+                        stack.append(next.index)
+                    }
+                }
+            }
+        }
+        return count
+    }
+}

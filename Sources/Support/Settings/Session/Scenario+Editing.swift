@@ -1,0 +1,128 @@
+import ArgumentParser
+package import Engine
+
+/// Edits of the topology as commands: `link n0 n24`, `unlink n0>n1`, `add-node n3 n4` and
+/// `remove-node n7`.
+///
+/// A link changes in the running cluster. The number of nodes is fixed for a run, so an edit of
+/// nodes gives the scenario of a new run.
+extension Scenario {
+    /// The verbs of edits.
+    package static let editVerbs = ["link", "unlink", "add-node", "remove-node"]
+
+    /// Returns the scenario after the edit in `words`, whose nodes are written `n0`, `n1` ….
+    ///
+    /// Throws a `ValidationError` if the edit is malformed or changes nothing.
+    package func edited(by words: [String]) throws -> Scenario {
+        let (verb, text) = (words.first ?? "", words.dropFirst().joined(separator: " "))
+        let isLink = verb.hasSuffix("link")
+        let nodes = try text.split { " ,".contains($0) || isLink && "|>-".contains($0) }
+            .map { try NodeID(name: String($0), nodeCount: nodeCount) }
+        if verb == "add-node" { return try addingNode(linkedTo: nodes) }
+        guard nodes.count == (isLink ? 2 : 1) else {
+            throw ValidationError(
+                isLink
+                    ? "'\(verb)' needs two nodes, such as '\(verb) n0 n1', or '\(verb) n0>n1' for "
+                        + "one direction"
+                    : "'\(verb)' needs one node, such as '\(verb) n0'")
+        }
+        guard isLink else { return try removingNode(nodes[0]) }
+        return try setting(
+            link: (nodes[0], nodes[1]), isPresent: verb == "link", isOneWay: text.contains(">"))
+    }
+
+    /// Returns the scenario with the link added or removed. Throws if that changes nothing.
+    package func setting(
+        link: (NodeID, NodeID), isPresent: Bool, isOneWay: Bool = false
+    ) throws -> Scenario {
+        let (one, other) = link
+        guard one != other || !isPresent else {
+            throw ValidationError("a link needs two different nodes")
+        }
+        let neighbors = overlay.neighbors(nodeCount: nodeCount)
+        let arcs = isOneWay ? [(one, other)] : [(one, other), (other, one)]
+        guard arcs.contains(where: { neighbors[$0.0.index].contains($0.1) != isPresent }) else {
+            throw ValidationError(
+                "\(one) has \(isPresent ? "a" : "no") link to \(other)\(isPresent ? " already" : "")"
+            )
+        }
+        let edit = TopologyEdit(
+            adding: isPresent, overlay.editNumber(of: one), overlay.editNumber(of: other),
+            isOneWay: isOneWay)
+        var changed = self
+        changed.overlay = overlay.editing(edit, nodeCount: nodeCount)
+        return changed
+    }
+
+    /// Returns the scenario with one more node, which is the last one.
+    package func addingNode(linkedTo nodes: [NodeID]) throws -> Scenario {
+        guard nodeCount <= NodeRangeText.highestNode else {
+            throw ValidationError("a cluster has at most \(nodeCount) nodes")
+        }
+        let new = overlay.editNumber(of: NodeID(nodeCount))
+        let links = NodeSet(nodes).map { TopologyEdit.link(overlay.editNumber(of: $0), new) }
+        return try resized(by: [.addNode] + links)
+    }
+
+    /// Returns the scenario without `node`. The other nodes keep their names.
+    package func removingNode(_ node: NodeID) throws -> Scenario {
+        guard nodeCount > 1 else { throw ValidationError("the last node cannot be removed") }
+        guard faults.isEmpty else {
+            throw ValidationError(
+                "the scheduled faults depend on the nodes: remove nodes in a run without '--fault'")
+        }
+        return try resized(by: [.removeNode(overlay.editNumber(of: node))])
+    }
+
+    /// Returns the scenario after `line` if that adds or removes a node; otherwise nil.
+    func resized(by line: String) throws -> Scenario? {
+        guard ["add-node", "remove-node"].contains(LiveCommand.words(of: line).first) else {
+            return nil
+        }
+        return try edited(by: LiveCommand.words(of: numbering(line)))
+    }
+
+    private func resized(by edits: [TopologyEdit]) throws -> Scenario {
+        guard network.latencyMap == nil else {
+            throw ValidationError(
+                "the latency map fixes the nodes: add and remove them in a run without one")
+        }
+        let setting = GivenSetting(overlay.appending(edits, nodeCount: nodeCount))
+        return try GivenSettings([setting]).scenario(base: self)
+    }
+
+    /// Returns the command that changes the topology to `next`: the edit of a link if that is the
+    /// only difference, and otherwise the topology's text.
+    func line(changingTo next: Overlay) -> String {
+        let undone = overlay.edits.filter { !next.edits.contains($0) }.compactMap(\.inverse)
+        for edit in next.edits.suffix(1) + undone.prefix(1) where !edit.changesNodes {
+            let nodes = edit.numbers.map { "\(overlay.node(withEditNumber: $0))" }
+            let verb = if case .link = edit { "link" } else { "unlink" }
+            let words = [verb, nodes.joined(separator: edit.isOneWay ? ">" : " ")]
+            if (try? edited(by: words))?.overlay == next.seeded(seed) {
+                return unambiguous(words.joined(separator: " "))
+            }
+        }
+        return next.text
+    }
+
+    // MARK: Names
+
+    /// Returns a command with `n0`, `n1` … in place of the names that the topology gives its nodes.
+    ///
+    /// Throws a `ValidationError` if it names a node that does not exist.
+    package func numbering(_ line: String) throws -> String {
+        guard let resolver = NodeResolver(self) else { return line }
+        let words = LiveCommand.words(of: line)
+        let verb = words.first ?? ""
+        // The number of a message is not the name of a node.
+        if words.dropFirst().first == "message" { return line }
+        if LiveCommand.isFault(words) || (Self.editVerbs + ["broadcast", "select"]).contains(verb) {
+            return try resolver.numbering(line)
+        }
+        let hasNodesAndWords =
+            ["log", "messages"].contains(verb)
+            || ["drop", "delay"].contains(verb) && line.contains(">")
+        return hasNodesAndWords ? try resolver.numbering(line, allowsOtherWords: true) : line
+    }
+}

@@ -1,0 +1,62 @@
+/// Names as single words, in which `%20` stands for a space, as in a URL.
+extension String {
+    /// Returns the text with percent-encoding for everything but letters, digits, `_`, `.` and the
+    /// characters in `kept`.
+    func percentEncoded(keeping kept: String = "") -> String {
+        unicodeScalars.map { scalar in
+            let isPlain =
+                scalar.isASCII
+                ? Character(scalar).isLetter || Character(scalar).isNumber || scalar == "_"
+                    || scalar == "." || kept.unicodeScalars.contains(scalar)
+                : [.lowercaseLetter, .uppercaseLetter, .otherLetter]
+                    .contains(scalar.properties.generalCategory)
+            return isPlain ? String(scalar) : Self.encoding(of: scalar)
+        }.joined()
+    }
+
+    /// The percent-encoded text with its first character encoded too, so that it is no keyword.
+    var asLiteralWord: String {
+        guard let first = unicodeScalars.first else { return self }
+        return Self.encoding(of: first) + String(unicodeScalars.dropFirst()).percentEncoded()
+    }
+
+    private static func encoding(of scalar: Unicode.Scalar) -> String {
+        String(scalar).utf8.map {
+            ($0 < 16 ? "%0" : "%") + String($0, radix: 16, uppercase: true)
+        }.joined()
+    }
+
+    /// The text with each quotation, such as `"New York"`, replaced by one literal word. A quote
+    /// inside a word, as in `O'Hare`, is an ordinary character.
+    var withQuotationsAsWords: String {
+        let closers: [Character: Character] = ["\"": "\"", "'": "'", "“": "”", "‘": "’"]
+        guard contains(where: closers.keys.contains) else { return self }
+        var (result, rest) = ("", self[...])
+        while let character = rest.popFirst() {
+            let beginsWord = result.last.map { $0.isWhitespace || "|>,-".contains($0) } ?? true
+            if beginsWord, let closer = closers[character], let end = rest.firstIndex(of: closer),
+                end > rest.startIndex
+            {
+                result += String(rest[..<end]).asLiteralWord
+                rest = rest[end...].dropFirst()
+            } else {
+                result.append(character)
+            }
+        }
+        return result
+    }
+}
+
+extension StringProtocol {
+    /// The text without percent-encoding. A `%` that no two hexadecimal digits follow stays.
+    var percentDecoded: String {
+        var (bytes, rest) = ([UInt8](), Array(utf8)[...])
+        let digit = { (byte: UInt8) in Character(Unicode.Scalar(byte)).hexDigitValue }
+        while let byte = rest.popFirst() {
+            let digits = byte == UInt8(ascii: "%") ? rest.prefix(2).compactMap(digit) : []
+            bytes.append(digits.count == 2 ? UInt8(16 * digits[0] + digits[1]) : byte)
+            if digits.count == 2 { rest = rest.dropFirst(2) }
+        }
+        return String(decoding: bytes, as: UTF8.self)
+    }
+}
