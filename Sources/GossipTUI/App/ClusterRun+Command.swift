@@ -7,11 +7,15 @@ import Settings
 extension ClusterRun {
     /// The length of the longest command that still fits into a message.
     private static let maxCommandLength = 300
+    /// The same limit for a command with an inline graph, which saves sending a file.
+    private static let maxLengthWithGraph = 3_000
 
     /// The command that reproduces the run exactly on any machine. Nil if it is too long for a
     /// message, or if options cannot describe the whole run.
     var shortCommand: String? {
-        longCommand.flatMap { $0.count <= Self.maxCommandLength ? $0 : nil }
+        guard let command = longCommand else { return nil }
+        let limit = command.contains("graph:") ? Self.maxLengthWithGraph : Self.maxCommandLength
+        return command.count <= limit ? command : nil
     }
 
     private var longCommand: String? {
