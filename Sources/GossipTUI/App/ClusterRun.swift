@@ -261,6 +261,7 @@ struct ClusterRun: Sendable {
         apply(.message(command))
         history.advance(to: record.sentAt)
         for entry in causes { history.apply(entry.liveCommand) }
+        history.advance(to: record.sentAt)
         return true
     }
 
