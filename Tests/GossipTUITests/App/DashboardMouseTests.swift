@@ -95,9 +95,9 @@ import Testing
         for (word, expected) in [
             ("space", Action.togglePause), ("topology", .nextTopology), ("quit", .quit),
         ] { #expect(try action(word) == expected) }
-        // The keys are not there.
+        // A notice does not hide the keys.
         state.notice = "topology ring"
-        #expect(try action("topology") != .nextTopology)
+        #expect(try action("topology") == .nextTopology)
     }
 
     @Test func whereTheNodeIsDrawnIsWhereItIsClicked() {

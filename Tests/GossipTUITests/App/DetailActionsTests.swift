@@ -126,7 +126,7 @@ import Testing
         _ = state.apply(.zoom(nil))
         let layout = ScreenLayout(state)
         #expect(layout.slots.map(\.pane) == [.cluster])
-        #expect(layout.slots[0].frame == Rect(column: 0, row: 1, columns: 120, rows: 37))
+        #expect(layout.slots[0].frame == layout.body)
         _ = state.apply(.zoom(nil))
         state.notice = nil
         #expect(render(state).text == before)

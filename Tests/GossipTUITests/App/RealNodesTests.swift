@@ -148,7 +148,7 @@ struct RealNodesTests {
         var state = state { $0.mistakes = [Self.mistake] }
         #expect(render(state).text.contains(" MISTAKE  n1 printed an empty line."))
         (state.display.columns, state.display.rows) = (80, 24)
-        #expect(render(state).text.contains("advice   Print one newline after each"))
+        #expect(render(state).text.contains("advice  Print one newline after each"))
     }
 
     @Test func nodesHaveTheirOwnNamesEverywhere() throws {

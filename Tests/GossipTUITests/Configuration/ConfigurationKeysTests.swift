@@ -142,7 +142,7 @@ struct ConfigurationKeysTests {
         var state = Scene.state(Scene.busy(), columns: 160, rows: 45)
         state.preferences.keys = keys
         #expect(render(state).text.contains(" p pause "))
-        #expect(render(state).text.contains(" P Ctrl-P cut "))
+        #expect(render(state).text.contains(" P Ctrl-P partition "))
         _ = state.apply(.toggleHelp)
         let help = render(state).text
         #expect(help.contains("Partitions, after C"))

@@ -62,15 +62,17 @@ import Text
         }
     }
 
-    @Test func `A notice takes the place of the keys and moves nothing else`() {
+    @Test func `A notice takes one row, above the keys, and moves nothing else`() {
         for (columns, rows) in [(80, 24), (20, 3), (12, 2)] {
             var state = Scene.state(Scene.busy(), columns: columns, rows: rows)
             let without = render(state).text.split(separator: "\n")
             state.notice = "topology: ring"
             let with = render(state).text.split(separator: "\n")
             #expect(with.count == without.count)
-            #expect(with.dropLast() == without.dropLast())
-            #expect(with.last?.hasPrefix(" topology") == true)
+            let changed = zip(with, without).enumerated().filter { $0.element.0 != $0.element.1 }
+                .map(\.offset)
+            let row = with.count - (rows >= 4 ? 2 : 1)
+            #expect(changed == [row] && with[row].hasPrefix(" topology"))
         }
     }
 

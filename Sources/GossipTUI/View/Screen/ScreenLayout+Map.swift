@@ -57,12 +57,11 @@ extension ScreenLayout {
             let keyRows = rest >= 22 ? 13 : rest
             return [(.values, keyRows), (.latency, replyRows), (.log, rest - keyRows - 1)]
         }
-        // A heading, and a row for each node or each pair of nodes.
-        let (fullRows, halfRows) = (content.nodeCount + 1, (content.nodeCount + 1) / 2 + 1)
-        let spare = height - max(Self.legibleRows, min(halfRows, 14)) - 8 - 2
-        let hasStopwatch = spare >= Self.stopwatchRows
+        let hasStopwatch = height >= Self.stopwatchRows + 22
         let shared = height - 1 - (hasStopwatch ? Self.stopwatchRows + 1 : 0)
-        let wanted = [fullRows, halfRows].first { shared - $0 >= 8 } ?? (shared + 2) / 2
+        // The value sets get a heading and a row for each node, if the histogram stays tall.
+        let fullRows = content.nodeCount + 2
+        let wanted = shared - fullRows >= 10 ? fullRows : shared * 45 / 100
         let valueRows = min(
             max(Self.legibleRows, wanted), shared - min(Self.legibleRows, shared / 2))
         let latencyRows = hasStopwatch ? min(18, shared - valueRows) : shared - valueRows
