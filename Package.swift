@@ -84,8 +84,8 @@ let simulator: [Target] = [
     .target(
         name: "GossipLab",
         dependencies: [
-            "CInterrupt", "Charts", "Checkers", "Engine", "Files", "Harness", "Maelstrom", "Search",
-            "Settings", "Text", "TraceFormat", "Workloads", argumentParser,
+            "CInterrupt", "Charts", "Checkers", "Engine", "Files", "GraphLayout", "Harness",
+            "Maelstrom", "Search", "Settings", "Text", "TraceFormat", "Workloads", argumentParser,
         ], swiftSettings: strict),
     .target(
         name: "GossipTUI",
@@ -144,6 +144,9 @@ let support: [Target] = [
     .target(
         name: "Files", dependencies: ["Platform", "Text", system], path: "Sources/Support/Files",
         swiftSettings: strict + offCriticalPath),
+    .target(
+        name: "GraphLayout", path: "Sources/Support/GraphLayout",
+        swiftSettings: strict + fastInChecks),
     .target(name: "Text", path: "Sources/Support/Text", swiftSettings: strict),
     .target(name: "Platform", path: "Sources/Support/Platform", swiftSettings: strict),
     .target(
@@ -181,6 +184,7 @@ let tests: [Target] = [
             "Charts", "Drawing", "Engine", "Files", "GossipTUI", "Harness", "Maelstrom", "Settings",
             "TestSupport", "Text", argumentParser,
         ], resources: [.copy("Golden")], cSettings: wideCurses, swiftSettings: strict),
+    .testTarget(name: "GraphLayoutTests", dependencies: ["GraphLayout"], swiftSettings: strict),
     .testTarget(
         name: "HarnessTests",
         dependencies: [

@@ -6,6 +6,7 @@ import Testing
         "Engine": ["HeapModule"],
         "Platform": ["Dispatch"] + systemLibraries,
         "Text": [],
+        "GraphLayout": [],
         "Charts": ["Engine", "Platform", "Text"],
         "Drawing": ["Charts", "Engine", "Platform", "Text"],
         "Files": ["Platform", "Synchronization", "SystemPackage", "Text"],
@@ -31,7 +32,8 @@ import Testing
         ],
         "GossipLab": [
             "ArgumentParser", "CInterrupt", "Charts", "Checkers", "Dispatch", "Engine", "Files",
-            "Harness", "Maelstrom", "Search", "Settings", "Synchronization", "Text", "TraceFormat",
+            "GraphLayout", "Harness", "Maelstrom", "Search", "Settings", "Synchronization", "Text",
+            "TraceFormat",
             "Workloads",
         ],
         "GossipTUI": [
@@ -86,7 +88,8 @@ import Testing
             "GossipLab",
             [
                 ["Text"], ["Run"], ["Test"], ["Report"],
-                ["Sweep", "Race", "Trace", "Bench", "Judge"], ["Explain", "Advise", "Shrink"],
+                ["Sweep", "Race", "Trace", "Bench", "Judge", "Graph"],
+                ["Explain", "Advise", "Shrink"],
             ]
         ),
         (
@@ -99,7 +102,7 @@ import Testing
         ("Drawing", [["Canvas"], ["Cluster"], ["Charts"]]),
         ("Charts", []), ("Search", [["Tuning"]]), ("Files", []), ("MaelstromNode", []),
         ("Platform", []), ("VirtualTime", []), ("Text", []),
-        ("TraceFormat", []),
+        ("TraceFormat", []), ("GraphLayout", []),
         ("Programs", [["all", "gossip-lab", "gossip-tui", "maelstrom-broadcast"]]),
     ]
 

@@ -16,12 +16,15 @@ package struct HopStatistics: Hashable, Sendable {
 }
 
 extension TopologyGraph {
+    /// A few seconds of work: enough for all pairs of 15,000 nodes of degree four.
+    package static let defaultStepLimit = 1_200_000_000
+
     /// Returns the lengths of the shortest paths; nil if the graph is not connected.
     ///
     /// A breadth-first search from every node takes n (n + links) steps, of a few nanoseconds each.
     /// If these are more than `stepLimit`, the searches start from a sample of the nodes, and take
     /// a quarter of the limit; there are at least eight.
-    package func hopStatistics(stepLimit: Int = 1_200_000_000) -> HopStatistics? {
+    package func hopStatistics(stepLimit: Int = defaultStepLimit) -> HopStatistics? {
         let graph = CompactGraph(self)
         guard nodeCount > 0, !graph.reversed.parents(from: 0).contains(-1) else { return nil }
         let affordable = stepLimit / (nodeCount + graph.targets.count)

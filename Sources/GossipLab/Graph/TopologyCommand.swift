@@ -1,0 +1,95 @@
+import ArgumentParser
+import Engine
+import Files
+import GraphLayout
+import Settings
+import Text
+
+/// `gossip-lab topology`: describes a graph, or writes it as DOT.
+struct TopologyCommand: ParsableCommand {
+    enum Format: String, CaseIterable, ExpressibleByArgument {
+        case text, json, ndjson, dot
+    }
+
+    static let configuration = CommandConfiguration(
+        commandName: "topology",
+        abstract: "Describe a topology: its size, hops, weak points, and the cost of a flood.",
+        discussion: """
+            A file is an edge list (also as CSV), DOT, or JSON (Maelstrom's topology, or \
+            node-link), of at most 16 MiB, 1,000,000 nodes and 4,000,000 links. Above about 15,000 \
+            nodes, fewer if the graph is dense, hops are measured from a sample of the nodes, and \
+            the report says so. Exit status: 0 after the report, 2 when the options or the file \
+            are wrong.
+            """)
+
+    @Argument(
+        help: ArgumentHelp(
+            "A topology as for '--topology', such as heap or small-world:4:0.1, or a file; - is "
+                + "standard input.", valueName: "name-or-file"), completion: .file())
+    var topology: String
+
+    @Option("The number of nodes, unless a file sets it. (default: 25)", in: 1...1_000_000)
+    var nodeCount: Int?
+
+    @Option(help: ArgumentHelp("The seed of a random generator, as in a run.", valueName: "n"))
+    var seed: String?
+
+    @Option(
+        help: """
+            The format: text, indented JSON, JSON on a single line, or the graph as DOT with the \
+            positions of its nodes.
+            """)
+    var format = Format.text
+
+    func run() throws {
+        let (graph, title) = try read()
+        guard let format = ReportFormat(rawValue: format.rawValue) else {
+            return try StandardOutput.write(Array(Self.laidOut(graph).dotText.utf8))
+        }
+        let report = TopologyReport(graph, title: title)
+        try format.write(report.text, report.json)
+    }
+
+    /// Returns the graph that a run with the same options would have, and prints its warnings.
+    private func read() throws -> (graph: TopologyGraph, title: String) {
+        var arguments = seed.map { ["--seed", $0] } ?? []
+        if let nodeCount { arguments += ["--node-count", "\(nodeCount)"] }
+        guard topology == "-" || Overlay.named(topology) == nil && LineFile.exists(at: topology)
+        else {
+            let scenario = try ScenarioOptions.parse(reading: arguments + ["--topology", topology])
+                .scenario()
+            let overlay = scenario.overlay
+            let title = overlay.name + (overlay.isRandom ? ", seed \(scenario.seed)" : "")
+            return (overlay.graph(nodeCount: scenario.nodeCount), title)
+        }
+        let (graph, warnings): (TopologyGraph, [String])
+        do {
+            (graph, warnings) = try TopologyGraph.read(file: topology)
+        } catch {
+            throw InputFailure("\(error)")
+        }
+        guard nodeCount ?? graph.nodeCount == graph.nodeCount else {
+            throw ValidationError(
+                "\(topology) has \(graph.nodeCount.grouped("node")): leave out '--node-count'.")
+        }
+        for warning in warnings { StandardError.writeLine("gossip-lab: warning: \(warning)") }
+        return (graph, topology == "-" ? "standard input" : topology)
+    }
+
+    /// Returns the graph with a position for every node. Unless the graph has positions of its own,
+    /// they are in Graphviz's points, with links about 100 long.
+    static func laidOut(_ graph: TopologyGraph) -> TopologyGraph {
+        let given = graph.positions.map { $0.map { LayoutPoint(x: $0.x, y: $0.y) } }
+        let points = LayoutGraph(neighbors: graph.neighbors.map { $0.map(\.index) }).points(
+            keeping: given)
+        let (left, bottom) = (points.map(\.x).min() ?? 0, points.map(\.y).min() ?? 0)
+        let inPoints = { (length: Double) in (length * 10_000).rounded() / 100 }
+        var graph = graph
+        graph.positions = points.map { point in
+            given.isEmpty
+                ? TopologyGraph.Position(x: inPoints(point.x - left), y: inPoints(point.y - bottom))
+                : TopologyGraph.Position(x: point.x, y: point.y)
+        }
+        return graph
+    }
+}
