@@ -146,7 +146,8 @@ let support: [Target] = [
         swiftSettings: strict + offCriticalPath),
     .target(
         name: "GraphLayout", path: "Sources/Support/GraphLayout",
-        swiftSettings: strict + fastInChecks),
+        swiftSettings: strict + fastInChecks,
+        linkerSettings: [.linkedLibrary("m", .when(platforms: [.linux]))]),
     .target(name: "Text", path: "Sources/Support/Text", swiftSettings: strict),
     .target(name: "Platform", path: "Sources/Support/Platform", swiftSettings: strict),
     .target(

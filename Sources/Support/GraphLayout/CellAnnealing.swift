@@ -82,8 +82,8 @@ struct CellAnnealing {
 
     /// Returns the box within the area whose centre is nearest to `point`.
     private func box(_ size: CellBox.Size, at point: LayoutPoint) -> CellBox {
-        let column = Int(point.x.rounded()) - size.columns / 2
-        let row = Int((point.y / 2).rounded()) - size.rows / 2
+        let column = Int(point.x + 0.5) - size.columns / 2
+        let row = Int(point.y / 2 + 0.5) - size.rows / 2
         return CellBox(
             column: max(0, min(column, area.columns - size.columns)),
             row: max(0, min(row, area.rows - size.rows)), size: size)

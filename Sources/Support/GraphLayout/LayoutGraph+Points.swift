@@ -77,8 +77,11 @@ extension LayoutGraph {
                 lengths.append((a - b).length)
             }
         }
-        if !lengths.isEmpty { return lengths[ascending(lengths)[lengths.count / 2]] }
         let extent = given.compactMap { $0 }.bounds.size.length
+        // The lower limit keeps the squares of distances, in links, from overflowing.
+        if !lengths.isEmpty {
+            return max(1e-9 * extent, lengths[ascending(lengths)[lengths.count / 2]])
+        }
         return extent > 0 ? extent / Double(nodeCount).squareRoot() : 1
     }
 

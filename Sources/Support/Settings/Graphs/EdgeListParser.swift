@@ -40,11 +40,7 @@ struct EdgeListParser {
         }
         try refuseOtherTables()
         let columns = EdgeListColumns(of: rows, hasSeparator: separator != nil)
-        if columns.header == nil, columns.start > 0, rows[0].fields.count == 1, separator == nil,
-            Int(rows[0][0]) == nil || columns.start > 2
-        {
-            warn("\(rows[0][0].excerpt) is taken for a title, and ignored", line: rows[0].line)
-        }
+        if columns.header == nil { try checkTitles(count: columns.start) }
         rows.removeFirst(columns.start)
         if let header = columns.header {
             rows.removeAll { $0.fields == header.fields }
@@ -53,7 +49,7 @@ struct EdgeListParser {
         }
         if separator == nil { try checkWidths(hasHeader: columns.header != nil) }
         try readLinks(in: columns)
-        warnAboutLetterCase()
+        warnAboutSimilarNames()
     }
 
     private mutating func warn(_ problem: String, line: Int = 0) {
@@ -78,6 +74,8 @@ struct EdgeListParser {
                     names = words.filter { !$0.isEmpty }
                 }
             }
+            // A sheet may have notes beside its links, and a sum below them.
+            if names == ["", ""] || names == ["Total", ""] { continue }
             guard names.count > 1, !names.contains("") else { throw missingNode(in: row) }
             if let error = names.first(where: LatencyMapParser.spreadsheetErrors.contains) {
                 throw GraphFileError(
@@ -247,14 +245,32 @@ struct EdgeListParser {
                 + "names with spaces in quotes", line: row.line)
     }
 
-    /// Warns of a likely slip in a list that was typed.
-    private mutating func warnAboutLetterCase() {
+    /// Throws if one of the first rows, which have one field each, is a link that lacks a node.
+    private mutating func checkTitles(count: Int) throws(GraphFileError) {
+        guard count > 0 else { return }
+        let nodes = Set(rows[count...].flatMap { $0.fields.prefix(2) })
+        for row in rows[..<count] {
+            let title = row.fields.joined()
+            if title == "\(nodes.count)" || title == "\(rows.count - count)" { continue }
+            if nodes.contains(title) { throw missingNode(in: row) }
+            warn("\(title.excerpt) is taken for a title, and ignored", line: row.line)
+        }
+    }
+
+    /// Warns of a likely slip in a list that was typed: names that differ only in case, spaces, a
+    /// final period or the width of their letters.
+    private mutating func warnAboutSimilarNames() {
         var spellings: [String: String] = [:]
         for name in builder.names.prefix(10_000) {
-            guard let other = spellings.updateValue(name, forKey: name.lowercased()) else {
-                continue
+            var key = String.UnicodeScalarView()
+            for scalar in name.unicodeScalars.dropLast(name.hasSuffix(".") ? 1 : 0)
+            where scalar != " " {
+                let isWide = (0xFF01...0xFF5E).contains(scalar.value)
+                key.append(isWide ? UInt8(scalar.value - 0xFEE0).ascii : scalar)
             }
-            return warn("\(other.excerpt) and \(name.excerpt) are two nodes, since case matters")
+            if let other = spellings.updateValue(name, forKey: String(key).lowercased()) {
+                return warn("\(other.excerpt) and \(name.excerpt) look alike, but are two nodes")
+            }
         }
     }
 }

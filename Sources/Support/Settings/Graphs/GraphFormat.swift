@@ -61,7 +61,7 @@ enum GraphFormat {
         let isFlowchart = ["td", "tb", "bt", "lr", "rl"].contains(
             String(second.prefix { $0 != ";" }))
         if ["graph", "flowchart"].contains(first) && isFlowchart
-            && words.dropFirst(2).first?.hasPrefix("{") != true || first == "```mermaid"
+            && words.dropFirst(2).first?.hasPrefix("{") != true
         {
             return refusal("Mermaid", advice: "keep only the links, one per line, as in 'a -> b'")
         }

@@ -26,7 +26,7 @@ extension TopologyGraph {
         var builder = GraphBuilder()
         let graph: TopologyGraph
         do throws(GraphFileError) {
-            let bytes = Array(text.utf8).withPlainLineBreaks
+            let bytes = Array(text.utf8).withPlainLineBreaks.withoutCodeFence
             switch try GraphFormat(of: bytes) {
             case .dot: builder = try DOTParser.parse(bytes)
             case .json(let start): builder = try GraphJSONParser.parse(bytes, from: start)
@@ -97,6 +97,14 @@ extension [UInt8] {
             isAfterReturn = byte == 0x0D
         }
         return result
+    }
+
+    /// The text without the Markdown fence in which it was copied. Lines keep their numbers.
+    fileprivate var withoutCodeFence: [UInt8] {
+        guard starts(with: "```".utf8) else { return self }
+        var text = drop { $0 != 0x0A }
+        while let last = text.last, last <= 0x20 || last.ascii == "`" { text.removeLast() }
+        return Array(text)
     }
 
     /// Returns the number of the line with the byte at `offset`. O(offset).

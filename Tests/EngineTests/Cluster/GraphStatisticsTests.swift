@@ -1,0 +1,76 @@
+import Engine
+import Testing
+
+@Suite struct GraphStatisticsTests {
+    /// Returns the hops between all pairs by Floyd and Warshall; 99 where there is no path.
+    private static func distances(_ count: Int, _ arcs: [(Int, Int)]) -> [[Int]] {
+        var table: [[Int]] = (0..<count).map { row in (0..<count).map { $0 == row ? 0 : 99 } }
+        for (from, to) in arcs where from != to { table[from][to] = 1 }
+        for via in 0..<count {
+            for from in 0..<count {
+                for to in 0..<count {
+                    table[from][to] = min(table[from][to], table[from][via] + table[via][to])
+                }
+            }
+        }
+        return table
+    }
+
+    private static func componentCount(_ count: Int, _ arcs: [(Int, Int)]) -> Int {
+        let table = distances(count, arcs + arcs.map { ($1, $0) })
+        return (0..<count).count { node in table[node][..<node].allSatisfy { $0 == 99 } }
+    }
+
+    @Test func smallGraphsAgreeWithTheDefinitions() {
+        for seed: UInt64 in 0..<80 {
+            var random = RandomStream(seed: seed, purpose: .node)
+            let count = Int.random(in: 2...7, using: &random)
+            var arcs: [(Int, Int)] = (0..<Int.random(in: 0...14, using: &random)).map { _ in
+                (
+                    Int.random(in: 0..<count, using: &random),
+                    Int.random(in: 0..<count, using: &random)
+                )
+            }
+            if seed % 2 == 0 { arcs += arcs.map { ($1, $0) } }
+            let graph = TopologyGraph(
+                neighbors: (0..<count).map { node in
+                    arcs.filter { $0.0 == node }.map { NodeID($0.1) }
+                })
+            let (statistics, parts) = (graph.statistics, Self.componentCount(count, arcs))
+            #expect(statistics.components.count == parts, "seed \(seed)")
+            let cuts = (0..<count).filter { node in
+                Self.componentCount(count, arcs.filter { $0.0 != node && $0.1 != node }) > parts + 1
+            }
+            #expect(statistics.cutVertices.map(\.index) == cuts, "seed \(seed)")
+            let ends: [[Int]] = arcs.map { [min($0.0, $0.1), max($0.0, $0.1)] }
+            let bridges = Set(ends).filter { link in
+                Self.componentCount(count, zip(arcs, ends).filter { $0.1 != link }.map(\.0)) > parts
+            }
+            #expect(
+                Set(statistics.bridges.map { [$0.first.index, $0.second.index] }) == bridges,
+                "seed \(seed)")
+
+            let all = Array(Self.distances(count, arcs).joined())
+            let hops = graph.hopStatistics()
+            #expect(statistics.isConnected == !all.contains(99), "seed \(seed)")
+            #expect(hops?.diameter == (all.contains(99) ? nil : all.max()), "seed \(seed)")
+            let mean = Double(all.reduce(0, +)) / Double(count * (count - 1))
+            #expect(hops == nil || hops?.meanHops == mean, "seed \(seed)")
+        }
+    }
+
+    @Test func theGridHasItsKnownNumbers() {
+        let graph = Overlay.grid.graph(nodeCount: 25)
+        #expect(graph.statistics.linkCount == 40 && graph.statistics.floodMessageCount == 56)
+        let hops = graph.hopStatistics()
+        #expect(hops?.diameter == 8 && hops?.radius == 4 && hops?.center == NodeID(12))
+    }
+
+    @Test func aLongLineNeedsNoDeepStackAndIsSampled() throws {
+        let graph = Overlay.line.graph(nodeCount: 30_000)
+        #expect(graph.statistics.bridges.count == 29_999)
+        let hops = try #require(graph.hopStatistics(stepLimit: 1_000))
+        #expect(!hops.isExact && hops.originCount == 8 && hops.diameter == 29_999)
+        #expect(abs(hops.meanHops - 10_000) < 500)
+    }
+}

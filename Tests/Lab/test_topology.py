@@ -1,0 +1,77 @@
+"""`gossip-lab topology`, on files in the forms of other tools, with the numbers of networkx."""
+
+import itertools
+import json
+import pathlib
+import re
+
+import pytest
+
+from laboratory import output, refusal, run
+
+GRAPHS = pathlib.Path(__file__).parent / "graphs"
+EXPECTED = json.loads((GRAPHS / "expected.json").read_text())
+
+
+def report(*words, **settings):
+    return json.loads(output("topology", *words, "--format", "json", **settings))
+
+
+@pytest.mark.parametrize("name", EXPECTED)
+def test_a_file_has_the_numbers_of_networkx(name):
+    ended = run("topology", GRAPHS / name, "--format", "json")
+    expected = {key: value for key, value in EXPECTED[name].items() if key != "neato-crossings"}
+    assert json.loads(ended.stdout).items() >= expected.items()
+    assert ("not connected" in ended.stderr) == (not expected["connected"])
+
+
+@pytest.mark.parametrize("name", [name for name in EXPECTED if "neato-crossings" in EXPECTED[name]])
+def test_a_layout_has_few_more_crossings_than_that_of_neato(name):
+    without_positions = (GRAPHS / name).read_text().replace("pos=", "xlp=")
+    dot = output("topology", "-", "--format", "dot", input=without_positions)
+    places = {node: complex(float(x), float(y))
+              for node, x, y in re.findall(r'^  (.*) \[.*pos="(.*),(.*)"', dot, re.MULTILINE)}
+    links = [(places[a], places[b]) for a, b in re.findall(r"  (.*) -- (.*);", dot)]
+
+    def separates(link, other):
+        sides = [((end - link[0]) * (link[1] - link[0]).conjugate()).imag for end in other]
+        return sides[0] * sides[1] < -1e-6
+
+    pairs = itertools.combinations(links, 2)
+    crossings = sum(separates(a, b) and separates(b, a) for a, b in pairs)
+    assert len(set(places.values())) == EXPECTED[name]["nodes"]
+    assert crossings <= 1.25 * EXPECTED[name]["neato-crossings"] + 2
+    assert report("-", input=dot)["links"] == len(links) == EXPECTED[name]["links"]
+
+
+@pytest.mark.parametrize("encoding", ["utf-16", "utf-16-le", "cp1252"])
+def test_names_survive_an_encoding(encoding):
+    pathlib.Path("net.csv").write_bytes("a;Zürich\r\nZürich;c\r\n".encode(encoding))
+    assert report("net.csv")["cut-node-names"] == ["Zürich"]
+
+
+def test_other_formats_are_named_with_a_conversion():
+    refusal("topology", GRAPHS / "refused.gml", says=["it is GML", "read_gml"])
+    refusal("topology", GRAPHS / "refused.graphml", says=["it is GraphML", "read_graphml"])
+
+
+def test_positions_of_the_file_are_kept():
+    dot = output("topology", GRAPHS / "laid-out.gv", "--format", "dot")
+    assert '"Accra" [pos="140.91,141.9"];' in dot
+
+
+def test_wrong_arguments_are_refused():
+    refusal("topology", "gird", says=["grid"])
+    refusal("topology", GRAPHS / "heap.dot", "--node-count", "9", says=["7 nodes"])
+
+
+def test_the_text_has_the_known_numbers_of_the_grid():
+    text = output("topology", "grid")
+    for line in ["links        40", "diameter     8 hops", "flood        56 messages"]:
+        assert line in text
+
+
+def test_a_generator_follows_the_seed():
+    one, again, other = (report("scale-free:2", "--seed", seed) for seed in "112")
+    assert one == again
+    assert one["mean-hops"] != other["mean-hops"]
