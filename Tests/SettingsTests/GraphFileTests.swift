@@ -35,7 +35,7 @@ import Testing
         "a\t\tb\nb\tc",
         "a -- b -- c", "a <-> b\nb - c 5", "a-b\nb-c", "(a, b)\n(b, c)", "a\u{A0}b\n“b” c",
         "graph { a -- b -- c }",
-        "/* c */ STRICT Graph \"g\" {\n# 1\n b -- { a c } [x=1; y=\"]\"][z=<<b>>>] }",
+        "/* c */ STRICT Graph \"g\" {\n# 1\n b -- { a c } [x=1; y=\"]\"][z=<<b>>] }",
         "graph { a:p:n -- \"b\":w; rankdir=LR; node [label=\"x -- y\"] subgraph s { c } b -- subgraph s {} }",
         "graph { a, c -- \"\" + \"b\" }", "digraph { a -> b -> c -> b -> a }",
         "digraph { a -> b [dir=both]; { edge [dir=none] b -> c } }",

@@ -67,6 +67,7 @@ struct DOTParser {
             throw unexpected("'graph' or 'digraph'")
         }
         isDirected = try advance().keyword == "digraph"
+        builder.isDeclaredDirected = isDirected
         if token.isID { try advance() }
         try readBlock(direction: isDirected ? "forward" : "none", depth: 0)
         _ = try take(";")

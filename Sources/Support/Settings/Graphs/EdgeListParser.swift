@@ -180,7 +180,7 @@ struct EdgeListParser {
             }
         let body = rows.dropFirst()
         let isLabeled =
-            body.count > 2 && first.fields.count <= rows.count
+            body.count > 2 && first.fields.count <= rows.count && last.fields.count > 1
             && first.fields.suffix(body.count).elementsEqual(body.lazy.map { $0[0] })
         let isBinary =
             rows.count > 3

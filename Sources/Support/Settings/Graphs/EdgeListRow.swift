@@ -179,7 +179,8 @@ extension String {
             String(decoding: $0, as: UTF8.self)
         }
         let isNumeric = words.allSatisfy { $0.utf8.allSatisfy(\.isASCIIDigit) }
-        return isNumeric || words[0].hasSuffix(":")
+        let areTuples = words[0].hasPrefix("(") && words.dropFirst().contains { $0.hasPrefix("(") }
+        return isNumeric || areTuples || words[0].hasSuffix(":")
             || words.contains { $0.hasPrefix("{") || $0 == "->" || $0 == "--" }
     }
 }

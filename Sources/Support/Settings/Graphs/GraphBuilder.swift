@@ -21,6 +21,8 @@ struct GraphBuilder {
     private var links: [Link] = []
     /// The line that errors name; 0 for none.
     var line = 0
+    /// True if the file calls the graph directed, although each link may have its reverse.
+    var isDeclaredDirected = false
     var warnings: [GraphFileError] = []
 
     /// Returns the node called `name`; nil if there is none.
@@ -95,7 +97,7 @@ struct GraphBuilder {
 
         let statistics = graph.statistics
         // In a directed graph, such as the heap, they are part of the design.
-        if !statistics.isDirected && statistics.selfLoopCount > 0 {
+        if !statistics.isDirected && !isDeclaredDirected && statistics.selfLoopCount > 0 {
             for node in order.indices { graph.neighbors[node].removeAll { $0.index == node } }
             let loops = statistics.selfLoopCount.grouped("self-loop is", plural: "self-loops are")
             warnings.append(GraphFileError("\(loops) ignored"))

@@ -23,7 +23,7 @@ enum GraphFormat {
             || words.first == "graph" && (hasBrace || bytes.last { $0 > 0x20 }?.ascii == "}")
         {
             self = .dot
-        } else if hasBrace, tokens.prefix(3).allSatisfy({ $0.line == tokens[0].line }),
+        } else if tokens.contains(where: { $0.kind == .symbol("{") && $0.line == tokens[0].line }),
             bytes.last(where: { $0 > 0x20 })?.ascii == "}",
             head.prefix(while: { $0 != "\n" }).contains("}") == false
         {

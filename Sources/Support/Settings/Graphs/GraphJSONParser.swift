@@ -158,6 +158,7 @@ struct GraphJSONParser {
         let (nodes, links) = (graph["nodes", "vertices"], graph["links", "edges"])
         let isDirected =
             graph["directed"]?.value == true || graph["options"]?["type"]?.scalarText == "directed"
+        builder.isDeclaredDirected = isDirected
         if let links {
             guard links.isArray || links.keys != nil else {
                 throw failure("the links must be an array, not \(links.value.summary)", at: links)

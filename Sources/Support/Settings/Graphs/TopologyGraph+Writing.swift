@@ -7,7 +7,7 @@ import Text
 extension TopologyGraph {
     /// The graph in Graphviz's DOT language, with a line break at the end.
     package var dotText: String {
-        let isDirected = statistics.isDirected
+        let isDirected = needsArrows
         let ids = neighbors.indices.map { names.isEmpty ? "n\($0)" : Self.quoted(names[$0]) }
         var text = isDirected ? "digraph {\n" : "graph {\n"
         for node in neighbors.indices {
@@ -30,7 +30,7 @@ extension TopologyGraph {
     /// The graph in the node-link format of networkx and d3, with a line for each node and link,
     /// and a line break at the end.
     package var jsonText: String {
-        let isDirected = statistics.isDirected
+        let isDirected = needsArrows
         let ids = neighbors.indices.map { JSONValue.string(names.isEmpty ? "n\($0)" : names[$0]) }
         let nodes = neighbors.indices.map { node in
             var object: JSONObject = ["id": ids[node]]
@@ -56,6 +56,12 @@ extension TopologyGraph {
             }
 
             """
+    }
+
+    /// True if some link goes one way, or is a self-loop, which an undirected file would lose.
+    private var needsArrows: Bool {
+        let statistics = statistics
+        return statistics.isDirected || statistics.selfLoopCount > 0
     }
 
     private func forEachLink(isDirected: Bool, _ body: (_ source: Int, _ target: Int) -> Void) {
