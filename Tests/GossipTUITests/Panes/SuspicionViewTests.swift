@@ -1,5 +1,7 @@
+import ArgumentParser
 import Drawing
 import Engine
+import Settings
 import Testing
 
 @testable import GossipTUI
@@ -130,6 +132,22 @@ struct SuspicionViewTests {
         #expect(try limit("--preset memberlist-lan") == nil)
         #expect(try limit("--preset memberlist-lan --time-limit 30") == .seconds(30))
         #expect(try limit("--preset maelstrom-grid") == .seconds(20))
+    }
+
+    @Test func `a killed node stays down, and a short line repeats the run`() throws {
+        var run = ClusterRun(
+            try DefaultScenario(line: "--preset memberlist-lan --node-count 4").scenario)
+        run.advance(to: .zero + .seconds(1))
+        run.apply(.strike(.kill(.nodes(.nodes(NodeSet([NodeID(2)]))))))
+        run.advance(to: .zero + .seconds(22))
+        #expect(run.snapshot(columns: 80).nodeStates[2] == .down)
+        let arguments = try #require(run.session.arguments)
+        #expect(
+            arguments.dropLast() == ["--preset", "memberlist-lan", "--node-count", "4", "--do"])
+        let options = try ScenarioOptions.parse(reading: Array(arguments.dropLast(2)))
+        let session = try #require(
+            try SessionOptions.parse(Array(arguments.suffix(2))).session(with: options))
+        #expect(ClusterRun(session).session.digest == run.session.digest)
     }
 
     @Test func `messages say whom they suspect`() throws {

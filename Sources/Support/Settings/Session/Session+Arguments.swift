@@ -7,7 +7,8 @@ extension Session {
     /// The arguments that repeat the session in any of our programs; nil if arguments cannot
     /// express it.
     package var arguments: [String]? {
-        guard let options = scenario.shortestArguments else { return nil }
+        let preset = scenario.endlessPresetArguments
+        guard let options = preset ?? scenario.shortestArguments else { return nil }
         var commands = zip(entries, lines).map { "\($1)@\($0.moment.instant.inSeconds)" }
         guard commands.allSatisfy({ !$0.isLongGraph }) else { return nil }
         if let first = scenario.firstBroadcast {
@@ -18,6 +19,7 @@ extension Session {
             commands.removeFirst()
         }
         if let end { commands.append("end@\(end.instant.inSeconds)") }
+        if preset != nil { commands.insert(Self.endless, at: 0) }
         // A command line has no digest, so name the engine only if the first engine would behave
         // differently.
         if hasProbes || !engine.hasSameEvents(as: .unnamed) {
@@ -25,6 +27,9 @@ extension Session {
         }
         return options + (commands.isEmpty ? [] : ["--do", commands.joined(separator: " ")])
     }
+
+    /// The word before the first command that lifts the time limit of a preset.
+    private static let endless = "endless"
 
     /// Creates a session of `scenario` from the text of `--do`. Without an `end`, the session is
     /// open-ended.
@@ -42,6 +47,11 @@ extension Session {
         let isEarlier = named == nil && !hasNewOptions && items.contains { $0.hasPrefix("end@") }
         let engine = named ?? (isEarlier ? .firstWithProbes : .current)
         var scenario = scenario
+        var rest = items.dropFirst(named == nil ? 0 : 1)
+        if rest.first.map(String.init) == Self.endless {
+            scenario.workload.timeLimit = nil
+            rest.removeFirst()
+        }
         if !engine.hasProbes && !given.contains("probes") {
             scenario.broadcastProtocol = scenario.broadcastProtocol.withoutProbes
         }
@@ -52,7 +62,7 @@ extension Session {
         var live = scenario
         var last = Instant.zero
         var words: [Substring] = []
-        for word in items.dropFirst(named == nil ? 0 : 1) {
+        for word in rest {
             guard let mark = word.firstIndex(of: "@") else {
                 words.append(word)
                 continue
@@ -114,6 +124,15 @@ extension EngineVersion {
 }
 
 extension Scenario {
+    /// The options of a preset with a failure detector that the dashboard runs without its time
+    /// limit; nil for any other scenario.
+    fileprivate var endlessPresetArguments: [String]? {
+        guard detectsFailures, workload.timeLimit == nil else { return nil }
+        var limited = self
+        limited.workload.timeLimit = Workload().timeLimit
+        return limited.shortestArguments.flatMap { $0.first == "--preset" ? $0 : nil }
+    }
+
     /// The shortest options that describe the scenario, relative to `opening` or to a preset. Nil
     /// if there are none, as with a latency map, which needs a file.
     fileprivate var shortestArguments: [String]? {
