@@ -43,8 +43,8 @@ import Testing
     @Test func `Without a stable latency there is no line for it`() {
         var snapshot = Scene.busy()
         snapshot.figures.stable = LatencyHistogram()
-        let text = drawn(LatencyPane(snapshot: snapshot), columns: 60, rows: 14)
-            .text
+        let pane = LatencyPane(snapshot: snapshot, chosenMeasure: .lastNode)
+        let text = drawn(pane, columns: 60, rows: 14).text
         #expect(text.contains("\ntrue "))
         #expect(!text.contains("\nstable "))
     }
@@ -57,7 +57,7 @@ import Testing
             LatencyPane(snapshot: snapshot), columns: 48, rows: 13)
         let lines = canvas.text.split(separator: "\n", omittingEmptySubsequences: false)
         let axis = try #require(lines.firstIndex { $0.contains("▔▔▔") })
-        #expect(lines[1].hasPrefix("80┤"))
+        #expect(lines[1].hasPrefix(" 80┤"))
         for hundred in ["400", "600", "800"] {
             let label = try #require(lines[axis + 1].ranges(of: hundred).first)
             let middle =

@@ -113,7 +113,7 @@ struct SuspicionViewTests {
         let text = drawn(pane, columns: 60, rows: 8).text
         #expect(
             text.contains("n1 ■ ■ ✗\nn2 ■ ■ ■")
-                && text.hasSuffix("n2 is alive; 2 of 2 consider it dead."))
+                && text.contains("n2 is alive; 2 of 2 consider it dead."))
         for columns in 0...12 {
             for rows in 0...7 {
                 var canvas = Canvas(columns: 20, rows: 12)

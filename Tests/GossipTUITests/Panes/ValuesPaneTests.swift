@@ -108,7 +108,7 @@ import Testing
         #expect(
             plain(pane.summary(within: 80))
                 == "3 broadcast  all nodes are down  of the newest 3")
-        #expect(drawn(pane, columns: 32, rows: 5).text.contains("n0⊗ ─"))
+        #expect(drawn(pane, columns: 32, rows: 5).text.contains("n0⊗  ─  ─"))
     }
 
     @Test func `What all live nodes know is known to all that can`() {
