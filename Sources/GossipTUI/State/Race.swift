@@ -48,7 +48,7 @@ extension DashboardState {
         case .broadcast: "next value"
         case .toggleStatistics: showsRaceMetrics ? "the race" : "statistics"
         case .toggleRace: "end the race"
-        case .toggleCut: isNarrow ? "partition" : "cut both"
+        case .toggleCut: isNarrow ? "cut" : "cut both"
         case .faster, .slower: isNarrow ? nil : binding.footer
         case .step, .stepBack, .skip, .openMenu, .lesson, .wave, .again, .newSeed: nil
         case .goLive: timeline.isLive ? nil : binding.footer
