@@ -70,6 +70,9 @@ extension DashboardState {
 
     private mutating func release(_ mouse: Mouse) -> Action? {
         defer { (draggedNode, dragStart) = (nil, nil) }
+        if dragStart?.point == mouse.point, let message = message(at: mouse.point) {
+            return .message(.selectNumber(message.number))
+        }
         if let source = draggedNode, let node = node(at: mouse.point) {
             // The clusters of a race have different links.
             if source != node { return race == nil ? cutOrHeal(source, node) : nil }
@@ -116,6 +119,13 @@ extension DashboardState {
         pictures.lazy.compactMap { area, layout in
             layout.node(near: point.relative(to: area), reach: Self.reach)
         }.first
+    }
+
+    /// Returns the message that the map shows at this cell or beside it; nil if there is none.
+    private func message(at point: Point) -> InFlightMessage? {
+        guard let area = slot(.cluster)?.inner else { return nil }
+        return Screen(state: self).clusterPane(in: nil)
+            .message(atColumn: point.column, row: point.row, in: area)
     }
 
     /// The pictures of clusters on the screen, with the places of their nodes.
@@ -184,7 +194,7 @@ extension DashboardState {
                 LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)
             }
         }
-        let positions = layout.positions
+        let (positions, pane) = (layout.positions, ClusterPane(self))
         var links: [LinkGroup] = []
         for (index, destinations) in snapshot.neighbors.enumerated() {
             for destination in destinations where destination.index != index {
@@ -193,7 +203,17 @@ extension DashboardState {
                     && snapshot.neighbors[destination.index].contains(NodeID(index))
                 let link = (positions[index], positions[destination.index])
                 let isTouched = [start, end].contains { $0 == link.0 || $0 == link.1 }
-                guard !isSecond, !isTouched, Self.cross((start, end), link) else { continue }
+                guard !isSecond, !isTouched else { continue }
+                // A link may bend. In a field of nodes it has no line, and counts as straight.
+                let line =
+                    layout.isTerritory
+                    ? nil : pane.line(from: NodeID(index), to: destination, inPicture: area)
+                guard line != nil || layout.isTerritory else { continue }
+                let points = [link.0] + (line ?? []) + [link.1]
+                guard
+                    zip(points, points.dropFirst()).contains(where: { Self.cross((start, end), $0) }
+                    )
+                else { continue }
                 links.append(Self.link(NodeID(index), destination))
             }
         }

@@ -67,7 +67,7 @@ struct AnswerTests {
         let stopped = try #require(player.value)
         #expect(stopped.holderCount == 15)
         #expect(
-            render(player.state).text.contains("Only 15 of 25 can hear value \(stopped.value)."))
+            render(player.state).text.contains("Only 15 of 25 can get value \(stopped.value)."))
         #expect(player.state.stopwatch?.isRunning == false)
         player.press("p")
         #expect(player.value?.value == stopped.value)

@@ -62,8 +62,8 @@ struct ArrivalMapTests {
             news.legend(within: columns, hasColors ? .colors : .digits).spans.map(\.text).joined()
         }
         #expect(
-            text(90) == "heard after 0 012345 800 ms   late: 4.0 s 6789 over 4.7 s   ◆ by gossip")
-        #expect(text(60) == "heard after 0 012345 800 ms   late: 4.0 s 6789 over 4.7 s")
+            text(90) == "latency 0 012345 800 ms   late: 4.0 s 6789 over 4.7 s   ◆ anti-entropy")
+        #expect(text(60) == "latency 0 012345 800 ms   late: 4.0 s 6789 over 4.7 s")
         #expect(text(34) == "0 012345 800 ms  4.0 s 6789 4.7 s")
         #expect(text(20) == "0 012345 800 ms")
         #expect(text(10).isEmpty)
@@ -72,7 +72,7 @@ struct ArrivalMapTests {
             text(34, true).filter { $0 == " " }.count == text(34).filter { $0 == " " }.count + 10)
         #expect(
             map([0]).legend(within: 90, .digits).spans.map(\.text).joined()
-                == "heard after 0 012345 800 ms")
+                == "latency 0 012345 800 ms")
     }
 
     @Test func `Values that wait for a batch at every node are not late`() throws {

@@ -48,9 +48,11 @@ struct ClusterLayoutTests {
                 let isClose = areas.indices.contains { index in
                     areas[..<index].contains { other in
                         let gap = gap(between: areas[index], other)
-                        // A link needs two rows between high nodes to be seen.
+                        // A link needs two rows between high nodes to be seen. The smallest nodes
+                        // with value sets make do with one.
+                        let isSmallest = layout.size.rows == 2 && layout.size.columns <= 9
                         return gap.columns < (layout.size == .dot ? 0 : 1)
-                            && gap.rows < (layout.size.rows > 1 ? 2 : 0)
+                            && gap.rows < (isSmallest ? 1 : layout.size.rows > 1 ? 2 : 0)
                     }
                 }
                 #expect(!isClose, "\(nodeCount) in \(columns)x\(rows): \(layout.size)")

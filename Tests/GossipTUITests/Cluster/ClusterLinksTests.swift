@@ -65,39 +65,11 @@ struct ClusterLinksTests {
                     let picture = onlyLink(source, destination.index, of: snapshot)
                         .picture(columns, rows)
                     #expect(
-                        picture.text.unicodeScalars.contains { (0x2801...0x28FF) ~= $0.value },
+                        !picture.cells(styled: .link).isEmpty,
                         "n\(source) to \(destination) in \(columns)x\(rows)")
                 }
             }
         }
-    }
-
-    @Test("A single link is a straight line from node to node", arguments: GlyphSet.allCases)
-    func linkIsStraight(glyphs: GlyphSet) {
-        let ring = ClusterSnapshot.example(.ring, nodeCount: 25)
-        let layout = ring.layout(118, 32)
-        for other in 1..<25 {
-            let picture = onlyLink(0, other, of: ring).picture(118, 32, glyphs)
-            let (from, to) = (layout.positions[0], layout.positions[other])
-            let cells = picture.cells(styled: .link)
-            #expect(!cells.isEmpty)
-            #expect(cells.allSatisfy { isClose($0, from, to) }, "n\(other)")
-            // Without gaps, except where nodes cover it.
-            let covered = Set((0..<25).flatMap { rows(of: layout.area(of: $0)) })
-            let between = Set(min(from.row, to.row)...max(from.row, to.row))
-            #expect(between.subtracting(covered).isSubset(of: cells.map(\.row)), "n\(other)")
-        }
-    }
-
-    private func rows(of area: Rect) -> Range<Int> { area.row..<area.row + area.rows }
-
-    /// Returns true if `cell` is less than two cells away from the straight line between the
-    /// others.
-    private func isClose(_ cell: Point, _ from: Point, _ to: Point) -> Bool {
-        let across = to.column - from.column
-        let down = to.row - from.row
-        let area = across * (cell.row - from.row) - down * (cell.column - from.column)
-        return abs(area) < 2 * max(abs(across), abs(down))
     }
 
     @Test("Links never cover a node", arguments: Overlay.all)
@@ -119,23 +91,6 @@ struct ClusterLinksTests {
         }
     }
 
-    @Test("An arc in the tree of a heap has a head at its target, and all others are faint")
-    func arcsHaveHeads() {
-        let heap = ClusterSnapshot.example(.heap, nodeCount: 5)
-        let picture = heap.picture(60, 20)
-        let layout = heap.layout(60, 20)
-        let heads = picture.bounds.cells.filter {
-            "▸▾◂▴".unicodeScalars.contains(picture[$0].glyph)
-        }
-        for node in 0..<5 {
-            let area = layout.area(of: node)
-            #expect(heads.contains { area.isBeside($0) } == (node > 0), "n\(node)")
-        }
-        #expect(!picture.cells(styled: .link).isEmpty)
-        #expect(
-            heads.allSatisfy { head in (0..<5).contains { layout.area(of: $0).isBeside(head) } })
-    }
-
     @Test("A cut link is broken and red, with a cross; whole links stay whole")
     func cutIsDrawn() {
         let cut = ClusterSnapshot.example(.line, nodeCount: 3).cut(off: [2])
@@ -143,11 +98,11 @@ struct ClusterLinksTests {
         let areas = (0..<3).map(cut.layout(60, 1).area)
         let whole = areas[0].column + areas[0].columns..<areas[1].column
         let broken = areas[1].column + areas[1].columns..<areas[2].column
-        #expect(whole.allSatisfy { picture[$0, 0] == Cell(glyph: "⠒", style: .link) })
+        #expect(whole.allSatisfy { picture[$0, 0].style != .cut && picture[$0, 0] != .blank })
         let cells = broken.map { picture[$0, 0] }
         #expect(cells.allSatisfy { $0 == .blank || $0.style == .cut })
         #expect(cells.count { $0.glyph == "╳" } == 1)
-        #expect(cells.contains(.blank) && cells.contains { $0.glyph == "⠒" })
+        #expect(cells.contains(.blank) && cells.contains { $0.glyph == "─" })
     }
 
     @Test("A link that works again, but was cut while the value spread, keeps a faint cross")
@@ -201,23 +156,4 @@ struct ClusterLinksTests {
         #expect(left.text.contains("some links"))
         #expect(left.text != total.picture(64, 22, selecting: 6).text)
     }
-}
-
-extension Rect {
-    /// All cells, row by row.
-    fileprivate var cells: [Point] {
-        (row..<row + rows).flatMap { row in
-            (column..<column + columns).map { Point(column: $0, row: row) }
-        }
-    }
-
-    /// True if `point` is outside, but touches the rectangle.
-    fileprivate func isBeside(_ point: Point) -> Bool {
-        let wider = Rect(column: column - 1, row: row - 1, columns: columns + 2, rows: rows + 2)
-        return !contains(point) && wider.contains(point)
-    }
-}
-
-extension Canvas {
-    fileprivate subscript(point: Point) -> Cell { self[point.column, point.row] }
 }

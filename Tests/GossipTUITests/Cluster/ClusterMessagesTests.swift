@@ -27,43 +27,98 @@ struct ClusterMessagesTests {
                     .useful, from: source, to: destination, hundredths: hundredths)
                 let share = Double(source == 0 ? hundredths : 100 - hundredths) / 100
                 let expected = Double(link.lowerBound) + share * Double(link.count - 1)
-                let columns = columns(of: .useful, in: sending)
-                #expect(columns.count == 1)
-                #expect(columns.allSatisfy { abs(Double($0) - expected) <= 1 }, "\(hundredths)")
+                let picture = sending.picture(40, 1)
+                let heads = link.filter { picture[$0, 0].glyph == (source == 0 ? "▶" : "◀") }
+                #expect(heads.count == 1)
+                #expect(heads.allSatisfy { abs(Double($0) - expected) <= 1 }, "\(hundredths)")
             }
         }
     }
 
-    @Test("The use of a message is seen in its glyph and its style")
-    func rolesDiffer() {
-        func look(
-            _ role: InFlightMessage.Role, _ values: [Int], _ glyphs: GlyphSet
-        ) -> String {
-            let snapshot = pair.sending(role, from: 0, to: 1, hundredths: 50, values: values)
-            let picture = snapshot.picture(40, 1, glyphs)
-            return link.map { picture[$0, 0] }.filter { $0.style != .link }
-                .map { "\($0.glyph)\($0.style.rawValue)" }.joined()
-        }
-        #expect(look(.useful, [1], .braille) == "•u")
-        #expect(look(.useful, [1, 2], .braille) == "■u")
-        #expect(look(.redundant, [1], .braille) == "◦r")
-        #expect(look(.repair, [1, 2], .braille) == "◆R")
-        #expect(look(.useful, [1], .ascii) == "*u")
-        #expect(look(.useful, [1, 2], .ascii) == "#u")
-        #expect(look(.redundant, [1], .ascii) == ".r")
-        #expect(look(.repair, [1, 2], .ascii) == "+R")
+    /// Returns the cells of the messages on the link, and the styles that they have.
+    private func look(_ picture: Canvas) -> String {
+        let cells = link.map { picture[$0, 0] }.filter { ![.link, .label].contains($0.style) }
+        return cells.map { "\($0.glyph)" }.joined() + " "
+            + Set(cells.map { "\($0.style.rawValue)" }).sorted().joined()
     }
 
-    @Test("Messages without the value in focus only colour their link")
+    @Test("A message has a head and a tail that show its use, and a batch has its size")
+    func rolesDiffer() {
+        func look(
+            _ role: InFlightMessage.Role, _ values: [Int], _ glyphs: GlyphSet, from source: Int = 0
+        ) -> String {
+            let snapshot = pair.sending(
+                role, from: source, to: 1 - source, hundredths: 50, values: values)
+            return self.look(snapshot.picture(40, 1, glyphs))
+        }
+        #expect(look(.useful, [1], .braille) == "·•▶ u")
+        #expect(look(.useful, [1], .braille, from: 1) == "◀•· u")
+        #expect(look(.useful, Array(1...12), .braille) == "·[12]▶ u")
+        #expect(look(.useful, [1, 2], .braille, from: 1) == "◀[2]· u")
+        #expect(look(.redundant, [1], .braille) == "·◦ r")
+        #expect(look(.repair, [1, 2], .braille) == "·[2]◆ R")
+        #expect(look(.useful, [1], .ascii) == ".:@ u")
+        #expect(look(.useful, [1, 2], .ascii) == ".[2]> u")
+        #expect(look(.redundant, [1], .ascii) == ".o r")
+        #expect(look(.repair, [1], .ascii) == ".+ R")
+    }
+
+    @Test("All messages are drawn, and those with the value in focus are brightest")
     func otherValuesAreQuiet() {
         let both = pair.knowing([0]).knowing([0])
             .sending(.useful, from: 0, to: 1, hundredths: 20, values: [0])
             .sending(.useful, from: 0, to: 1, hundredths: 80, values: [1])
         let picture = both.picture(40, 1, about: 1)
-        #expect(picture.cells(styled: .useful).count == 1)
-        let quiet = picture.cells(styled: .redundant)
-        #expect(quiet.count == 1 && quiet.allSatisfy { picture[$0.column, 0].glyph == "⠒" })
-        #expect(both.picture(40, 1).cells(styled: .useful).count == 2)
+        #expect(look(picture) == "·•·•▶ uy")
+        #expect(picture.cells(styled: .useful).count == 3)
+    }
+
+    @Test func `A link under load is heavy, and stays visible between its messages`() {
+        let busy = (0..<100).reduce(pair) { $0.sending(.useful, from: 0, to: 1, hundredths: $1) }
+        #expect(busy.picture(40, 1).text.contains("━•━•━•"))
+        #expect(
+            !pair.sending(.useful, from: 0, to: 1, hundredths: 9).picture(40, 1).text.contains("━"))
+    }
+
+    @Test func `A click finds the message below it, and the selected message is marked`() throws {
+        let both = pair.sending(.useful, from: 0, to: 1, hundredths: 20)
+            .sending(.redundant, from: 1, to: 0, hundredths: 20)
+        var pane = ClusterPane(snapshot: both, glyphs: .braille)
+        let area = Rect(column: 7, row: 3, columns: 40, rows: 1)
+        for number in 0...1 {
+            pane.selectedMessage = number
+            var canvas = Canvas(columns: 50, rows: 5)
+            pane.draw(on: &canvas, in: area)
+            let marked = canvas.cells(styled: .selected)
+            try #require(!marked.isEmpty)
+            #expect(
+                marked.allSatisfy {
+                    pane.message(atColumn: $0.column, row: $0.row, in: area)?.number == number
+                })
+        }
+        #expect(pane.message(atColumn: 7, row: 3, in: area) == nil)
+    }
+
+    @Test func `A click on a message of the map selects it`() throws {
+        let grid = ClusterSnapshot.example(.grid, nodeCount: 25)
+            .sending(.useful, from: 6, to: 7, hundredths: 50)
+        var state = Scene.state(grid, columns: 120, rows: 40)
+        let (canvas, area) = (render(state), try #require(state.clusterArea))
+        let heads = canvas.cells(styled: .useful).filter { canvas[$0].glyph == "▶" }
+        let head = try #require(heads.first(where: area.contains))
+        _ = state.apply(.point(Mouse(action: .press, column: head.column, row: head.row)))
+        let release = Mouse(action: .release, column: head.column, row: head.row)
+        #expect(state.apply(.point(release)) == .message(.selectNumber(0)))
+    }
+
+    @Test func `The text below the picture counts all messages in flight`() {
+        var busy = pair.sending(.useful, from: 0, to: 1, hundredths: 20)
+        busy.omittedMessageCount = 311
+        for (columns, words) in [(44, "312 in flight"), (80, "312 messages in flight")] {
+            var canvas = Canvas(columns: columns, rows: 16)
+            ClusterPane(snapshot: busy, glyphs: .braille).draw(on: &canvas, in: canvas.bounds)
+            #expect(canvas.text.contains(words))
+        }
     }
 
     @Test("Where messages meet, useful is seen before repair, and repair before redundant")
@@ -76,7 +131,7 @@ struct ClusterMessagesTests {
                         $0.sending($1, from: 0, to: 1, hundredths: 50)
                     }
                     let alone = pair.sending(other, from: 0, to: 1, hundredths: 50)
-                    #expect(meeting.picture(40, 1) == alone.picture(40, 1))
+                    #expect(look(meeting.picture(40, 1)) == look(alone.picture(40, 1)))
                 }
             }
         }
@@ -87,8 +142,8 @@ struct ClusterMessagesTests {
         let ring = ClusterSnapshot.example(.ring, nodeCount: 24)
             .sending(.repair, from: 6, to: 18, hundredths: 50)
         let cells = ring.picture(65, 23).cells(styled: .repair)
-        #expect(cells.count == 1)
-        #expect(cells.allSatisfy { $0.row == 11 && abs($0.column - 32) <= 1 })
+        #expect(cells.count == 2)
+        #expect(cells.allSatisfy { $0.row == 11 && abs($0.column - 32) <= 2 })
     }
 
     @Test("A message that a cut will stop is not seen; one that is past it arrives")
@@ -97,23 +152,21 @@ struct ClusterMessagesTests {
         let stopped = cut.sending(.useful, from: 0, to: 1, hundredths: 20, fate: .cut)
         #expect(stopped.picture(40, 1) == cut.picture(40, 1))
         let past = cut.sending(.useful, from: 0, to: 1, hundredths: 20)
-        #expect(past.picture(40, 1).cells(styled: .useful).count == 1)
+        #expect(past.picture(40, 1).text.contains("▶"))
     }
 
-    @Test("A message to a node that is down only colours its link")
+    @Test("A message to a node that is down is faint")
     func lostMessagesAreFaint() {
         let down = pair.with([1], .down)
         let lost = down.sending(.useful, from: 0, to: 1, hundredths: 50, fate: .lost)
-        #expect(lost.picture(40, 1).text == down.picture(40, 1).text)
-        let meeting = lost.sending(.redundant, from: 1, to: 0, hundredths: 50)
-        #expect(meeting.picture(40, 1).text.contains("◦"))
+        #expect(look(lost.picture(40, 1)) == "·◦ -")
     }
 
     @Test("A message for a paused node waits next to it")
     func waitingMessagesStandAtTheDoor() {
         let waiting = pair.with([1], .paused)
             .sending(.useful, from: 0, to: 1, hundredths: 500, fate: .waits)
-        #expect(columns(of: .useful, in: waiting) == [link.upperBound - 1])
+        #expect(columns(of: .useful, in: waiting).last == link.upperBound - 1)
     }
 
     @Test("Messages never cover a node", arguments: Overlay.all)

@@ -13,7 +13,9 @@ struct ClusterNodesTests {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25).knowing([0, 3, 24])
         for (columns, rows) in Self.sizes {
             let picture = snapshot.picture(columns, rows, about: 0)
-            #expect(picture.words.sorted() == names, "\(columns)x\(rows)")
+            #expect(
+                picture.words(in: snapshot.layout(columns, rows)).sorted() == names,
+                "\(columns)x\(rows)")
         }
     }
 
@@ -23,7 +25,7 @@ struct ClusterNodesTests {
     func namesAreAllOrNone(topology: Overlay) {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25)
         for columns in stride(from: 10, through: 90, by: 3) {
-            let words = snapshot.picture(columns, 14).words
+            let words = snapshot.picture(columns, 14).words(in: snapshot.layout(columns, 14))
             let numbers = names.map { String($0.dropFirst()) }
             #expect(
                 words.isEmpty || [names, numbers.sorted()].contains(words.sorted()),
@@ -78,7 +80,8 @@ struct ClusterNodesTests {
         var canvas = Canvas(columns: columns, rows: rows)
         pane.draw(on: &canvas, in: canvas.bounds)
         // The names have the digits 0 to 3, and the ages are 0, 3 and 5.
-        #expect("035".map { digit in canvas.text.count { $0 == digit } } == [2, 2, 1])
+        let text = canvas.text.replacing("{0}", with: "")
+        #expect("035".map { digit in text.count { $0 == digit } } == [2, 2, 1])
     }
 
     @Test("Without room for names, a node is a full or an empty circle")
@@ -119,10 +122,31 @@ struct ClusterNodesTests {
     func signsAreUnique(set: GlyphSet) {
         let glyphs = ClusterGlyphs(set)
         let others =
-            [glyphs.emptyNode, glyphs.fullNode] + glyphs.arrows + (glyphs.lines ?? [])
+            [glyphs.emptyNode, glyphs.fullNode] + glyphs.arrows + Direction.all.map(glyphs.head)
             + [glyphs.useful, glyphs.batch, glyphs.redundant, glyphs.repair, glyphs.cut]
         #expect(glyphs.down != glyphs.paused)
         #expect(!others.contains(glyphs.down) && !others.contains(glyphs.paused))
+    }
+
+    @Test(arguments: Overlay.all, [2, 5, 6, 9])
+    func `With up to nine nodes, each shows its value set`(topology: Overlay, nodeCount: Int) {
+        let snapshot = (0..<8).reduce(ClusterSnapshot.example(topology, nodeCount: nodeCount)) {
+            $0.knowing((5...6).contains($1) ? [0] : [0, 1])
+        }
+        for (columns, rows) in [(44, 14), (68, 28), (198, 56)] {
+            let text = snapshot.picture(columns, rows, about: 7).text
+            #expect(text.contains("{0-7}") && text.contains("{0-4 7}"), "\(columns)x\(rows)")
+            #expect(text.ranges(of: "{}").count == nodeCount - 2, "\(columns)x\(rows)")
+        }
+    }
+
+    @Test func `A value set that does not fit keeps its newest values`() {
+        let values = [0...1, 2...2, 5...5, 7...7, 100...101]
+        let texts = [20, 12, 9, 3].map {
+            ClusterPicture.setText(values, hasOlder: false, within: $0)
+        }
+        #expect(texts == ["{0-2 5 7 100-101}", "{…7 100-101}", "{…101}", "{…}"])
+        #expect(ClusterPicture.setText([70...71], hasOlder: true, within: 9) == "{…70-71}")
     }
 
     @Test("The name of the selected node stands out, and no other")
@@ -132,5 +156,18 @@ struct ClusterNodesTests {
         let marked = picture.cells(styled: .selected)
         #expect(marked.map { picture[$0.column, $0.row].glyph } == ["n", "1", "7"])
         #expect(grid.picture(78, 14).cells(styled: .selected).isEmpty)
+    }
+}
+
+extension Canvas {
+    /// Returns the words within the nodes, without the labels of links.
+    fileprivate func words(in layout: ClusterLayout) -> [String] {
+        var nodes = Canvas(columns: columns, rows: rows)
+        for area in layout.positions.indices.map(layout.area) {
+            for row in area.rowRange {
+                for column in area.columnRange { nodes[column, row] = self[column, row] }
+            }
+        }
+        return nodes.words
     }
 }

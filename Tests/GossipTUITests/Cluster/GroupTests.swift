@@ -183,11 +183,13 @@ struct GroupTests {
                 let picture = cluster()
                     .sending(.useful, from: source, to: destination, hundredths: hundredths)
                     .picture(78, 17)
-                return picture.cells(styled: .useful).compactMap(link.cells.firstIndex)
+                return picture.cells(styled: .useful).filter {
+                    !"·•".unicodeScalars.contains(picture[$0].glyph)
+                }.compactMap(link.cells.firstIndex)
             }
             #expect(positions.allSatisfy { $0.count == 1 })
             let steps = positions.joined().map { isBack ? link.cells.count - 1 - $0 : $0 }
-            #expect(steps.first == 0 && steps.last == link.cells.count - 1)
+            #expect(steps.first == 1 && steps.last == link.cells.count - 1)
             #expect(steps == steps.sorted() && Set(steps).count == 3)
         }
     }

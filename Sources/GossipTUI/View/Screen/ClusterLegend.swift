@@ -14,6 +14,7 @@ struct ClusterLegend {
     init(_ state: DashboardState, of layout: ClusterLayout? = nil) {
         (self.state, self.layout, signs) = (state, layout, ClusterGlyphs(state.glyphs))
         addNodes()
+        addLinks()
         addMessages()
         addFaults()
     }
@@ -46,6 +47,7 @@ struct ClusterLegend {
         add(
             StyledText(state.glyphs == .braille ? " n1₂" : " n12", .heard3),
             "the small number: other values that the node lacks", if: mayLack && !isTerritory)
+        add(.label("{0-4}"), "the values that a node has", if: false)
         if let nodes = state.realNodes {
             add(
                 StyledText("░n1░", .informed),
@@ -61,25 +63,50 @@ struct ClusterLegend {
         add(
             .sign("✓", .informed) + .sign("?", .suspect) + .sign("✗", .outdated),
             "a node that is considered alive, suspect or dead", if: state.suspicionView != nil)
-        add(.sign(signs.fullNode, .plain), "the node that heard the value first", if: isTerritory)
-        add(.sign("·", .frame), "a node that has not heard it", if: isTerritory)
+        add(.sign(signs.fullNode, .plain), "the node that got the value first", if: isTerritory)
+        add(.sign("·", .frame), "a node that lacks it", if: isTerritory)
         add(
             .sign(signs.down, .crashed) + .label(" ") + .sign(signs.paused, .paused),
             "a node that is down, or paused",
             if: past.contains { if case .nodes = $0 { true } else { false } })
     }
 
+    private mutating func addLinks() {
+        let hasLines = !isTerritory && !isGrouped && !state.snapshot.ignoresLinks
+        let isDirected = hasLines && !state.snapshot.overlay.isUndirected
+        let arrow = StyledText("──", .link) + .sign(signs.arrows[0], .label)
+        add(arrow, "a link, and the end that receives", if: isDirected)
+        add(.label("→ n6"), "a link without a line", if: isDirected)
+        if state.glyphs == .braille {
+            add(.label("↺"), "a link to the node itself", if: isDirected)
+        }
+        add(
+            StyledText("──", .tree) + .sign(signs.arrows[0], .tree), "the path that the value took",
+            if: false)
+        add(
+            StyledText(state.glyphs == .braille ? "━━━" : "═══", .traffic),
+            "a link with four or more messages", if: false)
+        add(StyledText("═══", .title), "a link of the selected node", if: false)
+    }
+
     private mutating func addMessages() {
         let spreading = state.snapshot.scenario.broadcastProtocol
         let repairs = spreading.repairsLosses && state.realNodes == nil
-        add(.sign(signs.useful, .useful), "a message with a new value", if: hasMessages)
+        let tail = "\(signs.tail)"
         add(
-            .sign("3", .useful) + .label(" ") + .sign(signs.batch, .useful),
-            "the number of new values in a batch, or queued at a node",
-            if: hasMessages && (repairs || spreading.batching != .eager))
+            StyledText("\(tail)\(signs.thickTail)\(signs.head(.right))", .useful),
+            "a message with the current value", if: hasMessages)
         add(
-            .sign(signs.redundant, .redundant), "a redundant message",
-            if: hasMessages && (repairs || !state.snapshot.overlay.isTree))
+            StyledText("\(tail)\(signs.useful)", .traffic), "a message with another value",
+            if: hasMessages)
+        add(
+            StyledText("\(tail)\(signs.hollowHead(.right)) \(tail)\(signs.hollow)", .redundant),
+            "a redundant message", if: hasMessages && (repairs || !state.snapshot.overlay.isTree))
+        let hasBatches = spreading.batching != .eager
+        add(
+            StyledText("[3]\(signs.batchHead(.right, isHollow: false))", .useful),
+            "a batch of three values", if: hasMessages && (repairs || hasBatches))
+        add(.label("\(signs.batch)3"), "values queued for a batch", if: hasMessages && hasBatches)
         add(.sign(signs.repair, .repair), "anti-entropy, or a node that it reached", if: repairs)
     }
 

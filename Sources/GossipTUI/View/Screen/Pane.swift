@@ -27,6 +27,7 @@ extension ClusterPane: Pane {
         snapshot.outdatedNodes = NodeSet()
         (arrivalMap, scale) = (state.arrivalMaps[side], state.newsScale)
         previousCut = state.details.previousCut
+        if side == 0 { heldRanges = state.details.heldRanges }
     }
 
     func summary(within columns: Int) -> StyledText { .label(summary.shortened(to: columns)) }

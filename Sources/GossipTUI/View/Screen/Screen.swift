@@ -129,11 +129,12 @@ struct Screen {
     }
 
     /// Returns the cluster pane, which has a caption only if `layout` is given.
-    private func clusterPane(in layout: ScreenLayout?) -> ClusterPane {
+    func clusterPane(in layout: ScreenLayout?) -> ClusterPane {
         var pane = ClusterPane(state)
         let focus = state.awaitedValue ?? state.snapshot.spread(of: state.shownValue)
         (pane.snapshot, pane.focus) = (state.snapshot, focus)
         pane.selectedNode = state.marksSelection ? state.selectedNode : nil
+        pane.selectedMessage = state.selectedMessage?.number
         pane.arrivals = state.details.arrivals.flatMap { $0.value == focus?.value ? $0 : nil }
         (pane.followed, pane.losses) = (state.followed, state.details.losses)
         pane.misbehaving = state.realNodes?.misbehaving ?? NodeSet()

@@ -40,6 +40,8 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case cut = "X"
     /// A useful message: it carries a value that is new to the receiver.
     case useful = "u"
+    /// A useful message without the value in focus, and a link with much traffic.
+    case traffic = "y"
     /// A redundant message.
     case redundant = "r"
     /// An anti-entropy message.

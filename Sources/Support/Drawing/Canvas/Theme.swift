@@ -68,7 +68,7 @@ extension Theme {
         case .useful, .followed: Appearance(nil, .bold)
         case .tree: Appearance(.green, .bold)
         case .repair: Appearance(.magenta)
-        case .bar: Appearance(.cyan)
+        case .bar, .traffic: Appearance(.cyan)
         case .warning: Appearance(.yellow, .underline)
         case .selected: Appearance(nil, .reverse)
         default: Appearance(nil)
@@ -77,7 +77,7 @@ extension Theme {
 
     private static func colorless(_ style: Style) -> Appearance.Attributes {
         switch style {
-        case .plain, .label, .partlyInformed, .bar, .pass, .comparison: []
+        case .plain, .label, .partlyInformed, .bar, .traffic, .pass, .comparison: []
         case .title, .metric, .key, .informed, .cut, .useful, .tree: .bold
         case .frame, .faint, .missing, .link, .redundant: .dim
         case .repair, .warning, .paused, .followed: .underline

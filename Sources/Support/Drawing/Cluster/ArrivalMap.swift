@@ -126,9 +126,10 @@ package struct ArrivalMap: Hashable, Sendable {
 
     /// The scale in one line, at most `columns` wide; empty if that is too narrow.
     ///
-    /// `heard after 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ by gossip`
+    /// `latency 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ anti-entropy`
     package func legend(within columns: Int, _ form: ArrivalScale) -> StyledText {
-        let mark = repairedNodes.isEmpty ? .empty : StyledText("◆", .repair) + .faint(" by gossip")
+        let mark =
+            repairedNodes.isEmpty ? .empty : StyledText("◆", .repair) + .faint(" anti-entropy")
         let wide = scale(width: form == .colors ? 2 : 1, form)
         let narrow = scale(width: 1, form)
         let brief = scale(width: 1, form, hasWords: false)
@@ -148,7 +149,7 @@ package struct ArrivalMap: Hashable, Sendable {
         }
         let count = Self.expectedBounds.count
         let early =
-            .faint(hasWords ? "heard after 0 " : "0 ") + steps.prefix(count).reduce(.empty, +)
+            .faint(hasWords ? "latency 0 " : "0 ") + steps.prefix(count).reduce(.empty, +)
             + .faint(" \(usual.brief)")
         guard let delay, let last = Self.lateBounds.last else { return [early, .empty] }
         let end = delay + .microseconds(usual.microseconds * last / 16)

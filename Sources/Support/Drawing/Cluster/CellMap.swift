@@ -15,6 +15,11 @@ struct CellMap<Value> {
         set { if isInBounds(column, row) { values[row * columns + column] = newValue } }
     }
 
+    subscript(point: Point) -> Value {
+        get { self[point.column, point.row] }
+        set { self[point.column, point.row] = newValue }
+    }
+
     mutating func fill(_ area: Rect, with value: Value) {
         for row in area.rowRange {
             for column in area.columnRange { self[column, row] = value }
@@ -25,3 +30,5 @@ struct CellMap<Value> {
         column >= 0 && column < columns && row >= 0 && row < rows
     }
 }
+
+extension CellMap: Sendable where Value: Sendable {}

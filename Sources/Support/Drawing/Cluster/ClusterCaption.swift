@@ -50,7 +50,7 @@ package struct ClusterCaption {
         let audience = snapshot.blockedLinks.isEmpty ? live : snapshot.audience(of: focus).count
         if audience < live {
             let share = StyledText.metric("\(audience.grouped) of \(live.grouped)")
-            return .label("Only ") + share + .label(" can hear value ")
+            return .label("Only ") + share + .label(" can get value ")
                 + .metric("\(focus.value)") + .label(hasAge ? ". The cut stops it." : ".")
         }
         let age = (snapshot.now - focus.acceptedAt).wholeMilliseconds

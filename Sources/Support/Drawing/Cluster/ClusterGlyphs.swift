@@ -27,15 +27,36 @@ package struct ClusterGlyphs {
     package var clog: Unicode.Scalar { pick("≈", "≈", "~") }
     /// A message that the network has just lost.
     package var lost: Unicode.Scalar { pick("✗", "×", "x") }
-    /// Arrow heads: right, down, left, up.
-    var arrows: [Unicode.Scalar] {
-        [pick("▸", "►", ">"), pick("▾", "▼", "v"), pick("◂", "◄", "<"), pick("▴", "▲", "^")]
-    }
-    /// Lines: horizontal, vertical, falling and rising diagonal; nil if links are drawn in braille
-    /// dots.
-    var lines: [Unicode.Scalar]? {
+    /// The head of a redundant message on the map, which differs from a tail in every set.
+    package var hollow: Unicode.Scalar { pick("◦", "°", "o") }
+    /// The tail of a message, and the thicker part of a long tail.
+    package var tail: Unicode.Scalar { pick("·", "·", ".") }
+    package var thickTail: Unicode.Scalar { pick("•", "·", ":") }
+    /// The arrowheads of links: right, down, left, up.
+    package var arrows: [Unicode.Scalar] {
         glyphs == .braille
-            ? nil : glyphs == .blocks ? ["─", "│", "\\", "/"] : ["-", "|", "\\", "/"]
+            ? ["▸", "▾", "◂", "▴"]
+            : glyphs == .blocks ? ["►", "▼", "◄", "▲"] : [">", "v", "<", "^"]
+    }
+
+    private static let heads = Array("▶▼◀▲".unicodeScalars)
+    private static let hollowHeads = Array("▷▽◁△".unicodeScalars)
+
+    /// Returns the head of a message that delivers the value in focus. Sets with one size of
+    /// triangles leave those to the links.
+    package func head(_ heading: Direction) -> Unicode.Scalar {
+        pick(Self.heads[heading.rawValue], "☼", "@")
+    }
+
+    /// Returns the head of a redundant message with the value in focus.
+    package func hollowHead(_ heading: Direction) -> Unicode.Scalar {
+        glyphs == .braille ? Self.hollowHeads[heading.rawValue] : hollow
+    }
+
+    /// Returns the head of a batch, whose size sets it apart from the arrowhead of a link.
+    package func batchHead(_ heading: Direction, isHollow: Bool) -> Unicode.Scalar {
+        guard glyphs == .braille else { return arrows[heading.rawValue] }
+        return isHollow ? hollowHead(heading) : head(heading)
     }
 
     /// Returns the character for the current glyph set.

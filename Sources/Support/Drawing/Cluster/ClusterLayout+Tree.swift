@@ -4,7 +4,12 @@ extension ClusterLayout.Region {
     func tree(arity: Int) -> [Point] {
         let layers = Self.layers(nodeCount: nodeCount, arity: arity)
         let across = columnsOfTree(layers, arity: arity)
-        let down = Self.evenly(layers.count, over: rows)
+        // Spare rows go to the lower layers, whose links are the most crowded.
+        let (step, spare) = (rows - 1).quotientAndRemainder(dividingBy: max(1, layers.count - 1))
+        let down =
+            layers.count > 3 && step > 0
+            ? layers.indices.map { $0 * step + max(0, $0 - (layers.count - 1 - spare)) }
+            : Self.evenly(layers.count, over: rows, hasMargins: hasMargins)
         return zip(layers, down).flatMap { layer, row in
             layer.map { Point(column: across[$0], row: row) }
         }
@@ -32,13 +37,14 @@ extension ClusterLayout.Region {
             ? tree.columns(over: columns) : squeezed(tree, layers, arity: arity)
     }
 
-    /// Spreads the widest layer from end to end, and moves nodes of the others inwards where they
+    /// Packs the widest layer from the left, and moves nodes of the others inwards where they
     /// would leave the picture; parents stay above their children as far as possible.
     private func squeezed(_ tree: TidyTree, _ layers: [Range<Int>], arity: Int) -> [Int] {
         let separation = size.columns + 1
         let widest = layers.max { $0.count < $1.count } ?? 0..<1
         let first = tree.positions[widest.lowerBound]
-        let scale = Double(columns - 1) / (tree.positions[widest.upperBound - 1] - first)
+        let span = tree.positions[widest.upperBound - 1] - first
+        let scale = min(Double(separation), Double(columns - 1) / span)
         var across = tree.positions.map { Int((($0 - first) * scale).rounded()) }
         for layer in layers.reversed() {
             for node in layer {

@@ -3,12 +3,24 @@ import Platform
 import Text
 
 /// The positions and size of a cluster's nodes in a picture, arranged to suit the topology.
-package struct ClusterLayout: Hashable {
+package struct ClusterLayout: Hashable, Sendable {
     /// The size of a node in cells. Both numbers are odd, unless there is only room for the node's
-    /// number.
+    /// number, or for its name above its value set.
     struct NodeSize: Hashable {
         let columns: Int
         let rows: Int
+        /// True if the node shows its value set below its name.
+        var hasValueSet = false
+
+        /// Returns the sizes of nodes with value sets that suit `area`, largest first.
+        static func withValueSet(_ nameColumns: Int, in area: Rect) -> [NodeSize] {
+            let widths = [17, 13, 11, 9, 7].filter {
+                $0 <= max(area.columns < 44 ? 9 : 11, area.columns / 6) && $0 >= nameColumns + 4
+            }
+            return (area.rows >= 17 ? [3, 2] : [2]).flatMap { rows in
+                widths.map { NodeSize(columns: $0, rows: rows, hasValueSet: true) }
+            }
+        }
 
         /// A node without room for its name.
         static let dot = NodeSize(columns: 1, rows: 1)
@@ -43,14 +55,21 @@ package struct ClusterLayout: Hashable {
     /// nodes are as large as the picture allows.
     ///
     /// Positions depend on nothing that changes during a run, so that nodes do not jump.
-    package init(overlay: Overlay, nodeCount: Int, columns: Int, rows: Int) {
+    package init(
+        overlay: Overlay, nodeCount: Int, columns: Int, rows: Int,
+        content: NodeContent = NodeContent()
+    ) {
         let area = Rect(columns: max(1, columns), rows: max(1, rows))
         let isSmall = overlay.outline != .square || nodeCount <= Self.largestNamedGrid
-        let sizes = isSmall ? NodeSize.named(NodeID(nodeCount - 1).description.columns) : []
+        let sizes = isSmall ? content.sizes(nodeCount: nodeCount, in: area) : []
+        // The leaves of a large directed tree have labels below them.
+        let hasLabels = overlay.hasMinorLinks && nodeCount > LinkPlan.largestFullyDrawnTree
+        let nodeArea = area.highest(area.rows - (hasLabels && area.rows >= 11 ? 2 : 0))
         for size in sizes where nodeCount * size.columns * size.rows < area.columns * area.rows {
-            guard let region = Region(nodeCount: nodeCount, size: size, area: area) else {
+            guard var region = Region(nodeCount: nodeCount, size: size, area: nodeArea) else {
                 continue
             }
+            region.hasMargins = !size.hasValueSet || area.rows >= 24
             let positions = region.positions(of: overlay.outline)
             if Self.areApart(positions, size: size, in: area) {
                 self.init(size: size, positions: positions)
@@ -70,6 +89,13 @@ package struct ClusterLayout: Hashable {
 
     /// Lays out a snapshot's cluster, including its services and latency groups if they fit.
     package init(_ snapshot: ClusterSnapshot, columns: Int, rows: Int) {
+        let key = Key(snapshot, bounds: Rect(columns: columns, rows: rows))
+        self = Self.cache.value(for: key) {
+            ClusterLayout(arranging: snapshot, columns: columns, rows: rows)
+        }
+    }
+
+    private init(arranging snapshot: ClusterSnapshot, columns: Int, rows: Int) {
         let (serviceCount, service) = (snapshot.services.count, Self.serviceSize)
         let hasServices =
             serviceCount > 0 && rows >= Self.minRowsWithServices
@@ -83,7 +109,8 @@ package struct ClusterLayout: Hashable {
         } else {
             let nodeCount = snapshot.neighbors.count
             self.init(
-                overlay: snapshot.overlay, nodeCount: nodeCount, columns: columns, rows: nodeRows)
+                overlay: snapshot.overlay, nodeCount: nodeCount, columns: columns, rows: nodeRows,
+                content: NodeContent(snapshot))
         }
         guard hasServices else { return }
         services = Region.evenly(serviceCount, over: columns - service.columns + 1).map {
@@ -112,7 +139,10 @@ package struct ClusterLayout: Hashable {
         guard positions.count <= area.columns * area.rows else { return false }
         var isTaken = CellMap(false, columns: area.columns, rows: area.rows)
         let layout = ClusterLayout(size: size, positions: positions)
-        let gap = size == .dot ? (columns: 0, rows: 0) : (columns: 1, rows: size.rows > 1 ? 2 : 0)
+        var gap = size == .dot ? (columns: 0, rows: 0) : (columns: 1, rows: size.rows > 1 ? 2 : 0)
+        if size.hasValueSet {
+            gap = (columns: size.columns > 9 ? 5 : 1, rows: size.columns > 9 ? 2 : size.rows - 1)
+        }
         for node in positions.indices {
             let cells = layout.area(of: node)
             guard cells.column >= 0, cells.endColumn <= area.columns, cells.row >= 0,
@@ -185,6 +215,8 @@ extension ClusterLayout {
         let size: NodeSize
         let columns: Int
         let rows: Int
+        /// False to spread even a few rows of nodes from edge to edge.
+        var hasMargins = true
 
         /// Nil if the area has no room for a single node.
         init?(nodeCount: Int, size: NodeSize, area: Rect) {
@@ -234,8 +266,9 @@ extension ClusterLayout {
         /// Rows of `length` nodes, left to right; with `turning`, every second row goes right to
         /// left.
         private func inRows(of length: Int, turning: Bool = false) -> [Point] {
-            let across = Self.evenly(length, over: columns)
-            let down = Self.evenly((nodeCount + length - 1) / length, over: rows)
+            let across = Self.evenly(length, over: columns, hasMargins: hasMargins || length < 3)
+            let down = Self.evenly(
+                (nodeCount + length - 1) / length, over: rows, hasMargins: hasMargins)
             return (0..<nodeCount).map { index in
                 let (row, position) = index.quotientAndRemainder(dividingBy: length)
                 let isTurned = turning && row % 2 == 1
@@ -246,9 +279,9 @@ extension ClusterLayout {
 
         /// Returns `count` positions in `length` cells, evenly spaced if there are enough cells. Up
         /// to three positions keep a margin; more extend to the ends.
-        static func evenly(_ count: Int, over length: Int) -> [Int] {
+        static func evenly(_ count: Int, over length: Int, hasMargins: Bool = true) -> [Int] {
             guard length >= count else { return (0..<count).map { $0 * length / count } }
-            let margin = count <= 3 ? length / (2 * max(1, count)) : 0
+            let margin = count <= 3 && hasMargins ? length / (2 * max(1, count)) : 0
             let step = max(0, length - 1 - 2 * margin) / max(1, count - 1)
             let start = (length - 1 - step * (count - 1)) / 2
             return (0..<count).map { start + $0 * step }

@@ -7,6 +7,8 @@ package struct ClusterPane {
     package var glyphs: GlyphSet
     /// The node that keys act upon; nil to leave it unmarked.
     package var selectedNode: NodeID?
+    /// The number of the message that keys act upon; nil for none.
+    package var selectedMessage: Int?
     /// The value that the picture is about; nil if it is about all values.
     package var focus: ValueSpread?
     /// The value whose path is drawn; nil for none.
@@ -15,6 +17,8 @@ package struct ClusterPane {
     package var arrivals: ValueArrivals?
     /// The time at which each node got the value in focus; nil if unknown.
     package var arrivalMap: ArrivalMap?
+    /// The holders of all values; nil to show only the newest values in the nodes.
+    package var heldRanges: [HeldRange]?
     /// The form in which the picture shows these times.
     package var scale = ArrivalScale.colors
     /// Messages that the network has just lost.
@@ -45,8 +49,71 @@ package struct ClusterPane {
         let picture = caption == nil ? area : Self.pictureArea(in: area)
         guard let layout = drawPicture(on: &canvas, in: picture), let caption else { return }
         let below = area.droppingRows(picture.rows).inset(columns: 1)
-        if below.rows > 1 { canvas.writeLine(legend(of: layout, within: below.columns), in: below) }
+        guard below.rows > 1 else {
+            let both = StyledText.joining([caption, inFlight(isBrief: true)], by: "   ")
+            return canvas.writeLine(both.columns <= below.columns ? both : caption, in: below)
+        }
+        // The room for the count is fixed, so that the scale does not change with it.
+        let isBrief = below.columns < 72
+        let room = below.columns - (isBrief ? 16 : 26)
+        canvas.writeLine(legend(of: layout, within: room), in: below)
+        let count = inFlight(isBrief: isBrief)
+        if count.columns <= below.columns {
+            canvas.writeLine(count, in: below.droppingColumns(below.columns - count.columns))
+        }
         canvas.writeLine(caption, in: below.lowest(1))
+    }
+
+    /// Returns the number of messages in flight: `312 messages in flight`, or `312 in flight`.
+    package func inFlight(isBrief: Bool) -> StyledText {
+        let count = snapshot.messages.count + snapshot.omittedMessageCount
+        let noun = isBrief ? "" : count == 1 ? " message" : " messages"
+        return StyledText(count.grouped, count > 0 ? .metric : .label) + .label("\(noun) in flight")
+    }
+
+    /// Returns the message that is drawn at a cell of the screen or right beside it; nil if there
+    /// is none. `area` is the one that `draw(on:in:)` gets.
+    package func message(atColumn column: Int, row: Int, in area: Rect) -> InFlightMessage? {
+        let picture = caption == nil ? area : Self.pictureArea(in: area)
+        guard picture.contains(Point(column: column, row: row)) else { return nil }
+        let layout = layout(columns: picture.columns, rows: picture.rows)
+        guard !layout.isTerritory || layout.isGrouped else { return nil }
+        let drawn = ClusterPicture(
+            self, layout: layout, columns: picture.columns, rows: picture.rows)
+        let cell = Point(column: column - picture.column, row: row - picture.row)
+        return drawn.isCovered(cell) ? nil : drawn.message(near: cell)
+    }
+
+    /// Returns the cells of the line that is drawn for an arc in a picture of the size of `area`,
+    /// counted from its corner; nil if the arc has no permanent line.
+    package func line(from source: NodeID, to destination: NodeID, inPicture area: Rect) -> [Point]?
+    {
+        let layout = layout(columns: area.columns, rows: area.rows)
+        guard !layout.isTerritory else { return nil }
+        let plan = linkPlan(for: layout, columns: area.columns, rows: area.rows)
+        guard let index = plan.link(from: source, to: destination), !plan.links[index].isLatent
+        else { return nil }
+        let cells = plan.links[index].route.steps.map(\.cell)
+        return plan.links[index].source == source ? cells : cells.reversed()
+    }
+
+    private func layout(columns: Int, rows: Int) -> ClusterLayout {
+        let layout = ClusterLayout(snapshot, columns: columns, rows: rows)
+        // Groups stay where they are.
+        guard let morph, !layout.isGrouped else { return layout }
+        return layout.interpolated(morph, columns: columns, rows: rows)
+    }
+
+    /// Returns the lines between the nodes of `layout`. Groups draw their own.
+    func linkPlan(for layout: ClusterLayout, columns: Int, rows: Int) -> LinkPlan {
+        let nodes = layout.groups?.groups.map(\.frame) ?? layout.positions.indices.map(layout.area)
+        var input = LinkPlan.Input(
+            boxes: nodes + layout.services,
+            neighbors: layout.isGrouped || snapshot.ignoresLinks ? [] : snapshot.neighbors,
+            bounds: Rect(columns: columns, rows: rows), glyphs: glyphs, names: snapshot.names)
+        if case .tree(let arity) = snapshot.overlay.outline { input.arity = arity }
+        input.isMoving = morph.map { $0.share < 1 } ?? false
+        return LinkPlan.plan(for: input)
     }
 
     /// Returns the arrival time scale for a picture in `area`, at most `columns` wide.
@@ -67,11 +134,7 @@ package struct ClusterPane {
     package func drawPicture(on canvas: inout Canvas, in area: Rect) -> ClusterLayout? {
         let (columns, rows) = (area.columns, area.rows)
         guard columns > 0 && rows > 0 else { return nil }
-        var layout = ClusterLayout(snapshot, columns: columns, rows: rows)
-        // Groups stay where they are.
-        if let morph, !layout.isGrouped {
-            layout = layout.interpolated(morph, columns: columns, rows: rows)
-        }
+        let layout = layout(columns: columns, rows: rows)
         var drawn =
             layout.isTerritory && !layout.isGrouped
             ? TerritoryPicture(belowEpidemic, columns: columns, rows: rows).canvas

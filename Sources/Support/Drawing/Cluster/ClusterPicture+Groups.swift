@@ -93,20 +93,6 @@ extension ClusterPicture {
         return NodeSet(sides.indices.filter { sides[$0] != largest }.map(NodeID.init))
     }
 
-    /// Returns the cell of a message between two groups; nil if it stays within a group, or if the
-    /// link is not drawn.
-    func cell(
-        from source: NodeID, to destination: NodeID, at share: Double, in layout: GroupLayout
-    ) -> Point? {
-        guard max(source.index, destination.index) < layout.groupOfNode.count else {
-            return route(from: source, to: destination)?.cell(at: share)
-        }
-        let ends = [source, destination].map { layout.groupOfNode[$0.index] }
-        guard let link = layout.links.first(where: { $0.ends == ends.sorted() }) else { return nil }
-        let step = Int((share * Double(link.cells.count - 1)).rounded())
-        return link.cells[ends[0] < ends[1] ? step : link.cells.count - 1 - step]
-    }
-
     /// Draws nodes without names, which share the area of their group.
     mutating func drawShares() {
         // If nodes share a cell, a node that lacks the value takes priority.

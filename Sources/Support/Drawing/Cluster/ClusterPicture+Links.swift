@@ -1,165 +1,226 @@
 import Engine
+import Text
 
+/// The state of the links, drawn over the lines of the plan: traffic, the followed value's path,
+/// the selection and faults.
 extension ClusterPicture {
-    /// A link between two different nodes, as it is drawn.
-    struct Link {
-        let source: NodeID
-        let destination: NodeID
-        let route: VisiblePath
-        var isCut = false
-        /// True if the link has healed, but was cut while the value in focus spread.
-        var wasCut = false
-        /// True for an arc of a heap that is not a part of its tree. Such arcs are faint, because
-        /// they would hide the tree.
-        var isMinor = false
-    }
+    /// The number of messages in flight from which a link is drawn heavy.
+    private static let heavyTraffic = 4
+    /// The largest number of labelled links that get a line for any message. More would be a
+    /// tangle, so then only the links that deliver the value in focus do.
+    private static let maxLatentLines = 4
 
-    /// The density, in steps per cell, above which links would merge into a blob. Only the selected
-    /// node's links and a few examples are then drawn.
-    private var maxStepsPerCell: Double { resolution == .braille ? 3.2 : 1.6 }
-    /// The number of arcs above which the density is not even computed.
-    private static let maxArcs = 4_000
-
-    /// Returns the links to draw, each pair once.
-    mutating func links() -> [Link] {
-        if snapshot.ignoresLinks { return [] }
-        let arcCount = snapshot.neighbors.reduce(0) { $0 + $1.count }
-        guard arcCount <= Self.maxArcs else {
-            omitsLinks = true
-            guard let node = pane.selectedNode, node.index < snapshot.neighbors.count else {
-                return []
-            }
-            return snapshot.neighbors[node.index].compactMap { link(from: node, to: $0) }
-        }
-        let isUndirected = snapshot.overlay.isUndirected
-        var links: [Link] = []
-        for (index, destinations) in snapshot.neighbors.enumerated() {
-            let source = NodeID(index)
-            for destination in destinations where !isUndirected || source < destination {
-                if let link = link(from: source, to: destination) { links.append(link) }
+    mutating func drawLinks() {
+        let busyCount = plan.links.indices.count { plan.links[$0].isLatent && traffic[$0] > 0 }
+        for (index, link) in plan.links.enumerated() {
+            if link.isLatent {
+                let isUsed = traffic[index] > 0 && busyCount <= Self.maxLatentLines
+                if isUsed || isDelivering(over: link) || isTravelled(link)
+                    || link.source == pane.selectedNode
+                {
+                    drawExtra(link)
+                }
+            } else if traffic[index] >= Self.heavyTraffic {
+                // Without braille, heavy lines would be translated to blocks.
+                let weight = pane.glyphs == .braille ? LineWeight.heavy : LineWeight.double
+                restyle(link, .traffic, weight: weight)
+            } else if traffic[index] > 1 {
+                restyle(link, .label)
             }
         }
-        let steps = links.reduce(0) { $0 + $1.route.visible.count }
-        let density = Double(steps) / Double(canvas.columns * canvas.rows)
-        guard density > maxStepsPerCell else { return links }
-        omitsLinks = true
-        return links.filter { link in
-            link.source == pane.selectedNode || link.destination == pane.selectedNode
-                || isTreeEdge(link)
-                || (snapshot.overlay.hasMinorLinks ? !link.isMinor : isExample(link))
+        if plan.omitsLinks { drawOmittedLinks() }
+        for link in plan.links where !link.isLatent && isSelected(link) {
+            restyle(link, .title, weight: LineWeight.double)
+        }
+        for link in plan.links where !link.isLatent && isTravelled(link) { restyle(link, .tree) }
+        for link in plan.links where !link.isLatent {
+            if isCut(link, by: snapshot.blockedLinks) { drawBroken(link) }
+        }
+        for link in plan.links where !link.isLatent { drawArrowheads(of: link) }
+    }
+
+    private func isSelected(_ link: LinkPlan.Link) -> Bool {
+        link.source == pane.selectedNode || link.destination == pane.selectedNode
+    }
+
+    /// True if the followed value first reached `destination` from `source`.
+    private func isTravelled(from source: NodeID, to destination: NodeID) -> Bool {
+        pane.followed?.sources[destination.index] == source
+    }
+
+    private func isTravelled(_ link: LinkPlan.Link) -> Bool {
+        isTravelled(from: link.source, to: link.destination)
+            || link.isMutual && isTravelled(from: link.destination, to: link.source)
+    }
+
+    /// True if a message on the link is about to deliver the value in focus.
+    private func isDelivering(over link: LinkPlan.Link) -> Bool {
+        guard let focus = pane.focus, !focus.holders.contains(link.destination) else {
+            return false
+        }
+        return messages.contains {
+            $0.source == link.source && $0.destination == link.destination && $0.brings(focus.value)
         }
     }
 
-    /// True if the followed value spread over the link.
-    private func isTreeEdge(_ link: Link) -> Bool {
-        pane.followed?.usesLink(link.source, link.destination) ?? false
-    }
-
-    /// True if the link is drawn as an example of the hidden links: it follows the outline or, in a
-    /// complete graph, crosses the circle.
-    private func isExample(_ link: Link) -> Bool {
-        let count = snapshot.neighbors.count
-        let around = abs(link.source.index - link.destination.index)
-        let distance = min(around, count - around)
-        let isLarge = canvas.columns * canvas.rows > 1_500
-        return distance == 1
-            || snapshot.overlay == .total
-                && (distance == count / 2 && (isLarge || link.source.index % 2 == 0)
-                    || distance == count / 3 && isLarge)
-    }
-
-    /// Returns the visible part of the link; nil if there is none.
-    private func link(from source: NodeID, to destination: NodeID) -> Link? {
-        guard source != destination, let route = route(from: source, to: destination) else {
-            return nil
-        }
-        let isCut = snapshot.blockedLinks.isBetween(source, destination)
-        return Link(
-            source: source, destination: destination, route: route, isCut: isCut,
-            wasCut: !isCut && pane.previousCut.isBetween(source, destination),
-            isMinor: snapshot.overlay.isMinor(from: source, to: destination))
-    }
-
-    /// Adds a note to a free corner that some links are left out.
-    mutating func drawNote() {
-        guard omitsLinks else { return }
-        let lines = ["some links", "are hidden"]
-        let right = canvas.columns - lines[0].count
-        let bottom = canvas.rows - lines.count
-        let corners = [(0, bottom), (0, 0), (right, bottom), (right, 0)]
-        let free = corners.first { column, row in
-            (-1...lines[0].count).allSatisfy { across in
-                lines.indices.allSatisfy { canvas[column + across, row + $0] == .blank }
-            }
-        }
-        guard let (column, row) = free, bottom > 0, right > 0 else { return }
-        let corner = Rect(column: column, row: row, columns: lines[0].count, rows: lines.count)
-        canvas.write(lines.map(StyledText.faint), in: corner)
-    }
-
-    /// Draws intact links, then cut links as dashed lines.
-    mutating func drawLines(of links: [Link]) {
-        for link in links where !link.isCut && !link.isMinor && !isTreeEdge(link) { draw(link) }
-        for link in links where !link.isCut && isTreeEdge(link) { draw(link) }
-        for link in links where link.isCut && !link.isMinor {
-            let cross = cross(of: link)
-            draw(link) { cell in
-                let distance = max(abs(cell.column - cross.column), 2 * abs(cell.row - cross.row))
-                return distance / 2 % 2 == 1
-            }
-        }
-        for link in links where link.isMinor && !isTreeEdge(link) { drawFaintly(link) }
-    }
-
-    /// Draws a few dots of a link where nothing else is.
-    private mutating func drawFaintly(_ link: Link) {
-        for step in link.route.visible where step.isMultiple(of: resolution == .braille ? 4 : 3) {
-            let cell = link.route.path.cell(at: step)
-            let previous = canvas[cell]
-            guard previous == .blank || previous.style == .link else { continue }
-            let dot = link.route.path.dot(at: step)
-            let glyph =
-                resolution == .braille ? Self.adding(dot, to: previous.glyph) : glyphs.redundant
-            canvas[cell] = Cell(glyph: glyph, style: .link)
-        }
-    }
-
-    /// The style of a link's line. The tree of a heap stands out from its other arcs.
-    private func style(of link: Link) -> Style {
-        if link.isCut && !isAtWall(link) { return .cut }
-        return isTreeEdge(link) ? .tree : snapshot.overlay.hasMinorLinks ? .label : .link
+    private func isCut(_ link: LinkPlan.Link, by cut: BlockedLinks) -> Bool {
+        !cut.isEmpty
+            && (cut.contains(from: link.source, to: link.destination)
+                || link.isMutual && cut.contains(from: link.destination, to: link.source))
     }
 
     /// True if the line between the sides of a cut crosses the link, so that it needs no mark.
-    private func isAtWall(_ link: Link) -> Bool {
+    private func isAtWall(_ link: LinkPlan.Link) -> Bool {
         wall?.separates(link.source, link.destination) ?? false
     }
 
-    /// The cell for the mark on a cut link: the middle of the visible part.
-    private func cross(of link: Link) -> Point {
-        let cells = link.route.visible.map(link.route.path.cell).filter { !isCovered($0) }
-        return cells[cells.count / 2]
+    /// Changes the style of a line and, given a table of `LineWeight`, its weight.
+    private mutating func restyle(
+        _ link: LinkPlan.Link, _ style: Style, weight: [Unicode.Scalar]? = nil
+    ) {
+        for step in link.route.steps {
+            var cell = Cell(glyph: canvas[step.cell].glyph, style: style)
+            if let weight, case .box(let sides)? = plan.router.strokes[step.cell] {
+                cell.glyph = weight[Int(sides)]
+            }
+            canvas[step.cell] = cell
+        }
     }
 
-    /// Draws arrow heads on directed links, and marks on impaired and cut ones.
-    mutating func drawMarks(of links: [Link]) {
-        let arrows = glyphs.arrows
-        for link in links where !snapshot.overlay.isUndirected && !link.isMinor {
-            let arrow = arrows[link.route.path.heading.rawValue]
-            canvas[link.route.cell(at: 1)] = Cell(glyph: arrow, style: style(of: link))
+    private mutating func drawBroken(_ link: LinkPlan.Link) {
+        if !isAtWall(link) { restyle(link, .cut) }
+        let middle = link.route.steps.count / 2
+        for (index, step) in link.route.steps.enumerated() where abs(index - middle) % 4 == 2 {
+            canvas[step.cell] = .blank
         }
+    }
+
+    /// Draws a link that has no permanent line, below the other lines.
+    private mutating func drawExtra(_ link: LinkPlan.Link) {
+        let style: Style = isTravelled(link) ? .tree : isSelected(link) ? .title : .label
+        for step in link.route.steps where plan.router.strokes[step.cell] == nil {
+            var stroke = step.stroke
+            let old = canvas[step.cell].glyph.value
+            if case .dots(let dots) = stroke, old >> 8 == 0x28 {
+                stroke = .dots(dots | UInt8(old & 0xFF))
+            }
+            canvas[step.cell] = Cell(glyph: stroke.glyph, style: style)
+        }
+        if let end = link.route.steps.last {
+            let head = arrowhead(at: end.cell, end.forward, to: link.destination)
+            canvas[head.cell] = Cell(glyph: head.glyph, style: style)
+        }
+    }
+
+    /// Draws the omitted links that the selected node sends over, or the followed value took.
+    private mutating func drawOmittedLinks() {
+        var arcs: [(source: NodeID, destination: NodeID)] = []
+        if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
+            arcs = snapshot.neighbors[node.index].map { (node, $0) }
+        }
+        for (index, source) in (pane.followed?.sources ?? []).enumerated() {
+            guard let source, snapshot.neighbors[source.index].contains(NodeID(index)) else {
+                continue
+            }
+            arcs.append((source, NodeID(index)))
+        }
+        // Arcs are too slow to find for hundreds of links in every frame.
+        let bulges = arcs.count <= 64 ? LinkPlan.bulges : []
+        for (source, destination) in arcs
+        where source != destination && plan.link(from: source, to: destination) == nil {
+            let route =
+                plan.router.curve(from: source.index, to: destination.index, bulges: bulges)
+                ?? plan.direct(from: source.index, to: destination.index)
+            guard let route else { continue }
+            drawExtra(
+                .init(source: source, destination: destination, isMutual: false, route: route))
+        }
+    }
+
+    /// Draws an arrowhead at each end that receives or, if the plan has none, only where the
+    /// followed value arrived.
+    private mutating func drawArrowheads(of link: LinkPlan.Link) {
+        let steps = link.route.steps
+        for isForward in link.isMutual ? [true, false] : [true] {
+            let source = isForward ? link.source : link.destination
+            let destination = isForward ? link.destination : link.source
+            let isTravelled = isTravelled(from: source, to: destination)
+            guard plan.hasAllArrowheads || isTravelled else { continue }
+            let end = steps[isForward ? steps.count - 1 : 0]
+            var head = arrowhead(
+                at: end.cell, isForward ? end.forward : end.backward, to: destination)
+            if steps.count == 1 && link.isMutual && !isTravelled {
+                if self.isTravelled(link) { continue }
+                head.glyph = end.forward.isHorizontal ? "↔" : "↕"
+            }
+            let style: Style = isTravelled ? .tree : isSelected(link) ? .title : .label
+            canvas[head.cell] = Cell(
+                glyph: head.glyph,
+                style: isCut(link, by: snapshot.blockedLinks) && !isAtWall(link) ? .cut : style)
+        }
+    }
+
+    /// Returns the arrowhead for a line that ends in `cell`. At a corner of the node it would point
+    /// at nothing, so it moves above or below the node.
+    private func arrowhead(at cell: Point, _ heading: Direction, to node: NodeID)
+        -> (cell: Point, glyph: Unicode.Scalar)
+    {
+        let nearest = plan.input.boxes[node.index].nearest(to: cell)
+        let moved = Point(column: nearest.column, row: cell.row)
+        guard nearest.column != cell.column, nearest.row != cell.row, !isCovered(moved) else {
+            return (cell, glyphs.arrows[heading.rawValue])
+        }
+        return (moved, glyphs.arrows[Direction(from: moved, to: nearest).rawValue])
+    }
+
+    /// Draws the labels of links without a line. A label is highlighted like a line.
+    mutating func drawLabels() {
+        for label in plan.labels {
+            let isUsed = label.destinations.contains { destination in
+                plan.link(from: label.source, to: destination).map { traffic[$0] > 0 }
+                    ?? messages.contains {
+                        $0.source == label.source && $0.destination == destination
+                    }
+            }
+            let isTravelled = label.destinations.contains {
+                self.isTravelled(from: label.source, to: $0)
+            }
+            let isSelected =
+                label.source == pane.selectedNode
+                || label.destinations.contains { $0 == pane.selectedNode }
+            let style: Style =
+                isTravelled ? .tree : isSelected ? .title : isUsed ? .traffic : .label
+            canvas.write(label.text, column: label.area.column, row: label.area.row, style: style)
+        }
+    }
+
+    /// Draws marks on impaired and cut links.
+    mutating func drawFaultMarks() {
         for fault in snapshot.faults {
             guard let sign = sign(of: fault), let impaired = fault.links else { continue }
-            for link in links
+            for link in plan.links
             where impaired.contains(from: link.source, to: link.destination)
-                || impaired.contains(from: link.destination, to: link.source)
+                || link.isMutual && impaired.contains(from: link.destination, to: link.source)
             {
-                canvas[cross(of: link)] = Cell(glyph: sign, style: .warning)
+                canvas[markCell(of: link)] = Cell(glyph: sign, style: .warning)
             }
         }
-        for link in links where (link.isCut || link.wasCut) && !isAtWall(link) {
-            canvas[cross(of: link)] = Cell(glyph: glyphs.cut, style: link.isCut ? .cut : .faint)
+        for link in plan.links where !isAtWall(link) {
+            let isCutNow = isCut(link, by: snapshot.blockedLinks)
+            guard isCutNow || isCut(link, by: pane.previousCut) else { continue }
+            canvas[markCell(of: link)] = Cell(glyph: glyphs.cut, style: isCutNow ? .cut : .faint)
         }
+    }
+
+    /// Returns the middle of a line or, for a labelled link, the arrow of its label.
+    private func markCell(of link: LinkPlan.Link) -> Point {
+        guard link.isLatent,
+            let label = plan.labels.first(where: {
+                $0.source == link.source && $0.destinations.contains(link.destination)
+            })
+        else { return link.route.middle }
+        let arrow = label.text.prefix { $0 != "→" }
+        return Point(column: label.area.column + String(arrow).columns, row: label.area.row)
     }
 
     /// The sign of links that lose, duplicate or delay messages; nil for other faults.
@@ -172,48 +233,20 @@ extension ClusterPicture {
         }
     }
 
-    /// Draws the line of a link, as far as `isDrawn` accepts its cells.
-    private mutating func draw(_ link: Link, where isDrawn: (Point) -> Bool = { _ in true }) {
-        let (path, style, lines) = (link.route.path, style(of: link), glyphs.lines)
-        // Every second dot is enough where many links meet or cross.
-        let isCrowded = snapshot.overlay.outline == .star || snapshot.overlay == .total
-        let stride = isCrowded && !isTreeEdge(link) && resolution == .braille ? 2 : 1
-        for step in link.route.visible where step.isMultiple(of: stride) {
-            let cell = path.cell(at: step)
-            guard isDrawn(cell) else { continue }
-            let glyph =
-                lines?[Self.lineIndex(path, step)]
-                ?? Self.adding(path.dot(at: step), to: canvas[cell].glyph)
-            canvas[cell] = Cell(glyph: glyph, style: style)
+    /// Adds a note to a free corner that some links are left out.
+    mutating func drawNote() {
+        guard plan.omitsLinks else { return }
+        let lines = ["some links", "are hidden"]
+        let right = canvas.columns - lines[0].count
+        let bottom = canvas.rows - lines.count
+        let corners = [(0, bottom), (0, 0), (right, bottom), (right, 0)]
+        let free = corners.first { column, row in
+            (-1...lines[0].count).allSatisfy { across in
+                lines.indices.allSatisfy { canvas[column + across, row + $0] == .blank }
+            }
         }
-    }
-
-    /// Returns the index of the line character for a step: diagonal if the next step is in another
-    /// row and column.
-    private static func lineIndex(_ path: LinkPath, _ step: Int) -> Int {
-        let here = path.dot(at: step)
-        let next = path.dot(at: min(step + 1, path.lastStep))
-        if here.x != next.x && here.y != next.y { return path.isFalling ? 2 : 3 }
-        return path.isFlat ? 0 : 1
-    }
-
-    /// Returns a braille character with one more dot.
-    private static func adding(
-        _ dot: (x: Int, y: Int), to glyph: Unicode.Scalar
-    ) -> Unicode.Scalar {
-        let bit = brailleBits[(dot.y & 3) * 2 + (dot.x & 1)]
-        let dots = braille.contains(glyph.value) ? glyph.value : braille.lowerBound
-        return Unicode.Scalar(dots | bit) ?? glyph
-    }
-
-    private static let braille: ClosedRange<UInt32> = 0x2800...0x28FF
-    /// The bits of a cell's dots, row by row.
-    private static let brailleBits: [UInt32] = [0x01, 0x08, 0x02, 0x10, 0x04, 0x20, 0x40, 0x80]
-}
-
-extension BlockedLinks {
-    /// True if messages between two nodes are dropped in either direction.
-    fileprivate func isBetween(_ one: NodeID, _ other: NodeID) -> Bool {
-        contains(from: one, to: other) || contains(from: other, to: one)
+        guard let (column, row) = free, bottom > 0, right > 0 else { return }
+        let corner = Rect(column: column, row: row, columns: lines[0].count, rows: lines.count)
+        canvas.write(lines.map(StyledText.faint), in: corner)
     }
 }

@@ -31,13 +31,13 @@ extension ClusterPicture {
 
     private mutating func drawBody(of index: Int, _ appearance: NodeAppearance) {
         let area = layout.area(of: index)
-        let middle = area.middle.row
+        let middle = layout.size.hasValueSet ? area.row : area.middle.row
         if appearance.isPresumed {
             let style = appearance.age == nil ? appearance.lineStyle : appearance.fillStyle
             canvas.fill(area, with: Cell(glyph: "░", style: style))
         } else if appearance.isFilled {
             canvas.fill(area, with: Cell(glyph: " ", style: appearance.fillStyle))
-        } else if area.rows > 1 {
+        } else if area.rows > 2 {
             canvas.drawBox(area, style: appearance.lineStyle)
         } else {
             canvas.fill(area, with: .blank)
@@ -46,6 +46,12 @@ extension ClusterPicture {
         let isOnFill = appearance.isFilled && (!appearance.isPresumed || appearance.age != nil)
         let textStyle = isOnFill ? appearance.fillStyle : appearance.textStyle
         let start = area.column + (area.columns - name.columns) / 2
+        if layout.size.hasValueSet {
+            drawValueSet(of: NodeID(index), in: area, style: textStyle)
+            if !appearance.isFilled {
+                frameName(from: start, to: start + name.columns, in: area, appearance.lineStyle)
+            }
+        }
         canvas.write(
             name, column: start, row: middle,
             style: index == pane.selectedNode?.index ? .selected : textStyle)
@@ -65,6 +71,19 @@ extension ClusterPicture {
         drawWaiting(at: index, in: area)
     }
 
+    /// Draws the upper edge of an empty node, with a gap for its name.
+    private mutating func frameName(from start: Int, to end: Int, in area: Rect, _ style: Style) {
+        canvas.fill(area.highest(1), with: Cell(glyph: "─", style: style))
+        canvas[area.column, area.row].glyph = "╭"
+        canvas[area.endColumn - 1, area.row].glyph = "╮"
+        for column in start - 1...end { canvas[column, area.row] = .blank }
+        for column in [area.column, area.endColumn - 1]
+        where area.rows == 2 && canvas[column, area.row + 1] == .blank {
+            canvas[column, area.row + 1] = Cell(
+                glyph: column == area.column ? "╰" : "╯", style: style)
+        }
+    }
+
     /// Returns the name of a node or, in small pictures, its number.
     private func name(of node: NodeID, within columns: Int) -> String {
         columns == 2 ? "\(node.index)" : snapshot.names[node].shortened(to: columns)
@@ -77,15 +96,15 @@ extension ClusterPicture {
         else { return }
         // A node that is one row high has no room after its name.
         let column = area.endColumn - (area.rows > 1 ? 2 : 0)
-        let row = area.endRow - 1
+        let row = area.rows == 2 ? area.row : area.endRow - 1
         let hasRoom = (0...2).allSatisfy { offset in
             let cell = Point(column: column + offset, row: row)
-            return cell.column < canvas.columns && !isCovered(cell)
+            return cell.column < canvas.columns && !isCovered(cell) && messageAt[cell] < 0
         }
         guard area.rows > 1 || hasRoom else { return }
-        canvas[column, row] = Cell(glyph: glyphs.batch, style: .useful)
+        canvas[column, row] = Cell(glyph: glyphs.batch, style: .label)
         canvas[column + 1, row] = Cell(
-            glyph: ClusterGlyphs.count(snapshot.waitingCounts[index]), style: .useful)
+            glyph: ClusterGlyphs.count(snapshot.waitingCounts[index]), style: .label)
     }
 
     /// Draws the digit for the arrival time where it cannot be mistaken for part of the name: in
@@ -101,7 +120,9 @@ extension ClusterPicture {
         } else {
             // At the edge of the picture, there is only room beside a short name.
             let position = end < last || last + 1 == canvas.columns ? last : last + 1
-            if position >= end { canvas[position, area.row] = Cell(glyph: digit, style: .label) }
+            if position >= end && messageAt[position, area.row] < 0 {
+                canvas[position, area.row] = Cell(glyph: digit, style: .label)
+            }
         }
     }
 

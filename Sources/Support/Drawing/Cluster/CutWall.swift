@@ -8,7 +8,7 @@ import Engine
 ///       ┏━━━┛
 ///  n3   ┃ n4  n5
 /// ```
-struct CutWall {
+struct CutWall: Sendable {
     /// The cells of the line with their glyphs.
     let cells: [(position: Point, glyph: Unicode.Scalar)]
     private let sides: [Int]
@@ -110,9 +110,25 @@ extension ClusterPicture {
     {
         guard layout.groups == nil else { return nil }
         let isCut = !pane.snapshot.blockedLinks.isEmpty
-        return CutWall(
-            between: isCut
-                ? pane.snapshot.sides : pane.previousCut.sides(nodeCount: layout.positions.count),
-            at: layout.positions, columns: columns, rows: rows, isBroken: !isCut)
+        guard isCut || !pane.previousCut.isEmpty else { return nil }
+        let sides =
+            isCut ? pane.snapshot.sides : pane.previousCut.sides(nodeCount: layout.positions.count)
+        let key = WallKey(
+            sides: sides, positions: layout.positions, bounds: Rect(columns: columns, rows: rows),
+            isCut: isCut)
+        return walls.value(for: key) {
+            CutWall(
+                between: sides, at: layout.positions, columns: columns, rows: rows, isBroken: !isCut
+            )
+        }
     }
+
+    private struct WallKey: Equatable {
+        let sides: [Int]
+        let positions: [Point]
+        let bounds: Rect
+        let isCut: Bool
+    }
+
+    private static let walls = Cache<WallKey, CutWall?>()
 }

@@ -17,9 +17,4 @@ package struct FollowedValue: Hashable, Sendable {
         hops = latest.map { $0?.hop }
         sources = latest.map { $0?.arrival.source }
     }
-
-    /// True if the value spread over this link, in either direction.
-    package func usesLink(_ one: NodeID, _ other: NodeID) -> Bool {
-        sources[one.index] == other || sources[other.index] == one
-    }
 }

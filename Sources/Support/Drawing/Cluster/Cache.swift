@@ -1,0 +1,22 @@
+import Synchronization
+
+/// The most recently used results of a pure function, so that frames need not compute them again.
+final class Cache<Key: Equatable & Sendable, Value: Sendable>: Sendable {
+    /// The entries, most recently used first.
+    private let entries = Mutex<[(key: Key, value: Value)]>([])
+    /// Enough for the four clusters of a race, each in two sizes.
+    private let capacity = 8
+
+    /// Returns the value for `key`, and calls `compute` if it is not stored.
+    func value(for key: Key, compute: () -> Value) -> Value {
+        let stored: Value? = entries.withLock { entries in
+            guard let index = entries.firstIndex(where: { $0.key == key }) else { return nil }
+            if index > 0 { entries.insert(entries.remove(at: index), at: 0) }
+            return entries[0].value
+        }
+        if let stored { return stored }
+        let value = compute()
+        entries.withLock { $0 = [(key, value)] + $0.prefix(capacity - 1) }
+        return value
+    }
+}

@@ -1,0 +1,54 @@
+package import Engine
+import Text
+
+extension ClusterLayout {
+    /// The text that nodes should have room for.
+    package struct NodeContent {
+        /// The width of the longest name; 0 for the default names.
+        private var nameColumns = 0
+        /// False for workloads that broadcast no values.
+        private var hasValues = true
+
+        /// The largest cluster whose nodes show their value sets.
+        private static let largestWithValueSets = 9
+        /// The width beyond which names are shortened.
+        private static let maxNameColumns = 15
+
+        package init() {}
+
+        package init(_ snapshot: ClusterSnapshot) {
+            nameColumns = min(Self.maxNameColumns, snapshot.names.list.map(\.columns).max() ?? 0)
+            hasValues = snapshot.answers == nil
+        }
+
+        /// Returns the possible sizes of the nodes, best first.
+        func sizes(nodeCount: Int, in area: Rect) -> [NodeSize] {
+            let shortest = NodeID(nodeCount - 1).description.columns
+            let hasSets = hasValues && nodeCount <= Self.largestWithValueSets
+            let sets = hasSets ? NodeSize.withValueSet(max(shortest, nameColumns), in: area) : []
+            let long = nameColumns > shortest ? NodeSize.named(nameColumns) : []
+            return sets + long.filter { $0.columns >= nameColumns } + NodeSize.named(shortest)
+        }
+    }
+
+    /// Everything in a snapshot that the layout depends on.
+    struct Key: Equatable {
+        private let overlay: Overlay
+        private let neighbors: [[NodeID]]
+        private let names: NodeNames
+        private let latencyMap: LatencyMap?
+        private let serviceCount: Int
+        private let ignoresLinks: Bool
+        private let hasValues: Bool
+        private let bounds: Rect
+
+        init(_ snapshot: ClusterSnapshot, bounds: Rect) {
+            (overlay, neighbors, names) = (snapshot.overlay, snapshot.neighbors, snapshot.names)
+            latencyMap = snapshot.scenario.network.latencyMap
+            (serviceCount, ignoresLinks) = (snapshot.services.count, snapshot.ignoresLinks)
+            (hasValues, self.bounds) = (snapshot.answers == nil, bounds)
+        }
+    }
+
+    static let cache = Cache<Key, ClusterLayout>()
+}

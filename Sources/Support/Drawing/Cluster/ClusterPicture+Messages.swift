@@ -1,0 +1,264 @@
+import Engine
+
+/// The messages in flight. Each has a head and a tail, and a batch also has its size.
+///
+/// ```
+/// ──·•▶───   the value in focus       ──·•────   another value
+/// ──·[5]▶─   a batch of five          ━•━◦━•━━   a link under load
+/// ```
+extension ClusterPicture {
+    /// The place of a message on its way.
+    struct MessagePlace {
+        let head: Point
+        let heading: Direction
+        /// The cells behind the head, nearest first; nil where there is no room.
+        var tail: (Point?, Point?) = (nil, nil)
+    }
+
+    /// The importance of a message. If several share a cell, the most important one is shown.
+    private enum Rank: Int, CaseIterable {
+        case selected, bringingFocus, repair, carryingFocus, useful, redundant, lost
+    }
+
+    /// The largest number of messages that all count as in focus while no value is.
+    private static let maxProminentMessages = 24
+
+    /// Returns the messages to draw: those in flight, and those that were too quick to be seen,
+    /// slowed down.
+    static func visibleMessages(in pane: ClusterPane) -> [InFlightMessage] {
+        let snapshot = pane.snapshot
+        if snapshot.arrivedMessages.isEmpty && snapshot.serviceMessages.isEmpty {
+            return snapshot.messages
+        }
+        let calls = snapshot.serviceMessages.filter { $0.arrivesAt >= snapshot.now }
+        let quick: [InFlightMessage] = (snapshot.arrivedMessages + snapshot.serviceMessages)
+            .compactMap { message in
+                let isQuick = (message.arrivesAt - message.sentAt) * 4 < pane.glimpse
+                guard isQuick, message.sentAt + pane.glimpse > snapshot.now else { return nil }
+                var slow = message
+                slow.arrivesAt = message.sentAt + pane.glimpse
+                return slow
+            }
+        return snapshot.messages + calls + quick
+    }
+
+    /// Draws the messages, most important first, and then their tails into the cells left over.
+    mutating func drawMessages() {
+        guard !messages.isEmpty else { return }
+        let copied = copiedNumbers
+        let ranks = messages.map(rank)
+        var tails: [(index: Int, place: MessagePlace, style: Style)] = []
+        for rank in Rank.allCases {
+            for index in ranks.indices where ranks[index] == rank {
+                let message = messages[index]
+                let isProminent = rank.rawValue <= Rank.carryingFocus.rawValue
+                guard var place = place(of: message, isProminent: isProminent) else { continue }
+                var look = look(of: message, rank, heading: place.heading)
+                if copied.contains(message.number) { look.glyph = glyphs.duplication }
+                let size = message.content.valueCount
+                if size > 1 && drawBatch(index, size: size, at: &place, look) {
+                    tails.append((index, place, look.style))
+                } else if isVacant(place.head) {
+                    if size > 1 && message.role == .useful { look.glyph = glyphs.batch }
+                    put(look, at: place.head, for: index)
+                    if !isProminent { place.tail.1 = nil }
+                    tails.append((index, place, look.style))
+                }
+            }
+        }
+        for (index, place, style) in tails {
+            guard let near = place.tail.0, isVacant(near) else { continue }
+            let isLong = (style == .useful || style == .selected) && place.tail.1 != nil
+            put(
+                Cell(glyph: isLong ? glyphs.thickTail : glyphs.tail, style: style), at: near,
+                for: index)
+            guard isLong, let far = place.tail.1, isVacant(far) else { continue }
+            put(Cell(glyph: glyphs.tail, style: style), at: far, for: index)
+        }
+    }
+
+    /// Returns the message that is drawn at a cell or, failing that, right beside it.
+    func message(near cell: Point) -> InFlightMessage? {
+        let index = ([cell] + Direction.all.map(cell.moved)).lazy.map { messageAt[$0] }.first {
+            $0 >= 0
+        }
+        return index.map { messages[Int($0)] }
+    }
+
+    private func isVacant(_ cell: Point) -> Bool {
+        messageAt[cell] < 0 && !isCovered(cell) && canvas.bounds.contains(cell)
+    }
+
+    private mutating func put(_ look: Cell, at cell: Point, for index: Int) {
+        (canvas[cell], messageAt[cell]) = (look, Int32(index))
+    }
+
+    private func rank(of message: InFlightMessage) -> Rank {
+        if message.number == pane.selectedMessage { return .selected }
+        if message.fate == .lost { return .lost }
+        if message.role == .repair { return .repair }
+        guard let focus = pane.focus else {
+            let isFew = messages.count <= Self.maxProminentMessages
+            return message.role == .redundant ? .redundant : isFew ? .bringingFocus : .useful
+        }
+        guard message.content.carries(focus.value) else {
+            return message.role == .useful ? .useful : .redundant
+        }
+        return message.role == .useful ? .bringingFocus : .carryingFocus
+    }
+
+    /// Returns the head of a message.
+    private func look(of message: InFlightMessage, _ rank: Rank, heading: Direction) -> Cell {
+        switch rank {
+        case .selected: Cell(glyph: glyphs.head(heading), style: .selected)
+        case .bringingFocus: Cell(glyph: glyphs.head(heading), style: .useful)
+        case .repair: Cell(glyph: glyphs.repair, style: .repair)
+        case .carryingFocus: Cell(glyph: glyphs.hollowHead(heading), style: .label)
+        case .useful: Cell(glyph: glyphs.useful, style: .traffic)
+        case .redundant: Cell(glyph: glyphs.hollow, style: .redundant)
+        case .lost: Cell(glyph: glyphs.hollow, style: .faint)
+        }
+    }
+
+    /// Draws a batch as its size and a head: on its line or, if that is taken, beside it. Returns
+    /// false if there is no room.
+    private mutating func drawBatch(
+        _ index: Int, size: Int, at place: inout MessagePlace, _ look: Cell
+    )
+        -> Bool
+    {
+        let number = size < 1_000 ? "\(size)" : "\(size / 1_000)k"
+        let text = Array("[\(number)]".unicodeScalars)
+        let (heading, start) = (place.heading, place.head)
+        // The size follows the head. Upward and downward batches prefer different sides of their
+        // line.
+        let prefersLeft = heading == .right || heading == .up
+        let sign = prefersLeft ? 1 : -1
+        for attempt in 0..<(heading.isHorizontal ? 2 * text.count + 2 : 2) {
+            let (lane, shift) = attempt.quotientAndRemainder(dividingBy: text.count + 1)
+            let isLeft = heading.isHorizontal || attempt == 0 ? prefersLeft : !prefersLeft
+            let head =
+                heading.isHorizontal
+                ? Point(column: start.column + sign * shift, row: start.row + sign * lane) : start
+            let first = isLeft ? head.column - text.count : head.column + 1
+            guard isVacant(head),
+                text.indices.allSatisfy({ isVacant(Point(column: first + $0, row: head.row)) })
+            else { continue }
+            let isHollow = messages[index].role == .redundant
+            let glyph =
+                look.style == .repair ? look.glyph : glyphs.batchHead(heading, isHollow: isHollow)
+            put(Cell(glyph: glyph, style: look.style), at: head, for: index)
+            for (offset, glyph) in text.enumerated() {
+                put(
+                    Cell(glyph: glyph, style: look.style),
+                    at: Point(column: first + offset, row: head.row), for: index)
+            }
+            let end = Point(column: isLeft ? first - 1 : first + text.count, row: head.row)
+            place.tail = (heading.isHorizontal ? end : place.tail.0, nil)
+            return true
+        }
+        return false
+    }
+
+    /// Returns the place of a message; nil if it is hidden or will be stopped by a cut.
+    private func place(of message: InFlightMessage, isProminent: Bool) -> MessagePlace? {
+        guard message.fate != .cut else { return nil }
+        let (source, destination) = (message.source, message.destination)
+        guard source != destination else {
+            // A message to the sender itself stays beside it.
+            guard source.index < layout.positions.count, !layout.isGrouped else { return nil }
+            let box = layout.area(of: source.index)
+            return MessagePlace(
+                head: Point(column: box.endColumn - 1, row: box.row - 1), heading: .down)
+        }
+        let mayCrowd = !isProminent && message.content.valueCount <= 1
+        return place(
+            from: source, to: destination, at: message.progress(at: snapshot.now),
+            mayCrowd: mayCrowd)
+    }
+
+    /// Returns the place at a fraction, 0...1, of the way between two nodes; nil if it is hidden.
+    ///
+    /// With `mayCrowd`, messages on a crowded link take every second cell and have no tail. The
+    /// line stays visible, and few cells change from frame to frame.
+    func place(
+        from source: NodeID, to destination: NodeID, at share: Double, mayCrowd: Bool = false
+    )
+        -> MessagePlace?
+    {
+        if let groups = layout.groups, max(source.index, destination.index) < layout.positions.count
+        {
+            let ends = (groups.groupOfNode[source.index], groups.groupOfNode[destination.index])
+            let sorted = [min(ends.0, ends.1), max(ends.0, ends.1)]
+            guard let cells = groups.links.first(where: { $0.ends == sorted })?.cells else {
+                return nil
+            }
+            return Self.place(at: share, count: cells.count) {
+                cells[ends.0 < ends.1 ? $0 : cells.count - 1 - $0]
+            }
+        }
+        guard let index = plan.link(from: source, to: destination) else {
+            guard let line = route(from: source, to: destination) else { return nil }
+            return Self.place(at: share, count: line.visible.count, heading: line.path.heading) {
+                line.path.cell(at: line.visible.lowerBound + $0)
+            }
+        }
+        let (steps, isForward) = (plan.links[index].route.steps, plan.links[index].source == source)
+        let position = Self.position(at: share, count: steps.count)
+        let stepIndex = isForward ? position : steps.count - 1 - position
+        let heading = isForward ? steps[stepIndex].forward : steps[stepIndex].backward
+        if mayCrowd && traffic[index] > max(2, steps.count / 3) {
+            let odd = (stepIndex | 1) < steps.count ? stepIndex | 1 : stepIndex - 1
+            return odd < 0 ? nil : MessagePlace(head: steps[odd].cell, heading: heading)
+        }
+        return Self.place(at: share, count: steps.count, heading: heading) {
+            steps[isForward ? $0 : steps.count - 1 - $0].cell
+        }
+    }
+
+    /// Returns the index of the head among `count` cells. The first cell is left to the tail.
+    private static func position(at share: Double, count: Int) -> Int {
+        let first = count > 2 ? 1 : 0
+        return min(count - 1, first + Int(share * Double(count - first)))
+    }
+
+    private static func place(
+        at share: Double, count: Int, heading: Direction? = nil, cell: (Int) -> Point
+    ) -> MessagePlace {
+        let index = position(at: share, count: count)
+        return MessagePlace(
+            head: cell(index),
+            heading: heading
+                ?? Direction(from: cell(max(0, index - 1)), to: cell(min(count - 1, max(1, index)))),
+            tail: (index > 0 ? cell(index - 1) : nil, index > 1 ? cell(index - 2) : nil))
+    }
+
+    /// Draws dotted lines for anti-entropy messages, which do not follow the topology's links.
+    mutating func drawRepairPaths() {
+        for repairPath in pane.repairPaths {
+            let line = route(from: repairPath.source, to: repairPath.destination)
+            guard let line else { continue }
+            for step in line.visible where step.isMultiple(of: line.visible.count > 30 ? 3 : 2) {
+                canvas[line.path.cell(at: step)] = Cell(glyph: glyphs.tail, style: .repair)
+            }
+        }
+    }
+
+    /// The numbers of messages with two copies in flight.
+    private var copiedNumbers: Set<Int> {
+        guard snapshot.faults.contains(where: { if case .duplication = $0 { true } else { false } })
+        else { return [] }
+        var seen: Set<Int> = []
+        return Set(snapshot.messages.map(\.number).filter { !seen.insert($0).inserted })
+    }
+
+    /// Marks lost messages near their sender.
+    mutating func drawLosses() {
+        for message in pane.losses where message.source != message.destination {
+            guard let place = place(from: message.source, to: message.destination, at: 0.25) else {
+                continue
+            }
+            canvas[place.head] = Cell(glyph: glyphs.lost, style: .warning)
+        }
+    }
+}

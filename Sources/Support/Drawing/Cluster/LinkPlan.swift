@@ -1,0 +1,241 @@
+import Engine
+
+/// The lines and labels of all links: a function of the nodes' boxes and the adjacency lists, which
+/// is computed once for all frames.
+///
+/// A link is the first of these that passes behind no other node: a straight line, a slanted line,
+/// an arc, an orthogonal detour. If none does, it is a label at its source.
+struct LinkPlan: Sendable {
+    /// Everything that the plan depends on.
+    struct Input: Equatable, Sendable {
+        var boxes: [Rect]
+        /// Entry i holds the nodes that node i sends to; empty to draw no links.
+        var neighbors: [[NodeID]]
+        var bounds: Rect
+        var glyphs = GlyphSet.braille
+        var names = NodeNames()
+        /// The number of children per node, if the boxes form a tree in heap order.
+        var arity: Int?
+        /// True while the nodes move. Then all lines are straight, and may pass behind nodes.
+        var isMoving = false
+    }
+
+    /// One line, for the arc from `source` to `destination` and perhaps the reverse arc.
+    struct Link: Sendable {
+        let source: NodeID
+        let destination: NodeID
+        let isMutual: Bool
+        let route: LinkRoute
+        /// True if a label stands for the link, and the line appears only while it is in use.
+        var isLatent = false
+    }
+
+    let input: Input
+    private(set) var links: [Link] = []
+    private(set) var labels: [LinkLabel] = []
+    /// True if some links have neither a line nor a label, because there are too many.
+    private(set) var omitsLinks = false
+    /// True if some arc has no reverse arc.
+    private(set) var isDirected = false
+    /// True if every end that receives has an arrowhead. In most undirected graphs they would be
+    /// clutter.
+    private(set) var hasAllArrowheads = false
+    /// The router, with the cells of all boxes and permanent lines.
+    private(set) var router: LinkRouter
+    /// The permanent lines.
+    private(set) var canvas: Canvas
+    /// Entry i lists the arcs from node i that have a route, with their indices in `links`.
+    private var arcs: [[(destination: NodeID, link: Int)]]
+
+    /// The largest tree in which the arcs outside the tree are lines instead of labels.
+    static let largestFullyDrawnTree = 9
+    /// The largest cluster whose undirected links have arrowheads.
+    private static let largestWithAllArrowheads = 9
+    /// The number of arcs above which no lines are planned.
+    private static let maxArcs = 4_000
+    /// The total length of the lines, in dots per cell, above which they would merge into a blob.
+    private static let maxDensity = 3.2
+    /// The bulges of arcs in columns, best first. Positive bulges lead towards the middle.
+    static let bulges: [Double] = [0, 1, 2, 3, 4.5, 6, -1, -2, -3, 9, -4.5, -6, -9]
+    private static let cache = Cache<Input, LinkPlan>()
+
+    private typealias Pair = (source: Int, destination: Int, isMutual: Bool)
+
+    /// Returns the plan, from the cache if possible.
+    static func plan(for input: Input) -> LinkPlan {
+        input.isMoving ? LinkPlan(input) : cache.value(for: input) { LinkPlan(input) }
+    }
+
+    init(_ input: Input) {
+        self.input = input
+        router = LinkRouter(
+            boxes: input.boxes, bounds: input.bounds, hasDots: input.glyphs == .braille)
+        canvas = Canvas(columns: input.bounds.columns, rows: input.bounds.rows)
+        arcs = Array(repeating: [], count: input.boxes.count)
+        guard input.neighbors.reduce(0, { $0 + $1.count }) <= Self.maxArcs else {
+            omitsLinks = true
+            return
+        }
+        var (pairs, labelled) = classifyArcs()
+        if isDense(pairs) { (pairs, omitsLinks) = (pairs.filter(isExample), true) }
+        for pair in route(pairs) where !omitsLinks && hasNames {
+            labelled.append((pair.source, pair.destination, false))
+            if pair.isMutual { labelled.append((pair.destination, pair.source, false)) }
+        }
+        for link in links {
+            for step in link.route.steps {
+                canvas[step.cell] = Cell(
+                    glyph: (router.strokes[step.cell] ?? step.stroke).glyph, style: .link)
+            }
+        }
+        let count = input.neighbors.count
+        let isSimple = links.allSatisfy { link in
+            guard link.route.steps.count >= 3 else { return false }
+            if case .box = link.route.steps[0].stroke { return true }
+            return links.count <= count
+        }
+        hasAllArrowheads =
+            isDirected || isSimple && input.arity == nil && count <= Self.largestWithAllArrowheads
+        if !input.isMoving { label(labelled) }
+    }
+
+    /// Returns the index in `links` of the line for an arc; nil if it has none.
+    func link(from source: NodeID, to destination: NodeID) -> Int? {
+        guard source.index < arcs.count else { return nil }
+        return arcs[source.index].first { $0.destination == destination }?.link
+    }
+
+    /// False if the nodes are single cells, which labels could not name, and which are too close
+    /// for detours.
+    private var hasNames: Bool { (input.boxes.first?.columns ?? 0) > 1 }
+
+    // MARK: Choosing the links
+
+    /// Returns the pairs of nodes that get a line, and the arcs that get a label.
+    private mutating func classifyArcs() -> (lines: [Pair], labels: [Pair]) {
+        let count = input.neighbors.count
+        var all = Set<Int>()
+        var ordered: [(Int, Int)] = []
+        for (source, destinations) in input.neighbors.enumerated() {
+            for node in destinations
+            where node.index < count && all.insert(source * count + node.index).inserted {
+                ordered.append((source, node.index))
+            }
+        }
+        isDirected = ordered.contains { !all.contains($1 * count + $0) }
+        let labelsOthers = isDirected && input.arity != nil && count > Self.largestFullyDrawnTree
+        var (lines, labels): ([Pair], [Pair]) = ([], [])
+        for (source, destination) in ordered {
+            let isMutual = !labelsOthers && all.contains(destination * count + source)
+            if source == destination || labelsOthers && !isBranch(source, destination) {
+                labels.append((source, destination, false))
+            } else if !isMutual || source < destination {
+                lines.append((source, destination, isMutual))
+            }
+        }
+        return (lines, labels)
+    }
+
+    /// True if the arc leads from a parent to its child in the tree that the boxes form.
+    private func isBranch(_ source: Int, _ destination: Int) -> Bool {
+        input.arity.map { destination > 0 && (destination - 1) / $0 == source } ?? false
+    }
+
+    /// Returns the length of a straight line in braille dots.
+    private func length(of pair: Pair) -> Int {
+        let (one, other) = (input.boxes[pair.source].middle, input.boxes[pair.destination].middle)
+        return max(2 * abs(one.column - other.column), 4 * abs(one.row - other.row))
+    }
+
+    private func isDense(_ pairs: [Pair]) -> Bool {
+        let hidden = 2 * (input.boxes.first?.columns ?? 0)
+        let dots = pairs.reduce(0) { $0 + max(0, length(of: $1) - hidden) }
+        return pairs.count > 2 * input.boxes.count + 4
+            && Double(dots) > Self.maxDensity * Double(canvas.columns * canvas.rows)
+    }
+
+    /// True if the link is drawn as an example of the hidden links: it joins consecutive nodes or,
+    /// in a complete graph, crosses the circle.
+    private func isExample(_ pair: Pair) -> Bool {
+        let count = input.neighbors.count
+        let around = abs(pair.source - pair.destination)
+        let distance = min(around, count - around)
+        let isLarge = canvas.columns * canvas.rows > 1_500
+        guard input.neighbors[pair.source].count >= count - 1 else { return distance == 1 }
+        return distance == 1 || distance == count / 2 && (isLarge || pair.source % 2 == 0)
+            || distance == count / 3 && isLarge
+    }
+
+    // MARK: Routing
+
+    /// Adds the lines, simplest first, and returns the pairs for which there is no room.
+    private mutating func route(_ pairs: [Pair]) -> [Pair] {
+        if input.isMoving || !hasNames {
+            return pairs.filter { !add($0, direct(from: $0.source, to: $0.destination)) }
+        }
+        // An arrowhead on a shared stem would not tell which child sends to the parent.
+        let sharesStems = !isDirected || input.boxes.count > Self.largestFullyDrawnTree
+        // Parents without room are pushed to the left, so those on the right get the upper rows.
+        var rest = (input.arity == nil ? pairs : pairs.reversed()).filter { pair in
+            guard isBranch(pair.source, pair.destination) else { return true }
+            let bundle = sharesStems ? pair.source : nil
+            let elbow = router.elbow(from: pair.source, to: pair.destination, bundle: bundle)
+            return !add(pair, elbow, bundle: bundle)
+        }
+        rest = rest.filter { !add($0, router.straight(from: $0.source, to: $0.destination)) }
+        // Among horizontal and vertical lines, a detour looks better than an arc.
+        let isRectilinear = input.arity != nil || 4 * rest.count < pairs.count
+        return rest.sorted { length(of: $0) < length(of: $1) }.filter { pair in
+            let (source, destination) = (pair.source, pair.destination)
+            let areTouching = direct(from: source, to: destination) == nil
+            let bulges = input.arity != nil || areTouching ? [] : isRectilinear ? [0] : Self.bulges
+            let route =
+                router.curve(from: source, to: destination, bulges: bulges)
+                ?? router.detour(from: source, to: destination, mayOverlap: false)
+                ?? router.curve(from: source, to: destination, bulges: Self.bulges)
+            return !add(pair, route)
+        }
+    }
+
+    /// Returns the straight line between two nodes, whatever it passes.
+    func direct(from source: Int, to destination: Int) -> LinkRoute? {
+        LinkRoute(
+            from: input.boxes[source], to: input.boxes[destination], bulge: 0,
+            hasDots: router.hasDots)
+    }
+
+    /// Adds a link, and returns true, unless `route` is nil.
+    @discardableResult
+    private mutating func add(
+        _ pair: Pair, _ route: LinkRoute?, bundle: Int? = nil, isLatent: Bool = false
+    ) -> Bool {
+        guard let route else { return false }
+        let (source, destination) = (NodeID(pair.source), NodeID(pair.destination))
+        if !isLatent { router.add(route, bundle: bundle ?? input.boxes.count + links.count) }
+        arcs[pair.source].append((destination, links.count))
+        if pair.isMutual { arcs[pair.destination].append((source, links.count)) }
+        links.append(
+            Link(
+                source: source, destination: destination, isMutual: pair.isMutual, route: route,
+                isLatent: isLatent))
+        return true
+    }
+
+    /// Adds labels for arcs, and the lines that appear while they are in use.
+    private mutating func label(_ pairs: [Pair]) {
+        guard !pairs.isEmpty else { return }
+        guard hasNames else { return omitsLinks = true }
+        var targets = [[NodeID]](repeating: [], count: input.boxes.count)
+        for pair in pairs { targets[pair.source].append(NodeID(pair.destination)) }
+        var placement = LabelPlacement(input, router: router)
+        if !placement.place(targets) { omitsLinks = true }
+        labels = placement.labels
+        for label in labels { router.isReserved.fill(label.area, with: true) }
+        for pair in pairs where pair.source != pair.destination {
+            let route =
+                router.curve(from: pair.source, to: pair.destination, bulges: [0])
+                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: true)
+            add(pair, route, isLatent: true)
+        }
+    }
+}
