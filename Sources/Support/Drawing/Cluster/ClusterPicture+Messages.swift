@@ -23,6 +23,10 @@ extension ClusterPicture {
     /// The largest number of messages that all count as in focus while no value is.
     private static let maxProminentMessages = 24
 
+    /// True if there are so many messages that those without the value in focus must take little
+    /// room.
+    var isBusy: Bool { messages.count > Self.maxProminentMessages }
+
     /// Returns the messages to draw: those in flight, and those that were too quick to be seen,
     /// slowed down.
     static func visibleMessages(in pane: ClusterPane) -> [InFlightMessage] {
@@ -56,7 +60,8 @@ extension ClusterPicture {
                 var look = look(of: message, rank, heading: place.heading)
                 if copied.contains(message.number) { look.glyph = glyphs.duplication }
                 let size = message.content.valueCount
-                if size > 1 && drawBatch(index, size: size, at: &place, look) {
+                if size > 1 && drawBatch(index, at: &place, look, isCompact: isBusy && !isProminent)
+                {
                     tails.append((index, place, look.style))
                 } else if isVacant(place.head) {
                     if size > 1 && message.role == .useful { look.glyph = glyphs.batch }
@@ -98,8 +103,7 @@ extension ClusterPicture {
         if message.fate == .lost { return .lost }
         if message.role == .repair { return .repair }
         guard let focus = pane.focus else {
-            let isFew = messages.count <= Self.maxProminentMessages
-            return message.role == .redundant ? .redundant : isFew ? .bringingFocus : .useful
+            return message.role == .redundant ? .redundant : isBusy ? .useful : .bringingFocus
         }
         guard message.content.carries(focus.value) else {
             return message.role == .useful ? .useful : .redundant
@@ -121,20 +125,20 @@ extension ClusterPicture {
     }
 
     /// Draws a batch as its size and a head: on its line or, if that is taken, beside it. Returns
-    /// false if there is no room.
+    /// false if there is no room. A compact batch has neither brackets nor a tail, and stays on its
+    /// line.
     private mutating func drawBatch(
-        _ index: Int, size: Int, at place: inout MessagePlace, _ look: Cell
-    )
-        -> Bool
-    {
+        _ index: Int, at place: inout MessagePlace, _ look: Cell, isCompact: Bool
+    ) -> Bool {
+        let size = messages[index].content.valueCount
         let number = size < 1_000 ? "\(size)" : "\(size / 1_000)k"
-        let text = Array("[\(number)]".unicodeScalars)
+        let text = Array((isCompact ? number : "[\(number)]").unicodeScalars)
         let (heading, start) = (place.heading, place.head)
         // The size follows the head. Upward and downward batches prefer different sides of their
         // line.
         let prefersLeft = heading == .right || heading == .up
         let sign = prefersLeft ? 1 : -1
-        for attempt in 0..<(heading.isHorizontal ? 2 * text.count + 2 : 2) {
+        for attempt in 0..<(heading.isHorizontal ? (isCompact ? 1 : 2) * (text.count + 1) : 2) {
             let (lane, shift) = attempt.quotientAndRemainder(dividingBy: text.count + 1)
             let isLeft = heading.isHorizontal || attempt == 0 ? prefersLeft : !prefersLeft
             let head =
@@ -154,7 +158,7 @@ extension ClusterPicture {
                     at: Point(column: first + offset, row: head.row), for: index)
             }
             let end = Point(column: isLeft ? first - 1 : first + text.count, row: head.row)
-            place.tail = (heading.isHorizontal ? end : place.tail.0, nil)
+            place.tail = (isCompact ? nil : heading.isHorizontal ? end : place.tail.0, nil)
             return true
         }
         return false

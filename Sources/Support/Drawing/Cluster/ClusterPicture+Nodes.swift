@@ -101,10 +101,14 @@ extension ClusterPicture {
             let cell = Point(column: column + offset, row: row)
             return cell.column < canvas.columns && !isCovered(cell) && messageAt[cell] < 0
         }
-        guard area.rows > 1 || hasRoom else { return }
-        canvas[column, row] = Cell(glyph: glyphs.batch, style: .label)
+        // On a busy link, the number would look like a batch in flight.
+        guard area.rows > 1 || hasRoom && !isBusy else { return }
+        // Within a filled node, the number keeps the node's colour.
+        let style =
+            area.rows > 1 && canvas[column, row].glyph == " " ? canvas[column, row].style : .label
+        canvas[column, row] = Cell(glyph: glyphs.batch, style: style)
         canvas[column + 1, row] = Cell(
-            glyph: ClusterGlyphs.count(snapshot.waitingCounts[index]), style: .label)
+            glyph: ClusterGlyphs.count(snapshot.waitingCounts[index]), style: style)
     }
 
     /// Draws the digit for the arrival time where it cannot be mistaken for part of the name: in
