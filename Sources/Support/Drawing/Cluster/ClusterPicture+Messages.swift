@@ -145,7 +145,10 @@ extension ClusterPicture {
                 heading.isHorizontal
                 ? Point(column: start.column + sign * shift, row: start.row + sign * lane) : start
             let first = isLeft ? head.column - text.count : head.column + 1
-            guard isVacant(head),
+            let end = Point(column: isLeft ? first - 1 : first + text.count, row: head.row)
+            // Two sizes side by side would read as one number.
+            let isApart = !isCompact || !("0"..."9").contains(canvas[end].glyph)
+            guard isApart, isVacant(head),
                 text.indices.allSatisfy({ isVacant(Point(column: first + $0, row: head.row)) })
             else { continue }
             let isHollow = messages[index].role == .redundant
@@ -157,7 +160,6 @@ extension ClusterPicture {
                     Cell(glyph: glyph, style: look.style),
                     at: Point(column: first + offset, row: head.row), for: index)
             }
-            let end = Point(column: isLeft ? first - 1 : first + text.count, row: head.row)
             place.tail = (isCompact ? nil : heading.isHorizontal ? end : place.tail.0, nil)
             return true
         }
