@@ -24,7 +24,7 @@ def test_terminals_of_every_kind_show_the_cluster_and_are_given_back(start_in_te
     session = start_in_terminal(DASHBOARD, environment={"TERM": name})
     session.wait_for("cluster")
     session.press("t")
-    session.wait_for("line")
+    session.wait_for("heap")
     session.assert_quits()
 
 
@@ -102,7 +102,7 @@ def test_each_key_gets_its_answer_at_once(dashboard):
     session = dashboard()
     for keys, answer in [
         ("b", " took"), ("t", "with the grid: "), ("p", "The cut stops it."),
-        ("p", "healed"), ("w", "1,024 nodes"), ("u", "cluster ── 25 nodes, 24 links"),
+        ("p", "healed"), ("w", "1,024 nodes"), ("u", "cluster ── 25 nodes, 50 "),
         (ENTER, "latency-dist"), ("q", "value sets"),
     ]:
         session.press(keys)

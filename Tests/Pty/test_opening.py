@@ -16,9 +16,17 @@ def opening(start_in_terminal):
 
 
 def test_any_key_ends_it(opening):
-    opening.press("t")
+    opening.press("b")
     opening.wait_for("Your turn: b broadcasts")
     opening.wait_for("25 nodes, 40 links")
+    opening.assert_quits()
+
+
+def test_one_key_says_why_the_heap_beats_the_grid(opening):
+    opening.press("t")
+    opening.wait_for("heap beats grid")
+    opening.press("p")
+    opening.wait_for("anti-entropy is now on")
     opening.assert_quits()
 
 

@@ -91,7 +91,7 @@ def test_keys_act_on_the_processes(watch, node):
     session.press("p0")
     session.wait_for_absence("2 parts")
     session.press("b:latency 30\rt")
-    session.wait_for("line · links 30 ms")
+    session.wait_for("heap · links 30 ms")
     session.assert_quits()
     assert_no_process_is_left(node)
     events = map(json.loads, pathlib.Path("store/latest/log.ndjson").read_text().splitlines())

@@ -84,7 +84,7 @@ def test_a_session_is_exported_and_had_again(dashboard, played):
     assert (events[0]["version"], events[0]["width"]) == (2, 120)
     assert len(events) > 2
     (command,) = json.loads(read("gossip-1.json"))["commands"]
-    assert (command["do"], command["us"]) == ("line", 5_000_000)
+    assert (command["do"], command["us"]) == ("heap", 5_000_000)
 
     # At the same speed; a slower dashboard follows one value.
     again = dashboard("--scenario", "gossip-1.json", "--speed", "1000")
@@ -96,9 +96,10 @@ def test_a_session_is_exported_and_had_again(dashboard, played):
 def test_the_terminal_keeps_a_command_that_repeats_the_session(dashboard):
     session = dashboard()
     for keys, answer in [
-        ("t", "topology line"), ("p3", "partitioned: "), ("b", "broadcast at n12"),
+        ("t", "topology heap"), ("p3", "partitioned: "), ("b", "broadcast at n12"),
         (":loss 0.1" + ENTER, "loss 0.1"), (" ", "‖"),
-        (":export here.json" + ENTER, "wrote here.json"), (":share" + ENTER, "gossip-tui --rest 250ms --do"),
+        (":export here.json" + ENTER, "wrote here.json"),
+        (":share" + ENTER, "gossip-tui --rest 250ms --gossip-mode none --do"),
     ]:
         session.press(keys)
         session.wait_for(answer)
@@ -129,11 +130,12 @@ def test_a_long_session_is_kept_in_a_file(dashboard):
 def test_a_script_that_starts_the_dashboard_is_in_the_command(dashboard):
     session = dashboard(environment={"GOSSIP_TUI_COMMAND": "scripts/run"})
     session.press("t")
-    session.wait_for("topology line")
+    session.wait_for("topology heap")
     command, path = kept(session)
     # A running clock stops at a round time.
     assert re.fullmatch(
-        r"scripts/run --rest 250ms --do '(engine=\d+ )?line@([\d.]{1,5}) broadcast n12@\2 end@[\d.]{1,5}'",
+        r"scripts/run --rest 250ms --gossip-mode none "
+        r"--do '(engine=\d+ )?heap@([\d.]{1,5}) broadcast n12@\2 end@[\d.]{1,5}'",
         command)
     # The picture has the command as well, and its characters are in the order of their looks.
     title, *drawn = xml.etree.ElementTree.parse(path).getroot().itertext()

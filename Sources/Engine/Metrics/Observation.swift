@@ -114,6 +114,7 @@ struct Observation: Sendable {
             node: node, source: source, kind: carrier.kind, sentAt: carrier.sentAt, at: instant)
         arrivals.learn(value, by: arrival)
         if !wasUseful { costs.countUseful(value, carrier.kind) }
+        if carrier.kind != .dissemination { costs.countRepair(of: value) }
         wasUseful = true
     }
 

@@ -11,6 +11,21 @@ package struct ValueCost: Hashable, Sendable {
     }
 }
 
+extension ClusterSnapshot {
+    /// The messages per value, those of anti-entropy included; nil if that is not known yet.
+    ///
+    /// While values are spreading, all messages divided by all broadcasts is too low, because the
+    /// newest values have not been paid for. That quotient applies only once the run is over.
+    package var messagesPerValue: Double? {
+        let traffic = figures.traffic
+        guard phase != .finished else { return traffic.messagesPerBroadcast }
+        let isIncluded = scenario.broadcastProtocol.rule.sendsNothing || traffic.broadcastCount == 0
+        let repair =
+            isIncluded ? 0 : Double(traffic.repairSendCount) / Double(traffic.broadcastCount)
+        return valueCost.map { $0.messageCount + repair }
+    }
+}
+
 /// The message counts of the newest values. A message with several values counts towards its first
 /// value, and an empty message towards the newest value.
 struct CostLog: Sendable {
@@ -22,10 +37,14 @@ struct CostLog: Sendable {
         /// The anti-entropy messages, and the useful messages among them.
         var exchangeCount: Int32 = 0
         var usefulExchangeCount: Int32 = 0
+        /// The nodes that learned the value in an exchange, alone or among other values.
+        var repairedCount: Int32 = 0
     }
 
-    /// The number of values that are kept.
-    private static let capacity = 100
+    /// The number of values that are kept. Under load, hundreds of them are still spreading.
+    private static let capacity = 4_096
+    /// The number of complete values that are averaged.
+    private static let sampleSize = 100
 
     /// The entries of the newest values, indexed by value number.
     private var entries: ArraySlice<Entry> = []
@@ -47,6 +66,9 @@ struct CostLog: Sendable {
         }
     }
 
+    /// Counts a node that learned `value` in an exchange.
+    mutating func countRepair(of value: ValueID) { update(value) { $0.repairedCount += 1 } }
+
     /// Makes room for a new value.
     mutating func begin(_ value: ValueID) {
         while value.index >= entries.endIndex { entries.append(Entry()) }
@@ -58,7 +80,7 @@ struct CostLog: Sendable {
         if entries.indices.contains(index) { body(&entries[index]) }
     }
 
-    /// Returns the mean cost of the values for which `isCounted` is true; nil if there are none.
+    /// Returns the mean cost of the newest values for which `isCounted` is true; nil if none are.
     ///
     /// If values spread by anti-entropy alone, all its messages count. For a flood, the cost is
     /// what it would be without anti-entropy. A node that learns a value in an exchange relays it
@@ -68,7 +90,9 @@ struct CostLog: Sendable {
         let isFlood =
             broadcastProtocol.floodsAtOnce && broadcastProtocol.antiEntropy?.relays ?? true
         var (count, messageCount, newsCount) = (0, 0, 0)
-        for (index, entry) in zip(entries.indices, entries) where isCounted(ValueID(index)) {
+        for index in entries.indices.reversed() where isCounted(ValueID(index)) {
+            guard count < Self.sampleSize else { break }
+            let entry = entries[index]
             count += 1
             newsCount += Int(entry.newsCount)
             let exchanges =
@@ -76,7 +100,7 @@ struct CostLog: Sendable {
                 ? entry.exchangeCount
                 : !isFlood
                     ? entry.usefulExchangeCount
-                    : scenario.overlay.isUndirected ? -entry.usefulExchangeCount : 0
+                    : scenario.overlay.isUndirected ? -entry.repairedCount : 0
             messageCount += Int(entry.sentCount + exchanges)
         }
         guard count > 0 else { return nil }

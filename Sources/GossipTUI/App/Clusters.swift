@@ -2,108 +2,121 @@ import Drawing
 import Engine
 import Settings
 
-/// The cluster on the screen, or the two clusters of a race, kept at the same simulated time.
+/// The cluster on the screen, or the clusters of a race, kept at the same simulated time.
 ///
-/// If one cluster ends early, the other continues alone.
+/// If one cluster ends early, the others continue.
 struct Clusters: Sendable {
     var first: ClusterRun
-    /// The second cluster of a race; nil if there is none.
-    private(set) var second: ClusterRun?
-    /// The load test of both clusters of a race; nil until its statistics are shown.
+    /// The other clusters of a race; empty if there is none.
+    private(set) var rivals: [ClusterRun]
+    /// The load test of the clusters of a race; nil until its statistics are shown.
     var trial: RaceTrial?
 
-    init(_ first: ClusterRun, against second: ClusterRun? = nil) {
-        (self.first, self.second) = (first, second)
+    init(_ first: ClusterRun, against rivals: [ClusterRun] = []) {
+        (self.first, self.rivals) = (first, rivals)
     }
 
+    var all: [ClusterRun] { [first] + rivals }
+
     /// The time of the cluster that is ahead.
-    var now: Instant { max(first.now, second?.now ?? .zero) }
+    var now: Instant { rivals.reduce(first.now) { max($0, $1.now) } }
 
     /// True if nothing more will happen.
-    var isOver: Bool { first.isOver && second?.isOver ?? true }
+    var isOver: Bool { first.isOver && rivals.allSatisfy(\.isOver) }
 
-    /// The timeline up to the latest moment of either cluster, with the marks of the first.
+    /// The timeline up to the latest moment of any cluster, with the marks of the first.
     var timeline: Timeline {
         var line = first.timeline
-        if let second {
-            line.end = max(line.end, second.history.end.instant)
-            line.isLive = line.isLive && second.history.isLive
+        for rival in rivals {
+            line.end = max(line.end, rival.history.end.instant)
+            line.isLive = line.isLive && rival.history.isLive
         }
         return line
     }
 
-    /// Like `ClusterRun.advance`; events are those of the first cluster while it runs.
+    /// Like `ClusterRun.advance`; events are those of the first cluster that is still running.
     mutating func advance(to waypoint: Waypoint, while shouldContinue: () -> Bool) -> Bool? {
-        var other = second.take()
-        defer { second = other }
-        let isReached = first.advance(to: waypoint) { now in
-            other?.advance(to: now)
+        // The rivals are moved out, so that their runs are not copied when they change.
+        var others: [ClusterRun] = []
+        swap(&others, &rivals)
+        defer { rivals = others }
+        var isReached = Self.advance(&first, with: &others, to: waypoint, while: shouldContinue)
+        var isOver = first.isOver
+        while isOver, let index = others.firstIndex(where: { !$0.isOver }) {
+            var leader = others.remove(at: index)
+            isReached = Self.advance(&leader, with: &others, to: waypoint, while: shouldContinue)
+            isOver = leader.isOver
+            others.insert(leader, at: index)
+        }
+        return isReached
+    }
+
+    /// Advances `leader` towards `waypoint`, and the `others` to the same time.
+    private static func advance(
+        _ leader: inout ClusterRun, with others: inout [ClusterRun], to waypoint: Waypoint,
+        while shouldContinue: () -> Bool
+    ) -> Bool? {
+        let isReached = leader.advance(to: waypoint) { now in
+            for index in others.indices { others[index].advance(to: now) }
             return shouldContinue()
         }
-        if first.isOver, other?.isOver == false {
-            return other?.advance(to: waypoint) { _ in shouldContinue() }
-        }
-        other?.advance(to: first.now)
+        for index in others.indices { others[index].advance(to: leader.now) }
         return isReached
     }
 
-    mutating func advance(to instant: Instant) {
-        first.advance(to: instant)
-        second?.advance(to: instant)
+    private mutating func changeAll(_ change: (inout ClusterRun) -> Void) {
+        change(&first)
+        for index in rivals.indices { change(&rivals[index]) }
     }
 
-    mutating func seek(to instant: Instant) {
-        first.seek(to: instant)
-        second?.seek(to: instant)
-    }
+    mutating func advance(to instant: Instant) { changeAll { $0.advance(to: instant) } }
 
-    /// Like `ClusterRun.stepBack`, for the cluster that is ahead; the other cluster follows.
+    mutating func seek(to instant: Instant) { changeAll { $0.seek(to: instant) } }
+
+    /// Like `ClusterRun.stepBack`, for the cluster that is ahead; the other clusters follow.
     mutating func stepBack(_ unit: StepUnit) -> Bool {
-        guard let later = second?.now, later > first.now else {
-            let isReached = first.stepBack(unit)
-            second?.seek(to: first.now)
-            return isReached
-        }
-        let isReached = second?.stepBack(unit) ?? false
-        first.seek(to: second?.now ?? first.now)
+        let latest = now
+        let leader = first.now < latest ? rivals.firstIndex { $0.now == latest } : nil
+        let isReached =
+            if let leader { rivals[leader].stepBack(unit) } else { first.stepBack(unit) }
+        let instant = leader.map { rivals[$0].now } ?? first.now
+        if leader != nil { first.seek(to: instant) }
+        for index in rivals.indices where index != leader { rivals[index].seek(to: instant) }
         return isReached
     }
 
-    /// Applies a command to both clusters. In the second cluster, it changes only the settings that
-    /// it changes in the first. Returns true if it was applied in the past, which replaces the rest
+    /// Applies a command to all clusters. In the rivals, it changes only the settings that it
+    /// changes in the first. Returns true if it was applied in the past, which replaces the rest
     /// of the run.
     mutating func apply(_ command: LiveCommand) -> Bool {
         let own = first.scenario
         let isFork = first.apply(command)
-        guard let other = second?.scenario else { return isFork }
-        second?.apply(command.forRival(with: other, beside: own))
-        // In a race, charts show the second cluster instead of the earlier run.
-        first.hideEarlierRun()
-        second?.hideEarlierRun()
+        for index in rivals.indices {
+            rivals[index].apply(command.forRival(with: rivals[index].scenario, beside: own))
+        }
+        // In a race, charts show the rivals instead of the earlier run.
+        if !rivals.isEmpty { changeAll { $0.hideEarlierRun() } }
         return isFork
     }
 
     /// Processes all events that are due now, such as the arrival of a request.
     mutating func settle() { advance(to: first.now) }
 
-    /// Starts the next value of a race in both clusters.
-    mutating func startValue(at node: NodeID) {
-        first.startValue(at: node)
-        second?.startValue(at: node)
-    }
+    /// Starts the next value of a race in all clusters.
+    mutating func startValue(at node: NodeID) { changeAll { $0.startValue(at: node) } }
 
     /// Continues with the first cluster alone, to which clients send one value at a time.
     mutating func endRace() {
-        (second, trial) = (nil, nil)
+        (rivals, trial) = ([], nil)
         first.seek(to: .distantFuture)
         first.apply(.change(.rate(Scenario.opening.workload.rate)))
     }
 }
 
 extension LiveCommand {
-    /// Translates the command for the second cluster of a race, whose scenario is `other`; the
+    /// Translates the command for a rival in a race, whose scenario is `other`; the
     /// first cluster's is `own`. Settings that the command does not change keep their values, and a
-    /// partition in halves uses the second cluster's own halves.
+    /// partition in halves uses the rival's own halves.
     func forRival(with other: Scenario, beside own: Scenario) -> LiveCommand {
         switch self {
         case .change(let change): .change(change.rebased(from: own, to: other))

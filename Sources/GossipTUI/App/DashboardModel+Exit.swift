@@ -41,7 +41,9 @@ extension DashboardModel {
         // A run without user commands is not worth a session file.
         guard let command = isChanged ? try clusters.first.command() : clusters.first.shortCommand
         else { return [] }
-        let remark = state.race.map { "# That is \($0.names[0]) without its rival." }
+        let remark = state.race.map {
+            "# That is \($0.names[0]) without its \($0.rivals.count == 1 ? "rival" : "rivals")."
+        }
         let lines = [command] + [remark].compactMap(\.self)
         guard let folder = UserFolder.state.path() else { return lines }
         do {

@@ -26,6 +26,8 @@ struct DashboardModel: Sendable {
     /// The display times of an ordinary notice and of a long notice.
     static let noticeDuration = Duration.seconds(3)
     static let longNoticeDuration = Duration.seconds(12)
+    /// The display time of the notice that anti-entropy has been switched on.
+    private static let antiEntropyNoticeDuration = Duration.seconds(6)
 
     let clock = ContinuousClock()
     /// The time between frames.
@@ -153,9 +155,16 @@ extension DashboardModel {
     mutating func press(_ key: Key) {
         guard let action = state.action(for: key) else { return }
         let previous = noticeDeadline
+        let (wasIntro, awaitedAntiEntropy) = (state.isIntro, state.awaitsAntiEntropy)
         perform(action)
+        // The key that ends the intro does nothing else, except for the comparison of topologies.
+        if wasIntro, action == .play, state.action(for: key) == .nextTopology {
+            perform(.nextTopology)
+        }
         if noticeDeadline == previous {
-            noticeDeadline = state.notice.map { _ in clock.now + Self.noticeDuration }
+            let isNews = awaitedAntiEntropy && state.defersAntiEntropy && !state.awaitsAntiEntropy
+            let duration = isNews ? Self.antiEntropyNoticeDuration : Self.noticeDuration
+            noticeDeadline = state.notice.map { _ in clock.now + duration }
         }
     }
 
@@ -189,7 +198,7 @@ extension DashboardModel {
         case .restart(let scenario): clusters = Clusters(clusters.first.restarted(as: scenario))
         case .start(let scenes):
             let runs = scenes.map { ClusterRun($0) }
-            clusters = Clusters(runs[0], against: runs.dropFirst().first)
+            clusters = Clusters(runs[0], against: Array(runs.dropFirst()))
         case .toggleRace: clusters.endRace()
         default: break
         }
@@ -300,8 +309,8 @@ extension DashboardModel {
         replayBuffer.recordLast(screen, in: state.shownTheme)
         let run = clusters.first
         var table = MetricsTable(run.stretches)
-        if let rival = clusters.second, let race = state.race {
-            table = MetricsTable(run.stretches, against: rival.stretches, names: race.names)
+        if let race = state.race {
+            table = MetricsTable(clusters.all.map(\.stretches), names: race.names)
         }
         let exports = Exports(
             screen: screen, session: run.session, report: run.report, table: table,

@@ -288,11 +288,10 @@ extension DashboardState {
     private mutating func again(seed: UInt64) -> Action? {
         var scenario = snapshot.scenario
         scenario.seed = seed
-        if var rival = race?.rival.scenario, let names = race?.names {
-            rival.seed = seed
-            return start(race: [scenario, rival], names: names)
+        if let names = race?.names {
+            return start(race: snapshots.map { $0.scenario.seeded(seed) }, names: names)
         }
-        reset(nodeCount: scenario.nodeCount)
+        resetKeepingChoices(nodeCount: scenario.nodeCount)
         notice = "new run, seed \(seed)"
         return .restart(scenario)
     }
@@ -307,7 +306,8 @@ extension DashboardState {
             + "\(keys.label(for: .nextTopology)) changes topology, "
             + "\(keys.label(for: .toggleCut)) partitions, "
             + "\(keys.label(for: .lesson(nil))) is a lesson."
-        return .restart(.playground)
+        defersAntiEntropy = true
+        return .restart(.playground.withoutAntiEntropy)
     }
 
     private mutating func startWave() -> Action? {

@@ -13,8 +13,10 @@ extension DashboardState {
         // After a change, the timeline of the minimal run no longer applies.
         if let run = shortest.shownRun { shortest = .found(run) }
         reachRoundTime(of: &clusters)
+        finishSpreading(before: commands, in: &clusters)
+        var commands = commands
+        var isFork = startAntiEntropy(for: &commands, in: &clusters)
         let previous = clusters.first.snapshot(columns: columns)
-        var isFork = false
         for command in commands {
             if clusters.apply(command) { isFork = true }
         }
@@ -22,7 +24,7 @@ extension DashboardState {
         guard isFork else { return }
         sessionEnd = nil
         let outcome =
-            clusters.second == nil
+            clusters.rivals.isEmpty
             ? "the earlier run stays in the charts" : "later events are gone"
         notice = notice.map { "\($0); \(outcome)" }
     }
@@ -32,7 +34,9 @@ extension DashboardState {
         let (previous, columns) = (snapshot.now, columns)
         snapshot = clusters.first.snapshot(columns: columns)
         realNodes = clusters.first.realNodes(for: self)
-        if let rival = clusters.second { race?.rival = rival.snapshot(columns: columns) }
+        if !clusters.rivals.isEmpty {
+            race?.rivals = clusters.rivals.map { $0.snapshot(columns: columns) }
+        }
         // While playback is paused, a change of speed must not change the picture.
         if playback != .paused || snapshot.now != previous || focus == nil {
             pictureSpeed = speed
@@ -41,10 +45,12 @@ extension DashboardState {
         followRace(in: clusters)
         if selectedValue != nil && !isValuePinned { selectedValue = focus ?? selectedValue }
         details = clusters.first.details(for: self)
-        if let rival = clusters.second {
-            details.rivalArrivals = shownValue.flatMap(rival.arrivals)
-            details.rivalPreviousCut = details.rivalArrivals.map(rival.cut) ?? .none
+        for rival in clusters.rivals {
+            let arrivals = shownValue.flatMap(rival.arrivals)
+            details.rivalArrivals.append(arrivals)
+            details.rivalPreviousCuts.append(arrivals.map(rival.cut) ?? .none)
         }
+        if race == nil { topologies.update(from: clusters.first.history) }
         timeline = clusters.timeline
         if let origin = snapshot.spread(of: shownValue)?.origin {
             let scenario = snapshot.scenario

@@ -27,13 +27,19 @@ extension DashboardState {
                 throw ValidationError("'\(path)' is not a regular file: copy it into one")
             }
         }
-        switch try action(in: line) {
+        if awaitsAntiEntropy, words == ["gossip-mode", "none"] {
+            defersAntiEntropy = false
+            return refuse("anti-entropy stays off, also after a fault")
+        }
+        switch try action(in: line, over: scenario(for: words)) {
         case nil: return nil
         case .commands(let commands)?:
             var changed = snapshot.scenario
             for case .change(let change) in commands { change.apply(to: &changed) }
-            return change(by: commands, notice: line + topologyWarning(in: changed))
-        case .restart(let scenario)?:
+            let action = change(by: commands, notice: line + topologyWarning(in: changed))
+            if action != nil && Setting.chooseAntiEntropy(words) { defersAntiEntropy = false }
+            return action
+        case .restart(var scenario)?:
             guard
                 realNodes == nil || scenario.overlay.unseeded == snapshot.scenario.overlay.unseeded
             else {
@@ -41,7 +47,11 @@ extension DashboardState {
             }
             if let rejection = rejection(to: .restart(scenario)) { return refuse(rejection) }
             guard let race else {
-                reset(nodeCount: scenario.nodeCount)
+                resetKeepingChoices(nodeCount: scenario.nodeCount)
+                if Setting.chooseAntiEntropy(words) { defersAntiEntropy = false }
+                if defersAntiEntropy && scenario.needsAntiEntropy {
+                    scenario = scenario.withAntiEntropy
+                }
                 notice =
                     "new run: \(line)" + changedFanouts(in: scenario)
                     + topologyWarning(in: scenario)
@@ -50,26 +60,25 @@ extension DashboardState {
             guard !Scenario.editVerbs.contains(words.first ?? "") else {
                 return refuse(rejection(to: .nextTopology) ?? "")
             }
-            // A new run in a race restarts both clusters.
-            let scenarios = [scenario, try race.rival.scenario.changed(by: words)]
+            // A new run in a race restarts all clusters.
+            let scenarios = try [scenario] + race.rivals.map { try $0.scenario.changed(by: words) }
             try Contenders.checkFairness(of: scenarios, called: race.names)
-            let usual = Race.names(
-                of: [snapshot.scenario, race.rival.scenario], given: [nil, nil])
+            let unnamed: [String?] = scenarios.map { _ in nil }
+            let usual = Race.names(of: snapshots.map(\.scenario), given: unnamed)
             return start(
                 race: scenarios,
-                names: race.names == usual
-                    ? Race.names(of: scenarios, given: [nil, nil]) : race.names)
+                names: race.names == usual ? Race.names(of: scenarios, given: unnamed) : race.names)
         case let action?: return apply(action)
         }
     }
 
     /// Parses `line`, which may use the nodes' own names. Returns nil for an empty line.
-    private func action(in line: String) throws -> Action? {
+    private func action(in line: String, over scenario: Scenario) throws -> Action? {
         let numbered =
             realNodes == nil
             ? try snapshot.scenario.numbering(line) : try snapshot.names.numbering(line)
         do {
-            return try TypedCommand.action(in: numbered, over: snapshot.scenario)
+            return try TypedCommand.action(in: numbered, over: scenario)
         } catch {
             throw ValidationError(snapshot.names.naming("\(error)"))
         }

@@ -12,7 +12,7 @@ extension DashboardState {
         if chapter.scenes.count > 1 {
             var rival = snapshot
             rival.scenario = chapter.scenes[1].scenario
-            race = Race(names: chapter.scenes.map(\.name), rival: rival)
+            race = Race(names: chapter.scenes.map(\.name), rivals: [rival])
         }
         return .start(chapter.scenes)
     }

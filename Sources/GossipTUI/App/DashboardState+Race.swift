@@ -4,7 +4,7 @@ import Settings
 
 /// Races.
 extension DashboardState {
-    /// Prompts for a second cluster, or ends the race: its first cluster continues alone.
+    /// Prompts for rivals, or ends the race: its first cluster continues alone.
     mutating func toggleRace() -> Action? {
         guard let race else { return apply(.type("race ")) }
         notice = "the race is over; \(race.names[0]) continues"
@@ -16,15 +16,19 @@ extension DashboardState {
     mutating func start(race scenarios: [Scenario], names: [String]) -> Action? {
         // A restarted race keeps the workload of its load test.
         let scenarios = scenarios.map { $0.withRequests(of: race?.scenarios.first) }
-        reset(nodeCount: scenarios[0].nodeCount)
+        resetKeepingChoices(nodeCount: scenarios[0].nodeCount)
         (mode, view) = (.watching, .map)
-        speed = .slowMotion(
-            of: scenarios.map { ArrivalMap.expectedTime(in: $0) }.reduce(.zero, max))
-        var rival = snapshot
-        rival.scenario = scenarios[1]
-        race = Race(names: names, rival: rival, course: RaceCourse(), scenarios: scenarios)
+        let times = scenarios.map { max(ArrivalMap.expectedTime(in: $0), $0.gossipTime) }
+        speed = .slowMotion(of: times.reduce(.zero, max))
+        let rivals = scenarios.dropFirst().map { scenario in
+            var rival = snapshot
+            rival.scenario = scenario
+            return rival
+        }
+        let started = Race(names: names, rivals: rivals, course: RaceCourse(), scenarios: scenarios)
+        race = started
         notice =
-            "\(names[0]) against \(names[1]): the same value starts in both. "
+            "\(Race.title(of: names)): the same value starts in \(started.everyone). "
             + "\(keys.label(for: .toggleRace)) ends the race"
         return .start(scenarios.map { Chapter.Scene(name: "", scenario: $0.forRace) })
     }
@@ -38,11 +42,9 @@ extension DashboardState {
 
     /// Records the progress of the race's values, and focuses on the latest value.
     mutating func followRace(in clusters: Clusters) {
-        guard race?.course != nil, let rival = clusters.second else { return }
-        let snapshots = snapshots
-        race?.course?.follow(snapshots) { side, value in
-            (side == 0 ? clusters.first : rival).arrivals(of: value)
-        }
+        guard race?.course != nil, !clusters.rivals.isEmpty else { return }
+        let (snapshots, runs) = (snapshots, clusters.all)
+        race?.course?.follow(snapshots) { side, value in runs[side].arrivals(of: value) }
         if selectedValue == nil { focus = race?.course?.heats.last?.value }
     }
 }

@@ -1,6 +1,6 @@
 import Engine
 
-/// A load test of both clusters of a race. It runs as fast as possible, to collect statistics over
+/// A load test of all clusters of a race. It runs as fast as possible, to collect statistics over
 /// thousands of values.
 struct RaceTrial: Sendable {
     private var runs: [WatchedRun]
@@ -12,7 +12,7 @@ struct RaceTrial: Sendable {
 
     var snapshots: [ClusterSnapshot] { runs.map { $0.snapshot(newest: 0) } }
 
-    /// Advances both clusters in lockstep while `shouldContinue` returns true.
+    /// Advances all clusters in lockstep while `shouldContinue` returns true.
     mutating func advance(while shouldContinue: () -> Bool) {
         while runs.contains(where: { $0.phase != .finished }), shouldContinue() {
             let next = (runs.map(\.now).max() ?? .zero) + Self.slice

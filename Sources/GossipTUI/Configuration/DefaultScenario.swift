@@ -8,10 +8,16 @@ struct DefaultScenario: Hashable {
     let scenario: Scenario
     /// The speed, unless the user chooses another.
     let speed: Speed
+    /// True if the options of the configuration file say nothing about anti-entropy.
+    private var leavesAntiEntropyOpen = true
 
     /// The built-in opening scenario: one value at a time, slow enough to follow, and without a
     /// time limit.
     static let standard = DefaultScenario(scenario: .playground, speed: .opening)
+
+    private init(scenario: Scenario, speed: Speed) {
+        (self.scenario, self.speed) = (scenario, speed)
+    }
 }
 
 extension DefaultScenario {
@@ -32,6 +38,14 @@ extension DefaultScenario {
         }
         scenario = try options.interactiveScenario(base: Self.standard.scenario)
         speed = options.presetWasGiven ? .real : .opening
+        leavesAntiEntropyOpen = !Setting.antiEntropyNames.contains(where: options.given.contains)
+    }
+
+    /// Returns true if `scenario`, which has the command line's `options`, starts without
+    /// anti-entropy and gets it at the first fault: nobody has chosen it, and nothing needs it yet.
+    func defersAntiEntropy(in scenario: Scenario, with options: ScenarioOptions) -> Bool {
+        leavesAntiEntropyOpen && !Setting.antiEntropyNames.contains(where: options.given.contains)
+            && scenario.broadcastProtocol.rule.floods && !scenario.needsAntiEntropy
     }
 
     /// Returns the scenario with the command line's options applied to it. A preset replaces it.

@@ -27,10 +27,8 @@ struct MetricsTable {
     }
 
     /// Creates the table of a race.
-    init(
-        _ stretches: [WatchedRun.Stretch], against others: [WatchedRun.Stretch], names: [String]
-    ) {
-        let rows = zip(names, [stretches, others]).flatMap { name, stretches in
+    init(_ clusters: [[WatchedRun.Stretch]], names: [String]) {
+        let rows = zip(names, clusters).flatMap { name, stretches in
             stretches.map { [name] + Self.row(of: $0) }
         }
         text = Self.lines([[Self.contender] + Self.header] + rows)

@@ -80,7 +80,9 @@ struct GossipTUI: ParsableCommand {
         }
         let opening = configuration.scenario ?? .standard
         let scenario = try opening.scenario(with: options)
-        let (run, warnings) = (ClusterRun(scenario), scenario.topologyWarnings)
+        let defersAntiEntropy = opening.defersAntiEntropy(in: scenario, with: options)
+        let run = ClusterRun(defersAntiEntropy ? scenario.withoutAntiEntropy : scenario)
+        let warnings = scenario.topologyWarnings
         if output.print != nil {
             for warning in warnings { StandardError.writeLine("gossip-tui: \(warning)") }
         }
@@ -96,6 +98,7 @@ struct GossipTUI: ParsableCommand {
         if isWritten { return }
         try screen.openDashboard(on: run, speed: speed, configuration) {
             if let warning = warnings.last { $0.showNotice(warning) }
+            $0.state.defersAntiEntropy = defersAntiEntropy
             guard hasStory else { return }
             $0.begin(with: .start([Intro.scene]), speed: .real)
             $0.state.isIntro = true

@@ -89,7 +89,8 @@ struct PrintOptions: ParsableArguments {
         _ = state.start(race: scenarios, names: names)
         (state.speed, state.notice) = (configuration.speed ?? state.speed, nil)
         let (clusters, end) = (
-            Clusters(runs[0], against: runs[1]), at.map { .zero + $0 } ?? Self.defaultMoment
+            Clusters(runs[0], against: Array(runs.dropFirst())),
+            at.map { .zero + $0 } ?? Self.defaultMoment
         )
         let still = { state.race(clusters, until: end, rate: Self.animationRate) { _, _ in } }
         let text = text(in: state.preferences.theme, still: { render(still()) }) { rate, body in

@@ -2,23 +2,23 @@ import ArgumentParser
 import Engine
 import Settings
 
-/// `gossip-tui race`: two clusters side by side.
+/// `gossip-tui race`: two to four clusters side by side.
 struct WatchRaceCommand: FirstWordCommand {
     static let word = "race"
 
     static func command(called name: String) -> CommandConfiguration {
         CommandConfiguration(
             commandName: name,
-            abstract: "Watch which of two clusters spreads values faster.",
-            usage: "gossip-tui race <a> <b> [<screen options>] [<scenario options>]",
+            abstract: "Watch which of two to four clusters spreads values fastest.",
+            usage: "gossip-tui race <a> <b> [<c> [<d>]] [<screen options>] [<scenario options>]",
             discussion: """
-                The same value starts in both at the same moment, in slow motion, and then the next one at another \
-                node. P shows statistics over a thousand values. A contender is the name of a preset or a topology, \
+                The same value starts in all at the same moment, in slow motion, and then the next one at another \
+                node. P shows statistics over a thousand values. A contender is the name of a preset, a topology, push, pull or push-pull, \
                 options of a scenario in quotes, or a file that 'gossip-lab run --format json' or 'gossip-lab trace' has written. \
-                Options of a scenario outside of quotes are for both. For example: gossip-tui race grid \
+                Options of a scenario outside of quotes are for all. For example: gossip-tui race grid \
                 '--topology tree4 --batch-interval 50ms' --loss 0.01
 
-                'gossip-lab race' compares them with many seeds, without a screen.
+                'gossip-lab race' compares two with many seeds, without a screen.
                 """,
             version: Release.description)
     }
@@ -33,16 +33,18 @@ struct WatchRaceCommand: FirstWordCommand {
     @Argument(
         parsing: .allUnrecognized,
         help: ArgumentHelp(
-            "The two contenders, and options of a scenario for both.",
+            "The contenders, and options of a scenario for all.",
             valueName: "a b scenario options"),
-        completion: .list(Overlay.all.map(\.name) + NamedScenario.all.map(\.name)))
+        completion: .list(Contenders.names))
     var arguments: [String] = []
 
     /// The contenders from the arguments; a file may be readable only once.
     private var contenders: Contenders?
 
     mutating func validate() throws {
-        contenders = try Contenders(arguments, of: "gossip-tui race", allowsNoTimeLimit: true)
+        contenders = try Contenders(
+            arguments, of: "gossip-tui race", allowsNoTimeLimit: true, maxCount: Contenders.maxCount
+        )
     }
 
     func run() throws {

@@ -30,7 +30,7 @@ struct DashboardState: Hashable {
     var isIntro = false
     /// The progress in the lesson; nil outside of it.
     @Indirect var lesson: LessonProgress?
-    /// The second cluster; nil if there is no race.
+    /// The other clusters; nil if there is no race.
     @Indirect var race: Race?
     /// The run as a whole, not just the moment on the screen.
     var timeline = Timeline()
@@ -84,6 +84,11 @@ struct DashboardState: Hashable {
     var answer: Answer?
     /// The cluster before its latest change; nil if there was none.
     @Indirect var previousCluster: PreviousCluster?
+    /// The topologies that the user has tried.
+    @Indirect var topologies = TopologyTable()
+    /// True if the first fault that loses values switches anti-entropy on; false once the user has
+    /// made a choice about anti-entropy.
+    var defersAntiEntropy = false
     /// The actual speed, if the machine cannot keep up with `speed`; nil if it can.
     var actualSpeed: Double?
     var speed: Speed
@@ -108,9 +113,18 @@ struct DashboardState: Hashable {
         if let node = logFilter.node, node.index >= nodeCount { logFilter.node = nil }
         (morph, sessionEnd, answer, previousCluster) = (nil, nil, nil, nil)
         (race, lesson, isIntro) = (nil, nil, false)
+        (topologies, defersAntiEntropy) = (TopologyTable(), false)
         shortest = .idle
         playback = .playing
         keepPace()
+    }
+
+    /// Like `reset`, for a variation of the same cluster: it keeps the topologies that were tried,
+    /// and the deferral of anti-entropy.
+    mutating func resetKeepingChoices(nodeCount: Int) {
+        let choices = (topologies, defersAntiEntropy)
+        reset(nodeCount: nodeCount)
+        (topologies, defersAntiEntropy) = choices
     }
 
     /// Restores the run of an `earlier` state, keeping everything that is independent of the run.
@@ -152,16 +166,17 @@ struct DashboardState: Hashable {
     /// True if the run has as many values as memory allows.
     var isFull: Bool { snapshot.valueCount >= maxValues }
 
-    /// The latest snapshot of the cluster, or those of both clusters of a race.
-    var snapshots: [ClusterSnapshot] { race.map { [snapshot, $0.rival] } ?? [snapshot] }
+    /// The latest snapshot of the cluster, or those of all clusters of a race.
+    var snapshots: [ClusterSnapshot] { [snapshot] + (race?.rivals ?? []) }
 
     /// The phase of the run; in a race, of the cluster that is behind.
     var phase: RunPhase {
-        snapshot.phase == .finished ? race?.rival.phase ?? .finished : snapshot.phase
+        guard snapshot.phase == .finished else { return snapshot.phase }
+        return race?.rivals.first { $0.phase != .finished }?.phase ?? .finished
     }
 
     /// The cluster's time; in a race, of the cluster that is ahead.
-    var now: Instant { max(snapshot.now, race?.rival.now ?? .zero) }
+    var now: Instant { (race?.rivals ?? []).reduce(snapshot.now) { max($0, $1.now) } }
 
     /// True if the screen shows an earlier moment than the latest one.
     var isPast: Bool { !timeline.isLive }

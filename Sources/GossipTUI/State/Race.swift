@@ -3,13 +3,13 @@ import Engine
 import Settings
 import Text
 
-/// A race: a second cluster that runs beside the first, for comparison.
+/// A race: up to three clusters that run beside the first, for comparison.
 struct Race: Hashable {
-    /// The names of both clusters.
+    /// The names of all clusters.
     let names: [String]
-    /// The latest snapshot of the second cluster.
-    @Indirect var rival: ClusterSnapshot
-    /// The values that start in both clusters at the same moment; nil in a chapter of the lesson,
+    /// The latest snapshots of the clusters after the first.
+    var rivals: [ClusterSnapshot]
+    /// The values that start in all clusters at the same moment; nil in a chapter of the lesson,
     /// which has its own.
     var course: RaceCourse?
     /// The scenarios of the load test; empty in a chapter.
@@ -23,16 +23,34 @@ struct Race: Hashable {
     /// chapter.
     var headerClock: String? { course.map { "value \($0.heats.count)" } }
 
-    /// Returns two different names: the given ones, or the parts that only one scenario has, or
-    /// `left` and `right`.
+    /// The word for all clusters together: `both` or `all`.
+    var everyone: String { names.count == 2 ? "both" : "all" }
+
+    /// Returns different names: the given ones, or the parts that not all scenarios have, or else
+    /// the `placeholders`.
     static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
         let parts = scenarios.map { $0.briefPhrases }
-        let names = scenarios.indices.map { index in
-            given[index].map { $0 == Overlay.total.name ? Overlay.total.title : $0 }
-                ?? parts[index].filter { !parts[1 - index].contains($0) }.joined(separator: " ")
+        let names: [String] = scenarios.indices.map { index in
+            let own = parts[index].filter { part in !parts.allSatisfy { $0.contains(part) } }
+            return given[index].map { $0 == Overlay.total.name ? Overlay.total.title : $0 }
+                ?? own.joined(separator: " ")
         }
         let short = names.map { $0.shortened(to: 32) }
-        return short[0] != short[1] && !short.contains("") ? short : ["left", "right"]
+        return Set(short).count == short.count && !short.contains("")
+            ? short : placeholders(count: short.count)
+    }
+
+    /// Returns names for clusters that cannot be told apart in a few words.
+    static func placeholders(count: Int) -> [String] {
+        count == 2 ? ["left", "right"] : Array(["A", "B", "C", "D"].prefix(count))
+    }
+
+    /// Returns the names in a phrase: `grid against heap`, `grid, heap and ring`.
+    static func title(of names: [String]) -> String {
+        guard names.count > 2, let last = names.last else {
+            return names.joined(separator: " against ")
+        }
+        return names.dropLast().joined(separator: ", ") + " and " + last
     }
 }
 
@@ -48,7 +66,7 @@ extension DashboardState {
         case .broadcast: "next value"
         case .toggleStatistics: showsRaceMetrics ? "the race" : "statistics"
         case .toggleRace: "end the race"
-        case .toggleCut: isNarrow ? "cut" : "cut both"
+        case .toggleCut: isNarrow ? "cut" : "cut \(race?.everyone ?? "")"
         case .faster, .slower: isNarrow ? nil : binding.footer
         case .step, .stepBack, .skip, .openMenu, .lesson, .wave, .again, .newSeed: nil
         case .goLive: timeline.isLive ? nil : binding.footer
@@ -93,7 +111,18 @@ extension ClusterSnapshot {
         let batch = (spreading.batching.interval ?? .zero) * 2
         // Anti-entropy cannot cross a partition until it heals.
         let isCut = sides.contains { $0 > 0 }
-        let repair = isCut ? .zero : (spreading.antiEntropy?.interval ?? .zero) * 3
-        return batch + repair
+        // With gossip alone, the last node may be missed for many rounds.
+        let roundCount: Int64 = spreading.rule.sendsNothing && !isCut ? 30 : isCut ? 0 : 3
+        return batch + (spreading.antiEntropy?.interval ?? .zero) * roundCount
+    }
+}
+
+extension Scenario {
+    /// The approximate time in which gossip alone reaches every node, 2 log2 n rounds; zero if
+    /// nodes forward new values.
+    var gossipTime: TimeSpan {
+        guard broadcastProtocol.rule.sendsNothing, let gossip = broadcastProtocol.antiEntropy
+        else { return .zero }
+        return gossip.interval * Int64(2 * (Int.bitWidth - nodeCount.leadingZeroBitCount))
     }
 }

@@ -1,18 +1,18 @@
 import Engine
 
-/// The values of a race. They start in both clusters at the same node and the same moment, one
+/// The values of a race. They start in all clusters at the same node and the same moment, one
 /// after the other.
 ///
 /// It is derived only from the runs, so that it stays correct after seeking.
 struct RaceCourse: Hashable {
-    /// One value and its spread through both clusters.
+    /// One value and its spread through all clusters.
     struct Heat: Hashable {
         let value: ValueID
         let origin: NodeID
         let start: Instant
         /// The messages that each cluster had sent before; nil if other messages were in flight.
         fileprivate let previousMessageCounts: [Int]?
-        fileprivate(set) var runs = [Run(), Run()]
+        fileprivate(set) var runs: [Run]
     }
 
     /// The spread of a value through one cluster.
@@ -33,7 +33,7 @@ struct RaceCourse: Hashable {
 
     /// The result of a heat.
     enum Outcome: Hashable {
-        /// The cluster on this side, 0 or 1, was first.
+        /// The cluster with this index was first.
         case first(Int)
         case tie
     }
@@ -41,12 +41,13 @@ struct RaceCourse: Hashable {
     /// The heats so far, in order.
     private(set) var heats: [Heat] = []
     /// The messages that each cluster has sent for values.
-    private var messages = [0, 0]
+    private var messages: [Int] = []
 
-    /// Updates the heats from both clusters. `arrivals` returns the path of a value on one side.
+    /// Updates the heats from all clusters. `arrivals` returns the path of a value on one side.
     mutating func follow(
         _ clusters: [ClusterSnapshot], _ arrivals: (Int, ValueID) -> ValueArrivals?
     ) {
+        if messages.isEmpty { messages = clusters.map { _ in 0 } }
         let count = clusters[0].valueCount
         heats.removeAll { $0.value.index >= count }
         let isQuiet = heats.last?.isOver ?? true
@@ -56,13 +57,17 @@ struct RaceCourse: Hashable {
             heats.append(
                 Heat(
                     value: value, origin: path.origin, start: path.acceptedAt,
-                    previousMessageCounts: isQuiet && value.index == count - 1 ? messages : nil))
+                    previousMessageCounts: isQuiet && value.index == count - 1 ? messages : nil,
+                    runs: clusters.map { _ in Run() }))
         }
-        messages = clusters.map {
-            $0.figures.traffic.serverSendCount - $0.figures.traffic.repairSendCount
+        messages = clusters.map { cluster in
+            let traffic = cluster.figures.traffic
+            // Anti-entropy counts only where nothing else spreads values.
+            let isGossipOnly = cluster.scenario.broadcastProtocol.rule.sendsNothing
+            return traffic.serverSendCount - (isGossipOnly ? 0 : traffic.repairSendCount)
         }
         for index in heats.indices where heats[index].mayChange(at: clusters[0].now) {
-            for side in 0...1 {
+            for side in clusters.indices {
                 guard let path = arrivals(side, heats[index].value) else { continue }
                 heats[index].runs[side] = run(of: path, in: clusters[side], heats[index], side)
             }
@@ -118,23 +123,28 @@ struct RaceCourse: Hashable {
 }
 
 extension RaceCourse.Heat {
-    /// True if all nodes of both clusters know the value.
+    /// True if all nodes of all clusters know the value.
     var isOver: Bool { runs.allSatisfy { $0.time != nil } }
 
-    /// The time of the latest arrival in either cluster.
-    var latest: Instant { start + max(runs[0].latest, runs[1].latest) }
+    /// The time of the latest arrival in any cluster.
+    var latest: Instant { start + runs.map(\.latest).reduce(.zero, max) }
 
     /// True unless the heat was over before `now`.
     fileprivate func mayChange(at now: Instant) -> Bool { !isOver || latest >= now }
 
+    /// Returns the clusters that were first, within the margin of a tie; empty if that is open.
+    func leaders(at now: Instant) -> [Int] {
+        guard let best = runs.compactMap(\.time).min() else { return [] }
+        let close = runs.indices.filter { side in
+            let time = runs[side].time ?? max(now - start, runs[side].latest)
+            return time <= best || RaceCourse.areTied(time, best)
+        }
+        return close.allSatisfy { runs[$0].time != nil } ? close : []
+    }
+
     /// Returns the result; nil if it is open.
     func outcome(at now: Instant) -> RaceCourse.Outcome? {
-        let elapsed = now - start
-        let times = runs.map { $0.time ?? max(elapsed, $0.latest) }
-        guard runs.contains(where: { $0.time != nil }) else { return nil }
-        guard RaceCourse.areTied(times[0], times[1]) else {
-            return .first(times[0] < times[1] ? 0 : 1)
-        }
-        return isOver ? .tie : nil
+        let leaders = leaders(at: now)
+        return leaders.count > 1 ? .tie : leaders.first.map(RaceCourse.Outcome.first)
     }
 }

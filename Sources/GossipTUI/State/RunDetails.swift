@@ -24,12 +24,12 @@ struct RunDetails: Hashable {
     var failureRumor: FailureRumor?
     /// The selected node's member list; nil unless its tab is open and it has a list.
     var memberView: MemberView?
-    /// The path of the followed value in the second cluster of a race.
-    var rivalArrivals: ValueArrivals?
+    /// The path of the followed value in each rival of a race.
+    var rivalArrivals: [ValueArrivals?] = []
     /// The most recent set of links that were cut while the value in focus spread.
     var previousCut = BlockedLinks.none
-    /// The equivalent of `previousCut` in the second cluster of a race.
-    var rivalPreviousCut = BlockedLinks.none
+    /// The equivalent of `previousCut` in each rival of a race.
+    var rivalPreviousCuts: [BlockedLinks] = []
     /// The run before the user changed its past; nil if there is none.
     var earlierRun: EarlierRun?
     /// The latencies before the latest change of settings; nil if there are none.
@@ -56,23 +56,31 @@ extension DashboardState {
     /// The value that the picture and the value tab show; nil for none.
     var shownValue: ValueID? { selectedValue ?? focus }
 
-    /// The arrival maps of the shown value in both clusters; nil where its path is unknown.
-    var arrivalMaps: [ArrivalMap?] {
-        let both = [details.arrivals, details.rivalArrivals].map { arrivals in
-            arrivals.flatMap { $0.value == shownValue ? $0 : nil }
+    /// The path of the shown value in each cluster; nil where it is unknown.
+    var shownArrivals: [ValueArrivals?] {
+        let known = [details.arrivals] + details.rivalArrivals
+        return (0...(race?.rivals.count ?? 0)).map { side in
+            side < known.count && known[side]?.value == shownValue ? known[side] : nil
         }
-        // In a race, both maps share one expected time, so that the slower cluster is not marked as
+    }
+
+    /// The arrival maps of the shown value in each cluster; nil where its path is unknown.
+    var arrivalMaps: [ArrivalMap?] {
+        let paths = shownArrivals
+        // In a race, all maps share one expected time, so that the slower cluster is not marked as
         // late.
         let usual =
             realNodes == nil
-            ? zip(snapshots, both).map { snapshot, arrivals in
+            ? zip(snapshots, paths).map { snapshot, arrivals in
                 let stepCount = arrivals.map { snapshot.stepCount(from: $0.origin) }
-                return ArrivalMap.expectedTime(in: snapshot.scenario, stepCount: stepCount ?? 0)
+                let time = ArrivalMap.expectedTime(in: snapshot.scenario, stepCount: stepCount ?? 0)
+                return race == nil ? time : max(time, snapshot.scenario.gossipTime)
             }.reduce(.zero, max)
-            : ArrivalMap.expectedTime(ofRealNodes: snapshot, both[0])
-        return zip(both, both.reversed()).map { arrivals, rival in
+            : ArrivalMap.expectedTime(ofRealNodes: snapshot, paths[0])
+        let rivals = race == nil ? [] : paths.compactMap(\.self)
+        return paths.map { arrivals in
             arrivals.map {
-                ArrivalMap($0, nodeCount: snapshot.neighbors.count, usual: usual, rival: rival)
+                ArrivalMap($0, nodeCount: snapshot.neighbors.count, usual: usual, rivals: rivals)
             }
         }
     }

@@ -104,9 +104,7 @@ struct TypedCommand: Sendable {
         command("glyphs", choices: GlyphSet.allCases.map(\.rawValue), example: "blocks") {
             .glyphs(try choice($0, of: "set of symbols"))
         },
-        TypedCommand(name: "race", choices: Overlay.choices + NamedScenario.all.map(\.name)) {
-            try race(of: $1, against: $0)
-        },
+        TypedCommand(name: "race", choices: Contenders.names) { try race(of: $1, against: $0) },
         command(
             "broadcast", .broadcast(at: nil), example: "n3, or Enter for the selected node",
             node: Action.broadcast),
@@ -246,35 +244,6 @@ extension TypedCommand {
         return changed.liveChanges(from: scenario).map { .commands($0.map(LiveCommand.change)) }
             ?? .restart(changed)
     }
-
-    /// Returns the action that races `present` against a copy with the changes in `words`, or with
-    /// the next topology if `words` is empty.
-    private static func race(of present: Scenario, against words: [String]) throws -> Action {
-        let words = words.isEmpty ? [present.topology(offset: 1).name] : words
-        let isTopology = words.count == 1 && Overlay.isName(words[0])
-        let isPreset = words.count == 1 && NamedScenario.named(words[0]) != nil
-        guard isTopology || isPreset || named(words[0]).map({ $0.kind != .command }) ?? false else {
-            let areNames =
-                words.count == 2
-                && words.allSatisfy { Overlay.named($0) != nil || NamedScenario.named($0) != nil }
-            throw ValidationError(
-                areNames
-                    ? "a race has one rival: type 'race \(words[0])' or 'race \(words[1])'; to see "
-                        + "both, quit and run 'gossip-tui race \(words.joined(separator: " "))'"
-                    : "'\(words[0])' is not a rival: name a topology, a preset, or options such as "
-                        + "topology tree4 batch-interval 50ms")
-        }
-        var rival = try present.changed(
-            by: (isTopology ? ["topology"] : isPreset ? ["preset"] : []) + words)
-        rival.seed = present.seed
-        // A preset changes the protocol and the network, but both clusters need the same workload.
-        if isPreset { rival.workload = present.workload }
-        try Contenders.checkFairness(
-            of: [present, rival], called: ["this cluster", words.joined(separator: " ")])
-        let given =
-            isTopology ? [present.overlay.name, words[0]] : [nil, isPreset ? words[0] : nil]
-        return .race([present, rival], names: Race.names(of: [present, rival], given: given))
-    }
 }
 
 /// Completion.
@@ -325,12 +294,6 @@ extension Scenario {
     func changed(by words: [String]) throws -> Scenario {
         let arguments = Setting.arguments(for: TypedCommand.resolvingSynonyms(in: words))
         return try ScenarioOptions.parse(reading: arguments).interactiveScenario(base: self)
-    }
-
-    /// Returns the topology `offset` places from the current topology, skipping any that do not
-    /// allow this many nodes.
-    func topology(offset: Int) -> Overlay {
-        Overlay.all.filter { $0.nodeCounts.upperBound >= nodeCount }.element(offset, after: overlay)
     }
 }
 

@@ -129,7 +129,7 @@ struct AnswerTests {
     @Test func laterValuesAreComparedWithTheSameOnesToo() throws {
         var player = Player()
         player.wait(18)
-        player.press("t")
+        player.type("line")
         var origins: Set<NodeID> = []
         for _ in 0..<200 {
             player.wait(2)

@@ -15,7 +15,7 @@ import Testing
             return scenario
         }
         return Clusters(
-            ClusterRun(scenario(.grid, first)), against: ClusterRun(scenario(.heap, second)))
+            ClusterRun(scenario(.grid, first)), against: [ClusterRun(scenario(.heap, second))])
     }
 
     @Test(arguments: [(0, 4), (4, 0), (3, 3)] as [(Int64, Int64)])
@@ -23,7 +23,7 @@ import Testing
         var clusters = race(recovery: first, second)
         let isReached = clusters.advance(to: Waypoint(limit: .zero + .seconds(60))) { true }
         #expect(isReached == true && clusters.isOver)
-        let runs = [clusters.first, try #require(clusters.second)]
+        let runs = [clusters.first, try #require(clusters.rivals.first)]
         for run in runs {
             let alone = Experiment(run.scenario).run()
             #expect(run.report.digest == alone.digest && run.report.traffic == alone.traffic)
@@ -49,7 +49,7 @@ import Testing
         for _ in 0..<40 {
             let isReached = clusters.advance(to: Waypoint(limit: .zero + .seconds(60))) { false }
             #expect(isReached == nil)
-            #expect(clusters.second?.now == clusters.first.now)
+            #expect(clusters.rivals.first?.now == clusters.first.now)
         }
         #expect(clusters.now > .zero && clusters.now < .zero + .seconds(1))
     }
@@ -61,9 +61,9 @@ import Testing
             let end = clusters.now
             let wentBack = clusters.stepBack(.time(.seconds(1)))
             #expect(wentBack && clusters.now == end - .seconds(1))
-            #expect(clusters.second != nil && !clusters.timeline.isLive)
+            #expect(!clusters.rivals.isEmpty && !clusters.timeline.isLive)
             clusters.seek(to: .zero + .seconds(1))
-            #expect(clusters.first.now == clusters.second?.now)
+            #expect(clusters.first.now == clusters.rivals.first?.now)
             clusters.seek(to: clusters.timeline.end)
             #expect(clusters.now == end && clusters.timeline.isLive)
         }
@@ -71,10 +71,10 @@ import Testing
 
     @Test func whatIsDoneIsDoneToBothAndLeavesTheirDifferences() throws {
         var clusters = race(recovery: 3, 3)
-        var other = try #require(clusters.second).scenario
+        var other = try #require(clusters.rivals.first).scenario
         other.network.latency.meanMilliseconds = 300
         other.network.delivery = .ideal
-        clusters = Clusters(clusters.first, against: ClusterRun(other))
+        clusters = Clusters(clusters.first, against: [ClusterRun(other)])
         _ = clusters.advance(to: Waypoint(limit: .zero + .seconds(1))) { true }
         var network = clusters.first.scenario.network
         network.loss = 0.2
@@ -82,14 +82,14 @@ import Testing
         #expect(!isFork)
         #expect(clusters.first.scenario.network == network)
         other.network.loss = 0.2
-        #expect(clusters.second?.scenario == other)
+        #expect(clusters.rivals.first?.scenario == other)
         clusters.seek(to: .zero + .milliseconds(500))
         let isAnother = clusters.apply(.partition(.majority))
         #expect(isAnother)
         let state = Scene.state(clusters.first.snapshot(columns: 80), columns: 80, rows: 24)
         #expect(clusters.first.details(for: state).earlierRun == nil)
-        #expect(clusters.second?.now == clusters.first.now)
+        #expect(clusters.rivals.first?.now == clusters.first.now)
         clusters.endRace()
-        #expect(clusters.second == nil && !clusters.isOver)
+        #expect(clusters.rivals.isEmpty && !clusters.isOver)
     }
 }

@@ -50,7 +50,7 @@ import Testing
         var heap = Scenario()
         heap.topology = .line
         _ = state.start(race: [Scenario(), heap], names: ["grid", "line"])
-        state.race?.rival.scenario = heap
+        state.race?.rivals[0].scenario = heap
         state.notice = nil
         // The last node stands in another place of the line than of the grid.
         let lines = render(state).text.split(separator: "\n", omittingEmptySubsequences: false)

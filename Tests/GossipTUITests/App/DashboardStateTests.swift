@@ -73,13 +73,13 @@ struct DashboardStateTests {
 
     @Test func topologiesComeInTurnBothWays() {
         var state = state()
-        #expect(state.apply(.nextTopology) == .commands([.change(.topology(.line))]))
-        #expect(state.notice == "topology line")
+        #expect(state.apply(.nextTopology) == .commands([.change(.topology(.heap))]))
+        #expect(state.notice == "topology heap")
         state.snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(fanout: 3)
         #expect(state.apply(.nextTopology) != nil)
         #expect(state.notice?.hasSuffix(": the nodes do not use its links") == true)
         var last = state.snapshot.scenario
-        last.overlay = Overlay.all[Overlay.all.count - 1]
+        last.overlay = Scenario.topologyOrder[Scenario.topologyOrder.count - 1]
         #expect(state.apply(.previousTopology) == .commands([.change(.overlay(last.overlay))]))
     }
 

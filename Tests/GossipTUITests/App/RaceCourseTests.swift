@@ -77,8 +77,8 @@ struct RaceCourseTests {
         let heats = stage.heats.prefix(25)
         #expect(Set(heats.map(\.origin)).count == 25)
         for heat in heats {
-            let paths = [stage.player.clusters.first, stage.player.clusters.second].map {
-                $0?.arrivals(of: heat.value)
+            let paths = stage.player.clusters.all.map {
+                $0.arrivals(of: heat.value)
             }
             #expect(paths[0]?.acceptedAt == heat.start && paths[1]?.acceptedAt == heat.start)
             #expect(paths[0]?.origin == heat.origin && paths[1]?.origin == heat.origin)
@@ -143,7 +143,7 @@ struct RaceCourseTests {
     {
         var stage = gridAgainstHeap()
         stage.player.model.perform(.cutInHalves)
-        let sides = [stage.state.snapshot, stage.state.race?.rival].map { $0?.sides ?? [] }
+        let sides = stage.state.snapshots.map(\.sides)
         #expect(sides.map { sides in sides.count { $0 == sides[0] } } == [10, 10])
         try stage.play { $0.race?.course?.heats.count == 1 }
         try stage.play { [end = stage.state.now + .milliseconds(600)] in $0.now >= end }

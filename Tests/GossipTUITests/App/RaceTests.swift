@@ -23,7 +23,7 @@ import Testing
         rival.figures.propagation = latencies
         rival.figures.stable = latencies
         rival.figures.traffic.serverSendCount = 45_100
-        state.race?.rival = rival
+        state.race?.rivals[0] = rival
         state.race?.trials = [Scene.busy(), rival]
         return state
     }
@@ -45,7 +45,7 @@ import Testing
         #expect(state.race?.names == ["grid flood", "heap batches every 50 ms"])
         state = self.state()
         #expect(state.run("race") != nil)
-        #expect(state.race?.names == ["grid", "line"])
+        #expect(state.race?.names == ["grid", "heap"])
         state = self.state()
         #expect(state.run("race blog-heap") != nil)
         let preset = state.race?.scenarios.last
@@ -57,7 +57,8 @@ import Testing
         ("race node-count 9", "a race needs the same operations"),
         ("race nobody", "'nobody' is not a rival"),
         ("race pause", "'pause' is not a rival"),
-        ("race heap tree4", "a race has one rival"),
+        ("race heap tree4 ring line", "name up to 3 rivals"),
+        ("race heap heap", "are the same scenario"),
         ("race topology cube", "cube"),
     ])
     func whatIsNoRaceSaysWhy(line: String, reason: String) {
@@ -83,7 +84,7 @@ import Testing
         #expect(state.apply(.nextTopology) == nil)
         #expect(state.notice?.hasPrefix("in a race each cluster keeps its topology") == true)
         #expect(state.run("batch-interval 50ms") == nil)
-        state.race?.rival.isHealable = true
+        state.race?.rivals[0].isHealable = true
         #expect(state.apply(.heal) == .commands([.heal]))
         #expect(state.run("kill n3")?.isCommands == true)
         #expect(state.apply(.newSeed) != nil)

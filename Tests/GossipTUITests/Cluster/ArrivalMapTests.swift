@@ -25,7 +25,8 @@ struct ArrivalMapTests {
                 })
         }
         return ArrivalMap(
-            arrivals(times), nodeCount: 25, usual: .milliseconds(800), rival: rival.map(arrivals))
+            arrivals(times), nodeCount: 25, usual: .milliseconds(800),
+            rivals: rival.map { [arrivals($0)] } ?? [])
     }
 
     private func ages(_ map: ArrivalMap) -> [Int] { (0..<25).compactMap { map.age(at: $0) } }
@@ -88,8 +89,8 @@ struct ArrivalMapTests {
         #expect(state.arrivalMaps[0]?.age(at: node.index) == 6)
         // The same is true of the other cluster in a race.
         var race = state
-        race.race = Race(names: ["grid", "batches"], rival: state.snapshot)
-        race.race?.rival.scenario.broadcastProtocol.batching = .every(
+        race.race = Race(names: ["grid", "batches"], rivals: [state.snapshot])
+        race.race?.rivals[0].scenario.broadcastProtocol.batching = .every(
             .milliseconds(500), sendsEmpty: false)
         #expect(race.arrivalMaps[0]?.age(at: node.index) == 5)
         state.snapshot.scenario.broadcastProtocol.batching = .every(

@@ -90,7 +90,7 @@ struct MetricsTableTests {
     @Test func aRaceHasTheRowsOfBothClusters() {
         let (run, _) = Self.run([.change(.rate(20))])
         let (other, _) = Self.run([.change(.rate(20))], over: Preset.blogHeap.scenario)
-        let table = MetricsTable(run.stretches, against: other.stretches, names: ["grid", "heap"])
+        let table = MetricsTable([run.stretches, other.stretches], names: ["grid", "heap"])
         let rows = Self.rows(table.text)
         #expect(rows.map { $0["contender"] } == ["grid", "grid", "heap", "heap"])
         #expect(rows.map { $0["topology"] } == ["grid", "grid", "heap", "heap"])
@@ -98,7 +98,7 @@ struct MetricsTableTests {
 
     @Test func bothKindsOfTablesMayBeOverwritten() {
         let stretches = Self.run([]).run.stretches
-        let race = MetricsTable(stretches, against: stretches, names: ["one", "other"])
+        let race = MetricsTable([stretches, stretches], names: ["one", "other"])
         for text in [MetricsTable(stretches).text, race.text] {
             #expect(MetricsTable.starts.filter(text.hasPrefix).count == 1)
         }

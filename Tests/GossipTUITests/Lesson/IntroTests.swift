@@ -60,7 +60,7 @@ import Testing
         for key in [Key.enter, .escape, " ", "t", "L", .up, .mouse(mouse)] {
             var state = opening
             #expect(state.action(for: key) == .play)
-            #expect(state.apply(.play) == .restart(.playground))
+            #expect(state.apply(.play) == .restart(.playground.withoutAntiEntropy))
             #expect(!state.isIntro && state.speed == .opening)
             #expect(state.notice?.contains("t changes the topology") == true)
         }

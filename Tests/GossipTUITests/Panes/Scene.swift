@@ -30,6 +30,7 @@ enum Scene {
         snapshot.figures.traffic.sentCopies = 28_000
         snapshot.figures.traffic.sentBytes = 1_893_600
         snapshot.figures.traffic.broadcastCount = 500
+        snapshot.valueCost = ValueCost(messageCount: 55.62, newsCount: 24)
         snapshot.figures.traffic.readCount = 500
         snapshot.figures.traffic.deliveredCopies = 1_000
         snapshot.figures.traffic.usefulCopies = 429

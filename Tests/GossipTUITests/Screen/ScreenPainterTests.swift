@@ -69,7 +69,7 @@ struct ScreenPainterTests {
         first.playback = .playing
         var second = first
         second.snapshot = later(first).snapshot
-        second.race?.rival = later(first).snapshot
+        second.race?.rivals[0] = later(first).snapshot
         let race = try #require(first.race)
         let areas = RaceScreen(state: first, race: race).pictures(in: ScreenLayout(first).body)
         #expect(areas.count == 2)

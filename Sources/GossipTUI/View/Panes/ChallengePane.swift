@@ -27,7 +27,7 @@ struct ChallengePane: Pane {
                     : ", and nothing repairs that: try :gossip-mode push.")
         }
         let verdicts = ChallengeLimits.all.map { ChallengeVerdict(limits: $0, snapshot: snapshot) }
-        let cost = snapshot.figures.traffic.messagesPerBroadcast
+        let cost = snapshot.messagesPerValue
         let causes: [(challenge: String, text: String)] = verdicts.compactMap { verdict in
             guard let excess = verdict.excesses.first else { return nil }
             return (

@@ -77,7 +77,7 @@ struct TrafficPane: Pane {
         var parts: [StyledText] = []
         if let split = cost?.parts {
             parts.append(.label(split))
-        } else if let perBroadcast = traffic.messagesPerBroadcast {
+        } else if let perBroadcast = snapshot.messagesPerValue {
             parts.append(.metric(perBroadcast.withOneDecimal) + .label(" per value"))
         }
         if let share = traffic.usefulShare {

@@ -7,6 +7,8 @@ import Text
 /// the runs.
 struct RaceCommentary {
     private let names: [String]
+    /// `both` or `all`.
+    private let everyone: String
     private let clusters: [ClusterSnapshot]
     private let heats: [RaceCourse.Heat]
     private let now: Instant
@@ -15,9 +17,10 @@ struct RaceCommentary {
 
     /// Creates the commentary on `race`, whose first cluster is `own`.
     init(race: Race, own: ClusterSnapshot) {
-        clusters = [own, race.rival]
+        clusters = [own] + race.rivals
+        everyone = race.everyone
         heats = race.course?.heats ?? []
-        now = max(own.now, race.rival.now)
+        now = race.rivals.reduce(own.now) { max($0, $1.now) }
         outcomes = race.course?.outcomes(at: now) ?? []
         names = race.names.map(\.inSentence)
     }
@@ -27,16 +30,11 @@ struct RaceCommentary {
     /// Returns the state of a cluster in one or two words: `first!`, `0.30 s later`.
     func status(of side: Int) -> String {
         guard let heat = heats.last else { return "" }
-        switch heat.outcome(at: now) {
-        case .first(side): return "first!"
-        case .tie: return "tie"
-        case .first:
-            guard let time = heat.runs[side].time, let best = heat.runs[1 - side].time else {
-                return "running"
-            }
-            return "\(time.onStopwatch(after: best)) s later"
-        case nil: return heat.runs[side].time == nil ? "running" : ""
-        }
+        let leaders = heat.leaders(at: now)
+        if leaders.contains(side) { return leaders.count == 1 ? "first!" : "tie" }
+        guard let time = heat.runs[side].time else { return "running" }
+        guard !leaders.isEmpty, let best = heat.runs.compactMap(\.time).min() else { return "" }
+        return "\(time.onStopwatch(after: best)) s later"
     }
 
     // MARK: The sentence
@@ -44,12 +42,13 @@ struct RaceCommentary {
     /// The most important fact at the moment.
     var sentence: String {
         guard let heat = heats.last else {
-            return "The same value is about to start in both. Which cluster will finish first?"
+            return
+                "The same value is about to start in \(everyone). Which cluster will finish first?"
         }
         if let stop = stop(of: heat) { return stop }
         if heat.isOver, let upset = upset(in: heat) { return upset }
         return summary ?? winner(of: heat)
-            ?? "The same value started at \(clusters[0].names[heat.origin]) in both. "
+            ?? "The same value started at \(clusters[0].names[heat.origin]) in \(everyone). "
             + "Which cluster will finish first?"
     }
 
@@ -65,29 +64,50 @@ struct RaceCommentary {
     private var slowest: [RaceCourse.Run]? {
         let over = heats.filter(\.isOver)
         guard !over.isEmpty else { return nil }
-        return (0...1).compactMap { side in
+        return clusters.indices.compactMap { side in
             over.map { $0.runs[side] }
                 .max { ($0.latest, $0.hopCount) < ($1.latest, $1.hopCount) }
         }
     }
 
-    /// The cluster with the higher maximum latency; nil for a tie.
-    private var slower: Int? {
-        guard let runs = slowest, !RaceCourse.areTied(runs[0].latest, runs[1].latest) else {
-            return nil
-        }
-        return runs[0].latest > runs[1].latest ? 0 : 1
+    /// The clusters by their maximum latency, lowest first; empty until a heat has finished.
+    private var ranking: [Int] {
+        guard let runs = slowest else { return [] }
+        return runs.indices.sorted { (runs[$0].latest, $0) < (runs[$1].latest, $1) }
     }
 
-    /// Both clusters' maximum latencies, and the reason for the difference; nil until a heat has
-    /// finished.
+    /// The first cluster whose maximum latency is clearly above the lowest; nil for a tie.
+    private var slower: Int? {
+        guard let runs = slowest, let best = ranking.first else { return nil }
+        return ranking.first { !RaceCourse.areTied(runs[$0].latest, runs[best].latest) }
+    }
+
+    /// All clusters' maximum latencies, and the reason for the lead; nil until a heat has finished.
     private var summary: String? {
-        guard let runs = slowest else { return nil }
+        guard let runs = slowest, let best = ranking.first, let last = ranking.last else {
+            return nil
+        }
         let times = runs.map(\.latest.onStopwatch)
-        guard let slower else { return "Both need \(max(times[0], times[1])) s at most." }
-        let first = 1 - slower
-        return "\(names[first]): \(times[first]) s at most. \(names[slower]): \(times[slower]) s. "
-            + reason(runs[first], runs[slower])
+        guard let slower else {
+            return "\(runs.count == 2 ? "Both" : "All") need \(times[last]) s at most."
+        }
+        let others = ranking.dropFirst().map { "\(names[$0]): \(times[$0]) s. " }.joined()
+        return "\(names[best]): \(times[best]) s at most. " + others
+            + (gossipReason(best, slower) ?? reason(runs[best], runs[slower]))
+    }
+
+    /// Returns the reason why the cluster `better` is faster if gossip alone spreads the values of
+    /// either cluster, so that paths explain nothing; otherwise nil.
+    private func gossipReason(_ better: Int, _ worse: Int) -> String? {
+        let modes = [better, worse].map { Contenders.name(of: clusters[$0].scenario) }
+        switch (modes[0], modes[1]) {
+        case (nil, nil): return nil
+        case (nil, _): return "Gossip waits for the next round at every hop."
+        case ("pull", "push"): return "Push must hit the last nodes by chance; with pull they ask."
+        case ("push-pull", "push"), ("push-pull", "pull"):
+            return "With push-pull, every exchange works in both directions."
+        default: return ""
+        }
     }
 
     /// Returns the reason why `better` was faster: fewer hops, or faster hops.
@@ -107,13 +127,15 @@ struct RaceCommentary {
 
     /// Returns a remark if the usually slower cluster won this heat; otherwise nil.
     private func upset(in heat: RaceCourse.Heat) -> String? {
-        guard case .first(let side)? = heat.outcome(at: now), side == slower else { return nil }
+        guard case .first(let side)? = heat.outcome(at: now), side == slower,
+            let usual = ranking.first, names.count == 2
+        else { return nil }
         let topology = clusters[side].overlay.title
         let location =
             isInMiddle(heat.origin, of: side) ? ", in the middle of the \(topology)," : ""
-        let (better, worse) = (heat.runs[side], heat.runs[1 - side])
+        let (better, worse) = (heat.runs[side], heat.runs[usual])
         let hops =
-            better.hopCount < worse.hopCount
+            better.hopCount < worse.hopCount && gossipReason(side, usual) == nil
             ? ": \(better.hopCount.grouped("hop")) instead of \(worse.hopCount)" : ""
         return "From \(clusters[0].names[heat.origin])\(location) \(names[side]) is first by "
             + "\(worse.latest.onStopwatch(after: better.latest)) s\(hops)."
@@ -137,7 +159,7 @@ struct RaceCommentary {
 
     /// Returns the reason why a value has stalled; nil if it has reached every node or still can.
     private func stop(of heat: RaceCourse.Heat) -> String? {
-        let stopped = (0...1).filter { heat.runs[$0].time == nil }
+        let stopped = clusters.indices.filter { heat.runs[$0].time == nil }
         let isOnItsWay = stopped.contains {
             clusters[$0].messages.contains { $0.brings(heat.value) }
         }

@@ -13,10 +13,14 @@ struct RaceScore {
     /// A remark on the heats that the slower cluster won; nil for none.
     let remark: String?
 
-    private var wins: [Int] { [0, 1].map { side in outcomes.count { $0 == .first(side) } } }
+    private var wins: [Int] { names.indices.map { side in outcomes.count { $0 == .first(side) } } }
 
-    /// The cluster that has won more heats; nil for a tie.
-    private var leader: Int? { wins[0] == wins[1] ? nil : wins[0] > wins[1] ? 0 : 1 }
+    /// The cluster that has won the most heats; nil for a tie.
+    private var leader: Int? {
+        let wins = wins
+        let best = wins.indices.filter { wins[$0] == wins.max() }
+        return best.count == 1 ? best[0] : nil
+    }
 
     private var draws: String? {
         let count = outcomes.count { $0 == .tie }
@@ -25,20 +29,20 @@ struct RaceScore {
 
     /// The score in one line.
     var line: StyledText {
-        let clusters = (0...1).map { side in
+        let clusters = names.indices.map { side in
             StyledText("\(names[side]) \(wins[side])", leader == side ? .tree : .title)
         }
         return .joining([.label("first so far")] + clusters + [.label(draws ?? "")], by: "   ")
     }
 
-    /// Draws the score, in large letters if `hasLargeLetters` is true and the font covers both
-    /// names.
+    /// Draws the score, in large letters if `hasLargeLetters` is true, there are two clusters, and
+    /// the font covers both names.
     func draw(on canvas: inout Canvas, in area: Rect, hasLargeLetters: Bool) {
         let texts = [
             LargeText("\(names[0].uppercased()) \(wins[0])", size: .half),
             LargeText("\(wins[1]) \(names[1].uppercased())", size: .half),
         ]
-        guard hasLargeLetters, area.rows > LargeText.halfRows,
+        guard hasLargeLetters, names.count == 2, area.rows > LargeText.halfRows,
             texts.allSatisfy({ $0.isComplete && $0.columns < area.columns / 2 - 16 })
         else {
             return canvas.writeLine(line, in: area.line(area.rows / 2).inset(columns: 2))

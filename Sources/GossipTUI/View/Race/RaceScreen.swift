@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// Two clusters side by side, in which the same value starts at the same moment, with a stopwatch
-/// below each. The first clock to stop turns green.
+/// Two to four clusters side by side, in which the same value starts at the same moment, with a
+/// stopwatch below each. The first clock to stop turns green.
 ///
 /// ```
 /// ╭ grid ──────────────────────────╮╭ heap ── first! ────────────────╮
@@ -21,36 +21,15 @@ struct RaceScreen {
     let state: DashboardState
     let race: Race
 
-    /// The layout of the screen's body.
-    private struct Plan {
-        /// The frames of both clusters, and the pictures in them.
-        let frames: [Rect]
-        let pictures: [Rect]
-        /// The area from the stopwatch down to the end of the frame.
-        let clocks: [Rect]
-        let score: Rect
-        let words: Rect
-        let digits: LargeText.Size
-
-        /// Creates the layout; nil if `area` has room only for lines of text.
-        init?(in area: Rect) {
-            guard area.columns >= 60, area.rows >= 14 else { return nil }
-            let isHigh = area.rows >= 34
-            words = area.lowest(2).inset(columns: 2)
-            score = area.highest(area.rows - 2).lowest(isHigh ? 4 : 1)
-            frames = area.highest(score.row - area.row).halves
-            digits = isHigh && area.columns >= 114 ? .double : .full
-            // Below the digits are a blank row, the bar and, with enough room, two facts.
-            let below = digits.rawValue + 2 + (isHigh ? 2 : 0)
-            pictures = frames.map { $0.inner.highest($0.inner.rows - below) }
-            clocks = frames.map { $0.inner.lowest(below) }
-        }
+    private func plan(in area: Rect) -> RaceLayout? {
+        let hasGossip = state.snapshots.contains { $0.scenario.broadcastProtocol.rule.sendsNothing }
+        return RaceLayout(in: area, count: race.names.count, needsChart: hasGossip)
     }
 
-    /// Returns the areas of both clusters' pictures; empty if there is no room, or if the
+    /// Returns the areas of the clusters' pictures; empty if there is no room, or if the
     /// statistics are shown.
     func pictures(in area: Rect) -> [Rect] {
-        state.showsRaceMetrics ? [] : Plan(in: area)?.pictures ?? []
+        state.showsRaceMetrics ? [] : plan(in: area)?.pictures ?? []
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -58,11 +37,15 @@ struct RaceScreen {
             return RaceMetrics(state: state, race: race).draw(on: &canvas, in: area)
         }
         let commentary = RaceCommentary(race: race, own: state.snapshot)
-        guard let plan = Plan(in: area) else { return drawLines(commentary, on: &canvas, in: area) }
-        for side in 0...1 {
+        guard let plan = plan(in: area) else { return drawLines(commentary, on: &canvas, in: area) }
+        for side in race.names.indices {
             drawFrame(side, commentary.status(of: side), on: &canvas, plan)
             clusterPane(side).drawPicture(on: &canvas, in: plan.pictures[side])
             drawClock(side, plan, on: &canvas)
+        }
+        if let frame = plan.chart {
+            RaceCurves(names: race.names, clusters: state.snapshots, paths: state.shownArrivals)
+                .draw(on: &canvas, in: frame, glyphs: state.glyphs)
         }
         RaceScore(names: race.names, outcomes: commentary.outcomes, remark: commentary.upsets)
             .draw(on: &canvas, in: plan.score, hasLargeLetters: state.glyphs != .ascii)
@@ -72,8 +55,8 @@ struct RaceScreen {
     /// Redraws only the moving parts: the clusters and the stopwatches. Returns false if the whole
     /// screen must be redrawn.
     func drawMotion(on canvas: inout Canvas, in area: Rect) -> Bool {
-        guard !state.showsRaceMetrics, let plan = Plan(in: area) else { return false }
-        for side in 0...1 {
+        guard !state.showsRaceMetrics, let plan = plan(in: area) else { return false }
+        for side in race.names.indices {
             clusterPane(side).drawPicture(on: &canvas, in: plan.pictures[side])
             canvas.fill(plan.clocks[side], with: .blank)
             drawClock(side, plan, on: &canvas)
@@ -85,20 +68,25 @@ struct RaceScreen {
 
     /// True if the cluster won or tied the current heat.
     private func hasWon(_ side: Int) -> Bool {
-        let outcome = heat?.outcome(at: state.now)
-        return outcome == .first(side) || outcome == .tie
+        heat?.leaders(at: state.now).contains(side) ?? false
     }
 
     // MARK: Clusters
 
     /// Draws the frame, with the name and the state in its upper edge and the scale of the map in
     /// the lower one.
-    private func drawFrame(_ side: Int, _ status: String, on canvas: inout Canvas, _ plan: Plan) {
+    private func drawFrame(
+        _ side: Int, _ status: String, on canvas: inout Canvas, _ plan: RaceLayout
+    ) {
         let area = plan.frames[side]
         let style: Style = hasWon(side) ? .informed : .frame
         canvas.drawBox(area, style: style)
         let edges = area.droppingColumns(1).leftmost(area.columns - 3)
-        let name = race.names[side].shortened(to: max(1, area.columns - status.columns - 10))
+        // In a narrow frame, the name matters more than the status.
+        let isNarrow = area.columns < min(30, race.names[side].columns + status.columns + 10)
+        let status = isNarrow ? "" : status
+        let room = area.columns - (isNarrow ? 5 : status.columns + 10)
+        let name = race.names[side].shortened(to: max(1, room))
         let note =
             StyledText("── ", style) + StyledText("\(status) ", hasWon(side) ? .tree : .label)
         canvas.writeLine(
@@ -113,7 +101,8 @@ struct RaceScreen {
     private func clusterPane(_ side: Int) -> ClusterPane {
         var pane = ClusterPane(state, side: side)
         pane.selectedNode = state.marksSelection ? state.selectedNode : nil
-        if side == 1 { pane.previousCut = state.details.rivalPreviousCut }
+        let cuts = state.details.rivalPreviousCuts
+        if cuts.indices.contains(side - 1) { pane.previousCut = cuts[side - 1] }
         pane.glimpse = state.pictureSpeed.glimpse
         return pane
     }
@@ -126,10 +115,13 @@ struct RaceScreen {
         return heat.runs[side].time ?? max(.zero, state.now - heat.start)
     }
 
-    private func drawClock(_ side: Int, _ plan: Plan, on canvas: inout Canvas) {
+    private func drawClock(_ side: Int, _ plan: RaceLayout, on canvas: inout Canvas) {
         let area = plan.clocks[side].inset(columns: 1)
         let run = heat?.runs[side]
-        let digits = LargeText(time(side).onStopwatch, size: plan.digits)
+        guard let size = plan.digits else {
+            return canvas.writeLine(clockLine(side, within: area.columns), in: area)
+        }
+        let digits = LargeText(time(side).onStopwatch, size: size)
         let isRunning = run != nil && run?.time == nil
         let hasColors = state.shownTheme != .monochrome
         digits.draw(
@@ -155,10 +147,21 @@ struct RaceScreen {
         canvas.write(facts.map(StyledText.label), in: rest)
     }
 
+    /// Returns the stopwatch, the nodes reached and the messages in one line.
+    private func clockLine(_ side: Int, within columns: Int) -> StyledText {
+        let clock = StyledText("\(time(side).onStopwatch) s", hasWon(side) ? .informed : .metric)
+        guard let run = heat?.runs[side] else { return clock }
+        let facts: [String?] = [
+            "\(run.holderCount.grouped) of \(run.nodeCount.grouped)",
+            run.messageCount?.grouped("message"), run.hopCount.grouped("hop"),
+        ]
+        return .joining([clock] + facts.compactMap(\.self).map(StyledText.label), within: columns)
+    }
+
     // MARK: Small screens
 
     private func drawLines(_ commentary: RaceCommentary, on canvas: inout Canvas, in area: Rect) {
-        let clusters = (0...1).map { side in
+        let clusters = race.names.indices.map { side in
             StyledText("\(race.names[side])  ", .title)
                 + StyledText("\(time(side).onStopwatch) s", hasWon(side) ? .informed : .metric)
                 + .label("  \(commentary.status(of: side))")

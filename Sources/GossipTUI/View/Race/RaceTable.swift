@@ -2,7 +2,7 @@ import Drawing
 import Engine
 import Text
 
-/// A table that compares two clusters' metrics, marks the better value in each row, and names the
+/// A table that compares the clusters' metrics, marks the best value in each row, and names the
 /// winner.
 ///
 /// ```
@@ -19,7 +19,7 @@ struct RaceTable {
     /// The smallest relative difference that counts, which matches the precision of the quantiles.
     private static let precision = 0.01
 
-    /// One metric for both clusters, with nil for a missing measurement. Lower is better.
+    /// One metric for all clusters, with nil for a missing measurement. Lower is better.
     private struct Row {
         let title: String
         let values: [Double?]
@@ -29,28 +29,38 @@ struct RaceTable {
         /// True if the row is kept in a small table.
         var isMain = false
 
-        /// True if the metric was measured in both clusters.
+        /// True if the metric was measured in all clusters.
         var isComparable: Bool { !values.contains(nil) }
 
-        var better: RaceReport.Side? {
-            guard isJudged, let a = values[0], let b = values[1],
-                abs(a - b) > RaceTable.precision * max(a, b)
-            else { return nil }
-            return a < b ? .a : .b
+        /// The clusters with the lowest value; empty if all are equal or cannot be compared.
+        var best: [Int] {
+            let known = values.compactMap(\.self)
+            guard isJudged, isComparable, let lowest = known.min() else { return [] }
+            let best = known.indices.filter {
+                known[$0] - lowest <= RaceTable.precision * known[$0]
+            }
+            return best.count == known.count ? [] : best
         }
+
+        /// The better one of two clusters.
+        var better: RaceReport.Side? { best.first.map { $0 == 0 ? .a : .b } }
     }
+
+    /// The width of the column of ratios, which only two clusters have.
+    private var ratioColumns: Int { names.count == 2 ? 6 : 0 }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         var rows = rows
         let titleColumns = rows.map(\.title.columns).max() ?? 0
         let longest = names.map(\.columns).max() ?? 0
-        let column = max(8, min(max(12, longest) + 2, (area.columns - titleColumns - 6) / 2))
+        let widest = (area.columns - titleColumns - ratioColumns) / names.count
+        let column = max(8, min(max(12, longest) + 2, widest))
         let heads = shortNames(within: column - 2)
         let heading =
             StyledText(
                 String(repeating: " ", count: titleColumns)
                     + heads.map { $0.rightAligned(to: column - 2) + "  " }.joined(), .title)
-            + .label(" ratio")
+            + .label(ratioColumns > 0 ? " ratio" : "")
         let verdict = verdict(heads).wrapped(to: area.columns, style: .metric)
         // A small screen may omit rows, but never part of the verdict.
         let room = max(0, area.rows - verdict.count)
@@ -69,21 +79,22 @@ struct RaceTable {
         let choices =
             [names] + (areWords ? [firstWords] : []) + [names.map { $0.shortened(to: columns) }]
         return choices.first { choice in
-            choice[0] != choice[1] && choice.allSatisfy { $0.columns <= columns }
-        } ?? ["left", "right"]
+            Set(choice).count == choice.count && choice.allSatisfy { $0.columns <= columns }
+        } ?? Race.placeholders(count: names.count)
     }
 
     private func line(for row: Row, titleColumns: Int, column: Int) -> StyledText {
         var line = StyledText.label(row.title.padded(to: titleColumns))
-        for (side, value) in zip(RaceReport.Side.allCases, row.values) {
-            let isBetter = row.better == side
-            let style: Style = isBetter ? .tree : row.better == nil ? .metric : .label
+        let best = row.best
+        for (side, value) in row.values.enumerated() {
+            let isBetter = best.contains(side)
+            let style: Style = isBetter ? .tree : best.isEmpty ? .metric : .label
             let text = value.map { row.hasDecimals ? $0.withTwoDecimals : $0.whole } ?? "—"
             let mark = isBetter ? (glyphs == .ascii ? " *" : " ✓") : "  "
             line += .sign(" ", .label, count: column - 2 - text.columns)
             line += StyledText(text, style) + StyledText(mark, .tree)
         }
-        if let a = row.values[0], let b = row.values[1], b > 0 {
+        if ratioColumns > 0, let a = row.values[0], let b = row.values[1], b > 0 {
             let ratio = a / b < 100 ? (a / b).withTwoDecimals : (a / b).whole.shortened(to: 6)
             line += .label(ratio.rightAligned(to: 6))
         }
@@ -94,7 +105,7 @@ struct RaceTable {
 
     private var rows: [Row] {
         // Latencies cover only complete values, so they mislead if other values are missing.
-        let isJudged = complete.count == 2
+        let isJudged = complete.count == names.count
         func latency(_ title: String, _ metric: RunFigure, isMain: Bool = false) -> Row {
             Row(title: title, values: values(of: metric), isJudged: isJudged, isMain: isMain)
         }
@@ -109,7 +120,7 @@ struct RaceTable {
                 isMain: true),
             cost,
             Row(
-                title: "messages per value", values: values(of: .messagesPerBroadcast),
+                title: "messages per value", values: snapshots.map(\.messagesPerValue),
                 hasDecimals: true),
             Row(title: "redundant messages, %", values: repeated),
         ]
@@ -125,11 +136,12 @@ struct RaceTable {
     }
 
     /// The clusters that have no overdue values.
-    private var complete: [RaceReport.Side] {
-        zip(RaceReport.Side.allCases, snapshots).filter { _, snapshot in
-            OverdueValues(snapshot.figures) == nil
+    private var complete: [Int] {
+        snapshots.indices.filter { side in
+            let snapshot = snapshots[side]
+            return OverdueValues(snapshot.figures) == nil
                 && !(snapshot.phase == .finished && snapshot.figures.incompleteCount > 0)
-        }.map(\.0)
+        }
     }
 
     /// Returns the current winner and the reasons, judged by messages and maximum latency.
@@ -140,7 +152,9 @@ struct RaceTable {
         let nobody = isOver ? "nobody wins" : "no leader yet"
         guard isOver || snapshots.allSatisfy({ Cost($0) != nil }) else { return nobody }
         let latency = Row(title: "", values: values(of: .propagation(share: 1)))
-        let verdict = RaceVerdict(complete: complete, cheaper: cost.better, faster: latency.better)
+        guard names.count == 2 else { return verdict(among: names, verb: verb, nobody: nobody) }
+        let sides: [RaceReport.Side] = complete.map { $0 == 0 ? .a : .b }
+        let verdict = RaceVerdict(complete: sides, cheaper: cost.better, faster: latency.better)
         switch verdict.complete {
         case []: return "\(nobody): both lack values"
         case [.a]: return "\(names[0]) \(verb): \(names[1]) lacks values"
@@ -154,6 +168,26 @@ struct RaceTable {
                 ))
             return (text ?? nobody) + repair(names)
         }
+    }
+
+    /// Returns the verdict on more than two clusters. Those that lack values do not compete.
+    private func verdict(among names: [String], verb: String, nobody: String) -> String {
+        let complete = complete
+        guard !complete.isEmpty else { return "\(nobody): all lack values" }
+        guard complete.count > 1 else {
+            return "\(names[complete[0]]) \(verb): the others lack values"
+        }
+        let leaders: [[String]] = [RunFigure.messagesPerOperation, .propagation(share: 1)].map {
+            let all = values(of: $0)
+            return Row(title: "", values: complete.map { all[$0] }).best.map { names[complete[$0]] }
+        }
+        let lacking = names.indices.filter { !complete.contains($0) }.map { names[$0] }
+        let facts = zip(["fewest messages", "fastest", "lacking values"], leaders + [lacking])
+            .filter { !$0.1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))" }
+        if leaders[0].count == 1, leaders[0] == leaders[1], lacking.isEmpty {
+            return "\(leaders[0][0]) \(verb): it needs the fewest messages and is the fastest"
+        }
+        return facts.isEmpty ? nobody : facts.joined(separator: "; ")
     }
 
     /// Returns a remark if only one of the clusters repairs losses; otherwise empty.

@@ -41,7 +41,7 @@ struct Header {
     }
 
     /// Returns the phrases that describe the scenario, omitting a topology whose links are unused.
-    /// In a race, returns only the phrases that both clusters share.
+    /// In a race, returns only the phrases that all clusters share.
     private func parts(in words: (Scenario) -> [String]) -> [String] {
         let snapshot = state.snapshot
         var parts = words(snapshot.scenario)
@@ -49,10 +49,11 @@ struct Header {
             parts.removeFirst()
         }
         guard let race = state.race else { return parts }
-        let others = words(race.rival.scenario)
-        let shared = parts.filter(others.contains)
+        let others = race.rivals.map { words($0.scenario) }
+        let shared = parts.filter { part in others.allSatisfy { $0.contains(part) } }
         guard race.course != nil else { return ["race"] + shared }
-        return ["race", "the same value in both"] + shared.filter { !$0.hasSuffix("/s") }
+        return ["race", "the same value in \(race.everyone)"]
+            + shared.filter { !$0.hasSuffix("/s") }
     }
 
     /// The playback state, with the speed unless the run is over.

@@ -20,9 +20,9 @@ extension Pane {
 
 extension ClusterPane: Pane {
     /// Creates the picture of the value in focus, without marks for nodes that lack other values.
-    /// Side 1 is the second cluster of a race.
+    /// Sides from 1 are the rivals in a race.
     init(_ state: DashboardState, side: Int = 0) {
-        let cluster = side == 0 ? state.snapshot : state.race?.rival ?? state.snapshot
+        let cluster = side == 0 ? state.snapshot : state.race?.rivals[side - 1] ?? state.snapshot
         self.init(snapshot: cluster, glyphs: state.glyphs, focus: cluster.spread(of: state.focus))
         snapshot.outdatedNodes = NodeSet()
         (arrivalMap, scale) = (state.arrivalMaps[side], state.newsScale)

@@ -39,9 +39,9 @@ package struct ArrivalMap: Hashable, Sendable {
     private static let lateBounds: [Int64] = [2, 6, 14]
 
     /// Creates the map of a value that is expected to reach `nodeCount` nodes within `usual`. In a
-    /// race, `rival` has the arrivals in the other cluster, so that both maps use the same scale.
+    /// race, `rivals` has the arrivals in the other clusters, so that all maps use the same scale.
     package init(
-        _ arrivals: ValueArrivals, nodeCount: Int, usual: TimeSpan, rival: ValueArrivals? = nil
+        _ arrivals: ValueArrivals, nodeCount: Int, usual: TimeSpan, rivals: [ValueArrivals] = []
     ) {
         value = arrivals.value
         var times = [TimeSpan?](repeating: nil, count: nodeCount)
@@ -59,7 +59,7 @@ package struct ArrivalMap: Hashable, Sendable {
         self.repairedNodes = repairedNodes
         origin = arrivals.origin
         self.usual = usual
-        delay = [arrivals, rival].compactMap(\.self).compactMap { arrivals in
+        delay = ([arrivals] + rivals).compactMap { arrivals in
             arrivals.arrivals.lazy.map { $0.at - arrivals.acceptedAt }
                 .first { Self.isLate($0, usual: usual) }
         }.min()

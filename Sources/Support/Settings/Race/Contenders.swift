@@ -3,30 +3,49 @@ package import Engine
 import Files
 import JSON
 
-/// The two scenarios of a race, with the same seed and the same client operations.
+/// The scenarios of a race, with the same seed and the same client operations.
 package struct Contenders: Hashable, Sendable {
     /// The options that decide what clients do and when.
     private static let sharedOptions = ["node-count", "rate", "time-limit"]
 
+    /// The largest number of contenders on a screen.
+    package static let maxCount = 4
+
     package let scenarios: [Scenario]
-    /// The names of the presets or topologies; nil for contenders given by options or a file.
+    /// The names of the presets, topologies or kinds of gossip; nil for contenders given by options or a file.
     package let names: [String?]
     /// A note that the commands in the files are ignored; nil if there are none.
     package let ignoredCommandsNote: String?
 
-    /// Creates two contenders from the `arguments` of `program`, such as `gossip-lab race`.
+    /// Creates from two to `maxCount` contenders from the `arguments` of `program`, such as `gossip-lab race`.
     ///
     /// Throws a `ValidationError` about the first mistake. A missing time limit is a mistake unless
     /// `allowsNoTimeLimit` is true.
-    package init(_ arguments: [String], of program: String, allowsNoTimeLimit: Bool = false) throws
-    {
-        let arguments = try RaceArguments(arguments, of: program)
+    package init(
+        _ arguments: [String], of program: String, allowsNoTimeLimit: Bool = false,
+        maxCount: Int = 2
+    ) throws {
+        let arguments = try RaceArguments(arguments, of: program, maxCount: maxCount)
         let words = arguments.contenders
-        let readers = try words.map { try ContenderReader($0, common: arguments.common) }
+        var readers = try words.map { try ContenderReader($0, common: arguments.common) }
+        // A graph of a fixed size sets the node count of the contenders that are given by name.
+        let sizes = readers.filter { $0.name != nil }.map(\.scenario.overlay.nodeCounts)
+        if let size = sizes.first(where: { $0.lowerBound == $0.upperBound })?.lowerBound {
+            let option = RaceArguments.Option(words: ["--node-count", "\(size)"])
+            for index in readers.indices {
+                let scenario = readers[index].scenario
+                guard readers[index].name != nil, scenario.nodeCount != size,
+                    scenario.overlay.nodeCounts.contains(size)
+                else { continue }
+                readers[index] = try ContenderReader(
+                    words[index], common: [option] + arguments.common)
+            }
+        }
         for option in arguments.common.map(\.name) where option != "--fault" {
             guard !readers.allSatisfy({ $0.ownOptions.contains(option) }) else {
                 throw ValidationError(
-                    "'\(option)' is for both contenders, but each has its own: leave it out.")
+                    "'\(option)' is for \(words.count == 2 ? "both" : "all") contenders, but each has "
+                        + "its own: leave it out.")
             }
         }
         let seedOptions = arguments.common.filter { $0.name == "--seed" }.flatMap(\.words)
@@ -48,9 +67,18 @@ package struct Contenders: Hashable, Sendable {
         }
     }
 
-    /// Throws a `ValidationError` unless the two scenarios differ and have the same client
+    /// Throws a `ValidationError` unless all scenarios differ and have the same client
     /// operations. `words` are the contenders as the user wrote them.
     package static func checkFairness(of scenarios: [Scenario], called words: [String]) throws {
+        for second in scenarios.indices {
+            for first in 0..<second {
+                try checkPair(
+                    [scenarios[first], scenarios[second]], called: [words[first], words[second]])
+            }
+        }
+    }
+
+    private static func checkPair(_ scenarios: [Scenario], called words: [String]) throws {
         guard scenarios[0] != scenarios[1] else {
             throw ValidationError(
                 "'\(words[0])' and '\(words[1])' are the same scenario: change one of them.")
@@ -94,10 +122,16 @@ private struct ContenderReader {
             } else if NamedScenario.named(word) != nil {
                 name = word
                 scenario = try Self.scenario(with: ["--preset", word], common)
-            } else if (try? ScenarioOptions.parse(["--topology", word])) != nil {
+            } else if let options = Contenders.gossipOptions(called: word) {
                 name = word
+                ownOptions = ["--gossip-mode"]
+                // Options for all contenders override the fan-out and the timing.
+                let defaults = [RaceArguments.Option(words: options)]
+                scenario = try Self.scenario(with: ["--gossip-mode", word], defaults + common)
+            } else if Self.isTopology(word) {
                 ownOptions = ["--topology"]
                 scenario = try Self.scenario(with: ["--topology", word], common)
+                name = Overlay.named(word) == nil ? scenario.overlay.title : word
             } else {
                 let json = try Self.json(inFileAt: word)
                 if case .array(let commands) = json.value(at: "commands") {
@@ -108,6 +142,14 @@ private struct ContenderReader {
         } catch {
             throw ValidationError("\(error)\nThis is about the contender '\(word)'.")
         }
+    }
+
+    /// Returns true if `word` is meant as a topology, and not as a file with a scenario.
+    private static func isTopology(_ word: String) -> Bool {
+        // A pipe can be read only once.
+        if TextFile.mayBlock(path: word) { return Overlay.named(word) != nil }
+        if (try? ScenarioOptions.parse(["--topology", word])) != nil { return true }
+        return Contenders.describesGraph(word) && (try? JSONValue(scenarioFileAt: word)) == nil
     }
 
     private static func scenario(
@@ -130,9 +172,10 @@ private struct ContenderReader {
             let (presets, topologies) = (NamedScenario.all.map(\.name), Overlay.all.map(\.name))
             throw ValidationError(
                 """
-                '\(path)' is not a contender\(path.suggestion(among: presets + topologies, or: ".")) \
+                '\(path)' is not a contender\(path.suggestion(among: Contenders.names, or: ".")) \
                 It must be a preset (\(presets.joined(separator: ", "))), a topology \
-                (\(topologies.joined(separator: ", "))), options in quotes ('--topology tree4 --batch-interval 50ms'), or \
+                (\(topologies.joined(separator: ", "))), push, pull, push-pull, \
+                options in quotes ('--topology tree4 --batch-interval 50ms'), or \
                 a file with a scenario. Reading it as a file failed: \(failure).
                 """)
         }
@@ -153,7 +196,7 @@ private struct ContenderReader {
     }
 }
 
-/// The arguments of a race: two contenders, and options for both.
+/// The arguments of a race: contenders, and options for all of them.
 struct RaceArguments {
     /// An option with its value, as one word or two.
     struct Option {
@@ -163,9 +206,9 @@ struct RaceArguments {
         var name: String { String(words[0].prefix { $0 != "=" }) }
     }
 
-    /// The two contenders as the user wrote them.
+    /// The contenders as the user wrote them.
     let contenders: [String]
-    /// The options for both.
+    /// The options for all.
     let common: [Option]
 
     /// Separates contenders from options in `words`, the arguments of `program`, such as
@@ -174,8 +217,9 @@ struct RaceArguments {
     /// An option includes the next word if it needs a value. Contenders are words without dashes,
     /// and words with several options.
     ///
-    /// Throws a `ValidationError` unless there are two contenders and all options exist.
-    init(_ words: [String], of program: String) throws {
+    /// Throws a `ValidationError` unless there are from two to `maxCount` contenders and all
+    /// options exist.
+    init(_ words: [String], of program: String, maxCount: Int = 2) throws {
         var contenders: [String] = []
         var common: [Option] = []
         var rest = words.filter { $0 != "--" }[...]
@@ -190,7 +234,9 @@ struct RaceArguments {
             }
         }
         _ = try ScenarioOptions.parse(reading: common.flatMap(\.words))
-        guard contenders.count == 2 else { throw Self.wrongCount(of: contenders, program) }
+        guard (2...maxCount).contains(contenders.count) else {
+            throw Self.wrongCount(of: contenders, program, maxCount)
+        }
         self.contenders = contenders
         self.common = common
     }
@@ -204,12 +250,15 @@ struct RaceArguments {
             || words.dropFirst().contains { $0.hasPrefix("--") }
     }
 
-    private static func wrongCount(of contenders: [String], _ program: String) -> ValidationError {
+    private static func wrongCount(of contenders: [String], _ program: String, _ maxCount: Int)
+        -> ValidationError
+    {
+        let most = maxCount == 2 ? "needs two" : "takes at most \(maxCount)"
         let names = contenders.map { "'\($0)'" }.joined(separator: ", ")
         let count =
             contenders.count < 2
             ? "a race needs two contenders, and there is \(names.isEmpty ? "none" : "only \(names)")"
-            : "a race needs two contenders, and there are \(contenders.count): \(names)"
+            : "a race \(most) contenders, and there are \(contenders.count): \(names)"
         return ValidationError(
             "\(count). Each is one word or in quotes, as in: "
                 + "\(program) grid '--topology tree4 --batch-interval 50ms'. "

@@ -32,7 +32,13 @@ extension LiveCommand {
                 value.arguments(of: setting.name).map { String($0.trimmingPrefix("--")) }
             }.joined(separator: " ")
         }
-        let changed = text(change.settings.filter { $0.value != $0.setting.value(scenario) })
+        let differing = change.settings.filter { $0.value != $0.setting.value(scenario) }
+        // Switching anti-entropy on gives its other settings their defaults.
+        if differing.first?.setting.name == "gossip-mode" {
+            let mode = text([differing[0]])
+            if (try? LiveCommand(line: mode, over: scenario)) == .change(change) { return mode }
+        }
+        let changed = text(differing)
         // Some settings reset others, which must then be named as well.
         let isEnough = (try? LiveCommand(line: changed, over: scenario)) == .change(change)
         return isEnough ? changed : text(change.settings)

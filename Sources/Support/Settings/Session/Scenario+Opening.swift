@@ -21,6 +21,28 @@ extension Scenario {
         return scenario
     }
 
+    package var withoutAntiEntropy: Scenario {
+        var scenario = self
+        scenario.broadcastProtocol.antiEntropy = nil
+        return scenario
+    }
+
+    /// The scenario with the anti-entropy of `opening`, unless it repairs losses already.
+    package var withAntiEntropy: Scenario {
+        guard !broadcastProtocol.repairsLosses else { return self }
+        var scenario = self
+        scenario.broadcastProtocol.antiEntropy = Self.opening.broadcastProtocol.antiEntropy
+        let fanout = scenario.broadcastProtocol.antiEntropy?.fanout ?? 1
+        scenario.broadcastProtocol.antiEntropy?.fanout = max(1, min(fanout, nodeCount - 1))
+        return scenario
+    }
+
+    /// True if the settings alone keep values from some nodes unless anti-entropy delivers them.
+    package var needsAntiEntropy: Bool {
+        network.loss > 0 || !nemesis.families.isEmpty || !faults.isEmpty
+            || broadcastProtocol.rule.sendsNothing
+    }
+
     /// The broadcast that starts an endless run, so that there is something to see at once. Nil for
     /// a run with a time limit, whose statistics must match those of `gossip-lab`.
     package var firstBroadcast: LiveCommand? {

@@ -1,0 +1,78 @@
+import Engine
+import Settings
+
+/// The first cluster has no anti-entropy until a fault gives it a reason. Random exchanges would
+/// otherwise take short cuts, and blur the differences between topologies.
+extension DashboardState {
+    /// True if the next fault that loses values switches anti-entropy on.
+    var awaitsAntiEntropy: Bool {
+        defersAntiEntropy && race == nil && !snapshot.scenario.broadcastProtocol.repairsLosses
+    }
+
+    /// Returns the scenario to which a typed command applies. Setting the interval or the fan-out
+    /// of deferred anti-entropy switches it on.
+    func scenario(for words: [String]) -> Scenario {
+        let tunes = !words.contains("gossip-mode") && Setting.chooseAntiEntropy(words)
+        guard awaitsAntiEntropy, tunes, words.first != "race" else { return snapshot.scenario }
+        return snapshot.scenario.withAntiEntropy
+    }
+
+    /// Lets the value in flight reach every node, for at most 3 s, before a change of topology.
+    /// A flood whose links change midway misses nodes, and nothing would repair that yet.
+    func finishSpreading(before commands: [LiveCommand], in clusters: inout Clusters) {
+        let scenario = clusters.first.scenario
+        guard awaitsAntiEntropy, playback == .playing, scenario.workload.rest != nil,
+            scenario.nodeCount <= 2_000, case .change(let change)? = commands.first,
+            change.overlay != nil
+        else { return }
+        for _ in 0..<60 {
+            guard clusters.first.history.run.snapshot(newest: 0).figures.incompleteCount > 0 else {
+                return
+            }
+            clusters.advance(to: clusters.now + .milliseconds(50))
+        }
+    }
+
+    /// Switches deferred anti-entropy on if `commands` need it, with a recorded command, and says
+    /// so. Returns true if that command replaced the rest of the run.
+    mutating func startAntiEntropy(for commands: inout [LiveCommand], in clusters: inout Clusters)
+        -> Bool
+    {
+        guard awaitsAntiEntropy else { return false }
+        var changed = clusters.first.scenario
+        for case .change(let change) in commands { change.apply(to: &changed) }
+        guard !changed.broadcastProtocol.repairsLosses,
+            changed.needsAntiEntropy || commands.contains(where: \.losesValues)
+        else { return false }
+        let reason = changed.broadcastProtocol.rule.sendsNothing ? "spread values" : "repair losses"
+        let start = notice?.split(separator: ", ").first.map { "\($0); " } ?? ""
+        notice = "\(start)anti-entropy is now on, to \(reason)"
+        let command = LiveCommand.change(
+            .broadcastProtocol(changed.withAntiEntropy.broadcastProtocol))
+        guard changed.broadcastProtocol != clusters.first.scenario.broadcastProtocol else {
+            return clusters.apply(command)
+        }
+        commands = commands.map { if case .change(.broadcastProtocol) = $0 { command } else { $0 } }
+        return false
+    }
+}
+
+extension Setting {
+    /// The settings that make a choice about anti-entropy. A preset has its own.
+    static let antiEntropyNames = ["preset"] + all.filter { $0.group == .repair }.map(\.name)
+
+    /// Returns true if the `words` of a typed command make a choice about anti-entropy.
+    static func chooseAntiEntropy(_ words: [String]) -> Bool {
+        words.contains { antiEntropyNames.contains(String($0.trimmingPrefix("no-"))) }
+    }
+}
+
+extension LiveCommand {
+    /// True if the command makes nodes miss or forget values.
+    fileprivate var losesValues: Bool {
+        switch self {
+        case .partition, .strike(.cut), .strike(.partition), .strike(.loss), .strike(.kill): true
+        default: false
+        }
+    }
+}

@@ -1,0 +1,19 @@
+import Engine
+
+/// The order in which a key steps through the topologies.
+extension Scenario {
+    /// The topologies, with the most instructive first: the article's three, then the extremes,
+    /// then the other built-in ones, and last the generators with their default arguments.
+    static let topologyOrder: [Overlay] = {
+        let first: [Overlay] = [.grid, .heap, .ring, .line, .star, .tree4, .chords, .total]
+        return first + Overlay.all.filter { !first.contains($0) }
+            + GraphGenerator.all.compactMap { Overlay.named($0.name) }
+    }()
+
+    /// Returns the topology `offset` places from the current topology, skipping any that do not
+    /// allow this many nodes.
+    func topology(offset: Int) -> Overlay {
+        Self.topologyOrder.filter { $0.nodeCounts.contains(nodeCount) }
+            .element(offset, after: overlay.base.unseeded)
+    }
+}

@@ -1,0 +1,78 @@
+import Engine
+
+/// The topologies that the user has tried, each with its profile under the present settings.
+///
+/// A row stays after a seek or a restart. It is computed again only if a setting changes on which
+/// it depends.
+struct TopologyTable: Hashable {
+    struct Row: Hashable {
+        let overlay: Overlay
+        let profile: FloodProfile
+    }
+
+    /// The settings on which the profiles depend.
+    private struct Conditions: Hashable {
+        let nodeCount: Int
+        let seed: UInt64
+        let latency: Int
+        let latencyMap: LatencyMap?
+        let batchInterval: TimeSpan?
+    }
+
+    /// The rows in the order in which they were first tried; empty until there are two.
+    private(set) var rows: [Row] = []
+    /// The index of the present topology's row, and of the row to compare it with.
+    private(set) var current: Int?
+    private(set) var previous: Int?
+
+    private var tried: [Overlay] = []
+    private var conditions: Conditions?
+    /// The topologies of the run up to the moment shown, as of the latest update.
+    private var path: [Overlay] = []
+
+    /// True if there is something to compare.
+    var isShown: Bool { rows.count > 1 }
+
+    /// Adds the topologies of the run up to the moment that `history` shows.
+    mutating func update(from history: RunHistory) {
+        let (scenario, moment) = (history.run.currentScenario, history.run.moment)
+        var path = [history.run.scenario.overlay]
+        for entry in history.entries where entry.moment <= moment {
+            if case .change(let change) = entry.liveCommand, let overlay = change.overlay {
+                path.append(overlay)
+            }
+        }
+        update(path: path + [scenario.overlay], in: scenario)
+    }
+
+    /// Adds the topologies in `path`, the last of which is that of `scenario`.
+    mutating func update(path: [Overlay], in scenario: Scenario) {
+        let present = Conditions(
+            nodeCount: scenario.nodeCount, seed: scenario.seed,
+            latency: scenario.network.latency.meanMilliseconds,
+            latencyMap: scenario.network.latencyMap,
+            batchInterval: scenario.broadcastProtocol.batching.interval)
+        guard present != conditions || path != self.path else { return }
+        let known = present == conditions ? rows : []
+        (conditions, self.path) = (present, path)
+        var scenarios: [Scenario] = []
+        for overlay in tried + path {
+            var variant = scenario
+            variant.overlay = overlay
+            if !scenarios.contains(where: { $0.overlay == variant.overlay }) {
+                scenarios.append(variant)
+            }
+        }
+        tried = scenarios.map(\.overlay)
+        scenarios.removeAll { !$0.overlay.nodeCounts.contains($0.nodeCount) }
+        rows = (scenarios.count > 1 ? scenarios : []).map { variant in
+            known.first { $0.overlay == variant.overlay }
+                ?? Row(overlay: variant.overlay, profile: FloodProfile(variant))
+        }
+        current = rows.firstIndex { $0.overlay == scenario.overlay }
+        let visited = path.compactMap { overlay in
+            rows.firstIndex { $0.overlay == overlay.seeded(scenario.seed) }
+        }
+        previous = (Array(rows.indices) + visited).last { $0 != current }
+    }
+}

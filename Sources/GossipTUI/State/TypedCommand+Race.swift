@@ -1,0 +1,62 @@
+import ArgumentParser
+import Engine
+import Files
+import Settings
+
+/// The command `race`.
+extension TypedCommand {
+    /// Returns the action that races `present` against the rivals in `words`: up to three names, or
+    /// the settings of one rival. Without words, the rival has the next topology.
+    static func race(of present: Scenario, against words: [String]) throws -> Action {
+        let words = words.isEmpty ? [present.topology(offset: 1).name] : words
+        if named(words[0]).map({ $0.kind != .command }) ?? false {
+            let scenarios = [present, try present.changed(by: words).seeded(present.seed)]
+            try Contenders.checkFairness(
+                of: scenarios, called: ["this cluster", words.joined(separator: " ")])
+            return .race(scenarios, names: Race.names(of: scenarios, given: [nil, nil]))
+        }
+        var rivals = try words.map { (word: $0, rival: try rival(of: present, called: $0)) }
+        // The present cluster takes part anyway, and may be named with the others.
+        if rivals.count > 1, let own = rivals.firstIndex(where: { $0.rival.scenario == present }) {
+            rivals.remove(at: own)
+        }
+        guard rivals.count < Contenders.maxCount else {
+            throw ValidationError(
+                "a race has at most \(Contenders.maxCount) clusters, this one included: "
+                    + "name up to \(Contenders.maxCount - 1) rivals")
+        }
+        let scenarios = [present] + rivals.map(\.rival.scenario)
+        try Contenders.checkFairness(of: scenarios, called: ["this cluster"] + rivals.map(\.word))
+        let hasPreset = words.contains { NamedScenario.named($0) != nil }
+        let own: String? = hasPreset ? nil : Contenders.name(of: present) ?? present.overlay.title
+        let given: [String?] = [own] + rivals.map { $0.rival.name }
+        return .race(scenarios, names: Race.names(of: scenarios, given: given))
+    }
+
+    /// Returns `present` with the preset, the kind of gossip or the topology called `word`.
+    private static func rival(of present: Scenario, called word: String) throws -> (
+        scenario: Scenario, name: String
+    ) {
+        if NamedScenario.named(word) != nil {
+            var rival = try present.changed(by: ["preset", word]).seeded(present.seed)
+            // A preset changes the protocol and the network, but all need the same workload.
+            rival.workload = present.workload
+            return (rival, word)
+        }
+        if let options = Contenders.gossipOptions(called: word) {
+            return (try ScenarioOptions.parse(reading: options).scenario(base: present), word)
+        }
+        guard !TextFile.mayBlock(path: word) else {
+            throw ValidationError("'\(word)' is not a regular file: copy it into one")
+        }
+        do {
+            let rival = try present.changed(by: ["topology", word])
+            return (rival, Overlay.named(word) == nil ? rival.overlay.title : word)
+        } catch {
+            if Overlay.named(word) != nil || Contenders.describesGraph(word) { throw error }
+            throw ValidationError(
+                "'\(word)' is not a rival: name a topology, a preset, push, pull, or options such "
+                    + "as topology tree4 batch-interval 50ms")
+        }
+    }
+}

@@ -1,0 +1,94 @@
+import Drawing
+import Engine
+import Text
+
+/// The reason why one topology beats another, from their graphs.
+struct TopologyVerdict {
+    private let winner: TopologyTable.Row
+    private let loser: TopologyTable.Row
+    private let names: NodeNames
+    /// True if all links have the same latency, so that hops decide.
+    private let countsHops: Bool
+
+    init(_ one: TopologyTable.Row, _ other: TopologyTable.Row, in snapshot: ClusterSnapshot) {
+        (names, countsHops) = (snapshot.names, snapshot.scenario.network.latencyMap == nil)
+        let ranks: [(Int64, Int, Double)] = [one.profile, other.profile].map {
+            ($0.worstLatency?.microseconds ?? .max, $0.diameter ?? .max, $0.messageCount)
+        }
+        (winner, loser) = ranks[0] <= ranks[1] ? (one, other) : (other, one)
+    }
+
+    /// The verdict in several lengths, longest first.
+    var texts: [String] {
+        let (first, second) = (winner.overlay.title, loser.overlay.title)
+        guard let hops = winner.profile.diameter, let time = winner.profile.worstLatency else {
+            return ["Neither \(first) nor \(second) links all nodes.", "both are disconnected"]
+        }
+        guard let more = loser.profile.diameter, let longer = loser.profile.worstLatency else {
+            return [
+                "\(first) beats \(second), where some nodes cannot reach each other.",
+                "\(second) is disconnected",
+            ]
+        }
+        if !countsHops && time < longer {
+            let times = "\(time.wholeMilliseconds) ms, not \(longer.wholeMilliseconds)"
+            return [
+                "\(first) beats \(second): its slowest path takes \(times).",
+                "\(first) wins: \(times)",
+            ]
+        }
+        guard hops < more else { return tie(hops: hops) }
+        guard winner.profile.isExact else {
+            return [
+                "\(first) beats \(second): the longest path found has \(hops.grouped("hop")), "
+                    + "not \(more.grouped).",
+                "\(first): \(hops.grouped("hop")), not \(more.grouped)",
+            ]
+        }
+        let reason =
+            "\(first) beats \(second): no node is more than \(hops.grouped("hop")) from another, "
+            + "against \(more.grouped)."
+        let short = "\(first) wins: at most \(hops.grouped("hop")), not \(more.grouped)."
+        let shortest = "\(first) wins: \(hops.grouped("hop")), not \(more.grouped)"
+        guard let (long, brief) = exception else { return [reason, short, shortest] }
+        return [
+            "\(reason) \(long)", "\(short) \(long)", "\(short) \(brief)", reason, short, shortest,
+        ]
+    }
+
+    /// Returns the texts for equally fast topologies, between which the cost decides.
+    private func tie(hops: Int) -> [String] {
+        let costs = [winner, loser].map(\.profile.messageCount.whole)
+        let both =
+            countsHops
+            ? "Both need \(hops.grouped("hop")) at worst" : "Both are equally fast at worst"
+        guard winner.profile.messageCount.rounded() < loser.profile.messageCount.rounded() else {
+            return ["\(both).", "a tie"]
+        }
+        return [
+            "\(both), but \(winner.overlay.title) sends \(costs[0]) messages, not \(costs[1]).",
+            "\(winner.overlay.title): as fast, and cheaper",
+        ]
+    }
+
+    /// The origins from which the loser needs fewer hops, in two lengths; nil if there are none.
+    private var exception: (long: String, brief: String)? {
+        let (own, other) = (loser.profile.eccentricities, winner.profile.eccentricities)
+        guard countsHops, own.count == other.count else { return nil }
+        let origins = own.indices.filter { own[$0] < other[$0] }
+        guard let best = origins.min(by: { own[$0] < own[$1] }) else { return nil }
+        let (name, node) = (loser.overlay.title, names[NodeID(best)])
+        let hops = "\(own[best].grouped("hop")) against \(other[best])"
+        let radius = own.min()
+        guard origins.allSatisfy({ own[$0] == radius }),
+            2 * own.count(where: { $0 == radius }) < own.count
+        else {
+            let share = "\(name) wins from \(origins.count.grouped) of \(own.count.grouped) nodes"
+            return ("\(share), such as \(node): \(hops).", "\(share).")
+        }
+        return (
+            "\(name) wins only from its middle, \(origins.count > 1 ? "such as " : "")\(node): \(hops).",
+            "\(name) wins from its middle."
+        )
+    }
+}

@@ -1,0 +1,84 @@
+import Drawing
+import Engine
+
+/// The share of nodes that the current value has reached in each cluster of a race, in one chart.
+/// The axis counts rounds if all clusters gossip in the same rounds, and milliseconds otherwise.
+struct RaceCurves {
+    let names: [String]
+    let clusters: [ClusterSnapshot]
+    /// The arrivals of the value in each cluster; nil before it starts.
+    let paths: [ValueArrivals?]
+
+    /// The length of a round; nil unless all clusters spread values in the same rounds.
+    private var round: TimeSpan? {
+        let intervals: [TimeSpan?] = clusters.map { cluster in
+            let spreading = cluster.scenario.broadcastProtocol
+            let hasRounds =
+                spreading.rule.sendsNothing && spreading.antiEntropy?.clock == .synchronous
+            return hasRounds ? spreading.antiEntropy?.interval : nil
+        }
+        return intervals.allSatisfy { $0 == intervals[0] } ? intervals[0] : nil
+    }
+
+    /// The curve of each cluster.
+    var curves: [CurveChart.Curve] {
+        let round = round
+        return zip(names, zip(clusters, paths)).map { name, side in
+            CurveChart.Curve(
+                name: name, points: side.1.map { Self.points(of: $0, in: side.0, round) } ?? [])
+        }
+    }
+
+    func draw(on canvas: inout Canvas, in frame: Rect, glyphs: GlyphSet) {
+        canvas.drawFrame(frame, title: "nodes reached")
+        let round = round
+        let expected = clusters.map(\.scenario.gossipTime).reduce(.zero, max).inMilliseconds
+        let chart = CurveChart(
+            curves: curves, unit: round == nil ? "ms" : "rounds",
+            leastEnd: expected / (round?.inMilliseconds ?? 1), glyphs: glyphs)
+        let edge = frame.droppingColumns(17).leftmost(frame.columns - 19)
+        let legend = [chart.legend(gap: "  "), chart.legend(gap: " ")].first {
+            $0.columns + 2 <= edge.columns
+        }
+        var area = PaneFrame.inside(of: frame)
+        if let legend {
+            canvas.writeLine(.label(" ") + legend + .label(" "), in: edge)
+        } else {
+            canvas.append([chart.legend(gap: "  ")], to: &area)
+        }
+        chart.draw(on: &canvas, in: area)
+    }
+
+    /// Returns the share of live nodes after each round or, without rounds, after each arrival.
+    private static func points(
+        of path: ValueArrivals, in cluster: ClusterSnapshot, _ round: TimeSpan?
+    ) -> [CurveChart.Point] {
+        let position = { (instant: Instant) -> Double in
+            guard let length = round?.microseconds else {
+                return (instant - path.acceptedAt).inMilliseconds
+            }
+            return Double(instant.microseconds / length - path.acceptedAt.microseconds / length)
+        }
+        var isKnown = cluster.nodeStates.map { $0 == .down }
+        let liveCount = Double(max(1, isKnown.count { !$0 }))
+        var points: [CurveChart.Point] = []
+        var count = 0.0
+        for arrival in path.arrivals where !isKnown[arrival.node.index] {
+            isKnown[arrival.node.index] = true
+            let x = position(arrival.at)
+            if let last = points.last, last.x == x {
+                points.removeLast()
+            } else if let last = points.last {
+                // The share was constant until this arrival, or until the round before it.
+                points.append(CurveChart.Point(x: round == nil ? x : x - 1, share: last.share))
+            }
+            count += 1
+            points.append(CurveChart.Point(x: x, share: count / liveCount))
+        }
+        let present = position(cluster.now) - (round == nil ? 0 : 1)
+        if let last = points.last, last.share < 1, present > last.x {
+            points.append(CurveChart.Point(x: present, share: last.share))
+        }
+        return points
+    }
+}

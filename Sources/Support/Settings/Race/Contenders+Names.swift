@@ -1,0 +1,38 @@
+package import Engine
+
+/// The words that name a contender.
+extension Contenders {
+    private static let gossipNames = ["push", "pull", "push-pull"]
+
+    /// The names of all topologies, presets and kinds of gossip.
+    package static var names: [String] {
+        Overlay.all.map(\.name) + GraphGenerator.all.map(\.name) + NamedScenario.all.map(\.name)
+            + gossipNames
+    }
+
+    /// Returns the options of `push`, `pull` or `push-pull`; nil for any other word.
+    ///
+    /// This is the textbook's gossip: in each round, every node contacts one random peer, and
+    /// nothing else spreads values. A round has room for a request and its reply at the default
+    /// latency.
+    package static func gossipOptions(called word: String) -> [String]? {
+        guard gossipNames.contains(word) else { return nil }
+        return [
+            "--dissemination", "none", "--gossip-mode", word, "--gossip-fanout", "1",
+            "--gossip-clock", "synchronous", "--gossip-interval", "250ms",
+        ]
+    }
+
+    /// Returns the kind of gossip that alone spreads the values of `scenario`; nil if there is none.
+    package static func name(of scenario: Scenario) -> String? {
+        let spreading = scenario.broadcastProtocol
+        return spreading.rule.sendsNothing ? spreading.repairMode?.name : nil
+    }
+
+    /// Returns true if `word` looks like a generator with arguments or a file with a graph, so that
+    /// the errors of `--topology` apply to it.
+    package static func describesGraph(_ word: String) -> Bool {
+        word.contains(":") || word.contains("+")
+            || [".dot", ".gv", ".csv", ".tsv", ".txt", ".edges"].contains(where: word.hasSuffix)
+    }
+}

@@ -1,0 +1,96 @@
+import Drawing
+import Engine
+import Settings
+import Testing
+
+@testable import GossipTUI
+
+/// Races of more than two clusters, and of gossip in rounds.
+struct RaceOfFourTests {
+    /// Returns a race at 80x24 whose first value has reached every node of every cluster.
+    private func race(_ words: [String]) throws -> Player {
+        let contenders = try Contenders(words + ["--network", "ideal"], of: "race", maxCount: 4)
+        var player = Player(ClusterRun(contenders.scenarios[0]), columns: 80, rows: 24)
+        let names = Race.names(of: contenders.scenarios, given: contenders.names)
+        player.model.begin(with: .race(contenders.scenarios, names: names))
+        player.model.clusters.startValue(at: NodeID(0))
+        for _ in 0..<100 where player.state.race?.course?.heats.first?.isOver != true {
+            player.play(to: player.now + .milliseconds(100))
+        }
+        return player
+    }
+
+    @Test func `Four clusters have their times and costs on one small screen`() throws {
+        let player = try race(["grid", "heap", "ring", "chords"])
+        let heat = try #require(player.state.race?.course?.heats.first)
+        #expect(heat.runs.map(\.hopCount) == [8, 4, 12, 3])
+        #expect(heat.runs.map(\.messageCount) == [56, 49, 26, 76])
+        let text = render(player.state).text
+        for words in ["chords ── first!", "ring ── 0.90 s later", "56 messages", "chords 1"] {
+            #expect(text.contains(words), "\(text)")
+        }
+    }
+
+    @Test(arguments: [
+        ["push", "pull"], ["grid", "heap", "torus"], ["push", "pull", "push-pull", "grid"],
+    ])
+    func `Every size can be drawn, also with statistics`(words: [String]) throws {
+        var state = try race(words).state
+        let snapshots = state.snapshots
+        state.race?.trials = snapshots
+        for (columns, rows) in [(1, 1), (59, 20), (60, 20), (110, 30), (160, 50)] {
+            (state.display.columns, state.display.rows) = (columns, rows)
+            let race = try #require(state.race)
+            var canvas = Canvas(columns: columns, rows: rows)
+            RaceMetrics(state: state, race: race).draw(on: &canvas, in: canvas.bounds)
+            #expect(columns < 110 || words.allSatisfy(canvas.text.contains))
+            #expect(columns < 59 || words.allSatisfy(render(state).text.contains))
+        }
+    }
+
+    @Test func `Push and pull count their gossip, and have their curves in one chart`() throws {
+        let state = try race(["push", "pull"]).state
+        let heat = try #require(state.race?.course?.heats.first)
+        let curves = RaceCurves(
+            names: ["", ""], clusters: state.snapshots, paths: state.shownArrivals)
+        for (run, curve) in zip(heat.runs, curves.curves) {
+            let last = try #require(curve.points.last)
+            #expect(
+                curve.points.first == CurveChart.Point(x: 0, share: 1.0 / 25) && last.share == 1)
+            #expect(run.messageCount ?? 0 >= 24)
+        }
+        // Pushing at most doubles the nodes that know the value.
+        #expect(
+            curves.curves[0].points.allSatisfy { $0.share * 25 <= Double(1 << Int($0.x)) + 0.01 })
+        let text = render(state).text
+        #expect(text.contains("● push  ○ pull") && text.contains("rounds"))
+    }
+
+    @Test(arguments: [
+        ("race heap ring chords", ["grid", "heap", "ring", "chords"]),
+        ("race grid heap ring chords", ["grid", "heap", "ring", "chords"]),
+        ("race push small-world:4:0.1", ["grid", "push", "small-world:4:0.1"]),
+    ])
+    func `The command takes up to three rivals`(line: String, names: [String]) {
+        var player = Player()
+        player.type(line)
+        #expect(player.state.race?.names == names && player.clusters.all.count == names.count)
+    }
+
+    @Test func `A fifth contender is refused`() {
+        let error = #expect(throws: (any Error).self) {
+            try Contenders(["grid", "heap", "ring", "line", "star"], of: "race", maxCount: 4)
+        }
+        #expect(error.map { "\($0)".contains("at most 4 contenders") } == true)
+    }
+
+    @Test(arguments: [100.0, 600])
+    func `Values that are still spreading do not lower the cost of a value`(rate: Double) {
+        var scenario = Scenario()
+        scenario.workload.rate = rate
+        scenario.network.delivery = .ideal
+        var run = WatchedRun(scenario)
+        run.run(until: .zero + .seconds(1))
+        #expect(run.snapshot(newest: 0).messagesPerValue == 56)
+    }
+}
