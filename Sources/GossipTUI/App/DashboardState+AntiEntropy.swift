@@ -41,7 +41,7 @@ extension DashboardState {
         guard awaitsAntiEntropy else { return false }
         var changed = clusters.first.scenario
         for case .change(let change) in commands { change.apply(to: &changed) }
-        guard !changed.broadcastProtocol.repairsLosses,
+        guard changed.withAntiEntropy != changed,
             changed.needsAntiEntropy || commands.contains(where: \.losesValues)
         else { return false }
         let reason = changed.broadcastProtocol.rule.sendsNothing ? "spread values" : "repair losses"
@@ -59,7 +59,8 @@ extension DashboardState {
 
 extension Setting {
     /// The settings that make a choice about anti-entropy. A preset has its own.
-    static let antiEntropyNames = ["preset"] + all.filter { $0.group == .repair }.map(\.name)
+    static let antiEntropyNames =
+        ["preset"] + all.filter { $0.group == .repair && $0.name != "gossip-peers" }.map(\.name)
 
     /// Returns true if the `words` of a typed command make a choice about anti-entropy.
     static func chooseAntiEntropy(_ words: [String]) -> Bool {

@@ -4,8 +4,8 @@ import Engine
 struct FloodProfile: Hashable {
     /// The number of links; of arcs if the graph is directed.
     let linkCount: Int
-    /// Entry i is the number of hops from node i to the farthest node. Empty in a large graph, where
-    /// the other numbers come from a few origins, and the diameter is a lower bound.
+    /// Entry i is the number of hops from node i to the farthest node. Empty in a large graph,
+    /// where the other numbers come from a few origins, and the diameter is a lower bound.
     let eccentricities: [Int]
     /// The largest number of hops between two nodes; nil if some node cannot reach another.
     let diameter: Int?

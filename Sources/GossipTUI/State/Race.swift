@@ -121,8 +121,7 @@ extension Scenario {
     /// The approximate time in which gossip alone reaches every node, 2 log2 n rounds; zero if
     /// nodes forward new values.
     var gossipTime: TimeSpan {
-        guard broadcastProtocol.rule.sendsNothing, let gossip = broadcastProtocol.antiEntropy
-        else { return .zero }
-        return gossip.interval * Int64(2 * (Int.bitWidth - nodeCount.leadingZeroBitCount))
+        let roundCount = 2 * (Int.bitWidth - nodeCount.leadingZeroBitCount)
+        return (broadcastProtocol.roundInterval ?? .zero) * Int64(roundCount)
     }
 }

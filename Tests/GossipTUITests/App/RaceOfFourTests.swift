@@ -43,8 +43,9 @@ struct RaceOfFourTests {
             let race = try #require(state.race)
             var canvas = Canvas(columns: columns, rows: rows)
             RaceMetrics(state: state, race: race).draw(on: &canvas, in: canvas.bounds)
-            #expect(columns < 110 || words.allSatisfy(canvas.text.contains))
-            #expect(columns < 59 || words.allSatisfy(render(state).text.contains))
+            let (statistics, screen) = (canvas.text, render(state).text)
+            #expect(columns < 110 || words.allSatisfy { statistics.contains($0) })
+            #expect(columns < 59 || words.allSatisfy { screen.contains($0) })
         }
     }
 

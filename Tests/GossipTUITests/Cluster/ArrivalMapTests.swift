@@ -103,7 +103,7 @@ struct ArrivalMapTests {
         var state = Scene.watched(columns: 80, rows: rows)
         _ = state.start(race: [Scenario(), Scenario()], names: ["grid", "heap"])
         state.focus = ValueID(1_235)
-        state.details.rivalArrivals = state.details.arrivals
+        state.details.rivalArrivals = [state.details.arrivals]
         let canvas = render(state)
         let scale = canvas.cells(styled: .heard5)
         #expect(scale.contains { $0.column < 40 } && scale.contains { $0.column >= 40 })

@@ -13,9 +13,9 @@ struct RaceCurves {
     private var round: TimeSpan? {
         let intervals: [TimeSpan?] = clusters.map { cluster in
             let spreading = cluster.scenario.broadcastProtocol
-            let hasRounds =
-                spreading.rule.sendsNothing && spreading.antiEntropy?.clock == .synchronous
-            return hasRounds ? spreading.antiEntropy?.interval : nil
+            let isSynchronous =
+                spreading.rule.roundInterval != nil || spreading.antiEntropy?.clock == .synchronous
+            return isSynchronous ? spreading.roundInterval : nil
         }
         return intervals.allSatisfy { $0 == intervals[0] } ? intervals[0] : nil
     }

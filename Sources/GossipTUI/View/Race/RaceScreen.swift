@@ -22,7 +22,7 @@ struct RaceScreen {
     let race: Race
 
     private func plan(in area: Rect) -> RaceLayout? {
-        let hasGossip = state.snapshots.contains { $0.scenario.broadcastProtocol.rule.sendsNothing }
+        let hasGossip = state.snapshots.contains { $0.scenario.gossipTime > .zero }
         return RaceLayout(in: area, count: race.names.count, needsChart: hasGossip)
     }
 
@@ -84,13 +84,13 @@ struct RaceScreen {
         let edges = area.droppingColumns(1).leftmost(area.columns - 3)
         // In a narrow frame, the name matters more than the status.
         let isNarrow = area.columns < min(30, race.names[side].columns + status.columns + 10)
-        let status = isNarrow ? "" : status
         let room = area.columns - (isNarrow ? 5 : status.columns + 10)
         let name = race.names[side].shortened(to: max(1, room))
         let note =
             StyledText("── ", style) + StyledText("\(status) ", hasWon(side) ? .tree : .label)
         canvas.writeLine(
-            StyledText(" \(name) ", .title) + (status.isEmpty ? .empty : note), in: edges)
+            StyledText(" \(name) ", .title) + (status.isEmpty || isNarrow ? .empty : note),
+            in: edges)
         let legend = clusterPane(side).legend(
             ofPictureIn: plan.pictures[side], within: area.columns - 6)
         guard legend.columns > 0 else { return }

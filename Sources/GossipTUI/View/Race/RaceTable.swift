@@ -152,7 +152,7 @@ struct RaceTable {
         let nobody = isOver ? "nobody wins" : "no leader yet"
         guard isOver || snapshots.allSatisfy({ Cost($0) != nil }) else { return nobody }
         let latency = Row(title: "", values: values(of: .propagation(share: 1)))
-        guard names.count == 2 else { return verdict(among: names, verb: verb, nobody: nobody) }
+        guard names.count == 2 else { return ranking(of: names, verb: verb, nobody: nobody) }
         let sides: [RaceReport.Side] = complete.map { $0 == 0 ? .a : .b }
         let verdict = RaceVerdict(complete: sides, cheaper: cost.better, faster: latency.better)
         switch verdict.complete {
@@ -171,7 +171,7 @@ struct RaceTable {
     }
 
     /// Returns the verdict on more than two clusters. Those that lack values do not compete.
-    private func verdict(among names: [String], verb: String, nobody: String) -> String {
+    private func ranking(of names: [String], verb: String, nobody: String) -> String {
         let complete = complete
         guard !complete.isEmpty else { return "\(nobody): all lack values" }
         guard complete.count > 1 else {

@@ -19,11 +19,12 @@ extension Contenders {
         guard gossipNames.contains(word) else { return nil }
         return [
             "--dissemination", "none", "--gossip-mode", word, "--gossip-fanout", "1",
-            "--gossip-clock", "synchronous", "--gossip-interval", "250ms",
+            "--gossip-clock", "synchronous", "--gossip-interval", "250ms", "--strict-rounds",
         ]
     }
 
-    /// Returns the kind of gossip that alone spreads the values of `scenario`; nil if there is none.
+    /// Returns the kind of gossip that alone spreads the values of `scenario`; nil if there is
+    /// none.
     package static func name(of scenario: Scenario) -> String? {
         let spreading = scenario.broadcastProtocol
         return spreading.rule.sendsNothing ? spreading.repairMode?.name : nil

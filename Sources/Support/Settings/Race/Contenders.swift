@@ -12,12 +12,14 @@ package struct Contenders: Hashable, Sendable {
     package static let maxCount = 4
 
     package let scenarios: [Scenario]
-    /// The names of the presets, topologies or kinds of gossip; nil for contenders given by options or a file.
+    /// The names of the presets, topologies or kinds of gossip; nil for contenders given by options
+    /// or a file.
     package let names: [String?]
     /// A note that the commands in the files are ignored; nil if there are none.
     package let ignoredCommandsNote: String?
 
-    /// Creates from two to `maxCount` contenders from the `arguments` of `program`, such as `gossip-lab race`.
+    /// Creates from two to `maxCount` contenders from the `arguments` of `program`, such as
+    /// `gossip-lab race`.
     ///
     /// Throws a `ValidationError` about the first mistake. A missing time limit is a mistake unless
     /// `allowsNoTimeLimit` is true.
