@@ -53,7 +53,7 @@ extension TypedCommand {
             let rival = try present.changed(by: ["topology", word])
             return (rival, Overlay.named(word) == nil ? rival.overlay.title : word)
         } catch {
-            if Overlay.named(word) != nil || Contenders.describesGraph(word) { throw error }
+            if Contenders.describesGraph(word) { throw error }
             throw ValidationError(
                 "'\(word)' is not a rival: name a topology, a preset, push, pull, or options such "
                     + "as topology tree4 batch-interval 50ms")

@@ -37,10 +37,8 @@ struct TopologiesPane: Pane {
         return TopologyVerdict(table.rows[current], table.rows[previous], in: snapshot).texts
     }
 
-    /// Returns the number of rows that the whole table and verdict take in this width.
-    func height(within columns: Int) -> Int {
-        1 + table.rows.count + (verdicts.first?.wrapped(to: columns).count ?? 0)
-    }
+    /// Returns the rows for the heading, the table and the verdict; 0 if there is no table.
+    static func rows(for table: TopologyTable) -> Int { table.isShown ? table.rows.count + 4 : 0 }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard table.isShown else {

@@ -204,7 +204,7 @@ struct Screen {
                 signs: (layout.frame(of: .figures)?.rows ?? 0) >= 20 ? state.signs : [],
                 isJudged: state.realNodes?.verdict != nil)
         case .story: storyPane ?? logPane
-        case .topologies: TrafficPane(snapshot: state.snapshot)
+        case .topologies: TopologiesPane(state)
         case .messages where state.view == .messages: MessagesPane(state: state)
         case .messages: InFlightPane(snapshot: state.snapshot, glyphs: state.glyphs)
         case .node: nodePane

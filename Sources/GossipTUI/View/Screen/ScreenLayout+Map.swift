@@ -38,7 +38,7 @@ extension ScreenLayout {
 
         let verdictRows = hasVerdict ? content.verdictRows : 0
         var mapRows = height - (hasVerdict ? verdictRows + 1 : 0)
-        let tableRows = min(content.topologyRows, max(4, mapRows / 4))
+        let tableRows = min(content.topologyRows, max(mapRows >= 17 ? 5 : 4, mapRows / 4))
         if tableRows > 0 { mapRows -= tableRows + 1 }
         stack(
             [(.cluster, mapRows), (.topologies, tableRows), (.challenge, verdictRows)],

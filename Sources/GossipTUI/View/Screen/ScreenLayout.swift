@@ -74,6 +74,7 @@ struct ScreenLayout: Hashable {
         content.answerRows = state.snapshot.answers.map { ($0.counts.count + 1) / 2 }
         content.hasKeys = state.snapshot.answers?.haveKeys ?? false
         content.hasMembership = state.hasMembership
+        content.topologyRows = TopologiesPane.rows(for: state.topologies)
         content.hasStory = state.shortest.shownRun != nil
         self.init(columns: state.columns, rows: state.rows, content)
     }

@@ -6,7 +6,7 @@ extension Contenders {
 
     /// The names of all topologies, presets and kinds of gossip.
     package static var names: [String] {
-        Overlay.all.map(\.name) + GraphGenerator.all.map(\.name) + NamedScenario.all.map(\.name)
+        Overlay.choices + NamedScenario.all.map(\.name)
             + gossipNames
     }
 
@@ -33,7 +33,7 @@ extension Contenders {
     /// Returns true if `word` looks like a generator with arguments or a file with a graph, so that
     /// the errors of `--topology` apply to it.
     package static func describesGraph(_ word: String) -> Bool {
-        word.contains(":") || word.contains("+")
+        Overlay.isName(word)
             || [".dot", ".gv", ".csv", ".tsv", ".txt", ".edges"].contains(where: word.hasSuffix)
     }
 }
