@@ -1,4 +1,5 @@
 import Engine
+import Settings
 import Testing
 
 @testable import GossipTUI

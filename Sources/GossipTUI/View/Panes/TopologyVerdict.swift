@@ -88,7 +88,7 @@ struct TopologyVerdict {
         }
         return (
             "\(name) wins only from its middle, \(origins.count > 1 ? "such as " : "")\(node): \(hops).",
-            "\(name) wins from its middle."
+            "From its middle, \(name) wins: \(own[best].grouped("hop")), not \(other[best])."
         )
     }
 }
