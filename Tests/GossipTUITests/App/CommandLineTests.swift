@@ -63,7 +63,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("topo", "topology "), ("topology tr", "topology tree"), ("topology h", "topology heap "),
+        ("topo", "topology "), ("topology tr", "topology tree"), ("topology he", "topology heap "),
         ("gossip-mode push-pull-d", "gossip-mode push-pull-digest "), ("qu", "quit "),
         ("topology heap batch", "topology heap batch-interval "),
         ("send-empty-batches topo", "send-empty-batches topology "),

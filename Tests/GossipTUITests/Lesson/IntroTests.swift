@@ -62,7 +62,7 @@ import Testing
             #expect(state.action(for: key) == .play)
             #expect(state.apply(.play) == .restart(.playground.withoutAntiEntropy))
             #expect(!state.isIntro && state.speed == .opening)
-            #expect(state.notice?.contains("t changes the topology") == true)
+            #expect(state.notice?.contains("t changes topology") == true)
         }
         #expect(opening.action(for: "q") == .quit && opening.action(for: .control("c")) == .quit)
     }

@@ -12,6 +12,7 @@ import Testing
         snapshot.scenario.broadcastProtocol.antiEntropy = nil
         snapshot.figures.stable.record(.milliseconds(milliseconds))
         snapshot.figures.traffic.serverSendCount = messages
+        snapshot.valueCost = ValueCost(messageCount: Double(messages) / 50, newsCount: 24)
         snapshot.figures.traffic.broadcastCount = 50
         snapshot.figures.traffic.readCount = 50
         return snapshot
