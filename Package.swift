@@ -136,7 +136,7 @@ let support: [Target] = [
         name: "Search", dependencies: ["Engine", "Platform"], path: "Sources/Support/Search",
         swiftSettings: strict + offCriticalPath),
     .target(
-        name: "Drawing", dependencies: ["Charts", "Engine", "Platform", "Text"],
+        name: "Drawing", dependencies: ["Charts", "Engine", "GraphLayout", "Platform", "Text"],
         path: "Sources/Support/Drawing", swiftSettings: strict),
     .target(
         name: "Charts", dependencies: ["Engine", "Platform", "Text"],

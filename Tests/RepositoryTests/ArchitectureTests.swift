@@ -8,7 +8,7 @@ import Testing
         "Text": [],
         "GraphLayout": [],
         "Charts": ["Engine", "Platform", "Text"],
-        "Drawing": ["Charts", "Engine", "Platform", "Synchronization", "Text"],
+        "Drawing": ["Charts", "Engine", "GraphLayout", "Platform", "Synchronization", "Text"],
         "Files": ["Platform", "Synchronization", "SystemPackage", "Text"],
         "Search": ["Dispatch", "Engine", "Platform", "Synchronization"],
         "Workloads": ["Checkers", "Engine", "JSON", "Maelstrom", "Text"],

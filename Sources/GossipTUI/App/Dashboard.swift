@@ -52,11 +52,13 @@ struct Dashboard: ~Copyable {
             while report == nil {
                 // Leave the user time to read the response to a key.
                 if !pendingKeys.isEmpty { remarkTime = clock.now + Self.interval.remark }
-                if applyPendingKeys() { return nil }
+                if ClusterLayout.$avoidsWaiting.withValue(true, operation: { applyPendingKeys() }) {
+                    return nil
+                }
                 if let time = remarkTime, clock.now > time {
                     (state.notice, isShown, remarkTime) = ("still computing", false, nil)
                 }
-                if !isShown { show() }
+                if !isShown { ClusterLayout.$avoidsWaiting.withValue(true) { show() } }
                 if let signal = takeEvents(waitingAtMost: Self.interval.look) { return signal }
                 report = model.report(waitingAtMost: .zero)
             }

@@ -31,7 +31,9 @@ extension DashboardModel {
     /// Animates nodes to their new positions after a change of topology.
     mutating func morph(from previous: (overlay: Overlay, nodeCount: Int)) {
         let snapshot = state.snapshot
-        if snapshot.overlay != previous.overlay && snapshot.scenario.nodeCount == previous.nodeCount
+        // An edit moves no node.
+        if snapshot.overlay != previous.overlay && snapshot.overlay.base != previous.overlay.base
+            && snapshot.scenario.nodeCount == previous.nodeCount
         {
             morphStart = clock.now
             state.morph = LayoutTransition(from: previous.overlay, share: 0)

@@ -53,6 +53,8 @@ struct DashboardModel: Sendable {
     var pace = SpeedMeter()
     /// Files written earlier, which may be overwritten.
     var exportedFiles: Set<String> = []
+    /// The same for the files of topologies.
+    var savedFiles: Set<String> = []
     /// Advances the lesson automatically; nil if the user advances it.
     var autoplay: Autoplay?
     /// The background runs of the Pareto search; nil if there is no search.
@@ -125,6 +127,7 @@ struct DashboardModel: Sendable {
             updateState()
             turnPage(at: clock.now)
             morph(from: previous)
+            prepareLayouts()
             // The intro's final picture stays until a key is pressed.
             if state.isIntro && state.now >= Intro.end { state.playback = .paused }
         }
@@ -179,6 +182,7 @@ extension DashboardModel {
             return
         case .export(let path): export(to: path)
         case .message(let action): perform(action, from: previous)
+        case .saveTopology(let path): saveTopology(to: path)
         case .share: share()
         case .popRun: popRun()
         case .again where !runStack.isEmpty, .newSeed where !runStack.isEmpty:
@@ -195,7 +199,7 @@ extension DashboardModel {
             clusters.seek(to: .distantFuture)
             head(for: waypoint)
         case .commands(let commands): state.change(&clusters, by: commands)
-        case .restart(let scenario): clusters = Clusters(clusters.first.restarted(as: scenario))
+        case .restart(let scenario): restart(as: scenario, after: previous)
         case .start(let scenes):
             let runs = scenes.map { ClusterRun($0) }
             clusters = Clusters(runs[0], against: Array(runs.dropFirst()))

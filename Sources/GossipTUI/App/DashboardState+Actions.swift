@@ -261,6 +261,7 @@ extension DashboardState {
     /// Closes the open overlay or mode, or returns to the previous run.
     private mutating func close() -> Action? {
         if mode == .watching {
+            if linkStart.take() != nil { return refuse("no link is changed") }
             if deselectMessage() { return nil }
             if details.earlierRun != nil { return .close }
             if lesson != nil { return .popRun }

@@ -104,13 +104,6 @@ extension DashboardState {
         return effect
     }
 
-    /// Returns a note about a new topology that is not connected, or whose file has a flaw.
-    private func topologyWarning(in scenario: Scenario) -> String {
-        guard scenario.overlay != snapshot.scenario.overlay else { return "" }
-        let ofFile = scenario.overlay.edits.isEmpty ? scenario.overlay.warnings.first : nil
-        return (scenario.connectivityWarning ?? ofFile).map { "; \($0)" } ?? ""
-    }
-
     /// Returns a note about the fan-outs that are reduced in a smaller cluster; empty if there are
     /// none.
     private func changedFanouts(in scenario: Scenario) -> String {
@@ -129,7 +122,11 @@ extension NodeNames {
     /// Throws a `ValidationError` if it names a node that does not exist.
     func numbering(_ line: String) throws -> String {
         // File names must not be translated as node names.
-        if list == list.indices.map({ "n\($0)" }) || line.hasPrefix("export") { return line }
+        if list == list.indices.map({ "n\($0)" }) || line.hasPrefix("export")
+            || line.hasPrefix("save")
+        {
+            return line
+        }
         var unknown: String?
         let numbered = line.replacing(#/[^ |>,]+/#) { match in
             let word = String(match.output)

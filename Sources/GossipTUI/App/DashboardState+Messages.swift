@@ -88,7 +88,7 @@ extension DashboardState {
         switch mouse.action {
         case .wheelUp: return .move(-3)
         case .wheelDown: return .move(3)
-        case .release: return nil
+        case .drag, .release: return nil
         case .press:
             let (rows, records) = (MessagesPane.parts(of: area).rows, details.messageWindow.rows)
             let index = mouse.row - rows.row

@@ -14,8 +14,8 @@ extension DashboardState {
     }
 
     /// Handles a mouse event. A click on a node starts a value there, in a race in both clusters. A
-    /// drag from one node to another cuts the link between them; a drag across links cuts those
-    /// links.
+    /// drag from one node to another adds a link, or cuts the link between them; a drag across
+    /// links cuts those links.
     mutating func point(_ mouse: Mouse) -> Action? {
         if mode == .menu {
             pointInMenu(mouse)
@@ -24,6 +24,7 @@ extension DashboardState {
         if mode == .partitionMenu { return pointInPartitionMenu(mouse) }
         switch mouse.action {
         case .press: return press(mouse)
+        case .drag: drag(mouse)
         case .release: return release(mouse)
         case .wheelUp: wheel(mouse, by: -3)
         case .wheelDown: wheel(mouse, by: 3)
@@ -37,7 +38,7 @@ extension DashboardState {
         switch mouse.action {
         case .wheelUp: chooseParameter(-1)
         case .wheelDown: chooseParameter(1)
-        case .release: break
+        case .drag, .release: break
         case .press where !box.area.contains(mouse.point): mode = .watching
         case .press: parameter = box.parameter(at: mouse.point) ?? parameter
         }
@@ -68,14 +69,22 @@ extension DashboardState {
         return nil
     }
 
+    /// Moves the end of the rubber band.
+    private mutating func drag(_ mouse: Mouse) {
+        guard draggedNode != nil, dragStart != nil, let area = clusterArea else { return }
+        let point = mouse.point.relative(to: area)
+        (dragPointer, dragTarget) = (point, node(at: mouse.point))
+    }
+
     private mutating func release(_ mouse: Mouse) -> Action? {
-        defer { (draggedNode, dragStart) = (nil, nil) }
+        defer { (draggedNode, dragStart, dragPointer, dragTarget) = (nil, nil, nil, nil) }
         if dragStart?.point == mouse.point, let message = message(at: mouse.point) {
             return .message(.selectNumber(message.number))
         }
         if let source = draggedNode, let node = node(at: mouse.point) {
-            // The clusters of a race have different links.
-            if source != node { return race == nil ? cutOrHeal(source, node) : nil }
+            if source != node { return join(source, node) }
+            // After the key that starts a link, a click chooses its other end.
+            if linkStart != nil { return markOrToggleLink() }
             return canStartValue(at: node) ? broadcast() : nil
         }
         guard let start = dragStart?.point, start != mouse.point else { return nil }
@@ -129,7 +138,7 @@ extension DashboardState {
     }
 
     /// The pictures of clusters on the screen, with the places of their nodes.
-    private var pictures: [(area: Rect, layout: ClusterLayout)] {
+    var pictures: [(area: Rect, layout: ClusterLayout)] {
         guard let race else { return clusterArea.map { [($0, clusterLayout)] } ?? [] }
         let areas = RaceScreen(state: self, race: race).pictures(in: ScreenLayout(self).body)
         return zip(areas, snapshots).map { area, cluster in
@@ -154,18 +163,18 @@ extension DashboardState {
 
 /// Cutting and healing links with the mouse.
 extension DashboardState {
-    /// Cuts the link between two nodes in both directions, or heals it if it was cut that way.
-    mutating func cutOrHeal(_ source: NodeID, _ destination: NodeID) -> Action? {
-        let nodes = snapshot.neighbors.indices
-        guard nodes.contains(source.index), nodes.contains(destination.index) else { return nil }
-        let isLink =
-            snapshot.neighbors[source.index].contains(destination)
-            || snapshot.neighbors[destination.index].contains(source)
-        guard isLink else {
-            let names = snapshot.names
-            return refuse("there is no link between \(names[source]) and \(names[destination])")
-        }
-        return cutOrHeal([Self.link(source, destination)])
+    /// Handles a drag between two nodes. It adds a link if there is none, and removes an added
+    /// link. Any other link is cut in both directions, or healed.
+    mutating func join(_ source: NodeID, _ destination: NodeID) -> Action? {
+        linkStart = nil
+        guard max(source, destination).index < snapshot.neighbors.count else { return nil }
+        // The clusters of a race have different links.
+        guard race == nil else { return refuse(rejection(to: .toggleLink) ?? "") }
+        let isOriginal =
+            snapshot.hasLink(between: source, and: destination)
+            && !snapshot.overlay.hasAddedLink(between: source, and: destination)
+        return isOriginal
+            ? cutOrHeal([Self.link(source, destination)]) : toggleLink(source, destination)
     }
 
     /// Cuts the links, or heals them if all were cut that way.

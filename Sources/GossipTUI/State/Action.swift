@@ -30,7 +30,7 @@ enum Action: Hashable {
     /// Edits the command line with a key.
     case edit(Key)
     case runLine
-    /// A mouse event: a click on a node starts a value there, a drag cuts links.
+    /// A mouse event: a click on a node starts a value there, a drag adds or cuts links.
     case point(Mouse)
     /// Explains that pasted text is ignored outside the command line.
     case refusePaste
@@ -115,6 +115,12 @@ enum Action: Hashable {
     case killOrRestart
     /// Pauses the selected node, or resumes it if it is paused.
     case pauseOrResume
+    /// Marks the selected node, or adds or removes the link between it and the marked node.
+    case toggleLink
+    /// Starts a new run with one more node, which is linked to the selected node.
+    case addNode
+    /// Starts a new run without the selected node.
+    case removeNode
     /// Applies commands, in order.
     case commands([LiveCommand])
 
@@ -152,6 +158,8 @@ enum Action: Hashable {
     case shrinkRun
     /// Writes a file of this name, or files of all kinds if nil.
     case export(String?)
+    /// Writes the topology to a file of this name, or to a new file if nil.
+    case saveTopology(String?)
     /// Shows and copies the command that repeats the run.
     case share
 
@@ -161,7 +169,7 @@ enum Action: Hashable {
         switch self {
         case .nextTopology, .previousTopology, .cycleBatchInterval, .toggleCut, .cutInHalves,
             .openPartitionMenu, .partition, .heal, .broadcast, .killOrRestart, .pauseOrResume,
-            .commands:
+            .toggleLink, .addNode, .removeNode, .commands:
             true
         default: false
         }

@@ -31,6 +31,8 @@ extension DashboardState {
         case .killOrRestart, .pauseOrResume:
             marksSelection = true
             return changeNode(action)
+        case .toggleLink: return markOrToggleLink()
+        case .addNode, .removeNode: return addOrRemoveNode(isAdded: action == .addNode)
         default: return action
         }
     }
@@ -187,7 +189,9 @@ extension DashboardState {
             return spreadsValues ? nil : "the nodes of this workload spread no values"
         case .broadcast:
             return spreadsValues ? nil : "the clients of this workload do not broadcast"
-        case .nextTopology, .previousTopology:
+        case .addNode, .removeNode:
+            return "the number of real nodes is fixed: quit, and give '--topology'"
+        case .nextTopology, .previousTopology, .toggleLink, .saveTopology:
             return spreadsValues
                 ? nil : "only the broadcast workload has a topology"
         default: return nil
@@ -197,7 +201,8 @@ extension DashboardState {
     private func raceRejection(to action: Action) -> String? {
         let end = "; \(keys.label(for: .toggleRace)) ends the race"
         return switch action {
-        case .nextTopology, .previousTopology, .cycleBatchInterval:
+        case .nextTopology, .previousTopology, .cycleBatchInterval, .toggleLink, .addNode,
+            .removeNode:
             "in a race each cluster keeps its topology and protocol\(end)"
         case .nextView, .previousView, .show, .zoom, .open(.messages), .open(.nodes), .open(.log),
             .scroll,

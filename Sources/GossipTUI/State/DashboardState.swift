@@ -70,6 +70,11 @@ struct DashboardState: Hashable {
     var draggedNode: NodeID?
     /// The press in the cluster's picture that began a drag; nil while the button is up.
     var dragStart: Mouse?
+    /// The pointer's cell in the picture while it is dragged from a node, and the node there.
+    var dragPointer: Point?
+    var dragTarget: NodeID?
+    /// The node that a key has marked as one end of a link; nil for none.
+    var linkStart: NodeID?
     /// The end of a replayed session, where playback pauses once; nil for none.
     var sessionEnd: Instant?
     /// The animation after a change of topology; nil if there is none.
@@ -106,7 +111,7 @@ struct DashboardState: Hashable {
     /// Resets everything that belongs to the previous run. The next one has `nodeCount` nodes.
     mutating func reset(nodeCount: Int) {
         selectedNode = NodeID(min(selectedNode.index, nodeCount - 1))
-        (draggedNode, dragStart) = (nil, nil)
+        (draggedNode, dragStart, dragPointer, dragTarget, linkStart) = (nil, nil, nil, nil, nil)
         (valuesEnd, selectedValue, focus) = (nil, nil, nil)
         (logOffset, logEnd) = (0, nil)
         messageBrowser = MessageBrowser()

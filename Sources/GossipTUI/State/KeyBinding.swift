@@ -5,6 +5,7 @@ struct KeyBinding: Hashable {
         case essential = "Start here"
         case views = "Views"
         case cluster = "Cluster"
+        case topology = "Editing"
         case time = "Time"
         case partition = "Partitions"
         case screen = "Screen"

@@ -38,6 +38,12 @@ enum KeyTable {
         .init(
             "pause-node", ["z"], "pause or resume selected node", footer: "stall", .cluster,
             .pauseOrResume),
+        .init("link", ["a"], "add or remove a link", footer: "link", .topology, .toggleLink),
+        .init("add-node", ["A"], "add a node at the selected one", .topology, .addNode),
+        .init("remove-node", ["X"], "remove the selected node", .topology, .removeNode),
+        .init(
+            "save", ["s"], "save the topology as DOT", footer: "save", .topology, .saveTopology(nil)
+        ),
         .init("follow-value", ["v"], "follow the newest value, or stop", .cluster, .toggleValue),
         .init(
             "slowest-value", ["V"], "follow the slowest value", footer: "slowest value", .cluster,

@@ -12,6 +12,7 @@ struct TopologyTable: Hashable {
 
     /// The settings on which the profiles depend.
     private struct Conditions: Hashable {
+        /// The size before nodes were added or removed.
         let nodeCount: Int
         let seed: UInt64
         let latency: Int
@@ -48,7 +49,7 @@ struct TopologyTable: Hashable {
     /// Adds the topologies in `path`, the last of which is that of `scenario`.
     mutating func update(path: [Overlay], in scenario: Scenario) {
         let present = Conditions(
-            nodeCount: scenario.nodeCount, seed: scenario.seed,
+            nodeCount: scenario.overlay.baseNodeCount ?? scenario.nodeCount, seed: scenario.seed,
             latency: scenario.network.latency.meanMilliseconds,
             latencyMap: scenario.network.latencyMap,
             batchInterval: scenario.broadcastProtocol.batching.interval)
@@ -56,15 +57,27 @@ struct TopologyTable: Hashable {
         let known = present == conditions ? rows : []
         (conditions, self.path) = (present, path)
         var scenarios: [Scenario] = []
-        for overlay in tried + path {
+        // Whoever adds links to the grid has the heap to beat.
+        let hasRival =
+            scenario.overlay.base == .grid && scenario.overlay.baseNodeCount == nil
+            && scenario.overlay.edits.contains { if case .link = $0 { true } else { false } }
+            && (tried + path).contains(.grid)
+        let all: [Overlay] = tried + path.prefix(1) + (hasRival ? [.heap] : []) + path
+        for overlay in all {
             var variant = scenario
-            variant.overlay = overlay
+            (variant.overlay, variant.nodeCount) = (
+                overlay, overlay.fixedNodeCount ?? present.nodeCount
+            )
             if !scenarios.contains(where: { $0.overlay == variant.overlay }) {
                 scenarios.append(variant)
             }
         }
         tried = scenarios.map(\.overlay)
-        scenarios.removeAll { !$0.overlay.nodeCounts.contains($0.nodeCount) }
+        scenarios.removeAll {
+            !$0.overlay.nodeCounts.contains($0.nodeCount)
+                || $0.nodeCount != present.nodeCount
+                    && $0.overlay.baseNodeCount != present.nodeCount
+        }
         rows = (scenarios.count > 1 ? scenarios : []).map { variant in
             known.first { $0.overlay == variant.overlay }
                 ?? Row(overlay: variant.overlay, profile: FloodProfile(variant))
@@ -73,6 +86,17 @@ struct TopologyTable: Hashable {
         let visited = path.compactMap { overlay in
             rows.firstIndex { $0.overlay == overlay.seeded(scenario.seed) }
         }
-        previous = (Array(rows.indices) + visited).last { $0 != current }
+        previous = benchmark ?? (Array(rows.indices) + visited).last { $0 != current }
+    }
+
+    /// For an edited topology, the fastest unedited row that it beats, or else the slowest that
+    /// beats it; nil if there is neither.
+    private var benchmark: Int? {
+        guard let current, !rows[current].overlay.edits.isEmpty else { return nil }
+        let times: [Int64] = rows.map { $0.profile.worstLatency?.microseconds ?? .max }
+        let others = rows.indices.filter { rows[$0].overlay.edits.isEmpty }
+            .sorted { times[$0] < times[$1] }
+        return others.first { times[$0] > times[current] }
+            ?? others.last { times[$0] < times[current] }
     }
 }

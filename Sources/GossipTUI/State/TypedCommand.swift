@@ -53,10 +53,11 @@ struct TypedCommand: Sendable {
         fault("restart", example: "n3, or Enter for all nodes that are down"),
         fault("pause", .pause(true), example: "n3, or Enter to pause the clock"),
         fault("resume", example: "n3, or Enter for all nodes"),
-        edit("link", example: "n0 n24, or n0>n24 for one direction"),
+        edit("link", .toggleLink, example: "n0 n24, or n0>n24 for one direction"),
         edit("unlink", example: "n0 n1, or n0>n1 for one direction"),
         edit("add-node", example: "n3 n4, the nodes to link it to"),
-        edit("remove-node", example: "n7"),
+        edit("remove-node", .removeNode, example: "n7, or Enter for the selected node"),
+        command("save", .saveTopology(nil), example: "mine.dot, mine.json") { .saveTopology($0) },
         command("play", .pause(false)),
         command("again", .again),
         command("shortest", .shrinkRun),
@@ -123,6 +124,9 @@ struct TypedCommand: Sendable {
             guard words.count <= 1 else {
                 throw ValidationError("'export' does not need '\(words.last ?? "")': leave it out")
             }
+            if let path = words.first, path.hasSuffix(".dot") || path.hasSuffix(".gv") {
+                return .saveTopology(path)
+            }
             let isMermaid = words.first?.hasSuffix(".mmd") ?? false
             return isMermaid ? .message(.export(words.first)) : .export(words.first)
         },
@@ -148,9 +152,12 @@ struct TypedCommand: Sendable {
         }
     }
 
-    /// Returns a command that edits the topology.
-    private static func edit(_ name: String, example: String) -> TypedCommand {
+    /// Returns a command that edits the topology. Without arguments, it means `alone` if given.
+    private static func edit(_ name: String, _ alone: Action? = nil, example: String)
+        -> TypedCommand
+    {
         TypedCommand(name: name, choices: [], example: example) { words, scenario in
+            if words.isEmpty, let alone { return alone }
             let edited = try scenario.edited(by: [name] + words)
             return edited.liveChanges(from: scenario).map { .commands($0.map(LiveCommand.change)) }
                 ?? .restart(edited)

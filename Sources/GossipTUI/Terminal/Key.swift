@@ -93,6 +93,8 @@ extension Unicode.Scalar {
 struct Mouse: Hashable {
     enum Gesture: Hashable {
         case press
+        /// A move with the button down.
+        case drag
         case release
         case wheelUp
         case wheelDown

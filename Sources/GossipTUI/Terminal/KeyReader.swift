@@ -156,8 +156,8 @@ extension Key {
 /// row`, then `M` for press or `m` for release.
 extension Mouse {
     /// The sequences that switch reports in that format on and off.
-    static let enableSequence = "\u{1b}[?1000h\u{1b}[?1006h"
-    static let disableSequence = "\u{1b}[?1006l\u{1b}[?1000l"
+    static let enableSequence = "\u{1b}[?1000h\u{1b}[?1002h\u{1b}[?1006h"
+    static let disableSequence = "\u{1b}[?1006l\u{1b}[?1002l\u{1b}[?1000l"
 
     /// The input after Esc at the start of a report.
     static let start: [CursesScreen.Input] = [.character("["), .character("<")]
@@ -182,6 +182,7 @@ extension Mouse {
     private static func action(ofButton button: Int, isUp: Bool) -> Gesture? {
         switch button {
         case 0: isUp ? .release : .press
+        case 32: isUp ? nil : .drag
         case 64: .wheelUp
         case 65: .wheelDown
         default: nil

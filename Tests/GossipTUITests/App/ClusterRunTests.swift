@@ -148,7 +148,7 @@ extension ClusterRun {
 
     @Test func aButtonThatComesUpWhereItsNodeIsGoneDoesNothing() {
         var state = Scene.state(Scene.quiet(nodeCount: 5), columns: 120, rows: 40)
-        #expect(state.cutOrHeal(NodeID(20), NodeID(0)) == nil)
+        #expect(state.join(NodeID(20), NodeID(0)) == nil)
     }
 
     @Test func valuesThatWaitForTooLongAreTold() {

@@ -126,8 +126,8 @@ import Testing
         // The button is already up.
         #expect(state.apply(mouse(.release, 13)) == nil)
         _ = state.apply(mouse(.press, 0))
-        #expect(state.apply(mouse(.release, 24)) == nil)
-        #expect(state.notice == "there is no link between n0 and n24")
+        #expect(state.apply(mouse(.release, 24)) != nil)
+        #expect(state.notice?.hasPrefix("linked n0 and n24") == true)
     }
 
     @Test func draggingAgainHealsTheLink() {

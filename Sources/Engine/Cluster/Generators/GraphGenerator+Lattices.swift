@@ -1,7 +1,9 @@
 /// Regular arrangements. With a number of nodes that does not fill them, the last nodes are absent.
 extension GraphGenerator {
     /// The grid, with the ends of each row and of each column linked.
-    static let torus = GraphGenerator(name: "torus", synonyms: ["torus2d", "2d-torus"]) {
+    static let torus = GraphGenerator(
+        name: "torus", synonyms: ["torus2d", "2d-torus"], outline: .square
+    ) {
         nodeCount, _, _ in
         let side = Overlay.gridSide(nodeCount: nodeCount)
         var builder = UndirectedGraph(nodeCount: nodeCount)

@@ -86,6 +86,9 @@ struct ClusterLegend {
         add(
             StyledText(state.glyphs == .braille ? "━━━" : "═══", .traffic),
             "a link with four or more messages", if: false)
+        add(
+            StyledText("─+─", .addedLink), "a link that you added",
+            if: hasLines && state.snapshot.overlay.edits.contains { !$0.changesNodes })
         add(StyledText("═══", .title), "a link of the selected node", if: false)
     }
 

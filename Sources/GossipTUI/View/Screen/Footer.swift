@@ -110,11 +110,14 @@ extension DashboardState {
         }
         let faults: [Action] = [.killOrRestart, .pauseOrResume]
         let limited = bindings.filter { $0.views != nil }.map(\.action)
+        let editActions: [Action] =
+            snapshot.overlay.edits.isEmpty ? [.toggleLink] : [.toggleLink, .saveTopology(nil)]
         let own: [Action] =
             switch view {
             case .map:
                 (hasMembership ? faults : [])
                     + Self.clusterActions + [.nextView, .togglePause, .message(.move(1))]
+                    + editActions
             case .messages:
                 [.nextView, .message(.move(1))] + Self.messageActions + limited + [
                     .log(nil), .step(nil),
@@ -157,7 +160,8 @@ extension DashboardState {
                 let word = shortest.shownRun == nil ? "undo" : "your run"
                 return binding.called(hasPreviousRun || shortest.shownRun != nil ? word : nil)
             // Protocols that choose their own peers ignore the topology.
-            case .nextTopology where snapshot.ignoresLinks: return nil
+            case .nextTopology where snapshot.ignoresLinks, .toggleLink where snapshot.ignoresLinks:
+                return nil
             case .shrinkRun: return binding.called(shortestWord)
             case .togglePause where playback == .paused: return binding.called("resume")
             default: return binding

@@ -54,7 +54,7 @@ struct Screen {
             timeline.draw(on: &canvas, row: row)
             clearColumns = timeline.lineColumns
         }
-        if let notice = state.notice {
+        if let notice = state.notice ?? state.linkPrompt {
             NoticeLine(text: notice)
                 .draw(on: &canvas, endingAt: layout.noticeRow, clearColumns: clearColumns)
         }
@@ -134,6 +134,7 @@ struct Screen {
         let focus = state.awaitedValue ?? state.snapshot.spread(of: state.shownValue)
         (pane.snapshot, pane.focus) = (state.snapshot, focus)
         pane.selectedNode = state.marksSelection ? state.selectedNode : nil
+        pane.draft = state.linkDraft
         pane.selectedMessage = state.selectedMessage?.number
         pane.arrivals = state.details.arrivals.flatMap { $0.value == focus?.value ? $0 : nil }
         (pane.followed, pane.losses) = (state.followed, state.details.losses)

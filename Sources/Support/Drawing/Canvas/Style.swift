@@ -32,6 +32,8 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case paused = "Z"
     /// A link between two nodes.
     case link = "L"
+    /// A link that the user has added, or is drawing.
+    case addedLink = "A"
     /// A link over which the followed value spread.
     case tree = "t"
     /// The followed value among others.

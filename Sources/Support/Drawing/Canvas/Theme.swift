@@ -67,6 +67,7 @@ extension Theme {
         // The strongest contrast on both dark and light backgrounds.
         case .useful, .followed: Appearance(nil, .bold)
         case .tree: Appearance(.green, .bold)
+        case .addedLink: Appearance(.yellow, .bold)
         case .repair: Appearance(.magenta)
         case .bar, .traffic: Appearance(.cyan)
         case .warning: Appearance(.yellow, .underline)
@@ -78,7 +79,7 @@ extension Theme {
     private static func colorless(_ style: Style) -> Appearance.Attributes {
         switch style {
         case .plain, .label, .partlyInformed, .bar, .traffic, .pass, .comparison: []
-        case .title, .metric, .key, .informed, .cut, .useful, .tree: .bold
+        case .title, .metric, .key, .informed, .cut, .useful, .tree, .addedLink: .bold
         case .frame, .faint, .missing, .link, .redundant: .dim
         case .repair, .warning, .paused, .followed: .underline
         case .fail, .crashed: [.bold, .underline]

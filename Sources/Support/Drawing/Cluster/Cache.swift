@@ -7,6 +7,8 @@ final class Cache<Key: Equatable & Sendable, Value: Sendable>: Sendable {
     /// Enough for the four clusters of a race, each in two sizes.
     private let capacity = 8
 
+    func contains(_ key: Key) -> Bool { entries.withLock { $0.contains { $0.key == key } } }
+
     /// Returns the value for `key`, and calls `compute` if it is not stored.
     func value(for key: Key, compute: () -> Value) -> Value {
         let stored: Value? = entries.withLock { entries in

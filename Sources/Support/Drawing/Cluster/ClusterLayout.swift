@@ -35,10 +35,15 @@ package struct ClusterLayout: Hashable, Sendable {
         }
     }
 
-    /// The size of all nodes.
+    /// The size of all nodes, unless they have `widths`.
     let size: NodeSize
     /// Entry i is the middle cell of node i; the top left cell of the picture is (0, 0).
-    package let positions: [Point]
+    package internal(set) var positions: [Point]
+    /// The width and the text of each node; empty if nodes have one size, and show their names.
+    var widths: [Int] = []
+    var labels: [String] = []
+    /// True if the nodes are arranged in rows.
+    var isInRows = true
     /// True if the cluster is drawn as a territory, in which each node has an area. Then
     /// `positions` are the middles of these areas.
     package let isTerritory: Bool
@@ -47,7 +52,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// The latency map's groups of nodes; nil if there is no map, or no room for the groups.
     private(set) var groups: GroupLayout?
 
-    private init(size: NodeSize, positions: [Point], isTerritory: Bool = false) {
+    init(size: NodeSize, positions: [Point], isTerritory: Bool = false) {
         (self.size, self.positions, self.isTerritory) = (size, positions, isTerritory)
     }
 
@@ -60,35 +65,66 @@ package struct ClusterLayout: Hashable, Sendable {
         content: NodeContent = NodeContent()
     ) {
         let area = Rect(columns: max(1, columns), rows: max(1, rows))
-        let isSmall = overlay.outline != .square || nodeCount <= Self.largestNamedGrid
-        let sizes = isSmall ? content.sizes(nodeCount: nodeCount, in: area) : []
-        // The leaves of a large directed tree have labels below them.
-        let hasLabels = overlay.hasMinorLinks && nodeCount > LinkPlan.largestFullyDrawnTree
-        let nodeArea = area.highest(area.rows - (hasLabels && area.rows >= 11 ? 2 : 0))
-        for size in sizes where nodeCount * size.columns * size.rows < area.columns * area.rows {
-            guard var region = Region(nodeCount: nodeCount, size: size, area: nodeArea) else {
-                continue
+        // The nodes of a real cluster need not match its topology.
+        let overlay = overlay.fixedNodeCount ?? nodeCount == nodeCount ? overlay : .ring
+        let sizes = content.sizes(nodeCount: nodeCount, in: area)
+        let key = GraphPlacement.Key(
+            overlay: overlay.base, nodeCount: overlay.baseNodeCount ?? nodeCount)
+        if key.overlay.outline == .free {
+            for form in NodeForm.all(sizes: sizes) {
+                let base = Self.fitting(key, as: form, in: area)
+                if let layout = base?.applyingEdits(of: overlay, form: form, in: area) {
+                    self = layout
+                    return
+                }
             }
-            region.hasMargins = !size.hasValueSet || area.rows >= 24
-            let positions = region.positions(of: overlay.outline)
-            if Self.areApart(positions, size: size, in: area) {
-                self.init(size: size, positions: positions)
-                return
+        } else if key.overlay.outline != .square || key.nodeCount <= Self.largestNamedGrid {
+            for size in sizes {
+                let base = Self.outlining(key, size: size, in: area)
+                if let layout = base?.applyingEdits(of: overlay, form: nil, in: area) {
+                    self = layout
+                    return
+                }
             }
         }
-        let dots =
-            Region(nodeCount: nodeCount, size: .dot, area: area)?.positions(of: overlay.outline)
-            ?? []
-        guard overlay.outline == .square || !Self.areApart(dots, size: .dot, in: area) else {
-            self.init(size: .dot, positions: dots)
-            return
-        }
+        let hasDots = key.overlay.outline != .free && key.overlay.outline != .square
+        let dots = hasDots ? Self.outlining(key, size: .dot, in: area) : nil
+        self =
+            dots?.applyingEdits(of: overlay, form: nil, in: area)
+            ?? ClusterLayout(territoryOf: nodeCount, in: area)
+    }
+
+    private init(territoryOf nodeCount: Int, in area: Rect) {
         let territory = TileGrid(nodeCount: nodeCount, columns: area.columns, rows: area.rows)
         self.init(size: .dot, positions: (0..<nodeCount).map(territory.middle), isTerritory: true)
     }
 
+    /// Returns the layout of a topology with a fixed outline; nil if nodes of this size do not fit.
+    private static func outlining(_ key: GraphPlacement.Key, size: NodeSize, in area: Rect)
+        -> ClusterLayout?
+    {
+        let (overlay, nodeCount) = (key.overlay, key.nodeCount)
+        // The leaves of a large directed tree have labels below them.
+        let hasLabels =
+            size != .dot && overlay.hasMinorLinks && nodeCount > LinkPlan.largestFullyDrawnTree
+        let nodeArea = area.highest(area.rows - (hasLabels && area.rows >= 11 ? 2 : 0))
+        guard size == .dot || nodeCount * size.columns * size.rows < area.columns * area.rows,
+            var region = Region(nodeCount: nodeCount, size: size, area: nodeArea)
+        else { return nil }
+        region.hasMargins = !size.hasValueSet || area.rows >= 24
+        var layout = ClusterLayout(size: size, positions: region.positions(of: overlay.outline))
+        layout.isInRows = overlay.outline != .circle && overlay.outline != .star
+        return areApart(layout.positions, size: size, in: area) ? layout : nil
+    }
+
     /// Lays out a snapshot's cluster, including its services and latency groups if they fit.
     package init(_ snapshot: ClusterSnapshot, columns: Int, rows: Int) {
+        let nodeCount = snapshot.neighbors.count
+        guard !Self.isPending(snapshot.overlay, nodeCount: nodeCount) else {
+            self.init(
+                territoryOf: nodeCount, in: Rect(columns: max(1, columns), rows: max(1, rows)))
+            return
+        }
         let key = Key(snapshot, bounds: Rect(columns: columns, rows: rows))
         self = Self.cache.value(for: key) {
             ClusterLayout(arranging: snapshot, columns: columns, rows: rows)
@@ -128,9 +164,10 @@ package struct ClusterLayout: Hashable, Sendable {
     /// Returns the cells of `node`.
     package func area(of node: Int) -> Rect {
         if let groups { return groups.nodeAreas[node] }
+        let columns = widths.isEmpty ? size.columns : widths[node]
         return Rect(
-            column: positions[node].column - size.columns / 2,
-            row: positions[node].row - size.rows / 2, columns: size.columns, rows: size.rows)
+            column: positions[node].column - columns / 2,
+            row: positions[node].row - size.rows / 2, columns: columns, rows: size.rows)
     }
 
     /// True if no two nodes touch, and all are inside `area`. Tall nodes need two rows between
@@ -157,43 +194,28 @@ package struct ClusterLayout: Hashable, Sendable {
         return true
     }
 
-    /// Returns the nearest node whose cells are at most `reach` from `point`; nil if there is none.
-    package func node(near point: Point, reach: (columns: Int, rows: Int)) -> NodeID? {
-        let distances = positions.indices.map { node in
-            let nearest = area(of: node).nearest(to: point)
-            let (columns, rows) = (abs(nearest.column - point.column), abs(nearest.row - point.row))
-            return (node: node, columns: columns, rows: rows)
+    /// Creates the layout at which the animation `morph` starts.
+    package init(before morph: LayoutTransition, nodeCount: Int, columns: Int, rows: Int) {
+        let bounds = Rect(columns: columns, rows: rows)
+        self = Self.origins.value(
+            for: Origin(overlay: morph.from, nodeCount: nodeCount, bounds: bounds)
+        ) {
+            ClusterLayout(overlay: morph.from, nodeCount: nodeCount, columns: columns, rows: rows)
         }
-        let near = distances.filter { $0.columns <= reach.columns && $0.rows <= reach.rows }
-        return near.min { ($0.rows, $0.columns) < ($1.rows, $1.columns) }.map { NodeID($0.node) }
     }
 
-    /// Returns the nearest node in a direction, in the nearest row first; `node` itself if there is
-    /// none.
-    package func neighbor(of node: NodeID, toward direction: Direction) -> NodeID {
-        let from = positions[node.index]
-        var nearest = node
-        var shortest = (rows: Int.max, columns: Int.max)
-        for (index, point) in positions.enumerated() {
-            let (right, down) = (point.column - from.column, point.row - from.row)
-            let isThere =
-                switch direction {
-                case .up: down < 0
-                case .down: down > 0
-                case .left: right < 0
-                case .right: right > 0
-                }
-            guard isThere && (abs(down), abs(right)) < shortest else { continue }
-            nearest = NodeID(index)
-            shortest = (abs(down), abs(right))
-        }
-        return nearest
+    private struct Origin: Equatable {
+        let overlay: Overlay
+        let nodeCount: Int
+        let bounds: Rect
     }
+
+    private static let origins = Cache<Origin, ClusterLayout>()
 
     /// Returns the layout partway through the animation `morph`, with smoothstep easing.
     func interpolated(_ morph: LayoutTransition, columns: Int, rows: Int) -> ClusterLayout {
         let previous = ClusterLayout(
-            overlay: morph.from, nodeCount: positions.count, columns: columns, rows: rows)
+            before: morph, nodeCount: positions.count, columns: columns, rows: rows)
         let share = morph.share * morph.share * (3 - 2 * morph.share)
         func between(_ start: Int, _ end: Int) -> Int {
             start + Int((Double(end - start) * share).rounded())
@@ -203,7 +225,7 @@ package struct ClusterLayout: Hashable, Sendable {
             positions: zip(previous.positions, positions).map { start, end in
                 Point(column: between(start.column, end.column), row: between(start.row, end.row))
             }, isTerritory: isTerritory)
-        layout.services = services
+        (layout.services, layout.widths, layout.labels) = (services, widths, labels)
         return layout
     }
 }

@@ -33,6 +33,8 @@ package struct ClusterPane {
     package var glimpse = TimeSpan.zero
     /// The animation after a change of topology; nil if there is none.
     package var morph: LayoutTransition?
+    /// The link that the user is drawing; nil for none.
+    package var draft: LinkDraft?
     /// The sentence below the picture; nil to leave the whole area to the picture.
     package var caption: StyledText? = .empty
 
@@ -111,7 +113,14 @@ package struct ClusterPane {
             boxes: nodes + layout.services,
             neighbors: layout.isGrouped || snapshot.ignoresLinks ? [] : snapshot.neighbors,
             bounds: Rect(columns: columns, rows: rows), glyphs: glyphs, names: snapshot.names)
-        if case .tree(let arity) = snapshot.overlay.outline { input.arity = arity }
+        let overlay = snapshot.overlay
+        if case .tree(let arity) = overlay.base.outline {
+            input.arity = arity
+            if overlay.fixedNodeCount == nodes.count, !layout.isGrouped {
+                input.ranks = nodes.indices.map { overlay.editNumber(of: NodeID($0)) }
+            }
+        }
+        input.added = overlay.addedArcs
         input.isMoving = morph.map { $0.share < 1 } ?? false
         return LinkPlan.plan(for: input)
     }
@@ -141,6 +150,7 @@ package struct ClusterPane {
             : ClusterPicture(belowEpidemic, layout: layout, columns: columns, rows: rows).canvas
         membership?.draw(on: &drawn, layout: layout, of: self)
         epidemic?.draw(on: &drawn, layout: layout, of: self)
+        draft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
         canvas.draw(drawn, column: area.column, row: area.row)
         return layout
     }

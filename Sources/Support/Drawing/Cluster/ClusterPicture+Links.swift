@@ -32,6 +32,7 @@ extension ClusterPicture {
         for link in plan.links where !link.isLatent && isSelected(link) {
             restyle(link, .title, weight: LineWeight.double)
         }
+        for link in plan.links where !link.isLatent && link.isAdded { drawAdded(link) }
         for link in plan.links where !link.isLatent && isTravelled(link) { restyle(link, .tree) }
         for link in plan.links where !link.isLatent {
             if isCut(link, by: snapshot.blockedLinks) { drawBroken(link) }
@@ -85,6 +86,16 @@ extension ClusterPicture {
             }
             canvas[step.cell] = cell
         }
+    }
+
+    /// Draws an added link over the lines that it crosses, with a plus sign in its middle.
+    private mutating func drawAdded(_ link: LinkPlan.Link) {
+        for step in link.route.steps {
+            let isCrossing = plan.router.strokes[step.cell] != step.stroke
+            let glyph = isCrossing ? step.stroke.glyph : canvas[step.cell].glyph
+            canvas[step.cell] = Cell(glyph: glyph, style: .addedLink)
+        }
+        if link.route.steps.count > 2 { canvas[link.route.middle].glyph = "+" }
     }
 
     private mutating func drawBroken(_ link: LinkPlan.Link) {

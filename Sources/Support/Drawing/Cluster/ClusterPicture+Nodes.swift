@@ -86,7 +86,10 @@ extension ClusterPicture {
 
     /// Returns the name of a node or, in small pictures, its number.
     private func name(of node: NodeID, within columns: Int) -> String {
-        columns == 2 ? "\(node.index)" : snapshot.names[node].shortened(to: columns)
+        guard layout.labels.isEmpty else { return layout.labels[node.index] }
+        return columns == 2
+            ? "\(snapshot.overlay.editNumber(of: node))"
+            : snapshot.names[node].shortened(to: columns)
     }
 
     /// Draws the number of values queued for the node's next batch, in its lower edge or, if the

@@ -16,8 +16,21 @@ struct LinkPlan: Sendable {
         var names = NodeNames()
         /// The number of children per node, if the boxes form a tree in heap order.
         var arity: Int?
+        /// Entry i is the place of node i in that order; empty if it is i.
+        var ranks: [Int] = []
+        /// The arcs that edits have added. They always get a line, and are routed last.
+        var added: Set<Arc> = []
         /// True while the nodes move. Then all lines are straight, and may pass behind nodes.
         var isMoving = false
+    }
+
+    struct Arc: Hashable, Sendable {
+        let source: Int
+        let destination: Int
+
+        init(_ source: Int, _ destination: Int) {
+            (self.source, self.destination) = (source, destination)
+        }
     }
 
     /// One line, for the arc from `source` to `destination` and perhaps the reverse arc.
@@ -28,6 +41,8 @@ struct LinkPlan: Sendable {
         let route: LinkRoute
         /// True if a label stands for the link, and the line appears only while it is in use.
         var isLatent = false
+        /// True if an edit has added the link.
+        var isAdded = false
     }
 
     let input: Input
@@ -77,8 +92,10 @@ struct LinkPlan: Sendable {
             return
         }
         var (pairs, labelled) = classifyArcs()
+        let added = pairs.filter(isAdded)
+        pairs.removeAll(where: isAdded)
         if isDense(pairs) { (pairs, omitsLinks) = (pairs.filter(isExample), true) }
-        for pair in route(pairs) where !omitsLinks && hasNames {
+        for pair in route(pairs) + route(added: added) where !omitsLinks && hasNames {
             labelled.append((pair.source, pair.destination, false))
             if pair.isMutual { labelled.append((pair.destination, pair.source, false)) }
         }
@@ -126,8 +143,11 @@ struct LinkPlan: Sendable {
         let labelsOthers = isDirected && input.arity != nil && count > Self.largestFullyDrawnTree
         var (lines, labels): ([Pair], [Pair]) = ([], [])
         for (source, destination) in ordered {
-            let isMutual = !labelsOthers && all.contains(destination * count + source)
-            if source == destination || labelsOthers && !isBranch(source, destination) {
+            let isNew = input.added.contains(Arc(source, destination))
+            let isMutual =
+                all.contains(destination * count + source)
+                && (!labelsOthers || isNew && input.added.contains(Arc(destination, source)))
+            if source == destination || labelsOthers && !isNew && !isBranch(source, destination) {
                 labels.append((source, destination, false))
             } else if !isMutual || source < destination {
                 lines.append((source, destination, isMutual))
@@ -138,7 +158,16 @@ struct LinkPlan: Sendable {
 
     /// True if the arc leads from a parent to its child in the tree that the boxes form.
     private func isBranch(_ source: Int, _ destination: Int) -> Bool {
-        input.arity.map { destination > 0 && (destination - 1) / $0 == source } ?? false
+        guard let arity = input.arity else { return false }
+        let (parent, child) =
+            input.ranks.isEmpty
+            ? (source, destination) : (input.ranks[source], input.ranks[destination])
+        return child > 0 && (child - 1) / arity == parent
+    }
+
+    private func isAdded(_ pair: Pair) -> Bool {
+        input.added.contains(Arc(pair.source, pair.destination))
+            || pair.isMutual && input.added.contains(Arc(pair.destination, pair.source))
     }
 
     /// Returns the length of a straight line in braille dots.
@@ -197,6 +226,25 @@ struct LinkPlan: Sendable {
         }
     }
 
+    /// Adds the lines of added links around the nodes, without moving any other line. Returns the
+    /// pairs for which there is no room.
+    private mutating func route(added pairs: [Pair]) -> [Pair] {
+        if input.isMoving || !hasNames { return route(pairs) }
+        router.searchBudget = max(router.searchBudget, 200_000)
+        return pairs.filter { pair in
+            let (source, destination) = (pair.source, pair.destination)
+            // A slanted line of a cell or two would be a speck.
+            let slanted = router.curve(from: source, to: destination, bulges: [0])
+                .flatMap { $0.steps.count > 2 ? $0 : nil }
+            let route =
+                router.straight(from: source, to: destination) ?? slanted
+                ?? router.detour(from: source, to: destination, mayOverlap: false)
+                ?? router.curve(from: source, to: destination, bulges: Self.bulges)
+                ?? router.detour(from: source, to: destination, mayOverlap: true)
+            return !add(pair, route)
+        }
+    }
+
     /// Returns the straight line between two nodes, whatever it passes.
     func direct(from source: Int, to destination: Int) -> LinkRoute? {
         LinkRoute(
@@ -217,7 +265,7 @@ struct LinkPlan: Sendable {
         links.append(
             Link(
                 source: source, destination: destination, isMutual: pair.isMutual, route: route,
-                isLatent: isLatent))
+                isLatent: isLatent, isAdded: isAdded(pair)))
         return true
     }
 

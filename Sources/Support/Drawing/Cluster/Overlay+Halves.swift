@@ -1,14 +1,19 @@
 package import Engine
+import GraphLayout
 
 extension Overlay {
     /// Returns the nodes on either side of a cut through the middle of a cluster.
     ///
-    /// Each side stays connected, and is contiguous in a picture of any size: whole rows of a grid,
-    /// a whole branch of a tree, and otherwise consecutive nodes. The exception is a star, where
-    /// the side without the hub falls apart.
+    /// In a generated, read or edited graph, it is a balanced cut with few links. In a built-in
+    /// topology, each side stays connected, and is contiguous in a picture of any size: whole rows
+    /// of a grid, a whole branch of a tree, and otherwise consecutive nodes. The exception is a
+    /// star, where the side without the hub falls apart.
     package func halves(nodeCount: Int) -> (NodeSet, NodeSet) {
         let first: NodeSet
         switch outline {
+        case _ where !Self.all.contains(self) && fixedNodeCount ?? nodeCount == nodeCount:
+            let sides = LayoutGraph(graph(nodeCount: nodeCount)).bisection()
+            first = NodeSet(sides.indices.filter { !sides[$0] }.map(NodeID.init))
         case .square where nodeCount > Self.gridSide(nodeCount: nodeCount):
             let side = Self.gridSide(nodeCount: nodeCount)
             let rows = stride(from: 0, to: nodeCount, by: side).map {

@@ -1,0 +1,40 @@
+import Drawing
+import Engine
+
+/// The effects of edits of the topology that need the model.
+extension DashboardModel {
+    /// Starts a new run of `scenario`. If only nodes were added or removed since `previous`, the
+    /// value on the map starts again at the same node.
+    mutating func restart(as scenario: Scenario, after previous: DashboardState) {
+        clusters = Clusters(clusters.first.restarted(as: scenario))
+        guard scenario.overlay.edits != previous.snapshot.scenario.overlay.edits else { return }
+        updateState()
+        let origin = previous.snapshot.spread(of: previous.shownValue)?.origin
+        // A checked run must not get extra requests.
+        guard state.speed.isWatchable, !state.hasOutcome, state.realNodes == nil,
+            let node = state.counterpart(
+                of: origin ?? previous.selectedNode, in: previous.snapshot.scenario)
+        else { return }
+        // The clients' first value goes first, so that the two do not overlap.
+        clusters.advance(to: clusters.now + .milliseconds(50))
+        state.finishSpreading(before: [.change(.overlay(scenario.overlay))], in: &clusters)
+        state.change(&clusters, by: [.broadcast(at: node)])
+    }
+
+    /// Writes the topology to `path`, or to a new file if it is nil.
+    mutating func saveTopology(to path: String?) {
+        let receipt = TopologyExport(snapshot: state.snapshot, ownFiles: savedFiles).write(to: path)
+        savedFiles.formUnion(receipt.files)
+        showNotice(receipt.notice, for: Self.longNoticeDuration / 2)
+    }
+
+    /// Lays out the graphs on the screen, so that the main loop finds them in the cache.
+    func prepareLayouts() {
+        guard state.snapshots.contains(where: { $0.overlay.base.outline == .free }) else { return }
+        _ = state.pictures
+        guard let morph = state.morph, let area = state.clusterArea else { return }
+        _ = ClusterLayout(
+            before: morph, nodeCount: state.snapshot.neighbors.count, columns: area.columns,
+            rows: area.rows)
+    }
+}

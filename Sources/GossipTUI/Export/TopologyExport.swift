@@ -1,0 +1,45 @@
+import Drawing
+import Engine
+import Files
+import Settings
+
+/// The topology as a file that `--topology` reads, with the positions of the map.
+struct TopologyExport {
+    let snapshot: ClusterSnapshot
+    /// Files that were saved earlier in this session. No others are overwritten.
+    let ownFiles: Set<String>
+
+    /// Returns true if the name ends like that of a DOT file.
+    private static func isDOT(_ path: String) -> Bool {
+        path.hasSuffix(".dot") || path.hasSuffix(".gv")
+    }
+
+    /// Writes DOT or JSON, as the name says; without a name, DOT to the first free name.
+    func write(to path: String?) -> Exports.Receipt {
+        let names = (1...999).lazy.map { "topology-\($0).dot" }
+        guard let path = path ?? names.first(where: { !LineFile.exists(at: $0) }) else {
+            return Exports.Receipt(
+                notice: "topology-1 to topology-999 exist already: use :save with a name")
+        }
+        guard Self.isDOT(path) || path.hasSuffix(".json") else {
+            return Exports.Receipt(notice: "'\(path)' must end in .dot, .gv or .json")
+        }
+        let isOwn = ownFiles.contains(path)
+        guard isOwn || !LineFile.exists(at: path) else {
+            return Exports.Receipt(
+                notice: "'\(path)' exists already: delete it, or choose another name")
+        }
+        var graph = snapshot.overlay.placedGraph(nodeCount: snapshot.neighbors.count)
+        // Real nodes may have names of their own.
+        if graph.names.isEmpty { graph.names = snapshot.names.list }
+        do throws(SystemFailure) {
+            var file = try AtomicFile(path: path, inPlaceOf: isOwn ? [""] : [])
+            try file.write(Self.isDOT(path) ? graph.dotText : graph.jsonText)
+            try file.finish()
+        } catch {
+            return Exports.Receipt(notice: "'\(path)' cannot be written: \(error)")
+        }
+        return Exports.Receipt(
+            notice: "wrote \(path); --topology \(path) opens it again", files: [path])
+    }
+}

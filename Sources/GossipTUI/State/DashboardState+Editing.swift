@@ -1,0 +1,124 @@
+import Drawing
+import Engine
+import Settings
+
+/// Editing the topology with keys and the mouse.
+extension DashboardState {
+    /// Marks the selected node as one end of a link, or adds or removes the link from the marked
+    /// node to the selected one.
+    mutating func markOrToggleLink() -> Action? {
+        marksSelection = true
+        guard let start = linkStart else {
+            guard snapshot.neighbors.count > 1 else {
+                return refuse("a link needs two nodes: \(keys.label(for: .addNode)) adds one")
+            }
+            guard whileRunning(.toggleLink) != nil else { return nil }
+            (linkStart, mode, mainPane) = (selectedNode, .watching, .cluster)
+            return nil
+        }
+        linkStart = nil
+        guard start != selectedNode else { return refuse("no link is changed") }
+        return toggleLink(start, selectedNode)
+    }
+
+    /// Removes the link between two nodes, or adds it if there is none in either direction.
+    mutating func toggleLink(_ one: NodeID, _ other: NodeID) -> Action? {
+        if let reason = rejection(to: .toggleLink) { return refuse(reason) }
+        let isNew = !snapshot.hasLink(between: one, and: other)
+        do {
+            let edited = try snapshot.scenario.setting(link: (one, other), isPresent: isNew)
+            let ends = "\(snapshot.names[one]) and \(snapshot.names[other])"
+            let words = isNew ? "linked \(ends); do it again to unlink" : "unlinked \(ends)"
+            let remark = snapshot.ignoresLinks ? "; this protocol does not use the links" : ""
+            return change(
+                by: [.change(.overlay(edited.overlay))],
+                notice: words + remark + topologyWarning(in: edited))
+        } catch {
+            return refuse(snapshot.names.naming("\(error)"))
+        }
+    }
+
+    /// Starts a new run with a node that is linked to the selected node, or without the selected
+    /// node.
+    mutating func addOrRemoveNode(isAdded: Bool) -> Action? {
+        let (node, name) = (selectedNode, snapshot.names[selectedNode])
+        let edited: Scenario
+        do {
+            edited =
+                try isAdded
+                ? snapshot.scenario.addingNode(linkedTo: [node])
+                : snapshot.scenario.removingNode(node)
+        } catch {
+            return refuse(snapshot.names.naming("\(error)"))
+        }
+        let (last, warning) = (NodeID(edited.nodeCount - 1), topologyWarning(in: edited))
+        let neighbor = snapshot.neighbors[node.index].first { $0 != node } ?? node
+        resetKeepingChoices(nodeCount: edited.nodeCount)
+        let next = NodeID(neighbor.index - (neighbor > node ? 1 : 0))
+        (marksSelection, selectedNode) = (true, isAdded ? last : min(next, last))
+        let words =
+            isAdded
+            ? "with \(edited.overlay.nodeNames[last]), linked to \(name)" : "without \(name)"
+        notice = "new run \(words); \(keys.label(for: .popRun)) goes back" + warning
+        return .restart(edited)
+    }
+
+    /// Returns a note about a new topology that is not connected, or whose file has a flaw.
+    func topologyWarning(in scenario: Scenario) -> String {
+        guard scenario.overlay != snapshot.scenario.overlay else { return "" }
+        let ofFile = scenario.overlay.edits.isEmpty ? scenario.overlay.warnings.first : nil
+        return (scenario.connectivityWarning ?? ofFile).map { "; \($0)" } ?? ""
+    }
+
+    /// Returns the node of the present run that is `node` of an earlier one, if the topologies
+    /// differ only by added and removed nodes. For a removed node, it is the next one.
+    func counterpart(of node: NodeID, in earlier: Scenario) -> NodeID? {
+        let (old, new) = (earlier.overlay, snapshot.scenario.overlay)
+        guard new.edits.count > old.edits.count, new.edits.starts(with: old.edits),
+            new.base == old.base, new.baseNodeCount == old.baseNodeCount ?? earlier.nodeCount
+        else { return nil }
+        return min(
+            new.node(withEditNumber: old.editNumber(of: node)),
+            NodeID(snapshot.scenario.nodeCount - 1))
+    }
+
+    /// The instruction while a link is being drawn; nil if none is.
+    var linkPrompt: String? {
+        if let source = draggedNode, dragPointer != nil {
+            let name = snapshot.names[source]
+            guard let node = dragTarget, node != source else {
+                return "drag from \(name) to another node, or across links to cut them"
+            }
+            let ends = "\(name) and \(snapshot.names[node])"
+            guard snapshot.hasLink(between: source, and: node) else {
+                return "release to link \(ends)"
+            }
+            return snapshot.overlay.hasAddedLink(between: source, and: node)
+                ? "release to unlink \(ends)" : "release to cut or heal the link between \(ends)"
+        }
+        guard let start = linkStart, mode == .watching else { return nil }
+        let (key, name) = (keys.label(for: .toggleLink), snapshot.names[start])
+        let cancel = "\(keys.label(for: .close)) cancels"
+        guard start != selectedNode else {
+            return
+                "link from \(name): select the other node with the arrows, then \(key); \(cancel)"
+        }
+        let verb = snapshot.hasLink(between: start, and: selectedNode) ? "unlink" : "link"
+        return "press \(key) to \(verb) \(name) and \(snapshot.names[selectedNode]); \(cancel)"
+    }
+
+    /// The rubber band of the link that is being drawn; nil if none is.
+    var linkDraft: LinkDraft? {
+        if let source = draggedNode, let dragPointer {
+            return LinkDraft(from: source, to: dragTarget, pointer: dragPointer)
+        }
+        return linkStart.map { LinkDraft(from: $0, to: selectedNode) }
+    }
+}
+
+extension ClusterSnapshot {
+    /// Returns true if either node sends to the other.
+    func hasLink(between one: NodeID, and other: NodeID) -> Bool {
+        neighbors[one.index].contains(other) || neighbors[other.index].contains(one)
+    }
+}

@@ -1,0 +1,114 @@
+import Engine
+import GraphLayout
+import Text
+
+/// Graphs without a fixed outline. Each node is as wide as its label.
+extension ClusterLayout {
+    /// A way to draw the nodes of a graph.
+    struct NodeForm: Hashable {
+        /// The smallest size of a node.
+        let size: NodeSize
+        /// The width beyond which labels are shortened, and the cells beside a label.
+        var labelColumns = 0
+        var padding = 0
+        /// The cells around a node that its links need.
+        let gap: CellBox.Size
+        /// The largest share of the picture that the nodes and their gaps may take.
+        let maxLoad: Double
+
+        func width(of label: String) -> Int { max(size.columns, label.columns + padding) }
+
+        /// Returns the forms, best first. `sizes` are those that a built-in topology could have.
+        static func all(sizes: [NodeSize]) -> [NodeForm] {
+            let wide = CellBox.Size(columns: 5, rows: 2)
+            let narrow = CellBox.Size(columns: 1, rows: 1)
+            let (box, line) = (NodeSize(columns: 5, rows: 3), NodeSize(columns: 3, rows: 1))
+            var forms = sizes.filter(\.hasValueSet).map {
+                NodeForm(size: $0, labelColumns: $0.columns - 4, gap: wide, maxLoad: 0.5)
+            }
+            forms += [
+                NodeForm(size: box, labelColumns: 15, padding: 4, gap: wide, maxLoad: 0.35),
+                NodeForm(size: line, labelColumns: 15, padding: 2, gap: narrow, maxLoad: 0.3),
+                NodeForm(size: line, labelColumns: 10, padding: 2, gap: narrow, maxLoad: 0.3),
+            ]
+            forms += [(10, 0.45), (7, 0.55), (5, 0.6)].map {
+                NodeForm(size: line, labelColumns: $0, gap: narrow, maxLoad: $1)
+            }
+            return forms + [
+                NodeForm(size: .dot, gap: CellBox.Size(columns: 0, rows: 0), maxLoad: 0.5)
+            ]
+        }
+    }
+
+    private struct GraphKey: Equatable {
+        let placement: GraphPlacement.Key
+        let form: NodeForm
+        let area: Rect
+    }
+
+    /// The largest graph that is laid out. Larger graphs are drawn as a `TileGrid`.
+    private static let largestLaidOut = 2_000
+    /// The smallest graph whose layout takes long enough to delay a key.
+    private static let smallestSlowGraph = 200
+    private static let graphs = Cache<GraphKey, ClusterLayout?>()
+
+    /// True in a thread that must not wait. A large graph is then drawn as a `TileGrid` until
+    /// another thread has laid it out.
+    @TaskLocal package static var avoidsWaiting = false
+
+    /// True if the thread must not wait, and the topology's layout is slow and not yet known.
+    static func isPending(_ overlay: Overlay, nodeCount: Int) -> Bool {
+        guard nodeCount >= smallestSlowGraph, nodeCount <= largestLaidOut, avoidsWaiting,
+            overlay.base.outline == .free
+        else { return false }
+        return !GraphPlacement.cache.contains(
+            GraphPlacement.Key(overlay: overlay.base, nodeCount: overlay.baseNodeCount ?? nodeCount)
+        )
+    }
+
+    /// Returns the layout of a topology without edits; nil if nodes of this form do not fit.
+    static func fitting(_ key: GraphPlacement.Key, as form: NodeForm, in area: Rect)
+        -> ClusterLayout?
+    {
+        guard key.nodeCount <= min(largestLaidOut, area.columns * area.rows / 2) else { return nil }
+        let placement = GraphPlacement.placement(for: key)
+        let labels = form.size == .dot ? [] : placement.labels.abbreviated(to: form.labelColumns)
+        let widths = form.size == .dot ? placement.labels.map { _ in 1 } : labels.map(form.width)
+        let cells: Int = widths.reduce(0) { $0 + $1 + form.gap.columns }
+        let load = Double(cells * (form.size.rows + form.gap.rows))
+        guard load <= form.maxLoad * Double(area.columns * area.rows) else { return nil }
+        return graphs.value(for: GraphKey(placement: key, form: form, area: area)) {
+            let boxes = placement.graph.boxes(
+                at: placement.points,
+                sizes: widths.map { CellBox.Size(columns: $0, rows: form.size.rows) },
+                in: CellBox.Size(columns: area.columns, rows: area.rows))
+            guard let boxes else { return nil }
+            var layout = ClusterLayout(
+                size: form.size,
+                positions: boxes.map { Point(column: $0.center.column, row: $0.center.row) })
+            (layout.labels, layout.widths, layout.isInRows) = (labels, widths, false)
+            return layout
+        }
+    }
+}
+
+extension [String] {
+    /// Returns the labels in at most `columns` each. A long label keeps its first words if they
+    /// tell it from the others, and otherwise its start or, as in `server-017`, its end.
+    func abbreviated(to columns: Int) -> [String] {
+        let options: [[String]] = map { label in
+            guard label.columns > columns else { return [label] }
+            let words = label.split { " ,;({[".contains($0) }
+            let phrases = words.indices.map { words[...$0].joined(separator: " ") }
+            let initials = words.count > 1 ? [String(words.compactMap(\.first))] : []
+            let whole = phrases.reversed().filter { $0.columns <= columns && $0.count > 3 }
+            let end = (0..<columns).reversed().lazy.map { "…" + String(label.suffix($0)) }
+            var found: [String] = whole + [label.shortened(to: columns)]
+            found += initials.filter { $0.columns <= columns }
+            return found + end.filter { $0.columns <= columns }.prefix(1)
+        }
+        var counts: [String: Int] = [:]
+        for option in options.flatMap({ Set($0) }) { counts[option, default: 0] += 1 }
+        return options.map { $0.first { counts[$0] == 1 } ?? $0[$0.count - 1] }
+    }
+}

@@ -1,0 +1,61 @@
+package import Engine
+
+/// A link that the user is drawing, shown as a rubber band.
+package struct LinkDraft: Hashable, Sendable {
+    package let source: NodeID
+    /// The node at the other end; nil if the pointer is on none.
+    package let destination: NodeID?
+    /// The cell of the pointer, counted from the corner of the picture; nil without a mouse.
+    package let pointer: Point?
+
+    package init(from source: NodeID, to destination: NodeID?, pointer: Point? = nil) {
+        (self.source, self.destination, self.pointer) = (source, destination, pointer)
+    }
+
+    /// Draws a dotted line that passes behind the nodes, and a bracket on both sides of its ends.
+    func draw(on canvas: inout Canvas, layout: ClusterLayout, glyphs: ClusterGlyphs) {
+        let ends = [source, destination ?? source].map(\.index)
+        guard ends.allSatisfy(layout.positions.indices.contains) else { return }
+        var isCovered = CellMap(false, columns: canvas.columns, rows: canvas.rows)
+        for node in layout.isTerritory ? ends : Array(layout.positions.indices) {
+            isCovered.fill(layout.area(of: node), with: true)
+        }
+        let end = destination == nil ? pointer : nil
+        let path = LinkPath(
+            from: layout.positions[source.index], to: end ?? layout.positions[ends[1]],
+            resolution: .cell)
+        for cell in (0...path.lastStep).map(path.cell) where !isCovered[cell] {
+            canvas[cell] = Cell(glyph: glyphs.useful, style: .addedLink)
+        }
+        for box in ends.map(layout.area) {
+            // At the edge of the picture, the bracket is inside the node.
+            let (left, right) = (max(0, box.column - 1), min(canvas.columns - 1, box.endColumn))
+            canvas[left, box.middle.row] = Cell(glyph: "[", style: .addedLink)
+            canvas[right, box.middle.row] = Cell(glyph: "]", style: .addedLink)
+        }
+    }
+}
+
+extension Overlay {
+    /// The arcs that edits have added, by the nodes' present numbers. Later edits may have removed
+    /// some of them.
+    var addedArcs: Set<LinkPlan.Arc> {
+        var arcs: Set<LinkPlan.Arc> = []
+        for case .link(let one, let other, let isOneWay) in edits {
+            let (source, destination) = (node(withEditNumber: one), node(withEditNumber: other))
+            guard editNumber(of: source) == one, editNumber(of: destination) == other else {
+                continue
+            }
+            arcs.insert(LinkPlan.Arc(source.index, destination.index))
+            if !isOneWay { arcs.insert(LinkPlan.Arc(destination.index, source.index)) }
+        }
+        return arcs
+    }
+
+    /// Returns true if an edit has added a link between the nodes, in either direction.
+    package func hasAddedLink(between one: NodeID, and other: NodeID) -> Bool {
+        !addedArcs.isDisjoint(with: [
+            LinkPlan.Arc(one.index, other.index), LinkPlan.Arc(other.index, one.index),
+        ])
+    }
+}

@@ -1,0 +1,109 @@
+import Drawing
+import Engine
+import Settings
+import TestSupport
+import Testing
+
+@testable import GossipTUI
+
+/// Editing the topology on the dashboard.
+struct EditingTests {
+    private func player() -> Player {
+        var player = Player(Scenario.playground.withoutAntiEntropy)
+        player.wait(4)
+        return player
+    }
+
+    private func point(_ gesture: Mouse.Gesture, at node: Int, _ player: inout Player) {
+        let cell = player.state.clusterLayout.positions[node]
+        let area = player.state.clusterArea ?? Rect(columns: 0, rows: 0)
+        player.press(
+            .mouse(
+                Mouse(action: gesture, column: area.column + cell.column, row: area.row + cell.row))
+        )
+    }
+
+    private func drag(_ source: Int, _ destination: Int, _ player: inout Player) {
+        point(.press, at: source, &player)
+        point(.release, at: destination, &player)
+    }
+
+    @Test func `A drag adds a link, a second drag removes it, and other links are cut`() {
+        var player = self.player()
+        point(.press, at: 0, &player)
+        point(.drag, at: 24, &player)
+        #expect(render(player.state).text.contains("release to link n0 and n24"))
+        #expect(!render(player.state).cells(styled: .addedLink).isEmpty)
+        point(.release, at: 24, &player)
+        #expect(player.state.snapshot.overlay.name == "grid+n0-n24")
+        #expect(player.state.linkDraft == nil && player.state.answer != nil)
+        drag(24, 0, &player)
+        #expect(player.state.snapshot.overlay == .grid)
+        drag(0, 1, &player)
+        #expect(player.state.snapshot.overlay == .grid && player.state.snapshot.faults.count == 1)
+    }
+
+    @Test func `The table compares an edited grid with the heap`() {
+        var player = self.player()
+        drag(0, 24, &player)
+        #expect(render(player.state).text.contains("heap beats grid + 1 link"))
+        drag(4, 20, &player)
+        #expect(render(player.state).text.contains("grid + 2 links beats heap"))
+        #expect(player.state.topologies.rows.map(\.profile.diameter) == [8, 5, 8, 4])
+    }
+
+    @Test func `Keys add and remove a link, Esc cancels, and a seek undoes the edit`() {
+        var player = self.player()
+        for key: Key in ["a", .right, .down] { player.press(key) }
+        #expect(player.state.linkPrompt == "press a to link n12 and n18; Esc cancels")
+        player.press(.escape)
+        #expect(player.state.linkPrompt == nil && player.state.snapshot.overlay == .grid)
+        for key: Key in ["a", .left, .up, "a", "a", .left, "a"] { player.press(key) }
+        #expect(player.state.snapshot.neighbors[12].sorted() == [7, 13, 17, 18].map(NodeID.init))
+        player.type("seek 0")
+        #expect(player.state.snapshot.overlay == .grid)
+    }
+
+    @Test func `An edit of nodes repeats the value, gets a row, and can be undone`() throws {
+        var player = self.player()
+        let origin = try #require(player.value?.origin)
+        player.press("A")
+        #expect(player.state.snapshot.neighbors.last == [NodeID(12)])
+        #expect(player.state.selectedNode == NodeID(25) && player.state.answer?.node == origin)
+        #expect(player.state.topologies.rows.first?.profile.linkCount == 40)
+        #expect(player.state.topologies.rows.last?.profile.linkCount == 41)
+        player.type("select n3")
+        player.press("X")
+        #expect(player.state.snapshot.names[NodeID(3)] == "n4")
+        player.press("u")
+        player.press("u")
+        #expect(player.state.snapshot.overlay == .grid)
+    }
+
+    @Test(arguments: ["a", "A", "X"] as [Character])
+    func `A race says why it cannot be edited`(key: Character) {
+        var player = self.player()
+        player.type("race heap")
+        player.press(.character(key))
+        #expect(player.state.notice?.hasPrefix("in a race each cluster keeps its topology") == true)
+    }
+
+    @Test(arguments: ["dot", "json"])
+    func `A saved topology reads back, and replaces no other file`(ending: String) throws {
+        let file = try TemporaryFile("", ending: ".\(ending)")
+        file.remove()
+        defer { file.remove() }
+        let path = file.path
+        var (player, other) = (self.player(), self.player())
+        player.type("save \(path)")
+        player.type("link n0 n24")
+        player.type("save \(path)")
+        other.type("save \(path)")
+        #expect(other.state.notice?.contains("exists already") == true)
+        let graph = try TopologyGraph.read(file: path).0
+        #expect(graph.neighbors == player.state.snapshot.neighbors.map { $0.sorted() })
+        let positions = graph.positions.compactMap(\.self)
+        try #require(positions.count == 25)
+        #expect(positions[0].y == positions[4].y && positions[0].y > positions[20].y)
+    }
+}
