@@ -18,6 +18,7 @@ struct Configuration: Hashable {
     var keys = KeyMap.standard
     /// True to show a run's outcome in large letters; only an option sets it.
     var isForProjector = false
+    var view: ViewKind?
 }
 
 /// An error in a configuration file, with its location and advice.

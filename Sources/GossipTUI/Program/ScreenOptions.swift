@@ -20,6 +20,9 @@ struct ScreenOptions: ParsableArguments {
             "The colour theme, even if NO_COLOR is set. (default: terminal)", valueName: "name"))
     var theme: Theme?
 
+    @Option(help: ArgumentHelp("The view to open with. (default: map)", valueName: "name"))
+    var view: ViewKind?
+
     @Flag(help: "Show a run's outcome in large letters, for a projector.")
     var projector = false
 
@@ -83,6 +86,7 @@ struct ScreenOptions: ParsableArguments {
         configuration.speed = speed ?? configuration.speed
         configuration.framesPerSecond = fps ?? configuration.framesPerSecond
         configuration.isForProjector = projector
+        configuration.view = view
         return configuration
     }
 
@@ -154,9 +158,12 @@ extension Configuration {
             glyphs: glyphs, columns: size.columns, rows: size.rows)
         (state.preferences.theme, state.preferences.keys) = (theme ?? .terminal, keys)
         state.preferences.isForProjector = isForProjector
+        if let view { state.view = view }
         return state
     }
 }
+
+extension ViewKind: ExpressibleByArgument {}
 
 extension GlyphSet: ExpressibleByArgument {}
 
