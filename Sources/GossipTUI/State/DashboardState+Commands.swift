@@ -222,6 +222,9 @@ extension DashboardState {
             return "this run is over, and only its recording is shown"
         }
         guard action.changesCluster else { return nil }
+        if action == .toggleLink, let own = snapshot.observedOverlay {
+            return "your nodes ignore the given topology, and form their own: \(own.title)"
+        }
         if nodes.isStarting { return "the nodes are not ready yet" }
         return isPast
             ? "real nodes cannot go back: \(keys.label(for: .goLive)) returns to the present" : nil
