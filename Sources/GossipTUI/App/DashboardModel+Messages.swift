@@ -47,10 +47,11 @@ extension DashboardModel {
         state.playback = .paused
     }
 
-    /// Moves the selection in the diagram. Without one, the last row is selected.
+    /// Moves the selection in the diagram. Without one, the last row is selected, and so it is
+    /// while the run plays, which leaves the old selection behind.
     private mutating func moveSelection(by step: Int) {
         let filter = state.messageFilter
-        guard let current = state.selectedMessage?.event else {
+        guard let current = state.selectedMessage?.event, state.playback != .playing else {
             guard let last = state.details.messageWindow.rows.last else {
                 state.notice = "there is no message to select"
                 return

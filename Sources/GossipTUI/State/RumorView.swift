@@ -40,7 +40,7 @@ struct RumorView {
         let isPaused = snapshot.nodeStates[news.node.index] == .paused
         switch status {
         case nil:
-            return .metric(name) + .label(" is \(isDown ? "dead" : "paused"). Nobody has noticed.")
+            return .metric(name) + .label(" is \(isDown ? "down" : "paused"). Nobody has noticed.")
         case .suspect:
             let truth = isDown ? "" : isPaused ? " It is only paused." : " It is alive."
             return share + .label(" nodes suspect ") + .metric(name) + .label(".\(truth)")
@@ -68,6 +68,9 @@ struct RumorView {
             switch status {
             case nil: "nobody suspects \(name) yet"
             case .suspect: "\(name) is suspected"
+            // The map may show the view of a node that disagrees.
+            case .dead where !isEverywhere && !isDown:
+                "\(informed.count.grouped) of \(audience.grouped) declared \(name) dead"
             case .dead:
                 isEverywhere ? "all declared \(name) dead after" : "\(name) is declared dead"
             case .alive: isEverywhere ? "all know \(name) is alive after" : "\(name) refutes it"

@@ -54,6 +54,9 @@ struct SuspicionView {
                 + (helpers.isEmpty ? .empty : .label(", asks ") + .metric(helpers)) + .label(".")
         }
         if let rumor, matrix.sides.isEmpty { return rumor.caption }
+        if !matrix.sides.isEmpty, snapshot.blockedLinks.isEmpty {
+            return StyledText("No cut now, but nobody probes the dead.", .fail)
+        }
         let (text, style) = matrix.finding(in: snapshot)
         return StyledText(text, style)
     }

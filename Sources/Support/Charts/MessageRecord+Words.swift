@@ -48,6 +48,8 @@ extension MessageRecord {
             return start.columns + 2 <= columns ? "\(start) …" : type
         }
         if case .reply = kind { return type }
+        // A share of push-sum is about its mass, not about the values that go with it.
+        if let control = content.controlMessage, PushSumMass(control) != nil { return type }
         guard content.valueCount > 0 || content.controlMessage?.named.isEmpty == false else {
             return type
         }

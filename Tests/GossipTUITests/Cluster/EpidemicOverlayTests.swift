@@ -32,6 +32,18 @@ struct EpidemicOverlayTests {
         #expect(picture(of: .pushSum(), nodeCount: 900, after: 12).contains("5555555555"))
     }
 
+    @Test func theShiftedResultIsNotTakenForTheLostMass() throws {
+        var scenario = Scenario(nodeCount: 25, protocol: .pushSum())
+        (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
+        scenario.network.loss = 0.2
+        var run = WatchedRun(scenario)
+        run.run(until: .zero + .seconds(5))
+        let snapshot = run.snapshot(newest: 1)
+        let overlay = EpidemicOverlay.estimates(try #require(snapshot.averaging))
+        #expect(
+            plain(overlay.caption(in: snapshot, within: 44)).hasPrefix("lost mass: the result is "))
+    }
+
     @Test func aRumorIsInfectiveUntilItDiesOut() {
         #expect(picture(of: .rumor(), after: 1).contains(" infective, 0 removed"))
         #expect(picture(of: .rumor(), after: 15).contains("has died out"))

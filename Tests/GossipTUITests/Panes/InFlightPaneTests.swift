@@ -113,6 +113,11 @@ import Text
         #expect(!lines[4...].contains { !$0.isEmpty })
     }
 
+    @Test func `A node speaks of the newest values only if there are older ones`() {
+        #expect(lines(pane(0), columns: 32)[0] == "running  knows all of newest 90")
+        #expect(lines(pane(0) { $0.valueCount = 90 })[0] == "running  knows all 90 values")
+    }
+
     @Test func `What a node lacks is named as far as there is room`() {
         // The last 10 of the newest 90 values are at fewer and fewer nodes: 20, 18 … 2 of 25.
         #expect(lines(pane(24))[0].hasPrefix("running  knows 80 of the newest 90, lacks {1230 "))

@@ -71,7 +71,7 @@ import Testing
         snapshot.recentValues[1].presumedHolders = NodeSet([NodeID(3)])
         let pane = ValuesPane(snapshot: snapshot, glyphs: .braille, node: NodeID(3))
         let canvas = drawn(pane, columns: 32, rows: 6)
-        #expect(canvas.text.hasSuffix("n3  ■ □ ·\nn3 has {0 1}"))
+        #expect(canvas.text.hasSuffix("n3  ■ □ ·\nn3 has {0 (1)}"))
         #expect(canvas[8, 5].style == .metric && canvas[10, 5].style == .faint)
         #expect(pane.title.contains("□ inferred"))
     }

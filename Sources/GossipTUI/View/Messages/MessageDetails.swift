@@ -78,9 +78,16 @@ struct MessageDetails {
     }
 
     private func facts(within columns: Int) -> [String] {
-        var facts = values(within: columns)
-        if let batchWait, batchWait >= .milliseconds(1) {
-            let hasBatches = !isReal && snapshot.scenario.broadcastProtocol.batching != .eager
+        // A share is never redundant, so its values count only if they are new.
+        var facts = share + (share.isEmpty || record.wasUseful ? values(within: columns) : [])
+        if isReal, let batchWait, batchWait >= .milliseconds(1) {
+            // The message may be an acknowledgement or a retry, which has not waited at all.
+            let value = record.content.valueCount > 1 ? "the first value" : "the value"
+            facts.append(
+                "\(snapshot.names[record.source]) got \(value) \(Self.text(batchWait)) before sending"
+            )
+        } else if let batchWait, batchWait >= .milliseconds(1) {
+            let hasBatches = snapshot.scenario.broadcastProtocol.batching != .eager
             let place = hasBatches ? "for its batch" : "at \(snapshot.names[record.source])"
             let subject = record.content.valueCount > 1 ? "its first value waited" : "waited"
             facts.append("\(subject) \(Self.text(batchWait)) \(place)")
@@ -97,6 +104,16 @@ struct MessageDetails {
                     + (isOnItsWay ? ", a copy is in flight" : ""))
         }
         return facts
+    }
+
+    /// The mass in a message of push-sum; empty for other messages.
+    private var share: [String] {
+        guard let mass = record.content.controlMessage.flatMap({ PushSumMass($0) }),
+            max(abs(mass.sum), mass.weight, abs(mass.estimate)) < 1e12
+        else { return [] }
+        let digits = mass.weight < 0.01 ? 6 : 3
+        let parts = "sum \(mass.sum.fixed(digits)), weight \(mass.weight.fixed(digits))"
+        return ["\(parts), estimate \(mass.estimate.fixed(2))"]
     }
 
     private func values(within columns: Int) -> [String] {

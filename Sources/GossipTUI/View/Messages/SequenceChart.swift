@@ -15,6 +15,8 @@ struct SequenceChart {
     private let timeColumns: Int
     private let left: Int
     private let spacing: Int
+    /// The abbreviations of the names that are too long for their lifelines.
+    private var abbreviations: [String: String] = [:]
 
     /// The least width of the words at the right, which suffices for `n12→n13 {0} lost`.
     private static let minNoteColumns = 16
@@ -35,6 +37,36 @@ struct SequenceChart {
         let gaps = max(1, diagram.participants.count - 1)
         let roomy = (columns - left - max(28, columns / 3)) / gaps
         spacing = max(1, min(24, max(roomy, min(4, room / gaps))))
+        // Names alternate between two rows, so each has the width of two lifelines.
+        let given =
+            snapshot.names.list.isEmpty ? [] : diagram.participants.filter { $0 != .clients }
+        abbreviations = Self.abbreviations(of: given.map(diagram.name), to: 2 * spacing - 1)
+    }
+
+    /// Returns unambiguous abbreviations of the names that are wider than `columns`: their
+    /// initials, their start or their end.
+    static func abbreviations(of names: [String], to columns: Int) -> [String: String] {
+        let options: [[String]] = names.map { name in
+            guard name.columns > columns else { return [name] }
+            let words = name.split(separator: " ")
+            let initials = words.count > 1 ? [String(words.compactMap(\.first))] : []
+            let parts = [
+                name.prefix(3), name.prefix(columns), name.suffix(3), name.suffix(columns),
+            ]
+            return (initials + parts.map { String($0) }).filter { $0.columns <= columns }
+        }
+        var counts: [String: Int] = [:]
+        for option in options.flatMap({ Set($0) }) { counts[option, default: 0] += 1 }
+        var found: [String: String] = [:]
+        for (name, choices) in zip(names, options) where name.columns > columns {
+            found[name] = choices.first { counts[$0] == 1 }
+        }
+        return found
+    }
+
+    private func shortName(of participant: SequenceDiagram.Participant) -> String {
+        let name = diagram.name(of: participant)
+        return abbreviations[name] ?? name
     }
 
     private func column(_ index: Int) -> Int { left + spacing * index }
@@ -81,7 +113,7 @@ struct SequenceChart {
     /// selected message come first, and a name that has no room is left out.
     private func drawNames(on canvas: inout Canvas, rows: Int, of selected: MessageRecord?) {
         guard rows > 0 else { return }
-        let names = diagram.participants.map { diagram.name(of: $0) }
+        let names = diagram.participants.map(shortName)
         let nodeNames = zip(diagram.participants, names).filter { $0.0 != .clients }
         let isStaggered = rows > 1 && nodeNames.contains { $0.1.columns >= spacing }
         let isEnd = diagram.participants.map { $0 == selected?.sender || $0 == selected?.receiver }
@@ -149,9 +181,16 @@ struct SequenceChart {
         let fate = words.joined(separator: ", ")
         let room = columns - (fate.isEmpty ? 0 : fate.columns + 1)
         let label = record.label(within: max(min(room, 12), room - route.columns - 1))
-        let isObvious = followedValue.map { label == "{\($0)}" } ?? false
+        // In push-sum, every message between nodes is a share.
+        let isShare = snapshot.averaging != nil && record.number != nil
+        let isObvious = isShare || followedValue.map { label == "{\($0)}" } ?? false
+        let short = shortName(of: record.sender) + glyphs.arrow + shortName(of: record.receiver)
+        // An abbreviated name is hard to find, so its route matters more than the time of arrival.
+        let isRouteFirst = !abbreviations.isEmpty && record.remarks.isEmpty
         let choices: [[String]] = [
-            [route, label, fate], isObvious ? [route, fate] : [route, label, fate], [label, fate],
+            [route, label, fate], isObvious ? [route, fate] : [route, label, fate],
+            [short, label, fate], isObvious ? [short, fate] : [short, label, fate],
+            isRouteFirst ? [short, label] : [label, fate], [label, fate],
             [words.first ?? label], [route],
         ]
         return choices.lazy.map { $0.filter { !$0.isEmpty }.joined(separator: " ") }

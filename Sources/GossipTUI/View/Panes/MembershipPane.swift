@@ -15,7 +15,7 @@ struct MembershipPane: Pane {
         let order = Array(sides.joined())
         let sorting = order == order.sorted() ? "" : ", by side"
         let notes = [
-            "each row is one node's view of all nodes\(sorting)", "a row per observer\(sorting)",
+            "observers in rows, subjects in columns\(sorting)", "observers in rows\(sorting)",
             sorting.isEmpty ? "views by row" : "by side",
         ]
         return notes.map { "membership ── \($0)" }.first { $0.columns <= columns } ?? "membership"

@@ -96,10 +96,16 @@ struct NodePane: Pane {
         let recent = snapshot.recentValues
         guard !recent.isEmpty else { return .faint("no values yet") }
         let lacked = recent.filter { !$0.holders.contains(node) }.map(\.value)
-        let start =
-            StyledText.label("knows ")
-            + .metric(lacked.isEmpty ? "all" : "\(recent.count - lacked.count)")
-            + .label(" of the newest \(recent.count)")
+        let known = lacked.isEmpty ? "all" : "\(recent.count - lacked.count)"
+        var wholes = [" of the newest \(recent.count)", " of newest \(recent.count)"]
+        if recent.count == snapshot.valueCount {
+            let values = recent.count.grouped("value")
+            wholes = [
+                !lacked.isEmpty ? " of \(values)" : recent.count > 1 ? " \(values)" : " values"
+            ]
+        }
+        let starts: [StyledText] = wholes.map { .label("knows ") + .metric(known) + .label($0) }
+        let start = starts.first { $0.columns <= columns } ?? starts[starts.count - 1]
         let room = columns - start.columns - 8
         guard !lacked.isEmpty, room >= 5 else { return start }
         return start + .label(", lacks ")

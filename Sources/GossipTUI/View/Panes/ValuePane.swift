@@ -41,14 +41,15 @@ struct ValuePane: Pane {
 
     func summary(within columns: Int) -> StyledText {
         guard let arrivals else { return .label(placeholder.shortened(to: columns)) }
-        let headline = headline(of: arrivals, lackingNodes: lackingNodes(of: arrivals).count)
+        let headline = headline(
+            of: arrivals, lackingNodes: lackingNodes(of: arrivals).count, within: .max)
         return .joining([.metric("\(arrivals.value)"), headline], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard let arrivals else { return canvas.write(placeholder, wrappedIn: area) }
         let lacking = lackingNodes(of: arrivals)
-        var lines = [headline(of: arrivals, lackingNodes: lacking.count)]
+        var lines = [headline(of: arrivals, lackingNodes: lacking.count, within: area.columns)]
         let path = pathLines(of: arrivals, within: area.columns)
             .prefix(area.rows >= Self.fullRows ? 3 : 1)
         let smallest = CoverageChart.smallest
@@ -79,15 +80,19 @@ struct ValuePane: Pane {
     }
 
     /// `18 of 25 nodes after 312 ms, from n7`.
-    private func headline(of arrivals: ValueArrivals, lackingNodes: Int) -> StyledText {
+    private func headline(of arrivals: ValueArrivals, lackingNodes: Int, within columns: Int)
+        -> StyledText
+    {
         let live = snapshot.liveCount
         let holders = live - lackingNodes
         let end = lackingNodes == 0 ? arrivals.arrivals.last?.at : snapshot.now
         let latency = (end ?? snapshot.now) - arrivals.acceptedAt
-        return StyledText(
-            "\(holders.grouped) of \(live.grouped)", lackingNodes == 0 ? .informed : .metric)
+        let progress =
+            StyledText(
+                "\(holders.grouped) of \(live.grouped)", lackingNodes == 0 ? .informed : .metric)
             + .label(" nodes after ") + .metric("\(latency.wholeMilliseconds) ms")
-            + .label(", from \(snapshot.names[arrivals.origin])")
+        let whole = progress + .label(", from \(snapshot.names[arrivals.origin])")
+        return whole.columns <= columns ? whole : progress
     }
 
     /// Returns the live nodes that lack the value.
@@ -148,11 +153,11 @@ struct ValuePane: Pane {
         let step = names[longest.source] + arrow + names[longest.arrival.node]
         let pathLine = start + .metric(path.shortened(to: max(0, columns - start.columns)))
         guard steps.contains(where: { $0.duration < longest.duration }) else { return [pathLine] }
-        let stepLine =
+        let hop: StyledText =
             .label("slowest hop: ") + .metric(step)
-            + .label(", \(longest.duration.wholeMilliseconds) ms, until ")
-            + .metric(longest.arrival.at.fineClock)
-        return [pathLine, stepLine, Self.sendingLine(of: longest)]
+            + .label(", \(longest.duration.wholeMilliseconds) ms")
+        let timed: StyledText = hop + .label(", until ") + .metric(longest.arrival.at.fineClock)
+        return [pathLine, timed.columns <= columns ? timed : hop, Self.sendingLine(of: longest)]
     }
 
     /// Returns when the value was sent, and how long the sender had held it: `gossiped at 0:05.63,

@@ -79,7 +79,7 @@ struct ValuesPane: Pane {
         chart(of: sets, in: area).draw(on: &canvas)
         guard let node, snapshot.nodeStates.indices.contains(node.index) else { return }
         let below = area.lowest(setRows(in: area))
-        let name = StyledText.metric(snapshot.names[node])
+        let name = StyledText.metric(snapshot.label(of: node))
         guard snapshot.nodeStates[node.index] != .down else {
             return canvas.writeLine(name + StyledText(" is down", .crashed), in: below)
         }

@@ -112,6 +112,10 @@ extension DashboardState {
         let limited = bindings.filter { $0.views != nil }.map(\.action)
         let editActions: [Action] =
             snapshot.overlay.edits.isEmpty ? [.toggleLink] : [.toggleLink, .saveTopology(nil)]
+        // The actions on a message need a selection, and the diagram scrolls until it is paused.
+        let browsing: [Action] =
+            selectedMessage == nil
+            ? [.togglePause, .log(nil)] + Self.messageActions : Self.messageActions + [.togglePause]
         let own: [Action] =
             switch view {
             case .map:
@@ -119,9 +123,7 @@ extension DashboardState {
                     + Self.clusterActions + [.nextView, .togglePause, .message(.move(1))]
                     + editActions
             case .messages:
-                [.nextView, .message(.move(1))] + Self.messageActions + limited + [
-                    .log(nil), .step(nil),
-                ]
+                [.nextView, .message(.move(1))] + browsing + limited + [.log(nil), .step(nil)]
             case .nodes: [.nextView] + faults + [.broadcast(at: nil), .toggleCut, .zoom(nil)]
             case .statistics:
                 [.nextView, .nextTopology, .cycleBatchInterval, .searchFront] + limited

@@ -31,7 +31,16 @@ struct Header {
             }
         }
         let brief = state.realNodes?.briefPhrases ?? self.parts(in: \.briefPhrases)
-        let scenarios = [parts[...]] + brief.indices.reversed().map { brief[...$0] }
+        let spreading = state.snapshot.scenario.broadcastProtocol
+        let isEpidemic = ["rumor", "push-sum"].contains(spreading.rule.name)
+        var scenarios = [parts]
+        for index in brief.indices.reversed() {
+            scenarios.append(Array(brief[...index]))
+            // The phrase of an epidemic protocol is long, but its name may still fit.
+            if isEpidemic, brief[index].hasPrefix(spreading.rule.name) {
+                scenarios.append(Array(brief[..<index]) + [spreading.rule.name])
+            }
+        }
         let choices = scenarios.filter { !$0.isEmpty }
             .map { title + gap + .label($0.joined(separator: " · ")) }
         let left = (choices + [topology]).first { fits($0 + gap + right) } ?? .empty

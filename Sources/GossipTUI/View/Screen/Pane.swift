@@ -28,6 +28,10 @@ extension ClusterPane: Pane {
         (arrivalMap, scale) = (state.arrivalMaps[side], state.newsScale)
         previousCut = state.details.previousCut
         if side == 0 { heldRanges = state.details.heldRanges }
+        if state.realNodes != nil {
+            let given = cluster.scenario.overlay.neighbors(nodeCount: cluster.scenario.nodeCount)
+            hasObservedLinks = cluster.neighbors != given
+        }
     }
 
     func summary(within columns: Int) -> StyledText { .label(summary.shortened(to: columns)) }

@@ -26,6 +26,7 @@ package struct ValueSetChart {
     private let names: NodeNames
     private let signs: ClusterGlyphs
     private let selectedNode: NodeID?
+    private let selectedName: String
     private let area: Rect
     private var form = Form.shares
     private var nameColumns = 0
@@ -39,6 +40,7 @@ package struct ValueSetChart {
     ) {
         (self.sets, self.selectedNode, self.area) = (sets, selectedNode, area)
         (states, names, signs) = (snapshot.nodeStates, snapshot.names, ClusterGlyphs(glyphs))
+        selectedName = selectedNode.map(snapshot.label) ?? ""
         let (count, room) = (states.count, area.columns - Self.labelColumns)
         guard count > 0, area.rows >= 2, room > 0, count <= area.rows * room else { return }
         nameColumns = min(12, states.indices.reduce(0) { max($0, names[NodeID($1)].columns) }) + 2
@@ -148,7 +150,7 @@ package struct ValueSetChart {
         // A gap after every five nodes makes them easier to count.
         let hasGaps = step == 1 && slots + (slots - 1) / 5 <= plot.columns
         let columns = (0..<nodes.count).map { plot.column + $0 * step + (hasGaps ? $0 / 5 : 0) }
-        let headerRows = areNumbered ? 2 : max(2, min(nameColumns - 2, band.rows / 2))
+        let headerRows = 2
         drawHeader(of: nodes, at: columns, on: &canvas, in: plot.highest(headerRows))
         return sets.entries(atMost: band.rows - headerRows).enumerated().map { offset, entry in
             let (line, style) = (band.line(headerRows + offset), sets.style(of: entry))
@@ -161,7 +163,7 @@ package struct ValueSetChart {
     }
 
     /// Draws the last digit of each node below the name of every tenth node. Names without numbers
-    /// are written downwards.
+    /// have their initials below the name of the selected node.
     private func drawHeader(
         of nodes: Range<Int>, at columns: [Int], on canvas: inout Canvas, in header: Rect
     ) {
@@ -169,11 +171,11 @@ package struct ValueSetChart {
         var free = header.column
         for (index, column) in zip(nodes, columns) {
             let name = names[NodeID(index)]
-            let letters = areNumbered ? name.suffix(1) : name.prefix(header.rows)
-            for (offset, letter) in letters.enumerated() {
-                canvas.write(
-                    String(letter), column: column, row: header.endRow - letters.count + offset,
-                    style: nameStyle(of: index), width: 1)
+            canvas.write(
+                String(areNumbered ? name.suffix(1) : name.prefix(1)), column: column,
+                row: header.endRow - 1, style: nameStyle(of: index), width: 1)
+            if !areNumbered, index == selectedNode?.index {
+                drawPointer(to: column, on: &canvas, in: header)
             }
             guard areNumbered, index == nodes.lowerBound || name.last == "0", column >= free,
                 column + name.columns <= header.endColumn
@@ -181,6 +183,15 @@ package struct ValueSetChart {
             canvas.write(name, column: column, row: header.row, style: .label)
             free = column + name.columns + 1
         }
+    }
+
+    /// Marks the column of the selected node, with its name on the side that has more room.
+    private func drawPointer(to column: Int, on canvas: inout Canvas, in header: Rect) {
+        canvas[column, header.row] = Cell(glyph: signs.pick("▾", "v", "v"), style: .label)
+        let (before, after) = (column - header.column - 1, header.endColumn - column - 2)
+        let name = selectedName.shortened(to: max(0, before, after))
+        let start = name.columns <= after ? column + 2 : column - 1 - name.columns
+        canvas.write(name, column: start, row: header.row, style: .label)
     }
 
     private func drawLabel(of entry: ValueSets.Entry, on canvas: inout Canvas, in place: Rect) {

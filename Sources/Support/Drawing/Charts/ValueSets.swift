@@ -91,7 +91,7 @@ package struct ValueSets {
     }
 
     /// Returns the set of `node` after `start`, such as `{0-30 32}`, in at most `rows` lines.
-    /// Presumed values are faint. If the set is too long, an ellipsis replaces its middle.
+    /// Presumed values are faint and in parentheses. An ellipsis replaces the middle of a long set.
     package func lines(of node: NodeID, after start: StyledText, columns: Int, rows: Int)
         -> [StyledText]
     {
@@ -107,7 +107,8 @@ package struct ValueSets {
             }
         }
         func word(_ index: Int) -> StyledText {
-            StyledText(Self.text(of: held[index].values), held[index].isPresumed ? .faint : .metric)
+            let text = Self.text(of: held[index].values)
+            return held[index].isPresumed ? .faint("(\(text))") : .metric(text)
         }
         guard let last = held.indices.last else { return [start + .label("{}")] }
         let ending = word(last) + .label("}")

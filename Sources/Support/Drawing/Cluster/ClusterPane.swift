@@ -29,6 +29,8 @@ package struct ClusterPane {
     package var membership: MembershipOverlay?
     /// Real nodes that made mistakes.
     package var misbehaving = NodeSet()
+    /// True if the links are those that real nodes use, and not those of their topology.
+    package var hasObservedLinks = false
     /// The minimum simulated time for which something must be drawn to be noticed.
     package var glimpse = TimeSpan.zero
     /// The animation after a change of topology; nil if there is none.
@@ -57,20 +59,27 @@ package struct ClusterPane {
         }
         // The room for the count is fixed, so that the scale does not change with it.
         let isBrief = below.columns < 72
-        let room = below.columns - (isBrief ? 16 : 26)
+        // The meaning of an observer's symbols matters more than the count.
+        let hasCount = !isBrief || membership?.observer == nil
+        let room = below.columns - (!hasCount ? 0 : isBrief ? 16 : 26)
         canvas.writeLine(legend(of: layout, within: room), in: below)
         let count = inFlight(isBrief: isBrief)
-        if count.columns <= below.columns {
+        if hasCount, count.columns <= below.columns {
             canvas.writeLine(count, in: below.droppingColumns(below.columns - count.columns))
         }
         canvas.writeLine(caption, in: below.lowest(1))
     }
 
-    /// Returns the number of messages in flight: `312 messages in flight`, or `312 in flight`.
+    /// Returns the number of messages in flight: `312 messages in flight`, or `312 in flight`. If
+    /// the picture shows only messages that were too quick to be seen, returns their number.
     package func inFlight(isBrief: Bool) -> StyledText {
-        let count = snapshot.messages.count + snapshot.omittedMessageCount
+        var (count, words) = (snapshot.messages.count + snapshot.omittedMessageCount, "in flight")
+        if count == 0, snapshot.serviceMessages.isEmpty {
+            count = ClusterPicture.visibleMessages(in: self).count
+            if count > 0 { words = "just arrived" }
+        }
         let noun = isBrief ? "" : count == 1 ? " message" : " messages"
-        return StyledText(count.grouped, count > 0 ? .metric : .label) + .label("\(noun) in flight")
+        return StyledText(count.grouped, count > 0 ? .metric : .label) + .label("\(noun) \(words)")
     }
 
     /// Returns the message that is drawn at a cell of the screen or right beside it; nil if there
@@ -232,7 +241,7 @@ extension ClusterPane {
         let links =
             snapshot.overlay.isUndirected
             ? (arcs / 2).grouped("link") : arcs.grouped("one-way link")
-        return "\(nodes), \(links)"
+        return "\(nodes), \(links)\(hasObservedLinks ? " in use" : "")"
     }
 
     private var nodes: String { snapshot.neighbors.count.grouped("node") }

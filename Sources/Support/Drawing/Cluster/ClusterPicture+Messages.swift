@@ -59,7 +59,8 @@ extension ClusterPicture {
                 guard var place = place(of: message, isProminent: isProminent) else { continue }
                 var look = look(of: message, rank, heading: place.heading)
                 if copied.contains(message.number) { look.glyph = glyphs.duplication }
-                let size = message.content.valueCount
+                // A share of push-sum is no batch, although it carries the clients' values too.
+                let size = snapshot.averaging == nil ? message.content.valueCount : 1
                 if size > 1 && drawBatch(index, at: &place, look, isCompact: isBusy && !isProminent)
                 {
                     tails.append((index, place, look.style))

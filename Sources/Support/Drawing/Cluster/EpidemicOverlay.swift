@@ -69,10 +69,21 @@ package enum EpidemicOverlay {
                 canvas.fill(area, with: Cell(glyph: showsSigns ? mark.sign : " ", style: textStyle))
                 continue
             }
-            // In the smallest nodes, a symbol takes the place of the name.
-            var name = pane.snapshot.names[node]
-            if name.columns + (showsSigns && area.rows == 1 ? 1 : 0) > area.columns {
-                name = showsSigns && area.columns < 4 ? "" : "\(index)"
+            var name = layout.labels.isEmpty ? pane.snapshot.names[node] : layout.labels[index]
+            let isSignBeside = showsSigns && area.rows == 1
+            let isDigitBeside = isSignBeside && GlyphSet.digits.contains(mark.sign)
+            let nameRoom = area.columns - (isDigitBeside ? 2 : isSignBeside ? 1 : 0)
+            if name.columns > nameRoom {
+                // In the smallest nodes, a symbol takes the place of the name.
+                let number = "\(pane.snapshot.overlay.editNumber(of: node))"
+                if name == "n\(number)" || nameRoom < 3 {
+                    name = number.columns <= nameRoom ? number : ""
+                }
+                name = name.shortened(to: nameRoom)
+            }
+            // Without the colon, the digit would look like a part of the name.
+            if isDigitBeside && !name.isEmpty {
+                name = (name + ":").rightAligned(to: area.columns - 1)
             }
             let row = area.rows == 2 ? area.row : area.middle.row
             let room = area.columns - (showsSigns && area.rows < 3 ? 1 : 0)
@@ -151,9 +162,11 @@ package enum EpidemicOverlay {
         {
             let cause = averaging.lost.weight >= 0 ? "lost mass" : "added mass"
             let result = "\(limit.fixed(2)), not \(mean)"
-            return (
-                ["\(cause) shifts the result to \(result)", "\(cause): \(result)", result], .warning
-            )
+            let sentences = [
+                "\(cause) shifts the result to \(result)", "\(cause): the result is \(result)",
+                "result \(result)", result,
+            ]
+            return (sentences, .warning)
         }
         let range =
             "\(latest.estimates.lowerBound.fixed(2)) to \(latest.estimates.upperBound.fixed(2))"

@@ -72,7 +72,8 @@ package struct MembershipOverlay {
         }
         let name =
             area.columns == 2
-            ? "\(node.index)" : pane.snapshot.names[node].shortened(to: area.columns)
+            ? "\(pane.snapshot.overlay.editNumber(of: node))"
+            : pane.snapshot.names[node].shortened(to: area.columns)
         let (start, row) = (area.column + (area.columns - name.columns + 1) / 2, area.middle.row)
         canvas.write(
             name, column: start, row: row, style: node == pane.selectedNode ? .selected : style)
