@@ -52,7 +52,7 @@ extension DashboardState {
         }
         if race == nil { topologies.update(from: clusters.first.history) }
         timeline = clusters.timeline
-        if let origin = snapshot.spread(of: shownValue)?.origin {
+        if comparedCluster != nil, let origin = snapshot.spread(of: shownValue)?.origin {
             let scenario = snapshot.scenario
             previousCluster?.compare(with: scenario, from: origin)
         }

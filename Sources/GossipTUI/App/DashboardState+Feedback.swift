@@ -6,7 +6,8 @@ import Settings
 ///
 /// For a broadcast, that is the new value. For a partition, it is a value that the partition stops,
 /// and for healing, a value that gets through. After a change of topology or protocol, it is a new
-/// value from the same origin. If no suitable value exists, one is broadcast.
+/// value from the same origin, and after an edit of links, one from the node that it affects most.
+/// If no suitable value exists, one is broadcast.
 extension DashboardState {
     /// A value that shows the effect of commands, or the node at which to broadcast it.
     private enum FeedbackValue {
@@ -26,7 +27,9 @@ extension DashboardState {
         else { return }
         let present = clusters.first.snapshot(columns: columns)
         if let words = present.scenario.words(forPrevious: previous.scenario) {
-            previousCluster = PreviousCluster(words: words, scenario: previous.scenario)
+            previousCluster = PreviousCluster(
+                words: words, scenario: previous.scenario, end: present.now,
+                nextOverlay: present.scenario.overlay)
         }
         var answer = Answer(start: present.now, previousCount: present.valueCount)
         if case .broadcast(let node)? = commands.last {
@@ -67,7 +70,9 @@ extension DashboardState {
                 ? stoppedValue(in: present) : releasedNews(from: previous, to: present, clusters)
         }
         guard present.scenario.words(forPrevious: previous.scenario) != nil else { return nil }
-        let origin = previous.spread(of: shownValue)?.origin ?? selectedNode
+        let origin =
+            present.nodeMostAffected(byEditOf: previous)
+            ?? previous.spread(of: shownValue)?.origin ?? selectedNode
         return present.running(origin).map(FeedbackValue.wanted)
     }
 
@@ -111,19 +116,19 @@ extension DashboardState {
 }
 
 extension Scenario {
-    /// Returns a short description of `earlier` if it differs in a way that can affect latency; nil
-    /// otherwise.
+    /// Returns `earlier` as the subject of "would take" if it differs in a way that can affect
+    /// latency; nil otherwise.
     fileprivate func words(forPrevious earlier: Scenario) -> String? {
         if overlay != earlier.overlay {
             return earlier.overlay == .total
-                ? earlier.overlay.title : "with the \(earlier.overlay.title)"
+                ? earlier.overlay.title : "the \(earlier.overlay.title)"
         }
         let batching = earlier.broadcastProtocol.batching
         if broadcastProtocol.batching != batching {
-            return batching.interval.map { "with batches every \($0.spaced)" } ?? "without batches"
+            return batching.interval.map { "batches every \($0.spaced)" } ?? "without batches, it"
         }
         let isSame = broadcastProtocol == earlier.broadcastProtocol && network == earlier.network
-        return isSame ? nil : "before"
+        return isSame ? nil : "the earlier settings"
     }
 }
 
@@ -132,6 +137,25 @@ extension ClusterSnapshot {
     fileprivate func running(_ node: NodeID) -> NodeID? {
         nodeStates[node.index] == .running
             ? node : nodeStates.firstIndex(of: .running).map(NodeID.init)
+    }
+
+    /// Returns the running node whose distance to the farthest node an edit of links has changed
+    /// most, preferably an end of such a link; nil if no link was edited since `previous`.
+    fileprivate func nodeMostAffected(byEditOf previous: ClusterSnapshot) -> NodeID? {
+        guard overlay.base == previous.overlay.base, overlay.edits != previous.overlay.edits,
+            neighbors.count == previous.neighbors.count, !ignoresLinks
+        else { return nil }
+        // In a large graph, a search from every node would take too long.
+        let hops: [[Int]] = [scenario, previous.scenario].map {
+            $0.nodeCount <= 400 ? FloodProfile($0).eccentricities : []
+        }
+        let changes: [Int] = zip(hops[0], hops[1]).map { abs($0 - $1) }
+        let rank = { (index: Int) -> (Int, Int) in
+            let isEnd = self.neighbors[index] != previous.neighbors[index]
+            return (index < changes.count ? changes[index] : 0, isEnd ? 1 : 0)
+        }
+        let running = neighbors.indices.filter { nodeStates[$0] == .running }
+        return running.max { rank($0) < rank($1) }.map { NodeID($0) }
     }
 
     /// A running node next to the partition, on its largest side; failing that, any running node.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import Files
 import Settings
 
 /// `gossip-tui race`: two to four clusters side by side.
@@ -52,11 +53,28 @@ struct WatchRaceCommand: FirstWordCommand {
         let configuration = try screen.configuration(readsDefaultFile: output.print == nil)
         let scenarios = contenders.scenarios
         let names = Race.names(of: scenarios, given: contenders.names)
-        if try output.write(race: scenarios, names: names, configuration) { return }
+        let unused = unusedTopologyRemark(about: contenders)
+        if try output.write(race: scenarios, names: names, configuration) {
+            if let unused { StandardError.writeLine("gossip-tui: \(unused)") }
+            return
+        }
         let run = ClusterRun(scenarios[0].forRace)
         try screen.openDashboard(on: run, speed: .real, configuration) {
             $0.begin(with: .race(scenarios, names: names), speed: configuration.speed)
-            if let remark = contenders.ignoredCommandsNote { $0.showNotice(remark) }
+            let remarks = [unused, contenders.ignoredCommandsNote].compactMap(\.self)
+            guard !remarks.isEmpty else { return }
+            $0.showNotice(remarks.joined(separator: "; "), for: DashboardModel.longNoticeDuration)
         }
+    }
+
+    /// Returns a remark if a contender ignores a topology that the user has chosen for it.
+    private func unusedTopologyRemark(about contenders: Contenders) -> String? {
+        let isCommon = arguments.contains { $0.hasPrefix("--topology") && !$0.contains(" ") }
+        let isQuoted = arguments.contains { $0.contains("--topology") && $0.contains(" ") }
+        for (scenario, name) in zip(contenders.scenarios, contenders.names) {
+            let isChosen = isCommon || (name.map(Contenders.describesGraph) ?? isQuoted)
+            if isChosen, let remark = scenario.unusedTopologyRemark { return remark }
+        }
+        return nil
     }
 }

@@ -9,6 +9,8 @@ struct FloodProfile: Hashable {
     let eccentricities: [Int]
     /// The largest number of hops between two nodes; nil if some node cannot reach another.
     let diameter: Int?
+    /// Two nodes that are so many hops apart; empty if there is no diameter.
+    let farthestPair: [NodeID]
     /// The time from the worst origin to the last node, at mean latencies and with the longest wait
     /// for every batch; nil if there is no diameter.
     let worstLatency: TimeSpan?
@@ -34,6 +36,8 @@ struct FloodProfile: Hashable {
         }
         eccentricities = isExact ? floods.map(\.hopCount) : []
         diameter = floods.allSatisfy(\.isComplete) ? floods.map(\.hopCount).max() : nil
+        let longest = diameter.flatMap { hops in floods.first { $0.hopCount == hops } }
+        farthestPair = longest.map { [NodeID($0.origin), NodeID($0.farthest)] } ?? []
         messageCount = Double(floods.reduce(0) { $0 + $1.messageCount }) / Double(floods.count)
         let wait = scenario.broadcastProtocol.batching.interval ?? .zero
         worstLatency = diameter.map { diameter in

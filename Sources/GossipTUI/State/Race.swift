@@ -63,10 +63,9 @@ extension DashboardState {
         // A narrow screen drops some keys, but keeps the key that ends the race.
         let isNarrow = columns < 100
         return switch binding.action {
-        case .broadcast: "next value"
+        case .broadcast: isNarrow ? "next" : "next value"
         case .toggleStatistics: showsRaceMetrics ? "the race" : "statistics"
         case .toggleRace: "end the race"
-        case .toggleCut: isNarrow ? "cut" : "cut \(race?.everyone ?? "")"
         case .faster, .slower: isNarrow ? nil : binding.footer
         case .step, .stepBack, .skip, .openMenu, .lesson, .wave, .again, .newSeed: nil
         case .goLive: timeline.isLive ? nil : binding.footer
@@ -101,6 +100,19 @@ extension DashboardState {
         return isUnderWay
             ? nil
             : speed.commandTime(at: heat.latest + snapshots.map(\.stallTimeout).reduce(rest, max))
+    }
+}
+
+extension [ClusterSnapshot] {
+    /// The length of a round; nil unless all clusters spread values in the same rounds.
+    var commonRound: TimeSpan? {
+        let intervals: [TimeSpan?] = map { cluster in
+            let spreading = cluster.scenario.broadcastProtocol
+            let isSynchronous =
+                spreading.rule.roundInterval != nil || spreading.antiEntropy?.clock == .synchronous
+            return isSynchronous ? spreading.roundInterval : nil
+        }
+        return intervals.allSatisfy { $0 == intervals[0] } ? intervals[0] : nil
     }
 }
 

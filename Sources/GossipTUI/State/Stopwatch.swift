@@ -12,7 +12,8 @@ struct Stopwatch: Hashable {
     /// The display's resolution while running: two or three updates per second, because more would
     /// flicker.
     let step: TimeSpan
-    /// The time for the cluster before its latest change: `with the grid: 701 ms`; nil if unknown.
+    /// The time for the cluster before its latest change: `the grid would take 701 ms`; nil if
+    /// unknown.
     let comparison: String?
 
     /// In milliseconds.
@@ -51,16 +52,26 @@ extension DashboardState {
             comparison: start > spread.acceptedAt || isStopped ? nil : otherTime)
     }
 
+    /// The previous cluster; nil if the moment shown is before the change, or if a change in the
+    /// past has replaced it.
+    var comparedCluster: PreviousCluster? {
+        guard let previousCluster, snapshot.now >= previousCluster.end,
+            snapshot.scenario.overlay == previousCluster.nextOverlay,
+            snapshot.scenario != previousCluster.scenario
+        else { return nil }
+        return previousCluster
+    }
+
     /// The latency in the previous cluster or, without one, the maximum so far.
     private var otherTime: String? {
-        guard let previousCluster, race == nil else {
+        guard let previousCluster = comparedCluster, race == nil else {
             guard snapshot.figures.propagation.count > 1 else { return nil }
             return snapshot.figures.propagation.maximum.map {
                 "max so far: \($0.wholeMilliseconds) ms"
             }
         }
         return previousCluster.times[1].map {
-            "\(previousCluster.words): \($0.wholeMilliseconds) ms"
+            "\(previousCluster.words) would take \($0.wholeMilliseconds) ms"
         }
     }
 
@@ -69,7 +80,7 @@ extension DashboardState {
     private func isFasterByGossip(_ time: TimeSpan, _ path: ValueArrivals) -> Bool {
         // With batches, the time also depends on the moment at which a value begins.
         let isEager = snapshot.scenario.broadcastProtocol.batching == .eager
-        guard let usual = previousCluster?.times[0], time * 20 < usual * (isEager ? 19 : 16) else {
+        guard let usual = comparedCluster?.times[0], time * 20 < usual * (isEager ? 19 : 16) else {
             return false
         }
         return path.arrivals.contains { $0.kind.map { $0 != .dissemination } ?? false }
@@ -78,9 +89,12 @@ extension DashboardState {
 
 /// The cluster as it was before its latest change, to compare with.
 struct PreviousCluster: Hashable {
-    /// The cluster in a few words: `with the grid`.
+    /// The cluster in a few words: `the grid`.
     let words: String
     let scenario: Scenario
+    /// The time of the change, and the topology after it.
+    let end: Instant
+    let nextOverlay: Overlay
     /// The baseline latencies of a single undisturbed value from `origin`, in the present cluster
     /// and in the previous cluster. Nil if the value does not reach every node, or is not measured.
     private(set) var times: [TimeSpan?] = [nil, nil]

@@ -121,7 +121,7 @@ struct AnswerTests {
         let value = try #require(player.value)
         #expect(value.origin == previous.origin && value.holderCount <= 3)
         let comparison = try #require(player.state.stopwatch?.comparison)
-        #expect(comparison.hasPrefix("with the grid: 40"))
+        #expect(comparison.hasPrefix("the grid would take 40"))
         #expect(render(player.state).text.contains(comparison))
     }
 
@@ -139,8 +139,9 @@ struct AnswerTests {
             let (row, column) = origin.index.quotientAndRemainder(dividingBy: 5)
             let stepCount = max(row, 4 - row) + max(column, 4 - column)
             let comparison = try #require(stopwatch.comparison)
-            let time = try #require(Int(comparison.split(separator: " ")[3]))
-            #expect(comparison.hasPrefix("with the grid: ") && abs(time - 100 * stepCount) < 20)
+            let time = try #require(Int(comparison.split(separator: " ")[4]))
+            #expect(
+                comparison.hasPrefix("the grid would take ") && abs(time - 100 * stepCount) < 20)
             // Gossip is named where the line takes less than its links would.
             let longest = max(origin.index, 24 - origin.index)
             if stopwatch.words.hasSuffix("took"), let time = Int(stopwatch.text.filter(\.isNumber))

@@ -47,9 +47,27 @@ struct EditingTests {
         var player = self.player()
         drag(0, 24, &player)
         #expect(render(player.state).text.contains("heap beats grid + 1 link"))
+        #expect(player.state.topologies.rows.last?.profile.farthestPair == [NodeID(4), NodeID(20)])
         drag(4, 20, &player)
         #expect(render(player.state).text.contains("grid + 2 links beats heap"))
         #expect(player.state.topologies.rows.map(\.profile.diameter) == [8, 5, 8, 4])
+    }
+
+    @Test func `The value after an edit shows its benefit, and rewinding ends the comparison`() {
+        var player = self.player()
+        player.type("link n0 n24")
+        #expect(player.state.answer?.node == NodeID(0))
+        player.wait(5)
+        #expect(player.state.stopwatch?.comparison?.hasPrefix("the grid would take 8") == true)
+        player.type("link n4 n20")
+        #expect(player.state.answer?.node == NodeID(4) && player.state.comparedCluster != nil)
+        player.type("seek 0.05")
+        #expect(player.state.comparedCluster == nil)
+        #expect(!render(player.state).text.contains("would take"))
+    }
+
+    @Test func `The map view counts the messages in flight once`() {
+        #expect(render(player().state).text.ranges(of: "in flight").count == 1)
     }
 
     @Test func `Keys add and remove a link, Esc cancels, and a seek undoes the edit`() {

@@ -29,6 +29,10 @@ struct RaceOfFourTests {
         for words in ["chords ── first!", "ring ── 0.90 s later", "56 messages", "chords 1"] {
             #expect(text.contains(words), "\(text)")
         }
+        #expect(text.contains("p partition") && text.ranges(of: "in flight").count == 4)
+        // The rows of the grid touch, and the nodes of the ring and the chords have no names.
+        #expect(text.contains("some links are hidden") && !text.contains("n4  ╮"))
+        #expect(text.count { $0 == "●" } >= 50)
     }
 
     @Test(arguments: [
@@ -65,6 +69,7 @@ struct RaceOfFourTests {
             curves.curves[0].points.allSatisfy { $0.share * 25 <= Double(1 << Int($0.x)) + 0.01 })
         let text = render(state).text
         #expect(text.contains("● push  ○ pull") && text.contains("rounds"))
+        #expect(text.contains("250 ms rounds") && !text.contains("no dissemination"))
     }
 
     @Test(arguments: [

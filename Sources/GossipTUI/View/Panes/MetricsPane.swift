@@ -9,7 +9,7 @@ import Text
 ///  ████  ████  █
 ///  █     █  █  █   ms
 ///  ████  ████  █
-///  with the grid: 701 ms
+///  the grid would take 701 ms
 ///
 ///  56 messages per value:
 ///  24 useful, 32 redundant

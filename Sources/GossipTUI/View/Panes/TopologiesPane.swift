@@ -5,7 +5,7 @@ import Text
 /// The table of the topologies that the user has tried, and why one beats the other.
 ///
 /// ```
-///   topology  links  diameter  worst latency  messages
+///   topology  links  diameter  worst latency  messages  latency
 ///   grid         40    8 hops         800 ms        56  ████████
 /// › heap         50    5 hops         500 ms        49  █████
 /// heap beats grid: no node is more than 5 hops from another, …
@@ -54,7 +54,8 @@ struct TopologiesPane: Pane {
         let width = lines[0].columns
         let isBeside = area.columns - width >= 10
         let isBelow = !isBeside && area.rows >= 1 + 2 * shown.count + verdict.count
-        var text = [lines[0]]
+        let heading = area.columns - width >= 15 ? "  worst latency" : "  latency"
+        var text = [isBeside ? lines[0] + .label(heading) : lines[0]]
         for (index, line) in zip(shown, lines.dropFirst()) {
             let bar =
                 StyledText.label("  ")
@@ -88,7 +89,10 @@ struct TopologiesPane: Pane {
             ["", "links", "diameter", "worst", "msgs"], ["", "links", "hops", "worst", "msgs"],
         ]
         var (cells, widths, gap) = ([[String]](), [Int](), 2)
-        for (form, heading) in headings.enumerated() {
+        for (form, var heading) in headings.enumerated() {
+            if shown.count < table.rows.count {
+                heading[0] = "\(shown.count) of \(table.rows.count)"
+            }
             cells = [heading] + shown.map { self.cells(of: table.rows[$0], hasUnits: form < 3) }
             widths = heading.indices.map { column in cells.map { $0[column].columns }.max() ?? 0 }
             gap = form < 2 ? 2 : 1

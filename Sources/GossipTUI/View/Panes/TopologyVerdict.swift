@@ -9,9 +9,11 @@ struct TopologyVerdict {
     private let names: NodeNames
     /// True if all links have the same latency, so that hops decide.
     private let countsHops: Bool
+    private let present: Overlay
 
     init(_ one: TopologyTable.Row, _ other: TopologyTable.Row, in snapshot: ClusterSnapshot) {
         (names, countsHops) = (snapshot.names, snapshot.scenario.network.latencyMap == nil)
+        present = snapshot.scenario.overlay
         let ranks: [(Int64, Int, Double)] = [one.profile, other.profile].map {
             ($0.worstLatency?.microseconds ?? .max, $0.diameter ?? .max, $0.messageCount)
         }
@@ -50,7 +52,9 @@ struct TopologyVerdict {
             + "against \(more.grouped)."
         let short = "\(first) wins: at most \(hops.grouped("hop")), not \(more.grouped)."
         let shortest = "\(first) wins: \(hops.grouped("hop")), not \(more.grouped)"
-        guard let (long, brief) = exception else { return [reason, short, shortest] }
+        guard let (long, brief) = remainingGap ?? exception else {
+            return [reason, short, shortest]
+        }
         return [
             "\(reason) \(long)", "\(short) \(long)", "\(short) \(brief)", reason, short, shortest,
         ]
@@ -69,6 +73,20 @@ struct TopologyVerdict {
             "\(both), but \(winner.overlay.title) sends \(costs[0]) messages, not \(costs[1]).",
             "\(winner.overlay.title): as fast, and cheaper",
         ]
+    }
+
+    /// The two farthest nodes if the user's edits have not been enough, which shows where the next
+    /// link belongs; otherwise nil.
+    private var remainingGap: (long: String, brief: String)? {
+        let pair = loser.profile.farthestPair.map { $0.index }
+        guard loser.overlay == present, !present.edits.isEmpty, pair.count == 2,
+            let hops = loser.profile.diameter
+        else { return nil }
+        let (one, other) = (names[NodeID(pair[0])], names[NodeID(pair[1])])
+        return (
+            "From \(one) to \(other) it is \(hops.grouped("hop")).",
+            "Farthest: \(one), \(other)."
+        )
     }
 
     /// The origins from which the loser needs fewer hops, in two lengths; nil if there are none.

@@ -91,9 +91,24 @@ struct RaceCommentary {
         guard let slower else {
             return "\(runs.count == 2 ? "Both" : "All") need \(times[last]) s at most."
         }
-        let others = ranking.dropFirst().map { "\(names[$0]): \(times[$0]) s. " }.joined()
-        return "\(names[best]): \(times[best]) s at most. " + others
+        let others: [String] = ranking.dropFirst().map { side in
+            let rounds = roundCount(of: side).map { " (\($0))" } ?? ""
+            return "\(names[side]): \(times[side]) s\(rounds). "
+        }
+        let rounds = roundCount(of: best).map { " (\($0.grouped("round")))" } ?? ""
+        return "\(names[best]): \(times[best]) s\(rounds) at most. " + others.joined()
             + (gossipReason(best, slower) ?? reason(runs[best], runs[slower]))
+    }
+
+    /// Returns the most rounds that a cluster has needed, counted as in the chart; nil unless all
+    /// clusters have the same rounds.
+    private func roundCount(of side: Int) -> Int? {
+        guard let length = clusters.commonRound?.microseconds else { return nil }
+        let counts: [Int] = heats.filter(\.isOver).map { heat in
+            let end: Instant = heat.start + heat.runs[side].latest
+            return Int(end.microseconds / length - heat.start.microseconds / length)
+        }
+        return counts.max()
     }
 
     /// Returns the reason why the cluster `better` is faster if gossip alone spreads the values of

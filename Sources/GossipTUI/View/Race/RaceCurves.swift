@@ -9,20 +9,9 @@ struct RaceCurves {
     /// The arrivals of the value in each cluster; nil before it starts.
     let paths: [ValueArrivals?]
 
-    /// The length of a round; nil unless all clusters spread values in the same rounds.
-    private var round: TimeSpan? {
-        let intervals: [TimeSpan?] = clusters.map { cluster in
-            let spreading = cluster.scenario.broadcastProtocol
-            let isSynchronous =
-                spreading.rule.roundInterval != nil || spreading.antiEntropy?.clock == .synchronous
-            return isSynchronous ? spreading.roundInterval : nil
-        }
-        return intervals.allSatisfy { $0 == intervals[0] } ? intervals[0] : nil
-    }
-
     /// The curve of each cluster.
     var curves: [CurveChart.Curve] {
-        let round = round
+        let round = clusters.commonRound
         return zip(names, zip(clusters, paths)).map { name, side in
             CurveChart.Curve(
                 name: name, points: side.1.map { Self.points(of: $0, in: side.0, round) } ?? [])
@@ -31,7 +20,7 @@ struct RaceCurves {
 
     func draw(on canvas: inout Canvas, in frame: Rect, glyphs: GlyphSet) {
         canvas.drawFrame(frame, title: "nodes reached")
-        let round = round
+        let round = clusters.commonRound
         let expected = clusters.map(\.scenario.gossipTime).reduce(.zero, max).inMilliseconds
         let chart = CurveChart(
             curves: curves, unit: round == nil ? "ms" : "rounds",

@@ -73,8 +73,8 @@ struct RaceScreen {
 
     // MARK: Clusters
 
-    /// Draws the frame, with the name and the state in its upper edge and the scale of the map in
-    /// the lower one.
+    /// Draws the frame, with the name and the state in its upper edge and the scale of the map and
+    /// the number of messages in flight in the lower one.
     private func drawFrame(
         _ side: Int, _ status: String, on canvas: inout Canvas, _ plan: RaceLayout
     ) {
@@ -83,7 +83,14 @@ struct RaceScreen {
         canvas.drawBox(area, style: style)
         let edges = area.droppingColumns(1).leftmost(area.columns - 3)
         // In a narrow frame, the name matters more than the status.
-        let isNarrow = area.columns < min(30, race.names[side].columns + status.columns + 10)
+        var status = status
+        if area.columns < race.names[side].columns + status.columns + 10, status.hasSuffix(" later")
+        {
+            status = "+" + status.dropLast(" later".count)
+        }
+        let fullColumns = race.names[side].columns + status.columns + 10
+        let canShorten = race.names[side].contains(" ")
+        let isNarrow = area.columns < (canShorten ? min(30, fullColumns) : fullColumns)
         let room = area.columns - (isNarrow ? 5 : status.columns + 10)
         let name = race.names[side].shortened(to: max(1, room))
         let note =
@@ -91,8 +98,15 @@ struct RaceScreen {
         canvas.writeLine(
             StyledText(" \(name) ", .title) + (status.isEmpty || isNarrow ? .empty : note),
             in: edges)
-        let legend = clusterPane(side).legend(
-            ofPictureIn: plan.pictures[side], within: area.columns - 6)
+        let pane = clusterPane(side)
+        let count = StyledText.label(" ") + pane.inFlight(isBrief: true) + .label(" ")
+        if count.columns + 2 <= area.columns {
+            let start = area.endColumn - 1 - count.columns
+            canvas.write(count, column: start, row: area.endRow - 1, width: count.columns)
+        }
+        // The room for the count is fixed, so that the scale does not change with it.
+        let legend = pane.legend(
+            ofPictureIn: plan.pictures[side], within: area.columns - 5 - max(15, count.columns))
         guard legend.columns > 0 else { return }
         canvas.writeLine(.label(" ") + legend + .label(" "), in: edges.lowest(1))
     }
@@ -151,10 +165,12 @@ struct RaceScreen {
     private func clockLine(_ side: Int, within columns: Int) -> StyledText {
         let clock = StyledText("\(time(side).onStopwatch) s", hasWon(side) ? .informed : .metric)
         guard let run = heat?.runs[side] else { return clock }
-        let facts: [String?] = [
-            "\(run.holderCount.grouped) of \(run.nodeCount.grouped)",
-            run.messageCount?.grouped("message"), run.hopCount.grouped("hop"),
-        ]
+        let reached = "\(run.holderCount.grouped) of \(run.nodeCount.grouped)"
+        let room = columns - clock.columns - reached.columns - 4
+        let cost = run.messageCount.map { (count: Int) -> String in
+            count.grouped(count.grouped("message").columns <= room ? "message" : "msg")
+        }
+        let facts: [String?] = [reached, cost, run.hopCount.grouped("hop")]
         return .joining([clock] + facts.compactMap(\.self).map(StyledText.label), within: columns)
     }
 

@@ -59,7 +59,13 @@ struct Header {
         }
         guard let race = state.race else { return parts }
         let others = race.rivals.map { words($0.scenario) }
-        let shared = parts.filter { part in others.allSatisfy { $0.contains(part) } }
+        var shared = parts.filter { part in others.allSatisfy { $0.contains(part) } }
+        if state.snapshots.allSatisfy({ Contenders.name(of: $0.scenario) != nil }),
+            let index = shared.firstIndex(of: "no dissemination")
+        {
+            let round = state.snapshots.commonRound
+            shared[index] = round.map { "\($0.spaced) rounds" } ?? "gossip only"
+        }
         guard race.course != nil else { return ["race"] + shared }
         return ["race", "the same value in \(race.everyone)"]
             + shared.filter { !$0.hasSuffix("/s") }

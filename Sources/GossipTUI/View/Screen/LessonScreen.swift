@@ -77,6 +77,8 @@ struct LessonScreen {
                 part = part.droppingRows(2)
             }
             pane.arrivals = side == 0 ? state.details.arrivals : nil
+            // The numbers of two clusters would give the answer away.
+            pane.countsMessages = count == 1 || progress.stage(at: state.now) == .answered
             pane.losses = state.details.losses
             pane.caption = ClusterCaption(snapshot: pane.snapshot, focus: pane.focus)
                 .text(within: part.columns - 2)

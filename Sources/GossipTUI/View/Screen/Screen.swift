@@ -86,13 +86,9 @@ struct Screen {
 
     private func drawPanes(of layout: ScreenLayout, on canvas: inout Canvas) {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
-        if let bar = layout.viewBar {
-            bar.draw(on: &canvas)
-            if state.view == .map, let last = layout.slots.last?.frame {
-                let start = max(last.column, bar.entries.last?.area.endColumn ?? 0)
-                TrafficCounter(snapshot: state.snapshot)
-                    .draw(on: &canvas, in: bar.edge.droppingColumns(start))
-            }
+        layout.viewBar?.draw(on: &canvas)
+        if let edge = counterEdge(in: layout) {
+            TrafficCounter(snapshot: state.snapshot).draw(on: &canvas, in: edge)
         }
         let nameColumns = layout.lines.map { name(of: $0.pane).columns }.max() ?? 0
         for line in layout.lines {
@@ -104,6 +100,15 @@ struct Screen {
             let summary = brief.columns > 0 ? brief : pane.summary(within: .max)
             canvas.writeLine(name + summary, in: area)
         }
+    }
+
+    /// Returns the part of the lower edge that counts messages; nil if there is no room for it.
+    private func counterEdge(in layout: ScreenLayout) -> Rect? {
+        guard state.view == .map, let bar = layout.viewBar, let last = layout.slots.last?.frame
+        else { return nil }
+        let start = max(last.column, bar.entries.last?.area.endColumn ?? 0)
+        let edge = bar.edge.droppingColumns(start)
+        return edge.columns >= 17 ? edge : nil
     }
 
     private func draw(_ slot: ScreenLayout.Slot, of layout: ScreenLayout, on canvas: inout Canvas) {
@@ -141,6 +146,7 @@ struct Screen {
         pane.misbehaving = state.realNodes?.misbehaving ?? NodeSet()
         (pane.glimpse, pane.morph) = (state.pictureSpeed.glimpse, state.morph)
         if let layout {
+            pane.countsMessages = counterEdge(in: layout) == nil
             pane.caption = ClusterCaption(
                 snapshot: state.snapshot, focus: focus, latency: pane.arrivals?.duration,
                 isRepaired: pane.arrivalMap?.isRepaired ?? false, hasTime: !layout.shows(.figures)

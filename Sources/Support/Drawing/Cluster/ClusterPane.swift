@@ -39,6 +39,8 @@ package struct ClusterPane {
     package var draft: LinkDraft?
     /// The sentence below the picture; nil to leave the whole area to the picture.
     package var caption: StyledText? = .empty
+    /// False to leave out the number of messages in flight below the picture.
+    package var countsMessages = true
 
     package init(
         snapshot: ClusterSnapshot, glyphs: GlyphSet, selectedNode: NodeID? = nil,
@@ -54,13 +56,14 @@ package struct ClusterPane {
         guard let layout = drawPicture(on: &canvas, in: picture), let caption else { return }
         let below = area.droppingRows(picture.rows).inset(columns: 1)
         guard below.rows > 1 else {
-            let both = StyledText.joining([caption, inFlight(isBrief: true)], by: "   ")
+            let both = StyledText.joining(
+                [caption, countsMessages ? inFlight(isBrief: true) : .empty], by: "   ")
             return canvas.writeLine(both.columns <= below.columns ? both : caption, in: below)
         }
         // The room for the count is fixed, so that the scale does not change with it.
         let isBrief = below.columns < 72
         // The meaning of an observer's symbols matters more than the count.
-        let hasCount = !isBrief || membership?.observer == nil
+        let hasCount = countsMessages && (!isBrief || membership?.observer == nil)
         let room = below.columns - (!hasCount ? 0 : isBrief ? 16 : 26)
         canvas.writeLine(legend(of: layout, within: room), in: below)
         let count = inFlight(isBrief: isBrief)

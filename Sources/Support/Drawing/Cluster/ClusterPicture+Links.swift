@@ -247,7 +247,13 @@ extension ClusterPicture {
     /// Adds a note to a free corner that some links are left out.
     mutating func drawNote() {
         guard plan.omitsLinks else { return }
-        let lines = ["some links", "are hidden"]
+        for lines in [["some links", "are hidden"], ["some links are hidden"]] {
+            if drawInFreeCorner(lines) { return }
+        }
+    }
+
+    /// Draws lines of equal length, and returns true, if a corner has room for them.
+    private mutating func drawInFreeCorner(_ lines: [String]) -> Bool {
         let right = canvas.columns - lines[0].count
         let bottom = canvas.rows - lines.count
         let corners = [(0, bottom), (0, 0), (right, bottom), (right, 0)]
@@ -256,8 +262,9 @@ extension ClusterPicture {
                 lines.indices.allSatisfy { canvas[column + across, row + $0] == .blank }
             }
         }
-        guard let (column, row) = free, bottom > 0, right > 0 else { return }
+        guard let (column, row) = free, bottom > 0, right > 0 else { return false }
         let corner = Rect(column: column, row: row, columns: lines[0].count, rows: lines.count)
         canvas.write(lines.map(StyledText.faint), in: corner)
+        return true
     }
 }

@@ -23,6 +23,9 @@ extension ClusterPicture {
     /// The largest number of messages that all count as in focus while no value is.
     private static let maxProminentMessages = 24
 
+    /// The largest number of batches that show their sizes among nodes that show only numbers.
+    private static let maxSizesAmongNumbers = 6
+
     /// True if there are so many messages that those without the value in focus must take little
     /// room.
     var isBusy: Bool { messages.count > Self.maxProminentMessages }
@@ -52,6 +55,9 @@ extension ClusterPicture {
         let copied = copiedNumbers
         let ranks = messages.map(rank)
         var tails: [(index: Int, place: MessagePlace, style: Style)] = []
+        // Among nodes without the `n`, a size without brackets would look like a node.
+        let isAmongNumbers = layout.size.columns == 2 && layout.labels.isEmpty && !layout.isGrouped
+        var sizesLeft = isAmongNumbers ? Self.maxSizesAmongNumbers : Int.max
         for rank in Rank.allCases {
             for index in ranks.indices where ranks[index] == rank {
                 let message = messages[index]
@@ -61,8 +67,10 @@ extension ClusterPicture {
                 if copied.contains(message.number) { look.glyph = glyphs.duplication }
                 // A share of push-sum is no batch, although it carries the clients' values too.
                 let size = snapshot.averaging == nil ? message.content.valueCount : 1
-                if size > 1 && drawBatch(index, at: &place, look, isCompact: isBusy && !isProminent)
-                {
+                let isCompact = isBusy && !isProminent
+                let showsSize = size > 1 && sizesLeft > 0 && !(isCompact && isAmongNumbers)
+                if showsSize && drawBatch(index, at: &place, look, isCompact: isCompact) {
+                    sizesLeft -= 1
                     tails.append((index, place, look.style))
                 } else if isVacant(place.head) {
                     if size > 1 && message.role == .useful { look.glyph = glyphs.batch }

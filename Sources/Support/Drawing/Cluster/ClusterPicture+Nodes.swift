@@ -15,8 +15,7 @@ extension ClusterPicture {
         for index in layout.positions.indices {
             let appearance = NodeAppearance(of: NodeID(index), in: self)
             if layout.size == .dot {
-                let filled: Unicode.Scalar =
-                    appearance.age == nil ? glyphs.fullNode : appearance.digit ?? " "
+                let filled = appearance.digit ?? glyphs.fullNode
                 let sign = appearance.sign ?? (appearance.isFilled ? filled : glyphs.emptyNode)
                 let style =
                     appearance.isFilled && appearance.age != nil
@@ -188,6 +187,11 @@ struct NodeAppearance {
             if picture.scale != .colors { digit = GlyphSet.digits[age] }
             if picture.pane.arrivalMap?.repairedNodes.contains(node) ?? false {
                 sign = picture.glyphs.repair
+            } else if snapshot.scenario.broadcastProtocol.rule.sendsNothing,
+                node == picture.pane.arrivalMap?.origin, picture.layout.size.columns > 2
+            {
+                // Where gossip marks all other holders, the origin would seem to lack the value.
+                sign = picture.glyphs.fullNode
             }
         }
         if picture.pane.misbehaving.contains(node) {

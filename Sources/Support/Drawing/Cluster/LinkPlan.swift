@@ -95,6 +95,10 @@ struct LinkPlan: Sendable {
         let added = pairs.filter(isAdded)
         pairs.removeAll(where: isAdded)
         if isDense(pairs) { (pairs, omitsLinks) = (pairs.filter(isExample), true) }
+        // Between rows that touch, a few detours at the edges would suggest another graph.
+        if hasNames, input.arity == nil, 2 * pairs.count(where: isStacked) > input.boxes.count {
+            (pairs, omitsLinks) = (pairs.filter { !isStacked($0) }, true)
+        }
         for pair in route(pairs) + route(added: added) where !omitsLinks && hasNames {
             labelled.append((pair.source, pair.destination, false))
             if pair.isMutual { labelled.append((pair.destination, pair.source, false)) }
@@ -168,6 +172,13 @@ struct LinkPlan: Sendable {
     private func isAdded(_ pair: Pair) -> Bool {
         input.added.contains(Arc(pair.source, pair.destination))
             || pair.isMutual && input.added.contains(Arc(pair.destination, pair.source))
+    }
+
+    /// True if one node is right above the other, with no row between them.
+    private func isStacked(_ pair: Pair) -> Bool {
+        let (one, other) = (input.boxes[pair.source], input.boxes[pair.destination])
+        return one.middle.column == other.middle.column
+            && (one.endRow == other.row || other.endRow == one.row)
     }
 
     /// Returns the length of a straight line in braille dots.

@@ -264,6 +264,6 @@ struct RaceArguments {
         return ValidationError(
             "\(count). Each is one word or in quotes, as in: "
                 + "\(program) grid '--topology tree4 --batch-interval 50ms'. "
-                + "Options outside of quotes are for both.")
+                + "Options outside of quotes are for \(maxCount == 2 ? "both" : "all").")
     }
 }
