@@ -58,7 +58,8 @@ struct EditingTests {
         player.type("link n0 n24")
         #expect(player.state.answer?.node == NodeID(0))
         player.wait(5)
-        #expect(player.state.stopwatch?.comparison?.hasPrefix("the grid would take 8") == true)
+        let times: [TimeSpan] = player.state.comparedCluster?.times.compactMap(\.self) ?? []
+        #expect(times.count == 2 && times[0] < .milliseconds(500) && times[1] > .milliseconds(700))
         player.type("link n4 n20")
         #expect(player.state.answer?.node == NodeID(4) && player.state.comparedCluster != nil)
         player.type("seek 0.05")

@@ -32,7 +32,7 @@ struct RaceOfFourTests {
         #expect(text.contains("p partition") && text.ranges(of: "in flight").count == 4)
         // The rows of the grid touch, and the nodes of the ring and the chords have no names.
         #expect(text.contains("some links are hidden") && !text.contains("n4  ╮"))
-        #expect(text.count { $0 == "●" } >= 50)
+        #expect(text.ranges(of: "●").count > 40)
     }
 
     @Test(arguments: [

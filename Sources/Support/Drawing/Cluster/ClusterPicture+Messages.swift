@@ -73,7 +73,9 @@ extension ClusterPicture {
                     sizesLeft -= 1
                     tails.append((index, place, look.style))
                 } else if isVacant(place.head) {
-                    if size > 1 && message.role == .useful { look.glyph = glyphs.batch }
+                    // So many squares would bury the small nodes.
+                    let isPlain = isAmongNumbers && !showsSize
+                    if size > 1 && message.role == .useful && !isPlain { look.glyph = glyphs.batch }
                     put(look, at: place.head, for: index)
                     if !isProminent { place.tail.1 = nil }
                     tails.append((index, place, look.style))
