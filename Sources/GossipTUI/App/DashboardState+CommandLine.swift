@@ -36,7 +36,8 @@ extension DashboardState {
         case .commands(let commands)?:
             var changed = snapshot.scenario
             for case .change(let change) in commands { change.apply(to: &changed) }
-            let action = change(by: commands, notice: line + topologyWarning(in: changed))
+            let notes = renamingNote(for: changed.overlay) + topologyWarning(in: changed)
+            let action = change(by: commands, notice: line + notes)
             if action != nil && Setting.chooseAntiEntropy(words) { defersAntiEntropy = false }
             return action
         case .restart(var scenario)?:

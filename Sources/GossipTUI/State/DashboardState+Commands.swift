@@ -127,7 +127,8 @@ extension DashboardState {
         changed.scenario.overlay = next
         let remark = changed.ignoresLinks ? ": the nodes do not use its links" : ""
         return change(
-            by: [.change(.overlay(next))], notice: "topology \(next.title)\(remark)")
+            by: [.change(.overlay(next))],
+            notice: "topology \(next.title)\(remark)" + renamingNote(for: next))
     }
 
     /// Cycles from immediate sending through longer and longer batches.

@@ -70,6 +70,14 @@ extension DashboardState {
         return (scenario.connectivityWarning ?? ofFile).map { "; \($0)" } ?? ""
     }
 
+    /// Returns a note if the running nodes have other names in `overlay`; otherwise nothing.
+    func renamingNote(for overlay: Overlay) -> String {
+        let (old, new) = (snapshot.overlay.nodeNames, overlay.nodeNames)
+        let nodes: [NodeID] = snapshot.neighbors.indices.map { NodeID($0) }
+        guard old != new, let node = nodes.first(where: { old[$0] != new[$0] }) else { return "" }
+        return "; nodes are renamed: \(old[node]) is now \(new[node])"
+    }
+
     /// Returns the node of the present run that is `node` of an earlier one, if the topologies
     /// differ only by added and removed nodes. For a removed node, it is the next one.
     func counterpart(of node: NodeID, in earlier: Scenario) -> NodeID? {

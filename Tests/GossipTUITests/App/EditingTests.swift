@@ -67,6 +67,14 @@ struct EditingTests {
         #expect(!render(player.state).text.contains("would take"))
     }
 
+    @Test func `A change of topology says if it renames nodes`() {
+        var player = self.player()
+        player.type("select n3")
+        player.press("X")
+        player.type("ring")
+        #expect(player.state.notice?.contains("nodes are renamed: n4 is now n3") == true)
+    }
+
     @Test func `The map view counts the messages in flight once`() {
         #expect(render(player().state).text.ranges(of: "in flight").count == 1)
     }

@@ -69,8 +69,9 @@ struct TopologyVerdict {
         guard winner.profile.messageCount.rounded() < loser.profile.messageCount.rounded() else {
             return ["\(both).", "a tie"]
         }
+        let noun = costs[0] == "1" ? "message" : "messages"
         return [
-            "\(both), but \(winner.overlay.title) sends \(costs[0]) messages, not \(costs[1]).",
+            "\(both), but \(winner.overlay.title) sends \(costs[0]) \(noun), not \(costs[1]).",
             "\(winner.overlay.title): as fast, and cheaper",
         ]
     }
