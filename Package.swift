@@ -206,7 +206,7 @@ let tests: [Target] = [
     .testTarget(
         name: "SearchTests", dependencies: ["Engine", "Search", "Settings"], swiftSettings: strict),
     .testTarget(
-        name: "SettingsTests", dependencies: ["Engine", "Settings", argumentParser],
+        name: "SettingsTests", dependencies: ["Engine", "JSON", "Settings", argumentParser],
         swiftSettings: strict),
     .testTarget(
         name: "VirtualTimeTests", dependencies: ["CProcesses", "CProgramTime", "VirtualTime"],

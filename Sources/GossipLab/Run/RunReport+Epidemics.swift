@@ -21,10 +21,17 @@ extension RunReport {
         return facts
     }
 
+    /// The clause after "not converged". More time helps only if every node can be reached.
+    private var limitAdvice: String {
+        let isApart =
+            scenario.broadcastProtocol.routing == .given && scenario.connectivityWarning != nil
+        return isApart ? ": some nodes cannot be reached" : ": raise '--time-limit'"
+    }
+
     private var roundsText: String? {
         guard let interval = scenario.broadcastProtocol.roundInterval else {
             guard epidemic.ending == .limit else { return nil }
-            return "not converged at the limit of \(duration.spaced): raise '--time-limit'"
+            return "not converged at the limit of \(duration.spaced)\(limitAdvice)"
         }
         let goal =
             epidemic.averaging == nil
@@ -44,7 +51,7 @@ extension RunReport {
         default:
             let limit = "not converged at the limit of \(count + 1) rounds (\(duration.spaced))"
             let isSlow = epidemic.averaging.map { $0.latest?.isSettled == false }
-            return limit + (isSlow ?? (epidemic.ending == .limit) ? ": raise '--time-limit'" : "")
+            return limit + (isSlow ?? (epidemic.ending == .limit) ? limitAdvice : "")
         }
     }
 

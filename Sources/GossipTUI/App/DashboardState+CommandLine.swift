@@ -21,7 +21,7 @@ extension DashboardState {
     private mutating func execute(_ line: String) throws -> Action? {
         let words = LiveCommand.words(of: line)
         for (name, path) in zip(words, words.dropFirst())
-        where ["latency-map", "topology"].contains(name) {
+        where ["latency-map", "topology"].contains(name) || words.first == "race" {
             // The dashboard cannot do anything else while it reads the file.
             guard !TextFile.mayBlock(path: path) else {
                 throw ValidationError("'\(path)' is not a regular file: copy it into one")

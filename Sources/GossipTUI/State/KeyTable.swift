@@ -133,16 +133,16 @@ enum KeyTable {
 
     /// The keys of the partition menu, in the order of its entries.
     static let partitionMenu: [KeyBinding] = [
-        .init(nil, ["1"], "one: isolate a random node (one)", .partition, .partition(.one)),
+        .init(nil, ["1"], "one: isolate a random node", .partition, .partition(.one)),
         .init(
-            nil, ["2"], "third: a small minority (minority-third)", .partition,
+            nil, ["2"], "third: isolate less than a third", .partition,
             .partition(.minorityThird)),
         .init(nil, ["3"], "half: neighbours stay together", .partition, .cutInHalves),
         .init(
-            nil, ["4"], "ring: all sides overlap (majorities-ring)", .partition,
+            nil, ["4"], "ring: overlapping majorities", .partition,
             .partition(.majoritiesRing)),
         .init(
-            nil, ["5"], "mixed: two random halves (majority)", .partition, .partition(.majority)),
+            nil, ["5"], "mixed: two random halves", .partition, .partition(.majority)),
         .init(nil, ["0"], "heal: all links work again", .partition, .heal),
         .init(nil, [.escape], and: ["C"], "close this menu", .partition, .close),
     ]

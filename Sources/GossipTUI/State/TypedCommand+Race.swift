@@ -1,6 +1,5 @@
 import ArgumentParser
 import Engine
-import Files
 import Settings
 
 /// The command `race`.
@@ -45,9 +44,6 @@ extension TypedCommand {
         }
         if let options = Contenders.gossipOptions(called: word) {
             return (try ScenarioOptions.parse(reading: options).scenario(base: present), word)
-        }
-        guard !TextFile.mayBlock(path: word) else {
-            throw ValidationError("'\(word)' is not a regular file: copy it into one")
         }
         do {
             let rival = try present.changed(by: ["topology", word])

@@ -22,7 +22,7 @@ extension Scenario {
 
     @Test(arguments: [
         ("topolgy ring", "topology"), ("hepa", "heap"), ("brodcast", "broadcast"),
-        ("theme monocrome", "monochrome"), ("view projektor", "projector"), ("tab laod", "load"),
+        ("theme monocrome", "monochrome"), ("view statistiks", "statistics"), ("tab laod", "load"),
     ])
     func aWordThatWasTypedWronglyGetsAGuess(line: String, suggestion: String) {
         do {

@@ -117,7 +117,8 @@ import Testing
         #expect(idle.words == ["n0", "n1", "lin", "kv"])
         let message = snapshot.sending(.useful, from: 0, to: 2, hundredths: 50).messages
         snapshot.serviceMessages = message
-        #expect(snapshot.picture(50, 16).cells(styled: .useful).count == 1)
+        // A head, a body and a tail.
+        #expect(snapshot.picture(50, 16).cells(styled: .useful).count == 3)
         #expect(idle.cells(styled: .useful).isEmpty)
     }
 }

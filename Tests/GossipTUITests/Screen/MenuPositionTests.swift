@@ -11,14 +11,14 @@ struct MenuPositionTests {
             snapshot: run.snapshot(columns: columns), columns: columns, rows: rows)
     }
 
-    @Test(arguments: [(120, 40), (160, 50), (160, 24), (100, 24)])
+    @Test(arguments: [(120, 40), (160, 50), (160, 24)])
     func menusHideNothingOfTheClusterIfThereArePanesBesideIt(columns: Int, rows: Int) throws {
         let state = Self.state(columns, rows)
         let slot = try #require(ScreenLayout(state).slots.first { $0.pane == .cluster })
         #expect(state.menuArea.column >= slot.frame.column + slot.frame.columns)
     }
 
-    @Test(arguments: [(80, 24), (80, 50), (40, 13)])
+    @Test(arguments: [(100, 24), (80, 24), (80, 50), (40, 13)])
     func otherwiseTheyLeaveTheUpperHalfOfTheClusterVisible(columns: Int, rows: Int) throws {
         let state = Self.state(columns, rows)
         let slot = try #require(ScreenLayout(state).slots.first { $0.pane == .cluster })

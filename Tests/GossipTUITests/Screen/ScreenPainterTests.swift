@@ -38,10 +38,10 @@ struct ScreenPainterTests {
         let area = try #require(first.clusterArea)
         #expect(brief.cells(in: area) == new.cells(in: area))
         #expect(brief.cells(in: area) != old.cells(in: area))
-        let traffic = try #require(
-            ScreenLayout(first).slots.first { $0.pane == .traffic }?.frame.inner)
-        #expect(brief.cells(in: traffic) == old.cells(in: traffic))
-        #expect(brief.cells(in: traffic) != new.cells(in: traffic))
+        // The header has the clock.
+        let header = old.bounds.line(0)
+        #expect(brief.cells(in: header) == old.cells(in: header))
+        #expect(brief.cells(in: header) != new.cells(in: header))
         #expect(picture(of: second, after: first, seconds: 0.1) == new)
     }
 

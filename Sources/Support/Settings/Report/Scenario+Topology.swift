@@ -1,6 +1,6 @@
 package import Engine
 
-/// What reports say about the topology and its nodes.
+/// The remarks of reports on the topology and its nodes.
 extension Scenario {
     /// Returns `text` with the names of groups and nodes in place of `n0`, `n1` ….
     package func naming(_ text: String) -> String { overlay.nodeNames.naming(network.naming(text)) }

@@ -77,7 +77,9 @@ extension Scenario {
         if let multiplier = broadcastProtocol.rule.multiplier {
             way += ", multiplier \(multiplier)"
         }
-        if rule.sendsNothing { return "no dissemination" }
+        if rule.sendsNothing {
+            return broadcastProtocol.antiEntropy == nil ? "no dissemination" : "gossip only"
+        }
         if let counter = rule.rumorCounter { way += " with k = \(counter)" }
         if broadcastProtocol.routing != rule.traits.routing { way += " among neighbours" }
         if let round = rule.roundInterval { return "\(way) in rounds of \(round.spaced)" }
