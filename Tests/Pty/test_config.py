@@ -37,7 +37,7 @@ def test_the_example_of_the_guide_is_obeyed(dashboard, configuration, example):
     session = dashboard(environment={"XDG_CONFIG_HOME": str(configuration.parents[1])})
     # Block glyphs have another play symbol, and the preset has 100 operations per second.
     session.wait_for("► x1 ")
-    for text in ("heap", "100 requests/s", "p pause", "P Ctrl-P cut"):
+    for text in ("heap", "100 requests/s", "p pause", "P Ctrl-P partition"):
         session.wait_for(text)
     session.press("p")
     session.wait_for("‖ x1 ")
@@ -79,7 +79,7 @@ def test_printing_obeys_only_a_file_that_is_named(configuration, example):
     configuration.write_text(example)
     assert printed() == plain
     named = printed("--config", str(configuration))
-    for text in ("heap", "P Ctrl-P cut", "► x1 "):
+    for text in ("heap", "P Ctrl-P partition", "► x1 "):
         assert text in named
 
 

@@ -118,8 +118,9 @@ def test_a_terminal_that_was_full_for_a_while_misses_nothing(dashboard):
     session.press(":export screen.txt\r")
     session.wait_for("wrote screen.txt")
     drawn = pathlib.Path("screen.txt").read_text(encoding="utf-8").splitlines()
-    # The last row shows the answer to the command.
-    assert [session.row(row) for row in range(59)] == drawn[:59]
+    # The row above the footer shows the answer to the command.
+    rows = [*range(58), 59]
+    assert [session.row(row) for row in rows] == [drawn[row] for row in rows]
 
 
 def test_a_recording_is_whole_though_the_terminal_took_nothing(dashboard):

@@ -31,8 +31,8 @@ def read(path):
 
 
 def figures(session):
-    """Returns the panes beside the cluster, whose nodes may still be moving to their new places."""
-    return [session.row(number)[70:] for number in range(2, 25)]
+    """Returns the latency and the traffic of the statistics view, which do not move."""
+    return [session.row(number)[:66] for number in range(2, 18)]
 
 
 def report(arguments):
@@ -60,7 +60,7 @@ def repetition(session):
 
 
 def test_a_session_is_exported_and_had_again(dashboard, played):
-    session = dashboard("--preset", "maelstrom-grid", "--speed", "1000")
+    session = dashboard("--preset", "maelstrom-grid", "--speed", "1000", "--view", "statistics")
     session.wait_for("finished  0:30.00")
     session.press(":seek 5s" + ENTER)
     session.wait_for("0:05.00 of")
@@ -87,7 +87,7 @@ def test_a_session_is_exported_and_had_again(dashboard, played):
     assert (command["do"], command["us"]) == ("heap", 5_000_000)
 
     # At the same speed; a slower dashboard follows one value.
-    again = dashboard("--scenario", "gossip-1.json", "--speed", "1000")
+    again = dashboard("--scenario", "gossip-1.json", "--speed", "1000", "--view", "statistics")
     again.wait_for("finished  0:30.00")
     again.wait_for("how it spread")
     again.wait_until(lambda: figures(again) == last_figures, "the last figures of the session")

@@ -70,7 +70,11 @@ struct MemberlistProgramTests {
                 || setting.inactiveReason(in: Scenario()) == "no probes"
         }.map(\.name)
         let open = Set(names).subtracting(MemberlistProgram.lan.keys)
-        // A stall is a kind of fault, and only plumtree grafts.
-        #expect(open == ["dissemination", "graft-after", "stall"])
+        // A stall is a kind of fault, and the others belong to other protocols.
+        #expect(
+            open == [
+                "dissemination", "graft-after", "stall", "gossip-peers", "rumor-counter",
+                "round-interval", "strict-rounds",
+            ])
     }
 }

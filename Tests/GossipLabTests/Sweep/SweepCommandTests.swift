@@ -52,7 +52,7 @@ import Testing
         let text = lines.joined(separator: "\n")
         let examples = text.replacing("\\\n", with: "").replacing("\\\\n", with: "")
             .split(separator: "\n").filter { $0.hasPrefix("gossip-lab sweep") }
-        #expect(examples.count == 3)
+        #expect(examples.count == 4)
         for example in examples {
             let command = example.split(separator: " | ")[0]
             // Text in quotes is a single word.

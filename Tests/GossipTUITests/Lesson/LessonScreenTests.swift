@@ -162,9 +162,12 @@ import Text
                 continue
             }
             let sceneCount = scenes.count
+            // A heap also names nodes in the labels of its links.
+            let hasLabels = scenes.contains { $0.scenario.overlay.hasMinorLinks }
             for node in 0..<25 {
+                let count = words.count { $0 == "n\(node)" }
                 #expect(
-                    words.count { $0 == "n\(node)" } == sceneCount,
+                    hasLabels ? count >= sceneCount : count == sceneCount,
                     "n\(node) of chapter \(index + 1)")
             }
         }

@@ -59,7 +59,7 @@ import Testing
                 snapshot: state.snapshot, glyphs: .braille, value: nil, signs: state.signs)
             return drawn(pane, columns: 60, rows: 60).text
         }
-        #expect(legend().contains("a message with a new value"))
+        #expect(legend().contains("a message with the current value"))
         #expect(!legend().contains("anti-entropy") && !legend().contains("cut"))
         let links = BlockedLinks.between([NodeID(0)], [NodeID(1)], nodeCount: 25)
         for (number, event) in [RunEvent.cut(links), .cut(.none)].enumerated() {
@@ -75,7 +75,7 @@ import Testing
         #expect(legend().contains("a node that is cut off") && !legend().contains("a link"))
         // Messages of a large cluster are not drawn.
         state.snapshot = Scene.quiet(nodeCount: 1_024)
-        #expect(legend().contains("has not heard it") && !legend().contains("redundant"))
+        #expect(legend().contains("a node that lacks it") && !legend().contains("redundant"))
     }
 
     @Test func `A number that is too wide is drawn smaller`() {

@@ -60,11 +60,9 @@ struct Header {
         guard let race = state.race else { return parts }
         let others = race.rivals.map { words($0.scenario) }
         var shared = parts.filter { part in others.allSatisfy { $0.contains(part) } }
-        if state.snapshots.allSatisfy({ Contenders.name(of: $0.scenario) != nil }),
-            let index = shared.firstIndex(of: "no dissemination")
+        if let round = state.snapshots.commonRound, let index = shared.firstIndex(of: "gossip only")
         {
-            let round = state.snapshots.commonRound
-            shared[index] = round.map { "\($0.spaced) rounds" } ?? "gossip only"
+            shared[index] = "\(round.spaced) rounds"
         }
         guard race.course != nil else { return ["race"] + shared }
         return ["race", "the same value in \(race.everyone)"]

@@ -157,8 +157,8 @@ extension ClusterPicture {
                 ? Point(column: start.column + sign * shift, row: start.row + sign * lane) : start
             let first = isLeft ? head.column - text.count : head.column + 1
             let end = Point(column: isLeft ? first - 1 : first + text.count, row: head.row)
-            // Two sizes side by side would read as one number.
-            let isApart = !isCompact || !("0"..."9").contains(canvas[end].glyph)
+            // A size beside another size, or beside a node's name, would read as one number.
+            let isApart = !isCompact || !(isCovered(end) || ("0"..."9").contains(canvas[end].glyph))
             guard isApart, isVacant(head),
                 text.indices.allSatisfy({ isVacant(Point(column: first + $0, row: head.row)) })
             else { continue }
