@@ -331,8 +331,10 @@ struct ClusterRun: Sendable {
         details.previousCut = details.arrivals.map(cut) ?? .none
         details.membership = run.membership
         details.heldRanges = run.heldRanges(limit: DashboardState.oldestValue)
-        details.previousLatencies = run.previousStretch.map {
-            LatencyComparison($0, before: run.currentScenario)
+        // The first hops of an unfinished value would make the previous cluster look fast.
+        details.previousLatencies = run.previousStretch.flatMap { stretch in
+            stretch.figures.latencies(.lastNode).count > 0
+                ? LatencyComparison(stretch, before: run.currentScenario) : nil
         }
         details.earlierRun = replaced.map { previous, figures, fork in
             EarlierRun(

@@ -122,14 +122,22 @@ import Testing
         #expect(!isAnother && run.details(for: state).earlierRun == earlier)
         state.snapshot = run.snapshot(columns: 120)
         state.details = run.details(for: state)
-        #expect(render(state).text.contains("╭╮ earlier median 300  p95 500  max 700 ms"))
-        (state.display.columns, state.display.rows) = (200, 60)
-        #expect(render(state).text.contains("max 700 ms, Esc hides"))
+        #expect(render(state).text.contains("╭╮ earlier median 300 max 700, Esc hides"))
         (state.display.columns, state.display.rows) = (80, 24)
         #expect(render(state).text.contains("╭╮ earlier median 300 max 700"))
         #expect(state.apply(.close) == .close)
         run.hideEarlierRun()
         #expect(run.details(for: state).earlierRun == nil)
+    }
+
+    @Test func anUnfinishedFirstValueLeavesNoOutline() {
+        for (milliseconds, hasOutline) in [(Int64(250), false), (950, true)] {
+            var run = ClusterRun(.playground)
+            run.advance(to: .zero + .milliseconds(milliseconds))
+            _ = run.apply(.change(.topology(.heap)))
+            let state = DashboardState(snapshot: run.snapshot(columns: 80), columns: 80, rows: 24)
+            #expect((run.details(for: state).previousLatencies != nil) == hasOutline)
+        }
     }
 
     @Test func playingFromThePastGoesOnIntoTheFuture() {

@@ -115,12 +115,13 @@ struct LatencyPane: Pane {
         let name = hasBoth && width >= 44 ? Self.name(of: measure) : ""
         var lines = [line(.label(name), latencies, width: width)]
         if let comparison {
-            let hint: [StyledText] = earlierRun == nil ? [] : [.label(", Esc hides")]
-            let text = line(Self.outline(comparison.name), comparison.latencies, width: width)
-            lines.append(
-                text.columns > width
-                    ? Self.outline(comparison.name) : .joining([text] + hint, by: "", within: width)
-            )
+            let title = Self.outline(comparison.name)
+            let hint = StyledText.label(earlierRun == nil ? "" : ", Esc hides")
+            let choices: [StyledText] = [
+                line(title, comparison.latencies, width: width - hint.columns) + hint,
+                line(title, comparison.latencies, width: width),
+            ]
+            lines.append(choices.first { $0.columns <= width } ?? title)
         }
         if hasBoth {
             let other: LatencyMeasure = measure == .stable ? .lastNode : .stable

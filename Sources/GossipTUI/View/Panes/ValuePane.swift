@@ -91,7 +91,7 @@ struct ValuePane: Pane {
             StyledText(
                 "\(holders.grouped) of \(live.grouped)", lackingNodes == 0 ? .informed : .metric)
             + .label(" nodes after ") + .metric("\(latency.wholeMilliseconds) ms")
-        let whole = progress + .label(", from \(snapshot.names[arrivals.origin])")
+        let whole = progress + .label(", from \(snapshot.label(of: arrivals.origin))")
         return whole.columns <= columns ? whole : progress
     }
 

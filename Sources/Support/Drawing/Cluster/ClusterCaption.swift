@@ -55,7 +55,7 @@ package struct ClusterCaption {
         }
         let age = (snapshot.now - focus.acceptedAt).wholeMilliseconds
         return .label("Value ") + .metric("\(focus.value)")
-            + .label("\(hasAge ? ", new at \(snapshot.names[focus.origin])" : ""): ")
+            + .label("\(hasAge ? ", new at \(snapshot.label(of: focus.origin))" : ""): ")
             + .metric("\(focus.holderCount.grouped) of \(live.grouped)")
             + .label(focus.holderCount == 1 ? " nodes knows it" : " nodes know it")
             + .label(hasAge && hasTime ? " after \(age) ms." : ".")
