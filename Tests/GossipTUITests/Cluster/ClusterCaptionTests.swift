@@ -40,6 +40,16 @@ struct ClusterCaptionTests {
         #expect(text(cluster.with([0, 1, 2, 3], .down), about: nil) == "All nodes are down.")
     }
 
+    @Test("Gossip repairs a flood, but not itself", arguments: [false, true])
+    func captionOfGossip(isGossipOnly: Bool) {
+        var snapshot = cluster.knowing([0, 1, 2, 3])
+        if isGossipOnly { snapshot.scenario.broadcastProtocol.dissemination = .none }
+        let caption = ClusterCaption(
+            snapshot: snapshot, focus: snapshot.spread(of: ValueID(0)), isRepaired: true)
+        let start = isGossipOnly ? "All 4" : "Repaired: all 4"
+        #expect(plain(caption.text(within: 100)).hasPrefix(start))
+    }
+
     @Test("Nodes that lack other values are counted if there is room")
     func captionWarns() {
         var snapshot = cluster.knowing([0, 1, 2, 3])

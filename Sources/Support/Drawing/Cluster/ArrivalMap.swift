@@ -79,7 +79,9 @@ package struct ArrivalMap: Hashable, Sendable {
         // With a latency map, most hops are short, and few paths have more than three long hops.
         let means = network.latencyMap?.meanMilliseconds
         let latency = Int64(means?.lowerBound ?? network.latency.meanMilliseconds)
-        let hop = TimeSpan.microseconds(batch.microseconds / 2) + .milliseconds(latency)
+        // Random gossip needs about two rounds to reach a given neighbour.
+        let rounds = (scenario.broadcastProtocol.roundInterval ?? .zero) * 2
+        let hop = max(rounds, .microseconds(batch.microseconds / 2) + .milliseconds(latency))
         let detour = TimeSpan.milliseconds(Int64(3 * (means?.upperBound ?? 0)))
         // Real nodes take some time even if their messages take none.
         return max(hop * hopCount + detour, .milliseconds(10) * hopCount)

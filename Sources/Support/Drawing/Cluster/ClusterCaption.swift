@@ -21,7 +21,9 @@ package struct ClusterCaption {
         isRepaired: Bool = false, hasTime: Bool = true
     ) {
         (self.snapshot, self.focus, self.latency) = (snapshot, focus, latency)
-        (self.isRepaired, self.hasTime) = (isRepaired, hasTime)
+        // If gossip is all there is, it repairs nothing.
+        self.isRepaired = isRepaired && !snapshot.scenario.broadcastProtocol.rule.sendsNothing
+        self.hasTime = hasTime
     }
 
     /// Returns as much of the sentence as fits into `columns`.
