@@ -26,6 +26,12 @@ import Testing
         ("--dissemination plumtree", .plumtree()),
         ("--dissemination hub", .hub()),
         ("--dissemination memberlist", .memberlist()),
+        ("--dissemination rumor", .rumor()),
+        ("--dissemination push-sum", .pushSum()),
+        (
+            "--dissemination rumor --rumor-counter 3 --round-interval 100ms",
+            .rumor(counter: 3, roundInterval: .milliseconds(100))
+        ),
         ("--dissemination hub --batch-interval 50ms", .hub(batching: batches)),
         (
             "--dissemination infect-and-die --dissemination-fanout 4 --batch-interval 50ms",
