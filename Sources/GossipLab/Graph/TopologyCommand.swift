@@ -13,7 +13,7 @@ struct TopologyCommand: ParsableCommand {
 
     static let configuration = CommandConfiguration(
         commandName: "topology",
-        abstract: "Describe a topology: its size, hops, weak points, and the cost of a flood.",
+        abstract: "Describe a topology: links, hops and cut vertices.",
         discussion: """
             A file is an edge list (also as CSV), DOT, or JSON (Maelstrom's topology, or \
             node-link), of at most 16 MiB, 1,000,000 nodes and 4,000,000 links. Above about 15,000 \
