@@ -75,7 +75,7 @@ def test_a_run_ends_with_its_verdict_and_can_be_shown_again(watch):
 
 def test_keys_act_on_the_processes(watch, node):
     session = watch(*LONG)
-    session.wait_for("value sets")
+    session.wait_for("RUNNING")
     assert len(processes(node)) == 5
     session.press("x")
     session.wait_for("1 down")
@@ -143,7 +143,7 @@ def test_all_nodes_stop_at_the_first_mistake(watch):
 
 def test_in_real_time_only_the_screen_slows_down(watch):
     session = watch(*LONG, "--real-time")
-    session.wait_for("value sets")
+    session.wait_for("RUNNING")
     session.press("-")
     session.wait_for("only the screen changes its speed")
     session.wait_for("because --real-time asks for it")
@@ -182,7 +182,7 @@ def test_a_program_that_is_just_being_built_is_awaited(watch, node):
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGKILL])
 def test_no_process_outlives_the_dashboard(watch, node, number):
     session = watch(*LONG)
-    session.wait_for("value sets")
+    session.wait_for("RUNNING")
     assert len(processes(node)) == 5
     session.send_signal(number)
     session.wait_for_end()
