@@ -85,13 +85,15 @@ let simulator: [Target] = [
         name: "GossipLab",
         dependencies: [
             "CInterrupt", "Charts", "Checkers", "Engine", "Files", "GraphLayout", "Harness",
-            "Maelstrom", "Search", "Settings", "Text", "TraceFormat", "Workloads", argumentParser,
+            "Lessons", "Maelstrom", "Search", "Settings", "Text", "TraceFormat", "Workloads",
+            argumentParser,
         ], swiftSettings: strict),
     .target(
         name: "GossipTUI",
         dependencies: [
             "CNcurses", "CTerminalGuard", "Charts", "Drawing", "Engine", "Files", "Harness", "JSON",
-            "Maelstrom", "Platform", "Search", "Settings", "Text", "Workloads", argumentParser,
+            "Lessons", "Maelstrom", "Platform", "Search", "Settings", "Text", "Workloads",
+            argumentParser,
         ], cSettings: wideCurses, swiftSettings: strict + offCriticalPath,
         linkerSettings: [
             .linkedLibrary("ncursesw", .when(platforms: [.linux])),
@@ -129,6 +131,13 @@ let support: [Target] = [
         name: "Settings",
         dependencies: ["CRelease", "Engine", "Files", "JSON", "Platform", "Text", argumentParser],
         path: "Sources/Support/Settings", swiftSettings: strict + offCriticalPath),
+    .target(
+        name: "Lessons",
+        dependencies: ["Engine", "Files", "JSON", "Settings", "Text", argumentParser],
+        path: "Sources/Support/Lessons",
+        resources: ["basics", "article", "epidemics", "failure-detection", "puzzles"].map {
+            .embedInCode("Courses/\($0).md")
+        }, swiftSettings: strict + offCriticalPath),
     .target(
         name: "TraceFormat", dependencies: ["Engine", "Maelstrom", "Settings", argumentParser],
         path: "Sources/Support/TraceFormat", swiftSettings: strict + offCriticalPath),
@@ -182,8 +191,8 @@ let tests: [Target] = [
     .testTarget(
         name: "GossipTUITests",
         dependencies: [
-            "Charts", "Drawing", "Engine", "Files", "GossipTUI", "Harness", "Maelstrom", "Settings",
-            "TestSupport", "Text", argumentParser,
+            "Charts", "Drawing", "Engine", "Files", "GossipTUI", "Harness", "Lessons", "Maelstrom",
+            "Settings", "TestSupport", "Text", argumentParser,
         ], resources: [.copy("Golden")], cSettings: wideCurses, swiftSettings: strict),
     .testTarget(name: "GraphLayoutTests", dependencies: ["GraphLayout"], swiftSettings: strict),
     .testTarget(
@@ -192,6 +201,10 @@ let tests: [Target] = [
             "Checkers", "Engine", "Harness", "JSON", "Maelstrom", "TestSupport", "TraceFormat",
             "Workloads", argumentParser,
         ], resources: [.copy("Recorded")], swiftSettings: strict),
+    .testTarget(
+        name: "LessonsTests",
+        dependencies: ["Engine", "Lessons", "TestSupport", "Text", argumentParser],
+        swiftSettings: strict),
     .testTarget(
         name: "MaelstromTests", dependencies: ["Engine", "Maelstrom", "TestSupport"],
         resources: [.copy("Recorded")], swiftSettings: strict),

@@ -14,7 +14,7 @@ struct GossipLab: ParsableCommand {
             TestCommand.self, ShrinkCommand.self, ServeCommand.self, JudgeCommand.self,
             RunCommand.self,
             SweepCommand.self, AdviseCommand.self, ReportCommand.self, RaceCommand.self,
-            TopologyCommand.self,
+            TopologyCommand.self, LessonCommand.self,
             ExplainCommand.self, TraceCommand.self, ReplayCommand.self, BenchCommand.self,
         ])
 

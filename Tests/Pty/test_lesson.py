@@ -2,7 +2,7 @@
 
 import pytest
 
-from programs import DASHBOARD
+from programs import DASHBOARD, ROOT
 
 ESCAPE, RIGHT, LEFT = "\x1b", "\x1b[C", "\x1b[D"
 CHAPTER_COUNT = 11
@@ -66,3 +66,42 @@ def test_a_lesson_from_the_shell_is_left_for_the_usual_cluster(lesson):
     session.press(ESCAPE)
     session.wait_for("Your turn: b broadcasts")
     assert "grid" in session.row(0)
+
+
+def test_a_file_is_reloaded_when_it_is_saved(start_in_terminal, folder):
+    text = (ROOT / "docs/examples/lesson.md").read_text()
+    lesson, new = folder / "mine.md", folder / "new.md"
+
+    def save(text):
+        new.write_text(text)
+        new.rename(lesson)
+
+    save(text)
+    session = start_in_terminal(DASHBOARD, "lesson", "mine.md", "--speed", "4", columns=80, rows=24)
+    session.wait_for("When will all 12 nodes have it?")
+    save(text.replace("--node-count 12", "--node-cuont 12"))
+    session.wait_for("mine.md:8: Unknown option '--node-cuont'")
+    session.wait_for("When will all 12 nodes have it?")
+    save(text.replace("--node-count 12", "--node-count 14"))
+    session.wait_for("When will all 14 nodes have it?")
+    session.wait_for("the marked answer is wrong")
+    session.assert_quits()
+
+
+def test_a_solution_is_printed_opened_and_remembered(start_in_terminal, folder):
+    def start(*words):
+        return start_in_terminal(
+            DASHBOARD, "lesson", "puzzles", "two-links", *words,
+            environment={"XDG_STATE_HOME": str(folder / "state")})
+
+    session = start()
+    session.wait_for("Not solved")
+    session.press(":link n0 n24\r:link n4 n20\r")
+    session.wait_for("Solved")
+    session.assert_quits()
+    assert "lesson puzzles two-links --solution 'link n0 n24, link n4 n20'" in session.text
+    session = start("--solution", "link n0 n24")
+    session.wait_for("Not solved")
+    session.wait_for("your best 2")
+    session.assert_quits()
+    start().wait_for("Solved")

@@ -25,6 +25,9 @@ import Testing
         "Settings": [
             "ArgumentParser", "CRelease", "Engine", "Files", "JSON", "Platform", "Text",
         ],
+        "Lessons": [
+            "ArgumentParser", "Engine", "Files", "JSON", "Settings", "Synchronization", "Text",
+        ],
         "TraceFormat": ["ArgumentParser", "Engine", "Maelstrom", "Settings"],
         "MaelstromNode": [
             "ArgumentParser", "Engine", "Files", "Maelstrom", "Platform", "Settings",
@@ -32,14 +35,13 @@ import Testing
         ],
         "GossipLab": [
             "ArgumentParser", "CInterrupt", "Charts", "Checkers", "Dispatch", "Engine", "Files",
-            "GraphLayout", "Harness", "Maelstrom", "Search", "Settings", "Synchronization", "Text",
-            "TraceFormat",
-            "Workloads",
+            "GraphLayout", "Harness", "Lessons", "Maelstrom", "Search", "Settings",
+            "Synchronization", "Text", "TraceFormat", "Workloads",
         ],
         "GossipTUI": [
             "ArgumentParser", "CNcurses", "CTerminalGuard", "Charts", "Dispatch", "Drawing",
-            "Engine", "Files", "Foundation", "FoundationEssentials", "Harness", "JSON", "Maelstrom",
-            "Platform", "Search", "Settings", "Synchronization", "Text", "Workloads",
+            "Engine", "Files", "Foundation", "FoundationEssentials", "Harness", "JSON", "Lessons",
+            "Maelstrom", "Platform", "Search", "Settings", "Synchronization", "Text", "Workloads",
         ],
         "Programs": ["GossipLab", "GossipTUI", "MaelstromNode"],
     ].mapValues(Set.init)
@@ -88,7 +90,7 @@ import Testing
             "GossipLab",
             [
                 ["Text"], ["Run"], ["Test"], ["Report"],
-                ["Sweep", "Race", "Trace", "Bench", "Judge", "Graph"],
+                ["Sweep", "Race", "Trace", "Bench", "Judge", "Graph", "Lesson"],
                 ["Explain", "Advise", "Shrink"],
             ]
         ),
@@ -99,6 +101,7 @@ import Testing
                 ["App"], ["Configuration"], ["Program"],
             ]
         ),
+        ("Lessons", [["Markdown"], ["Measures"], ["Model"], ["Running", "Parsing"], ["Catalog"]]),
         ("Drawing", [["Canvas"], ["Cluster"], ["Charts"]]),
         ("Charts", []), ("Search", [["Tuning"]]), ("Files", []), ("MaelstromNode", []),
         ("Platform", []), ("VirtualTime", []), ("Text", []),
@@ -195,8 +198,8 @@ import Testing
         for file in try SourceFile.all(in: "Sources/GossipTUI")
         where Self.pureFolders.contains(file.folder ?? "") {
             let impure = Set(file.imports).subtracting([
-                "ArgumentParser", "Charts", "Drawing", "Engine", "Harness", "JSON", "Search",
-                "Settings", "Text", "Workloads",
+                "ArgumentParser", "Charts", "Drawing", "Engine", "Harness", "JSON", "Lessons",
+                "Search", "Settings", "Text", "Workloads",
             ])
             #expect(impure.isEmpty, "\(file.path)")
         }

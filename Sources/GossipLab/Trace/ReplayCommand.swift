@@ -9,7 +9,7 @@ import Text
 struct ReplayCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
-        abstract: "Run the scenarios of a file again, and compare every line.",
+        abstract: "Run the scenarios of a file again, and compare.",
         discussion: """
             Takes a file from 'gossip-lab trace', 'gossip-lab run --format json' (or ndjson) or \
             'gossip-lab sweep' (.ndjson), or a .json export of 'gossip-tui'. The file must match a \

@@ -1,4 +1,5 @@
 import Engine
+import Lessons
 
 /// The timer of an autoplaying lesson, which advances after enough time to read each page.
 struct Autoplay {
@@ -29,16 +30,24 @@ struct Autoplay {
         return true
     }
 
-    /// The time for a page; nil if it depends on the run.
+    /// The time for a page; nil if it depends on the run, and in a puzzle.
     private func span(for lesson: LessonProgress, _ stage: LessonProgress.Stage) -> Duration? {
         switch stage {
         case .watching, .answering: return nil
         case .asking:
-            let text = ([lesson.chapter.question] + lesson.chapter.choices).joined()
-            return max(Self.shortest, Self.perCharacter * text.count)
+            let question = lesson.chapter.question
+            return span(
+                for: (question.map { [$0.text] + $0.choices.map(\.text) }) ?? [], in: lesson)
         case .answered:
-            guard lesson.index + 1 < Lesson.chapters.count else { return nil }
-            return max(Self.shortest, Self.perCharacter * (lesson.solution?.text.count ?? 0))
+            let chapter = lesson.chapter
+            let text = chapter.explanation.isEmpty ? chapter.introduction : chapter.explanation
+            return lesson.isLast || chapter.puzzle != nil ? nil : span(for: [text], in: lesson)
         }
+    }
+
+    private func span(for texts: [Prose], in lesson: LessonProgress) -> Duration {
+        max(
+            Self.shortest, Self.perCharacter * texts.map { $0.text(lesson.readings) }.joined().count
+        )
     }
 }

@@ -1,4 +1,5 @@
 import Engine
+import Lessons
 import Settings
 
 /// A simulated or real cluster, with its history.
@@ -152,7 +153,12 @@ struct ClusterRun: Sendable {
 
     /// The next cue not yet applied; nil if there is none or the run is over.
     private var nextCue: Chapter.Cue? {
-        isOver ? nil : cues.first { cue in !history.entries.contains(where: cue.isApplied) }
+        guard !isOver else { return nil }
+        // Two cues may be the same command at the same time.
+        return cues.indices.first { index in
+            history.entries.count(where: cues[index].isApplied)
+                <= cues[..<index].count { $0 == cues[index] }
+        }.map { cues[$0] }
     }
 
     /// True if the user has given a command.
@@ -366,5 +372,11 @@ struct ClusterRun: Sendable {
                 guard case .broadcast = entry.liveCommand else { return false }
                 return entry.moment.instant > .zero
             }.map(\.moment.instant), mistakes: nodes?.mistakeTimes ?? [])
+    }
+}
+
+extension Chapter.Cue {
+    fileprivate func isApplied(by entry: RunHistory.Entry) -> Bool {
+        entry.moment.instant == instant && entry.liveCommand == command
     }
 }

@@ -26,14 +26,21 @@ extension DashboardModel {
 
     /// Returns the command that reproduces a simulated run and, as a shell comment, the path of its
     /// screenshot. In a race it describes the first cluster, and in the lesson the user's previous
-    /// run. Empty if the user changed nothing.
+    /// run. The solutions of puzzles follow. Empty if the user changed nothing.
     ///
     /// `keys` are the keys that arrived after the last turn.
     mutating func exitMessage(after keys: [Key]) throws(SystemFailure) -> [String] {
         for key in keys where !hasQuit { press(key) }
         returnToUserRun()
+        let heading =
+            solutions.isEmpty
+            ? [] : ["# Your best \(solutions.count == 1 ? "solution" : "solutions"):"]
+        return try runMessage() + heading + solutions.map(\.command)
+    }
+
+    private mutating func runMessage() throws(SystemFailure) -> [String] {
         let run = clusters.first
-        guard run.store == nil, !run.hasRunningNodes else { return [] }
+        guard state.lesson == nil, run.store == nil, !run.hasRunningNodes else { return [] }
         let isChanged = run.hasUserCommands
         guard isChanged || run.session.scenario != firstScenario else { return [] }
         state.reachRoundTime(of: &clusters)

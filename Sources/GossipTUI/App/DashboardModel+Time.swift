@@ -10,6 +10,8 @@ extension DashboardModel {
     private static let budget = (usual: Duration.milliseconds(15), race: Duration.milliseconds(12))
     /// The polling interval for changes to the program of real nodes.
     private static let rebuildPollInterval = Duration.seconds(1)
+    /// The polling interval for changes to the file of a lesson.
+    private static let lessonPollInterval = Duration.milliseconds(500)
     /// The polling interval while shrinking. It is long, to leave the CPU to the search.
     private static let progressInterval = Duration.milliseconds(200)
     /// The duration of the animation after a change of topology.
@@ -23,6 +25,7 @@ extension DashboardModel {
             isBusy || state.isMoving || clusters.first.hasRunningNodes ? last + next : nil,
             noticeDeadline,
             shrinking == nil ? nil : last + Self.progressInterval, autoplay?.deadline,
+            watchesLessonFile ? last + Self.lessonPollInterval : nil,
             clusters.first.canBeRebuilt ? last + Self.rebuildPollInterval : nil,
         ]
         return ends.compactMap(\.self).min()

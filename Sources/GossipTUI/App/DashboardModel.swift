@@ -1,6 +1,8 @@
 import Drawing
 import Engine
+import Files
 import Harness
+import Lessons
 import Search
 import Settings
 
@@ -42,7 +44,7 @@ struct DashboardModel: Sendable {
     var hasQuit = false
     /// The end of the current notice; nil if there is none.
     var noticeDeadline: ContinuousClock.Instant?
-    /// The end of the pause for reading a line of the minimal run; nil if there has been no pause.
+    /// The end of the pause for reading a chapter or a line of the minimal run; nil if there is none.
     var readingEnd: ContinuousClock.Instant?
     /// The start of the animation after a change of topology; nil if there is none.
     var morphStart: ContinuousClock.Instant?
@@ -57,6 +59,12 @@ struct DashboardModel: Sendable {
     var savedFiles: Set<String> = []
     /// Advances the lesson automatically; nil if the user advances it.
     var autoplay: Autoplay?
+    /// The file with the user's progress in lessons; nil if it is not saved.
+    var progressPath: String?
+    /// The version of the lesson's file that could not be read; nil if there is none.
+    var rejectedVersion: FileVersion?
+    /// The commands for the best solutions of the puzzles that were played in this session.
+    var solutions: [(puzzle: [String], command: String)] = []
     /// The background runs of the Pareto search; nil if there is no search.
     var search: BackgroundRuns?
     /// The shrinker; nil unless a failure is being shrunk.
@@ -81,13 +89,6 @@ struct DashboardModel: Sendable {
         state.speed = speed ?? state.speed
         runStack = []
         if let notice = state.notice { showNotice(notice) }
-    }
-
-    /// Starts with the lesson, which advances automatically if `playsItself` is true.
-    mutating func teach(chapter index: Int, playsItself: Bool, speed: Speed?) {
-        state.preferences.lessonSpeed = speed
-        autoplay = playsItself ? Autoplay() : nil
-        begin(with: .lesson(index))
     }
 
     /// Shows warnings about the program's arguments, if there are any.
@@ -118,6 +119,7 @@ struct DashboardModel: Sendable {
             if let end = noticeDeadline, clock.now >= end {
                 (state.notice, state.awaitsCut, noticeDeadline) = (nil, false, nil)
             }
+            reloadLesson()
             let before = clusters.now
             refresh()
             if wasMoving && state.isMoving {
@@ -139,6 +141,7 @@ struct DashboardModel: Sendable {
     /// Updates the state from the clusters and the background searches.
     mutating func updateState() {
         state.updateState(from: clusters)
+        noteCompletion()
         state.hasPreviousRun = !runStack.isEmpty
         if state.front.isSearching && search == nil {
             search = BackgroundRuns(state.front.missingRuns)
@@ -174,7 +177,10 @@ extension DashboardModel {
     /// Applies `action` to the screen state, and then to the clusters.
     mutating func perform(_ action: Action) {
         let previous = state
+        // Any key ends the pause for reading a chapter.
+        if previous.lesson != nil { readingEnd = nil }
         guard let rest = state.apply(action) else { return }
+        if playPuzzle(rest, of: action, from: previous) { return updateState() }
         if replaces(rest, of: action, from: previous) { pushRun(previous) }
         switch rest {
         case .quit:
@@ -203,6 +209,7 @@ extension DashboardModel {
         case .start(let scenes):
             let runs = scenes.map { ClusterRun($0) }
             clusters = Clusters(runs[0], against: Array(runs.dropFirst()))
+        case .openLesson(let lesson, let index): open(lesson, chapter: index)
         case .toggleRace: clusters.endRace()
         default: break
         }
@@ -235,8 +242,8 @@ extension DashboardModel {
         // While the user tries combinations, only the original cluster is kept on the stack.
         if action == .runCombination { return !previous.isCombination }
         return switch rest {
-        case .restart: true
-        case .start: previous.lesson == nil || state.lesson == nil
+        case .restart, .start: true
+        case .openLesson: previous.lesson == nil
         case .commands: previous.isPast
         default: false
         }

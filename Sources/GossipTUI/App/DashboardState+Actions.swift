@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Lessons
 import Settings
 import Text
 
@@ -54,7 +55,7 @@ extension DashboardState {
             return .close
         }
         switch mode {
-        case .menu: return Self.menuActions[key] ?? usual
+        case .menu: return Self.menuActions[key] ?? (lesson == nil || usual == .quit ? usual : nil)
         case .help: return helpAction(for: key, usually: usual)
         case .partitionMenu: return KeyMap.action(for: key, in: keys.partitionMenu) ?? usual
         case .watching, .commandLine:
@@ -67,28 +68,8 @@ extension DashboardState {
     }
 
     private func action(for mouse: Mouse) -> Action? {
-        if let lesson, mode == .watching, mouse.action == .press {
-            return LessonScreen(state: self, progress: lesson).key(at: mouse.point)
-                .flatMap { action(for: $0, in: lesson) }
-        }
-        return footerAction(at: mouse) ?? (mode == .help || lesson != nil ? nil : .point(mouse))
-    }
-
-    private func action(for key: Key, in lesson: LessonProgress) -> Action? {
-        let stage = lesson.stage(at: now)
-        switch key {
-        case .right, .enter, " ": return .lessonForward
-        case .left, .backspace: return .lesson(max(0, lesson.index - 1))
-        case .escape, "u": return .popRun
-        case "R": return .lesson(lesson.index)
-        case "m" where stage == .answered: return .lessonMore
-        case "L": return .lesson(nil)
-        case "q", .control("c"): return .quit
-        case .character(let character) where stage == .asking:
-            let choice = (character.wholeNumberValue ?? 0) - 1
-            return lesson.chapter.choices.indices.contains(choice) ? .answer(choice) : nil
-        default: return nil
-        }
+        if let lesson, mode != .help { return action(for: mouse, in: lesson) }
+        return footerAction(at: mouse) ?? (mode == .help ? nil : .point(mouse))
     }
 
     private func helpAction(for key: Key, usually usual: Action?) -> Action? {
@@ -210,6 +191,7 @@ extension DashboardState {
         case .answer(let choice): lesson?.answer(choice)
         case .lessonForward: return lessonForward()
         case .lessonMore: lesson?.showsMore.toggle()
+        case .showContents(let selection): lesson?.contents = selection
         default: return action.changesCluster ? change(action) : move(action)
         }
         return nil
@@ -252,7 +234,7 @@ extension DashboardState {
         case .play: return play()
         case .wave: return startWave()
         case .lesson(nil) where lesson != nil: return leaveLesson()
-        case .lesson(let index): return start(chapter: index ?? preferences.latestChapter)
+        case .lesson(let index): return opening(chapter: index)
         default: return action
         }
         return nil

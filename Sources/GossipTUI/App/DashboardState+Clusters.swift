@@ -48,6 +48,7 @@ extension DashboardState {
         for rival in clusters.rivals {
             let arrivals = shownValue.flatMap(rival.arrivals)
             details.rivalArrivals.append(arrivals)
+            if lesson != nil { details.rivalMemberships.append(rival.history.run.membership) }
             details.rivalPreviousCuts.append(arrivals.map(rival.cut) ?? .none)
         }
         if race == nil { topologies.update(from: clusters.first.history) }
@@ -65,8 +66,10 @@ extension DashboardState {
         let snapshot = snapshot
         if let answer, snapshot.now < answer.start { self.answer = nil }
         if answer?.find(in: snapshot) == true { focus = answer?.value }
-        // The final picture of a run always has a value in focus.
-        guard speed.isWatchable || snapshot.phase == .finished, awaitedValue == nil else {
+        // The final picture of a run always has a value in focus, as has a lesson's only value.
+        let isTaught = lesson != nil && snapshot.valueCount == 1
+        guard speed.isWatchable || isTaught || snapshot.phase == .finished, awaitedValue == nil
+        else {
             focus = nil
             return
         }

@@ -21,7 +21,7 @@ extension DashboardState {
     private mutating func execute(_ line: String) throws -> Action? {
         let words = LiveCommand.words(of: line)
         for (name, path) in zip(words, words.dropFirst())
-        where ["latency-map", "topology"].contains(name) || words.first == "race" {
+        where ["latency-map", "topology", "lesson"].contains(name) || words.first == "race" {
             // The dashboard cannot do anything else while it reads the file.
             guard !TextFile.mayBlock(path: path) else {
                 throw ValidationError("'\(path)' is not a regular file: copy it into one")
@@ -96,6 +96,7 @@ extension DashboardState {
         if let inactiveReason = inactiveReason(of: parameter) {
             return refuse("\(parameter.label) has no effect now: \(inactiveReason)")
         }
+        if parameter.steps.isEmpty && lesson != nil { return apply(.typeParameter) }
         guard let value = parameter.value(step, after: value(of: parameter)) else {
             return refuse("\(parameter.label) has no \(step > 0 ? "next" : "previous") value")
         }

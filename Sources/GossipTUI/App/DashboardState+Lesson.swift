@@ -1,29 +1,107 @@
 import Engine
+import Lessons
 
-/// The lesson.
+/// The lesson's keys, and their effects on the screen.
 extension DashboardState {
-    /// Starts a chapter.
-    mutating func start(chapter index: Int) -> Action? {
-        let chapter = Lesson.chapters[index]
-        reset(nodeCount: chapter.scenes[0].scenario.nodeCount)
-        mode = .watching
-        lesson = LessonProgress(index: index)
-        speed = preferences.lessonSpeed ?? chapter.speed
-        if chapter.scenes.count > 1 {
-            var rival = snapshot
-            rival.scenario = chapter.scenes[1].scenario
-            race = Race(names: chapter.scenes.map(\.name), rivals: [rival])
+    /// Returns the action that `key` stands for in the lesson; nil if there is none.
+    func action(for key: Key, in lesson: LessonProgress) -> Action? {
+        if key == "q" || key == .control("c") { return .quit }
+        if let selection = lesson.contents { return action(for: key, at: selection) }
+        if let puzzle = lesson.puzzle, let action = action(for: key, at: puzzle) { return action }
+        let stage = lesson.stage(at: now)
+        switch key {
+        case .right, .enter, " ": return .lessonForward
+        case .left, .backspace, .pageUp, "p": return .lesson(max(0, lesson.index - 1))
+        case .pageDown, "n": return lesson.isLast ? nil : .lesson(lesson.index + 1)
+        case .escape, "u": return .popRun
+        case "R": return .lesson(lesson.index)
+        case "m" where stage == .answered && !lesson.chapter.more.isEmpty: return .lessonMore
+        case "m" where stage == .asking: return .lessonMore
+        case "c":
+            let index = preferences.catalog.lessons.firstIndex { $0.id == lesson.lesson.id }
+            return .showContents(ContentsSelection(lesson: index ?? 0))
+        case "L": return .lesson(nil)
+        case .character(let character) where stage == .asking:
+            let choice = (character.wholeNumberValue ?? 0) - 1
+            let count = lesson.chapter.question?.choices.count ?? 0
+            return (0..<count).contains(choice) ? .answer(choice) : nil
+        default: return nil
         }
-        return .start(chapter.scenes)
+    }
+
+    /// Returns the action of a mouse event in the lesson; nil if there is none.
+    func action(for mouse: Mouse, in lesson: LessonProgress) -> Action? {
+        guard mouse.action == .press, mode == .watching else {
+            return lesson.puzzle != nil && lesson.contents == nil ? .point(mouse) : nil
+        }
+        if let key = LessonScreen(state: self, progress: lesson).key(at: mouse.point) {
+            return action(for: key, in: lesson)
+        }
+        guard let selection = lesson.contents else {
+            return lesson.puzzle.map { _ in .point(mouse) }
+        }
+        let clicked = ContentsScreen(state: self, selection: selection).selection(at: mouse.point)
+        return clicked.map {
+            $0.chapter != nil || $0 == selection ? opening($0) : .showContents($0)
+        }
+    }
+
+    private func action(for key: Key, at selection: ContentsSelection) -> Action? {
+        let lessons = preferences.catalog.lessons
+        let shown = lessons[selection.lesson]
+        var next = selection
+        switch key {
+        case .escape, "c": return .showContents(nil)
+        case .enter, " ": return opening(selection)
+        case .left, "h": next.chapter = nil
+        case .right, "l", .control("i"):
+            next.chapter = selection.chapter ?? preferences.catalog.progress.resumption(of: shown)
+        case .up, "k", .down, "j":
+            let step = key == .up || key == "k" ? -1 : 1
+            if let chapter = selection.chapter {
+                next.chapter = min(max(0, chapter + step), shown.chapters.count - 1)
+            } else {
+                next.lesson = min(max(0, selection.lesson + step), lessons.count - 1)
+            }
+        default: return nil
+        }
+        return .showContents(next)
+    }
+
+    private func opening(_ selection: ContentsSelection) -> Action {
+        .openLesson(preferences.catalog.lessons[selection.lesson], chapter: selection.chapter)
+    }
+
+    /// Returns the action that opens a chapter of the present lesson, or resumes the latest one.
+    func opening(chapter index: Int?) -> Action {
+        let latest = lesson.map { ($0.lesson, $0.index) } ?? preferences.catalog.resumption
+        return .openLesson(latest.0, chapter: index ?? latest.1)
+    }
+
+    /// Shows a chapter, or another attempt at its puzzle, from the start of its run.
+    mutating func show(_ progress: LessonProgress) {
+        let scenes = progress.scenes
+        reset(nodeCount: scenes[0].scenario.nodeCount)
+        lesson = progress
+        lesson?.hasEnded = false
+        speed = preferences.lessonSpeed ?? progress.speed
+        view = ViewKind(rawValue: progress.chapter.view.rawValue) ?? .map
+        messageBrowser.scope = .all
+        guard scenes.count > 1 else { return }
+        let rivals = scenes.dropFirst().map { scene in
+            var rival = snapshot
+            rival.scenario = scene.scenario
+            return rival
+        }
+        race = Race(names: scenes.map(\.name), rivals: rivals)
     }
 
     /// Leaves the lesson, and keeps the chapter's cluster running on the main screen.
     mutating func leaveLesson() -> Action? {
-        preferences.latestChapter = lesson?.index ?? 0
-        if let race, let scenes = lesson?.chapter.scenes {
+        if let race, let scenes = lesson?.scenes {
             return start(race: scenes.map(\.scenario), names: race.names)
         }
-        lesson = nil
+        (lesson, linkStart) = (nil, nil)
         notice = "Try anything. \(keys.label(for: .lesson(nil))) opens the lesson again."
         return nil
     }
@@ -31,28 +109,24 @@ extension DashboardState {
     /// Goes to the question, then to the answer, then to the next chapter.
     mutating func lessonForward() -> Action? {
         guard let lesson else { return nil }
-        let chapter = lesson.chapter
         switch lesson.stage(at: now) {
-        case .watching:
-            return .advance(Waypoint(limit: .zero + chapter.questionTime, resumesPlayback: true))
+        case .watching, .answering:
+            return .advance(Waypoint(limit: lesson.stop, resumesPlayback: true))
         case .asking: self.lesson?.answer(nil)
-        case .answering:
-            return .advance(Waypoint(limit: .zero + chapter.answerTime, resumesPlayback: true))
-        case .answered:
-            if lesson.index + 1 < Lesson.chapters.count { return start(chapter: lesson.index + 1) }
+        case .answered: if !lesson.isLast { return opening(chapter: lesson.index + 1) }
         }
         return nil
     }
 
-    /// Computes the chapter's solution once the run has reached the answer time.
     mutating func updateLesson() {
-        guard let lesson, lesson.isAnswerWanted, lesson.solution == nil,
-            snapshot.now.sinceStart >= lesson.chapter.answerTime
-        else { return }
-        let solution = lesson.chapter.solve(snapshots)
-        self.lesson?.solution = solution
+        guard let end = lesson?.end else { return }
+        let hasEnded = now >= end || isOver
+        lesson?.hasEnded = hasEnded
     }
 
-    /// True if the lesson waits for an answer.
-    var isAsking: Bool { lesson?.stage(at: now) == .asking }
+    /// True if the lesson has stopped the clock: at a question, at its end, or behind its contents.
+    var isHeldByLesson: Bool {
+        guard let lesson else { return false }
+        return lesson.contents != nil || [.asking, .answered].contains(lesson.stage(at: now))
+    }
 }

@@ -5,14 +5,16 @@ import Engine
 extension DashboardState {
     /// The area of the diagram's pane; nil if it is not on the screen.
     var messagesArea: Rect? {
-        guard view == .messages, race == nil, lesson == nil else { return nil }
+        guard view == .messages, race == nil else { return nil }
         return ScreenLayout(self).frame(of: .messages).map(PaneFrame.inside(of:))
     }
 
     private mutating func showMessages() { mainPane = .messages }
 
     /// The number of messages that the diagram has room for.
-    var messageRowCount: Int { messagesArea.map { MessagesPane.parts(of: $0).rows.rows } ?? 0 }
+    var messageRowCount: Int {
+        messagesArea.map { MessagesPane(state: self).parts(of: $0).rows.rows } ?? 0
+    }
 
     /// Applies `action`, and returns the follow-up action for the model; nil if there is none.
     mutating func browse(_ action: MessageAction) -> Action? {
@@ -90,7 +92,9 @@ extension DashboardState {
         case .wheelDown: return .move(3)
         case .drag, .release: return nil
         case .press:
-            let (rows, records) = (MessagesPane.parts(of: area).rows, details.messageWindow.rows)
+            let (rows, records) = (
+                MessagesPane(state: self).parts(of: area).rows, details.messageWindow.rows
+            )
             let index = mouse.row - rows.row
             guard rows.contains(mouse.point), index < records.count else { return nil }
             return .selectEvent(records[index].event)

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Lessons
 
 extension DashboardState {
     /// The largest distance between a click and its node, in cells.
@@ -85,6 +86,9 @@ extension DashboardState {
             if source != node { return join(source, node) }
             // After the key that starts a link, a click chooses its other end.
             if linkStart != nil { return markOrToggleLink() }
+            if let puzzle = lesson?.puzzle {
+                return puzzle.changes.contains(.crashes) ? change(.killOrRestart) : nil
+            }
             return canStartValue(at: node) ? broadcast() : nil
         }
         guard let start = dragStart?.point, start != mouse.point else { return nil }
@@ -171,7 +175,7 @@ extension DashboardState {
         // The clusters of a race have different links.
         guard race == nil else { return refuse(rejection(to: .toggleLink) ?? "") }
         let isOriginal =
-            snapshot.hasLink(between: source, and: destination)
+            lesson == nil && snapshot.hasLink(between: source, and: destination)
             && !snapshot.overlay.hasAddedLink(between: source, and: destination)
         return isOriginal
             ? cutOrHeal([Self.link(source, destination)]) : toggleLink(source, destination)

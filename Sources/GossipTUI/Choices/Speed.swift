@@ -1,4 +1,3 @@
-import ArgumentParser
 import Engine
 import Settings
 import Text
@@ -55,17 +54,8 @@ struct Speed: Hashable {
 }
 
 extension Speed {
-    /// Creates the speed from a multiple of the wall clock's: `0.25`, `x4`, `4x`, `50%` or `1/3`.
-    /// It is rounded to thousandths.
-    init(text: String) throws {
-        let isSign = { (character: Character?) in character.map("xX×".contains) ?? false }
-        let number =
-            isSign(text.first) ? text.dropFirst() : text.dropLast(isSign(text.last) ? 1 : 0)
-        guard let multiple = OptionText.ratio(number), (0.01...1_000).contains(multiple) else {
-            throw ValidationError(
-                "there is no speed '\(text)': use a multiple from x0.01 to x1000, such as 4 or x0.5"
-            )
-        }
-        self.init(thousandths: Int((multiple * 1_000).rounded()))
-    }
+    /// Creates the speed from a multiple of the wall clock's. It is rounded to thousandths.
+    init(multiple: Double) { self.init(thousandths: Int((multiple * 1_000).rounded())) }
+
+    init(text: String) throws { self.init(multiple: try OptionText.speed(text)) }
 }

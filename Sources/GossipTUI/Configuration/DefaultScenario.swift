@@ -36,7 +36,7 @@ extension DefaultScenario {
             }
             throw ValidationError(ScenarioOptions.message(for: error))
         }
-        scenario = try options.interactiveScenario(base: Self.standard.scenario)
+        scenario = try options.given.interactiveScenario(base: Self.standard.scenario)
         speed = options.presetWasGiven ? .real : .opening
         leavesAntiEntropyOpen = !Setting.antiEntropyNames.contains(where: options.given.contains)
     }
@@ -53,7 +53,7 @@ extension DefaultScenario {
     /// Throws a `ValidationError` if the options do not fit.
     func scenario(with options: ScenarioOptions) throws -> Scenario {
         do {
-            return try options.interactiveScenario(base: scenario)
+            return try options.given.interactiveScenario(base: scenario)
         } catch {
             // If the options are wrong without the file as well, this throws an error that does not
             // mention it.

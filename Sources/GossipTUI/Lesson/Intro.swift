@@ -1,4 +1,5 @@
 import Engine
+import Lessons
 import Text
 
 /// The opening animation, which plays until a key is pressed: a value floods 1,024 nodes, a
@@ -44,15 +45,19 @@ enum Intro {
     private static let side = 32
     private static let middle = NodeID(16 * side + 16)
 
+    /// Returns a cue that partitions the grid after its first 19 columns.
     private static func wall(after time: TimeSpan) -> Chapter.Cue {
-        .wall(afterColumns: 19, of: side, after: time)
+        let left = NodeSet((0..<side * side).filter { $0 % side < 19 }.map(NodeID.init))
+        let right = left.complement(nodeCount: side * side)
+        let links = LinkGroup(from: .nodes(left), to: .nodes(right), isMutual: true)
+        return Chapter.Cue(time: time, command: .strike(.cut(links)))
     }
 
     /// Returns the sentence below the picture.
     static func caption(for run: ClusterSnapshot) -> String {
         let now = run.now.sinceStart
         let all = run.neighbors.count
-        let count = run.newestHolderCount
+        let count = run.recentValues.last?.holderCount ?? 0
         let known = "\(count.grouped) \(count == 1 ? "knows" : "know") it."
         let latency = run.figures.propagation.maximum.map { $0.inSeconds.withOneDecimal } ?? ""
         switch now {
@@ -71,6 +76,12 @@ enum Intro {
                 ? "Anti-entropy: nodes also gossip with random peers. \(known)"
                 : "\(all.grouped) nodes, and nobody in charge. That is gossip."
         }
+    }
+}
+
+extension Chapter.Cue {
+    fileprivate static func broadcast(at node: NodeID, after time: TimeSpan) -> Self {
+        Self(time: time, command: .broadcast(at: node))
     }
 }
 

@@ -1,10 +1,11 @@
 import Engine
+import Lessons
 
-/// The user's progress in the lesson.
+/// The chapter on the screen, and the user's progress in it.
 struct LessonProgress: Hashable {
     /// The stage of a chapter.
     enum Stage: Hashable {
-        /// The run has not reached the question yet.
+        /// The run has not reached the question yet, or the end if there is no question.
         case watching
         /// The clock is stopped until the user has chosen.
         case asking
@@ -13,28 +14,112 @@ struct LessonProgress: Hashable {
         case answered
     }
 
+    let lesson: Lesson
     /// The index of the chapter.
-    var index: Int
+    let index: Int
+    /// The results of the chapter's runs; nil if they cannot be computed.
+    var result: ChapterResult?
+    /// The attempts if the chapter is a puzzle.
+    var attempts: PuzzleAttempts?
+    /// A mistake in the lesson's file; nil if none is known.
+    var mistake: String?
     /// The index of the user's answer; nil for none.
     var choice: Int?
     /// True if the user has chosen an answer or skipped the question.
     var isAnswerWanted = false
-    /// The answer; nil before the run has given it.
-    var solution: Chapter.Solution?
-    /// True if the chapter's further reading is open.
+    /// True once the run on the screen has reached its end.
+    var hasEnded = false
+    /// True if the further reading, a puzzle's hint, or at a question the introduction, is open.
     var showsMore = false
+    /// The selection in the list of courses; nil while that is closed.
+    var contents: ContentsSelection?
 
-    var chapter: Chapter { Lesson.chapters[index] }
+    var chapter: Chapter { lesson.chapters[index] }
 
-    /// Records the user's choice, or none, and lets the run continue.
-    mutating func answer(_ choice: Int?) { (self.choice, isAnswerWanted) = (choice, true) }
+    /// The rules of the puzzle that is being played; nil in other chapters.
+    var puzzle: Puzzle? { attempts == nil ? nil : lesson.chapters[index].puzzle }
 
-    func stage(at now: Instant) -> Stage {
-        if solution != nil { return .answered }
-        if isAnswerWanted { return .answering }
-        return now.sinceStart >= chapter.questionTime ? .asking : .watching
+    var isLast: Bool { index + 1 == lesson.chapters.count }
+
+    /// The values of the placeholders.
+    var readings: Readings { result?.readings ?? [:] }
+
+    /// The time at which the run ends.
+    var end: Instant { attempts?.current.end ?? result?.end ?? .zero }
+
+    /// The time of the question; nil if there is none, or once it is answered or skipped.
+    private var questionTime: Instant? {
+        isAnswerWanted ? nil : lesson.chapters[index].question?.instant
     }
 
-    /// The time at which the clock stops; nil once the question is answered or skipped.
-    var stop: Instant? { isAnswerWanted ? nil : .zero + chapter.questionTime }
+    /// The time at which the clock stops next.
+    var stop: Instant { min(questionTime ?? end, end) }
+
+    /// Records the user's choice, or none, and lets the run continue.
+    mutating func answer(_ choice: Int?) {
+        (self.choice, isAnswerWanted, showsMore) = (choice, true, false)
+    }
+
+    func stage(at now: Instant) -> Stage {
+        if let questionTime { return hasEnded || now >= questionTime ? .asking : .watching }
+        return hasEnded ? .answered : isAnswerWanted ? .answering : .watching
+    }
+
+    /// True while counters would give away the answer to the question.
+    var hidesCounts: Bool { questionTime != nil }
+
+    /// The clusters to show.
+    var scenes: [Chapter.Scene] { attempts.map { [$0.current.scene] } ?? chapter.scenes }
+
+    /// The chapter's speed, or else a speed at which it takes a few seconds.
+    var speed: Speed {
+        if let multiple = chapter.speed { return Speed(multiple: multiple) }
+        let slow = Speed.slowMotion(of: end.sinceStart)
+        return slow.thousandths < Speed.opening.thousandths ? .opening : slow
+    }
+
+    /// The time for which the first picture stands, so that the introduction can be read before
+    /// other text replaces it.
+    var readingPause: Duration {
+        guard attempts == nil, chapter.question != nil || !chapter.explanation.isEmpty else {
+            return .zero
+        }
+        let reading = Self.readingTimePerCharacter * chapter.introduction.text(readings).count
+        let playing = Duration.microseconds(stop.microseconds * 1_000 / Int64(speed.thousandths))
+        return max(.zero, reading - playing)
+    }
+
+    /// About 270 words a minute.
+    private static let readingTimePerCharacter = Duration.milliseconds(40)
+
+    /// True if the attempt solves the puzzle with the best known score, or a better one.
+    var hasBestScore: Bool {
+        guard let puzzle, let grade = attempts?.current, grade.isSolved else { return false }
+        return !(result?.best?.beats(grade, in: puzzle) ?? false)
+    }
+}
+
+/// The user's attempts at a puzzle.
+struct PuzzleAttempts: Hashable {
+    private(set) var current: Grade
+    /// The attempts before it, oldest first.
+    private(set) var earlier: [Grade] = []
+    /// The user's best solution, also of earlier sessions; nil if there is none.
+    private(set) var best: Grade?
+
+    private static let maxUndoCount = 200
+
+    init(_ grade: Grade, best: Grade?) { (current, self.best) = (grade, best) }
+
+    mutating func add(_ grade: Grade, at puzzle: Puzzle) {
+        (earlier, current) = (earlier.suffix(Self.maxUndoCount - 1) + [current], grade)
+        if grade.beats(best, in: puzzle) { best = grade }
+    }
+
+    /// Returns to the previous attempt; false if there is none.
+    mutating func undo() -> Bool {
+        guard let previous = earlier.popLast() else { return false }
+        current = previous
+        return true
+    }
 }

@@ -1,46 +1,85 @@
 import ArgumentParser
 import Engine
+import Files
+import Lessons
 import Settings
 
-/// `gossip-tui lesson`: a lesson on broadcast protocols, in chapters.
+/// `gossip-tui lesson`: plays a built-in course, or a lesson from a file.
 struct LessonCommand: FirstWordCommand {
     static let word = "lesson"
 
     static func command(called name: String) -> CommandConfiguration {
         CommandConfiguration(
             commandName: name,
-            abstract: "Learn how gossip spreads, in \(Lesson.chapters.count) short chapters.",
+            abstract: "Learn how gossip spreads, in short chapters and puzzles.",
             discussion: """
-                Each chapter runs a cluster, asks a question, and answers it with statistics from the run. \
-                The chapters are:
-
-                \(Lesson.chapters.enumerated().map { "\($0 + 1) \($1.name)" }.joined(separator: ", ")).
+                A chapter runs a cluster, asks a question, and answers it with numbers from the \
+                run. In a puzzle, you change the cluster until it meets a goal. The key c lists the \
+                courses and their chapters. A lesson of your own is a Markdown file, which is \
+                reloaded when you save it; 'gossip-lab lesson' checks it.
                 """)
     }
 
     @Argument(
-        help: ArgumentHelp("The chapter to begin with, by name or number. (default: 1)"),
-        completion: .list(Lesson.chapters.map(\.name)))
+        help: ArgumentHelp(
+            "A course, a file, or a chapter by name or number. (default: basics)",
+            discussion: "The courses are \(Course.all.map(\.name).joined(separator: ", "))."),
+        completion: .list(Lesson.completions))
+    var lesson: String?
+
+    @Argument(help: "The chapter of that course or file. (default: where you left off)")
     var chapter: String?
+
+    @Option(
+        parsing: .unconditional,
+        help: ArgumentHelp(
+            "The moves with which a puzzle begins, such as 'link n0 n24, link n4 n20'.",
+            valueName: "moves"))
+    var solution: String?
 
     @Flag(help: "Advance automatically, for a talk.")
     var auto = false
 
     @OptionGroup(title: "Screen") var screen: ScreenOptions
 
-    func validate() throws {
-        do {
-            _ = try chapter.map(Lesson.index)
-        } catch {
-            throw ValidationError("\(error).")
+    @OptionGroup(title: "Output without a terminal") var output: PrintOptions
+
+    func run() throws {
+        let configuration = try screen.configuration(readsDefaultFile: output.print == nil)
+        let (lesson, index) = try place()
+        let attempt = try solution.map {
+            try Self.attempt($0, at: index.map { lesson.chapters[$0] })
+        }
+        if try output.write(lesson, chapter: index ?? 0, attempt, configuration) { return }
+        let run = ClusterRun(lesson.chapters[index ?? 0].scenes[0])
+        try screen.openDashboard(on: run, speed: .opening, configuration) {
+            $0.teach(
+                lesson, chapter: index, attempt: attempt, playsItself: auto, speed: screen.speed)
         }
     }
 
-    func run() throws {
-        let configuration = try screen.configuration(readsDefaultFile: true)
-        let index = try chapter.map(Lesson.index) ?? 0
-        try screen.openDashboard(
-            on: ClusterRun(Lesson.chapters[index].scenes[0]), speed: .opening, configuration
-        ) { $0.teach(chapter: index, playsItself: auto, speed: screen.speed) }
+    /// Returns the lesson, and the index of the chapter if one is named.
+    private func place() throws -> (Lesson, Int?) {
+        do {
+            return try lesson.map { try Lesson.find($0, chapter: chapter) } ?? (.first, nil)
+        } catch let invalid as InvalidLesson {
+            for error in invalid.errors { StandardError.writeLine(error.text(in: invalid.file)) }
+            throw ExitCode.usageError
+        } catch let error as ValidationError {
+            throw ValidationError("\(error)" + ("\(error)".last == "?" ? "" : "."))
+        }
+    }
+
+    private static func attempt(_ moves: String, at chapter: Chapter?) throws -> Attempt {
+        guard let chapter, let puzzle = chapter.puzzle else {
+            throw ValidationError("'--solution' needs a puzzle: name it after its course or file.")
+        }
+        do {
+            let attempt = try puzzle.attempt(moves)
+            _ = try Grade(attempt, in: chapter)
+            return attempt
+        } catch {
+            throw ValidationError("'--solution': \(error)")
+        }
     }
 }

@@ -25,7 +25,8 @@ struct PrintOptions: ParsableArguments {
     @Option(
         parsing: .unconditional,
         help: ArgumentHelp(
-            "With --print: the simulated time to show. (default: 5s, or the end of the session)",
+            "With --print: the simulated time to show. (default: 5s, the end of a session, "
+                + "or the question of a chapter)",
             valueName: "moment"),
         transform: { try Instant(text: $0).sinceStart })
     var at: TimeSpan?
@@ -106,7 +107,7 @@ struct PrintOptions: ParsableArguments {
 
     /// Returns the picture `still`, or a recording of `frames`, without the last line break.
     /// `frames` takes the frame rate, and calls its closure with each screen and its time.
-    private func text(
+    func text(
         in theme: Theme, still: () -> Canvas, frames: (Int64, (Canvas, Double) -> Void) -> Void
     ) -> String {
         switch format ?? .text {

@@ -127,6 +127,9 @@ struct ScreenOptions: ParsableArguments {
         state.display.hasColor = terminal.screen.hasColor
         state.display.hasFewColors = terminal.screen.hasFewColors
         var model = DashboardModel(run, state, framesPerSecond: configuration.framesPerSecond ?? 30)
+        if let folder = UserFolder.state.path() {
+            model.keepProgress(at: "\(folder)/progress.ndjson")
+        }
         prepare(&model)
         var dashboard = Dashboard(terminal: terminal, model)
         dashboard.recorder = recorder.take()

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Lessons
 
 /// A user's request, from a key, a typed command or the mouse.
 ///
@@ -129,7 +130,7 @@ enum Action: Hashable {
     case again
     case newSeed
     indirect case restart(Scenario)
-    /// Starts one cluster, or two side by side.
+    /// Starts one cluster, or several side by side.
     case start([Chapter.Scene])
     /// Prompts for a second cluster, or ends the race.
     case toggleRace
@@ -138,8 +139,13 @@ enum Action: Hashable {
     case play
     /// Opens the cluster of a thousand nodes.
     case wave
-    /// Starts a chapter; nil to open or leave the lesson.
+    /// Starts a chapter of the present lesson; nil to open or leave the lesson.
     case lesson(Int?)
+    /// Starts the chapter with this index; nil for the chapter at which the user left off.
+    indirect case openLesson(Lesson, chapter: Int?)
+    /// Shows the list of courses with this selection; nil closes it.
+    case showContents(ContentsSelection?)
+    case puzzle(PuzzleAction)
     /// Answers the chapter's question with the choice at this index.
     case answer(Int)
     /// Goes to the question, to the answer or to the next chapter.
@@ -174,4 +180,15 @@ enum Action: Hashable {
         default: false
         }
     }
+}
+
+/// A request in a puzzle, other than a move.
+enum PuzzleAction: Hashable {
+    /// Plays the run again.
+    case replay
+    case undo
+    /// Takes back all moves.
+    case reset
+    /// Explains which moves the puzzle allows.
+    case refuse
 }

@@ -183,7 +183,7 @@ extension DashboardState {
         switch action {
         case .cycleBatchInterval, .searchFront, .runCombination:
             return "your program decides how it sends values"
-        case .toggleRace, .race, .wave, .lesson:
+        case .toggleRace, .race, .wave, .lesson, .openLesson:
             return "this needs a simulated cluster: quit, and start 'gossip-tui'"
         case .toggleValue, .follow, .slowestValue, .olderValue, .newerValue, .show(.value),
             .show(.tradeOff), .histogram:
@@ -283,7 +283,8 @@ extension DashboardState {
 
     /// Returns `action`, or nil and a notice if the run is over.
     mutating func whileRunning(_ action: Action) -> Action? {
-        if !isOver { return action }
+        // A move in a puzzle starts a new run.
+        if !isOver || lesson?.attempts != nil { return action }
         let reason =
             isFull ? "the limit of \(maxValues) values is reached" : "the run is over"
         return refuse(

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Lessons
 import Settings
 
 /// Editing the topology with keys and the mouse.
@@ -24,6 +25,9 @@ extension DashboardState {
     /// Removes the link between two nodes, or adds it if there is none in either direction.
     mutating func toggleLink(_ one: NodeID, _ other: NodeID) -> Action? {
         if let reason = rejection(to: .toggleLink) { return refuse(reason) }
+        if lesson?.puzzle?.dragsDrop == true {
+            return .message(.alter(.drop, .next(from: one, to: other)))
+        }
         let isNew = !snapshot.hasLink(between: one, and: other)
         do {
             let edited = try snapshot.scenario.setting(link: (one, other), isPresent: isNew)
@@ -92,16 +96,18 @@ extension DashboardState {
 
     /// The instruction while a link is being drawn; nil if none is.
     var linkPrompt: String? {
+        if lesson?.puzzle?.dragsDrop == true { return dropPrompt }
         if let source = draggedNode, dragPointer != nil {
             let name = snapshot.names[source]
             guard let node = dragTarget, node != source else {
-                return "drag from \(name) to another node, or across links to cut them"
+                return "drag from \(name) to another node"
+                    + (lesson == nil ? ", or across links to cut them" : "")
             }
             let ends = "\(name) and \(snapshot.names[node])"
             guard snapshot.hasLink(between: source, and: node) else {
                 return "release to link \(ends)"
             }
-            return snapshot.overlay.hasAddedLink(between: source, and: node)
+            return lesson != nil || snapshot.overlay.hasAddedLink(between: source, and: node)
                 ? "release to unlink \(ends)" : "release to cut or heal the link between \(ends)"
         }
         guard let start = linkStart, mode == .watching else { return nil }
@@ -113,6 +119,17 @@ extension DashboardState {
         }
         let verb = snapshot.hasLink(between: start, and: selectedNode) ? "unlink" : "link"
         return "press \(key) to \(verb) \(name) and \(snapshot.names[selectedNode]); \(cancel)"
+    }
+
+    /// The instruction while a puzzle's message is being chosen; nil if none is.
+    private var dropPrompt: String? {
+        guard let source = dragPointer == nil ? linkStart : draggedNode else { return nil }
+        let target = dragPointer == nil ? selectedNode : dragTarget ?? source
+        let start = "the first message from \(snapshot.names[source])"
+        guard target != source else { return "\(start): choose its receiver" }
+        let verb =
+            dragPointer == nil ? "press \(keys.label(for: .message(.alter(.drop))))" : "release"
+        return "\(verb) to drop or restore \(start) to \(snapshot.names[target])"
     }
 
     /// The rubber band of the link that is being drawn; nil if none is.

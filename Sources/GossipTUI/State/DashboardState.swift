@@ -196,5 +196,5 @@ struct DashboardState: Hashable {
     }
 
     /// True if the clusters change without a key.
-    var isMoving: Bool { playback != .paused && !isOver && !isAsking }
+    var isMoving: Bool { playback != .paused && !isOver && !isHeldByLesson }
 }

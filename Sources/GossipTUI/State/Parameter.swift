@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Lessons
 import Settings
 import Text
 
@@ -19,10 +20,7 @@ struct Parameter: Hashable {
         let settings = Setting.all.dropFirst().filter { !$0.steps.isEmpty || $0.name == "seed" }
         // The topology comes first, because most people change it.
         let sorted = settings.sorted { $0.name == "topology" && $1.name != "topology" }
-        let ofScenario = (sorted + Setting.all.prefix(1)).map {
-            Parameter(
-                name: $0.name, group: $0.group.rawValue, steps: $0.steps, restartsRun: !$0.isLive)
-        }
+        let ofScenario = (sorted + Setting.all.prefix(1)).map(Parameter.init)
         return ofScenario + [
             Parameter(name: "speed", group: "run", steps: Speed.all.map(\.label)),
             Parameter(name: "theme", group: "screen", steps: Theme.allCases.map(\.rawValue)),
@@ -98,6 +96,14 @@ struct Parameter: Hashable {
     }
 }
 
+extension Parameter {
+    fileprivate init(_ setting: Setting) {
+        self.init(
+            name: setting.name, group: setting.group.rawValue, steps: setting.steps,
+            restartsRun: !setting.isLive)
+    }
+}
+
 extension String {
     /// The text with a blank before the unit of a duration.
     fileprivate var spaced: String {
@@ -106,8 +112,12 @@ extension String {
 }
 
 extension DashboardState {
-    /// The parameters that apply to this kind of node. Real nodes have no protocol settings.
+    /// The parameters that apply to this kind of node. Real nodes have no protocol settings, and a
+    /// puzzle has only those that it allows.
     var parameters: [Parameter] {
+        if let puzzle = lesson?.puzzle {
+            return puzzle.changes.compactMap { Setting.named($0.name) }.map(Parameter.init)
+        }
         guard realNodes != nil else { return Parameter.allCases }
         return Parameter.allCases.filter { parameter in
             !["spreading", "repair"].contains(parameter.group)

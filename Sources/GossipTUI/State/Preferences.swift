@@ -15,8 +15,7 @@ struct Preferences: Hashable {
     /// The measure of the histogram; nil until the user chooses one.
     var latencyMeasure: LatencyMeasure?
     var stepUnit = StepUnit.wave
-    /// The index of the chapter that the lesson opens with.
-    var latestChapter = 0
+    @Indirect var catalog = LessonCatalog()
     /// The speed of all chapters; nil to use each chapter's own.
     var lessonSpeed: Speed?
 }

@@ -30,6 +30,8 @@ struct RunDetails: Hashable {
     var previousCut = BlockedLinks.none
     /// The equivalent of `previousCut` in each rival of a race.
     var rivalPreviousCuts: [BlockedLinks] = []
+    /// The equivalent of `membership` in the other clusters of a chapter.
+    var rivalMemberships: [MembershipMatrix?] = []
     /// The run before the user changed its past; nil if there is none.
     var earlierRun: EarlierRun?
     /// The latencies before the latest change of settings; nil if there are none.

@@ -76,7 +76,11 @@ extension DashboardState {
             selectedValue == nil
         else { return nil }
         let news = details.failureRumor
-        guard news != nil || !matrix.isAllAlive || !matrix.probes.isEmpty else { return nil }
+        // A chapter without values is about the detector, even while that is quiet.
+        let isSubject = lesson != nil && snapshot.valueCount == 0
+        guard isSubject || news != nil || !matrix.isAllAlive || !matrix.probes.isEmpty else {
+            return nil
+        }
         if let answer, snapshot.now < answer.start + Self.answerTime,
             answer.start > news.map({ $0.alarm ?? $0.start }) ?? .zero
         {

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Drawing
 import Engine
+import Lessons
 import Settings
 
 /// A command of the `:` command line, with its arguments and its parser.
@@ -110,8 +111,13 @@ struct TypedCommand: Sendable {
             "broadcast", .broadcast(at: nil), example: "n3, or Enter for the selected node",
             node: Action.broadcast),
         command("select", example: "n3", node: Action.selectNode),
-        command("lesson", .lesson(nil), choices: Lesson.chapters.map(\.name)) {
-            .lesson(try Lesson.index(of: $0))
+        TypedCommand(name: "lesson", choices: Lesson.completions) { words, _ in
+            guard let word = words.first else { return .lesson(nil) }
+            guard words.count <= 2 else {
+                throw ValidationError("'lesson' does not need '\(words[2])': leave it out")
+            }
+            let (lesson, index) = try Lesson.find(word, chapter: words.dropFirst().first)
+            return .openLesson(lesson, chapter: index)
         },
         TypedCommand(
             name: "export", choices: [],
@@ -300,7 +306,7 @@ extension Scenario {
     /// Returns the scenario with the settings in `words`, which are written as on the command line.
     func changed(by words: [String]) throws -> Scenario {
         let arguments = Setting.arguments(for: TypedCommand.resolvingSynonyms(in: words))
-        return try ScenarioOptions.parse(reading: arguments).interactiveScenario(base: self)
+        return try ScenarioOptions.parse(reading: arguments).given.interactiveScenario(base: self)
     }
 }
 

@@ -1,7 +1,8 @@
 /// A per-user folder of the dashboard, following the XDG Base Directory Specification.
 enum UserFolder {
     case configuration
-    /// Holds sessions that are too long for a command line, and the last screenshot.
+    /// Holds sessions that are too long for a command line, the last screenshot, and the progress
+    /// in lessons.
     case state
 
     /// Returns the path; nil if the environment does not determine it. `value` returns the value of

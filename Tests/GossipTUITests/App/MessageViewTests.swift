@@ -39,7 +39,9 @@ struct MessageViewTests {
         #expect(player.state.messageBrowser.selection == rows[rows.count - 2])
         player.press(.pageUp)
         #expect(player.state.messageBrowser.selection == rows[0])
-        let area = MessagesPane.parts(of: try #require(player.state.messagesArea)).rows
+        let area = MessagesPane(state: player.state).parts(
+            of: try #require(player.state.messagesArea)
+        ).rows
         player.press(.mouse(Mouse(action: .wheelDown, column: area.column, row: area.row)))
         #expect(player.state.messageBrowser.selection == rows[3])
         player.press(.mouse(Mouse(action: .press, column: area.column, row: area.row + 1)))

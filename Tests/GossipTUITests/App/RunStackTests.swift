@@ -1,4 +1,5 @@
 import Engine
+import Lessons
 import Settings
 import Testing
 
@@ -64,7 +65,7 @@ struct RunStackTests {
 
     @Test func `A lesson without a run before it leads to free play`() {
         var player = player()
-        player.model.teach(chapter: 3, playsItself: false, speed: nil)
+        player.model.teach(.first, chapter: 3)
         player.press("u")
         #expect(player.state.lesson == nil && player.state.snapshot.overlay == .grid)
         #expect(!player.state.hasPreviousRun)

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Lessons
 import Settings
 import Testing
 import Text
@@ -8,63 +9,46 @@ import Text
 
 /// The screens and the keys of the lesson.
 @Suite struct LessonScreenTests {
-    /// The parts of the dashboard that the lesson needs, without a terminal.
-    private struct Classroom {
-        var player: Player
-
-        init(chapter index: Int = 0, columns: Int = 80, rows: Int = 24) {
-            player = Player(ClusterRun(Scenario.opening), columns: columns, rows: rows)
-            player.model.begin(with: .lesson(index))
-        }
-
-        var state: DashboardState { player.state }
-
-        mutating func press(_ key: Key) { player.press(key) }
-
-        /// Plays for this time, unless the lesson stops the clock.
-        mutating func play(_ span: TimeSpan) {
-            player.play(to: min(player.now + span, state.lesson?.stop ?? .distantFuture))
-        }
-
-        var stage: LessonProgress.Stage? { state.lesson?.stage(at: state.now) }
-
-        var text: String { render(state).text }
-    }
-
-    @Test(arguments: Lesson.chapters.indices)
+    @Test(arguments: Lesson.first.chapters.indices)
     func aChapterAsksWaitsAndAnswers(index: Int) throws {
-        let chapter = Lesson.chapters[index]
+        let chapter = Lesson.first.chapters[index]
+        let (question, readings) = (
+            try #require(chapter.question), try ChapterResult(chapter).readings
+        )
+        let choices = question.choices.map { $0.text.text(readings) }
         var room = Classroom(chapter: index)
         #expect(room.stage == .watching)
         #expect(room.text.contains("\(index + 1) of 11  \(chapter.title)"))
-        for line in chapter.watch.wrapped(to: 76) { #expect(room.text.contains(line)) }
         room.play(.seconds(30))
-        #expect(room.stage == .asking && room.state.isAsking)
+        #expect(room.stage == .asking && !room.state.isMoving)
         #expect(room.text.contains("Esc leave"))
-        #expect(room.state.now.sinceStart == chapter.questionTime)
-        for line in chapter.question.wrapped(to: 76) { #expect(room.text.contains(line)) }
-        for (number, choice) in chapter.choices.enumerated() {
+        #expect(room.state.now == question.instant)
+        for (number, choice) in choices.enumerated() {
             #expect(room.text.contains("\(number + 1)  \(choice)"))
         }
         room.play(.seconds(30))
-        #expect(room.state.now.sinceStart == chapter.questionTime, "nobody has chosen")
+        #expect(room.state.now == question.instant, "nobody has chosen")
         room.press("1")
         #expect(room.stage == .answering)
-        #expect(room.text.contains("1  \(chapter.choices[0])"))
+        #expect(room.text.contains("1  \(choices[0])"))
         room.play(.seconds(5))
         #expect(room.stage == .answered)
-        let finding = try #require(room.state.lesson?.solution)
-        let right = try #require(finding.choice)
-        #expect(room.text.contains("✓ \(chapter.choices[right])"))
-        #expect(room.text.contains("✗ \(chapter.choices[0])") == (right != 0))
-        for line in finding.text.wrapped(to: 76) { #expect(room.text.contains(line)) }
-        room.press("m")
-        for line in chapter.more.wrapped(to: 76) { #expect(room.text.contains(line)) }
+        #expect(room.text.contains("✓ \(choices[question.answer])"))
+        #expect(room.text.contains("✗ \(choices[0])") == (question.answer != 0))
+    }
+
+    @Test func aMarkedAnswerThatTheRunContradictsIsNotCalledRight() throws {
+        let source =
+            "# A\n## B\n```\ndo: broadcast n0@1\n```\nC\n### D?\n- [ ] e\n- [x] f `max < 1ms`"
+        var room = Classroom(try Lesson(source, name: "a.md"))
+        room.press(.right, "2", .right)
+        #expect(room.stage == .answered && !room.text.contains("✓"))
+        #expect(room.text.contains("a.md:9: the marked answer is wrong"))
     }
 
     @Test(arguments: ["batches", "hub"])
     func theCostsDoNotGiveTheAnswerAway(name: String) throws {
-        let index = try #require(Lesson.chapters.firstIndex { $0.name == name })
+        let index = try #require(Lesson.first.chapters.firstIndex { $0.name == name })
         var room = Classroom(chapter: index)
         let cost = /: \d+\.\d messages/
         room.play(.seconds(30))
@@ -99,12 +83,7 @@ import Text
     @Test func anAnswerAndTheKeysCanBeClicked() throws {
         var room = Classroom(chapter: 2)
         func action(at words: String) throws -> Action? {
-            let lines = room.text.split(separator: "\n", omittingEmptySubsequences: false)
-            let row = try #require(lines.lastIndex { $0.contains(words) })
-            let start = try #require(lines[row].firstRange(of: words)).lowerBound
-            let column = lines[row].distance(from: lines[row].startIndex, to: start)
-            return room.state.action(
-                for: .mouse(Mouse(action: .press, column: column, row: row)))
+            room.state.action(for: try room.click(on: words))
         }
         #expect(try action(at: "continue") == .lessonForward)
         #expect(try action(at: "flood the") == nil)
@@ -143,18 +122,19 @@ import Text
 
     @Test(arguments: [(80, 24), (120, 40), (200, 60), (60, 20)])
     func aLargePictureIsAboveTheText(columns: Int, rows: Int) {
-        for index in Lesson.chapters.indices {
+        for index in Lesson.first.chapters.indices {
             var room = Classroom(chapter: index, columns: columns, rows: rows)
             room.press(.right)
             let lines = room.text.split(separator: "\n", omittingEmptySubsequences: false)
+            let text = room.state.lesson.flatMap { $0.chapter.question?.text.text($0.readings) }
             let question = lines.firstIndex {
-                $0.contains(room.state.lesson?.chapter.question.prefix(30) ?? "")
+                $0.contains(text?.prefix(30) ?? "?")
             }
             #expect(question == rows - 7)
             // Without the caption, which names a node.
             let picture = lines[1..<rows - 9].joined(separator: "\n")
             let words = picture.split { !($0.isLetter || $0.isNumber) }
-            let scenes = Lesson.chapters[index].scenes
+            let scenes = Lesson.first.chapters[index].scenes
             // Half of a small screen has no room for the names of a star or a tree.
             if columns < 120, scenes.contains(where: { $0.scenario.topology != .grid }),
                 scenes.count > 1

@@ -161,12 +161,9 @@ import Text
     }
 
     @Test func `A question of the lesson looks as approved`() throws {
-        let chapter = Lesson.chapters[2]
-        var state = Scene.state(
-            chapter.scenes[0].snapshot(at: chapter.questionTime), columns: 80, rows: 24)
-        state.lesson = LessonProgress(index: 2)
-        state.focus = ValueID(0)
-        try Golden.expect(render(state), matches: "lesson-80x24")
+        var room = Classroom(chapter: 2)
+        room.press(.right)
+        try Golden.expect(render(room.state), matches: "lesson-80x24")
     }
 
     @Test func `The opening looks as approved`() throws {

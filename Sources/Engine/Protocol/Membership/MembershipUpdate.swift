@@ -21,10 +21,21 @@ struct MembershipUpdate: Hashable, Sendable {
 
 extension ControlMessage {
     /// A summary of a SWIM control message, such as `ping, n7 suspect`; nil for other protocols.
+    ///
+    /// It has the paper's names of messages, and an incarnation number once that has been raised.
     package var membershipSummary: String? {
         SWIMNode.updates(in: self).map { updates in
-            let words = updates.map { "\($0.node) \($0.status)" }
-            return ((verb == SWIMNode.Verb.gossip ? [] : [verb]) + words).joined(separator: ", ")
+            let words = updates.map {
+                "\($0.node) \($0.status)" + ($0.incarnation > 1 ? " #\($0.incarnation)" : "")
+            }
+            let name: [String] =
+                switch verb {
+                case SWIMNode.Verb.gossip: []
+                case SWIMNode.Verb.pingRequest: ["ping-req \(NodeID(numbers[1]))"]
+                case SWIMNode.Verb.nack: ["nack"]
+                default: [verb]
+                }
+            return (name + words).joined(separator: ", ")
         }
     }
 }

@@ -31,8 +31,11 @@ struct MessagesPane: Pane {
 
     /// Returns the parts of the pane. They do not depend on the messages, so that rows stay in
     /// place.
-    static func parts(of area: Rect) -> (names: Rect, rows: Rect, details: Rect) {
-        let details = area.rows >= 28 ? 7 : area.rows >= 15 ? 5 : area.rows >= 9 ? 4 : 0
+    func parts(of area: Rect) -> (names: Rect, rows: Rect, details: Rect) {
+        // No message can be selected in a chapter.
+        let isChapter = state.lesson != nil && state.lesson?.attempts == nil
+        let details =
+            isChapter ? 0 : area.rows >= 28 ? 7 : area.rows >= 15 ? 5 : area.rows >= 9 ? 4 : 0
         let names = area.rows >= 6 ? 2 : area.rows >= 2 ? 1 : 0
         return (
             area.highest(names), area.droppingRows(names).highest(area.rows - names - details),
@@ -41,7 +44,7 @@ struct MessagesPane: Pane {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        let parts = Self.parts(of: area)
+        let parts = parts(of: area)
         drawDetails(on: &canvas, in: parts.details)
         let records = Array(window.rows.prefix(parts.rows.rows))
         guard !records.isEmpty else {
@@ -66,7 +69,11 @@ struct MessagesPane: Pane {
             return [.clients] + nodes.prefix(100).map { .node($0) }
         }
         let count = state.snapshot.scenario.nodeCount
-        return count > 100 ? [] : [.clients] + (0..<count).map { .node(NodeID($0)) }
+        let hasClients =
+            state.lesson == nil || state.snapshot.scenario.workload.rate > 0
+            || state.snapshot.valueCount > 0
+        return count > 100
+            ? [] : (hasClients ? [.clients] : []) + (0..<count).map { .node(NodeID($0)) }
     }
 
     private func drawDetails(on canvas: inout Canvas, in area: Rect) {

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Lessons
 import Text
 
 /// Draws the whole screen.
@@ -37,6 +38,7 @@ struct Screen {
         }
         if let lesson = state.lesson {
             LessonScreen(state: state, progress: lesson).draw(on: &canvas)
+            drawPopup(on: &canvas)
             return canvas
         }
         let layout = ScreenLayout(state)
@@ -102,6 +104,18 @@ struct Screen {
         }
     }
 
+    /// Draws the panes of a chapter, whose map has no frame unless it is part of another view.
+    func drawLessonPanes(on canvas: inout Canvas) {
+        let layout = ScreenLayout(state)
+        for slot in layout.slots {
+            if slot.pane == .cluster, slot.frame.row < layout.body.row {
+                clusterPane(in: layout).draw(on: &canvas, in: slot.frame.inner)
+            } else {
+                draw(slot, of: layout, on: &canvas)
+            }
+        }
+    }
+
     /// Returns the part of the lower edge that counts messages; nil if there is no room for it.
     private func counterEdge(in layout: ScreenLayout) -> Rect? {
         guard state.view == .map, let bar = layout.viewBar, let last = layout.slots.last?.frame
@@ -143,6 +157,7 @@ struct Screen {
         pane.selectedMessage = state.selectedMessage?.number
         pane.arrivals = state.details.arrivals.flatMap { $0.value == focus?.value ? $0 : nil }
         (pane.followed, pane.losses) = (state.followed, state.details.losses)
+        pane.drops = state.lesson?.attempts?.current.attempt.drops ?? []
         pane.misbehaving = state.realNodes?.misbehaving ?? NodeSet()
         (pane.glimpse, pane.morph) = (state.pictureSpeed.glimpse, state.morph)
         if let layout {

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Lessons
 
 /// The layout of a view's panes on a screen of a given size. A pane that does not fit is reduced to
 /// a summary line or omitted; the main pane goes last.
@@ -39,6 +40,8 @@ struct ScreenLayout: Hashable {
         var topologyRows = 0
         /// True if the nodes keep member lists.
         var hasMembership = false
+        /// The parts of the screen in a lesson; nil outside of it.
+        var lesson: LessonLayout?
     }
 
     let columns: Int
@@ -49,6 +52,10 @@ struct ScreenLayout: Hashable {
 
     init(columns: Int, rows: Int, _ content: Content) {
         (self.columns, self.rows, self.content) = (columns, rows, content)
+        if let view = content.lesson?.view {
+            layOutLesson(view)
+            return
+        }
         let main = content.mainPane
         guard columns >= 20 && body.rows >= 4 else {
             let others: [PaneKind] = [.latency, .traffic, .values, .messages, .cluster]
@@ -76,12 +83,18 @@ struct ScreenLayout: Hashable {
         content.hasMembership = state.hasMembership
         content.topologyRows = TopologiesPane.rows(for: state.topologies)
         content.hasStory = state.shortest.shownRun != nil
+        if let progress = state.lesson {
+            (content.lesson, content.outcomeRows) = (LessonLayout(state, progress), 0)
+        }
         self.init(columns: state.columns, rows: state.rows, content)
     }
 
     /// The area for menus, which hides as little of the cluster as possible: the panes beside it,
     /// or else the lower part of the screen.
     fileprivate var popupArea: Rect {
+        if content.lesson != nil, body.rows >= Self.minMenuRows {
+            return body.inset(columns: max(0, (body.columns - 80) / 2))
+        }
         guard let cluster = frame(of: .cluster) else {
             return body.rows >= Self.minMenuRows ? body : Rect(columns: columns, rows: rows)
         }
@@ -109,7 +122,8 @@ struct ScreenLayout: Hashable {
 
     /// The row of views; nil if the screen is too small for frames.
     var viewBar: ViewBar? {
-        slots.last.map {
+        guard content.lesson == nil else { return nil }
+        return slots.last.map {
             ViewBar(
                 edge: Rect(row: $0.frame.endRow - 1, columns: columns, rows: 1),
                 current: content.mainPane.view)
@@ -120,7 +134,7 @@ struct ScreenLayout: Hashable {
     var footerRow: Int? { rows >= 4 ? rows - 1 : nil }
 
     /// The row of the timeline; nil if there is no room.
-    var timelineRow: Int? { rows >= 24 && columns >= 40 ? rows - 2 : nil }
+    var timelineRow: Int? { rows >= 24 && columns >= 40 && content.lesson == nil ? rows - 2 : nil }
 
     /// The last row of a notice.
     var noticeRow: Int { (footerRow ?? rows) - 1 }
@@ -130,6 +144,7 @@ struct ScreenLayout: Hashable {
 
     /// The area between the outcome and the timeline or footer.
     var body: Rect {
+        if let lesson = content.lesson { return lesson.picture }
         let top = 1 + content.outcomeRows
         return Rect(
             row: top, columns: columns, rows: max(0, (timelineRow ?? footerRow ?? rows) - top))
@@ -143,6 +158,11 @@ struct ScreenLayout: Hashable {
             slots.append(Slot(pane: pane, frame: frame, isFirst: row == area.row))
             row += rows + 1
         }
+    }
+
+    /// Gives a pane exactly this frame.
+    mutating func place(_ pane: PaneKind, in frame: Rect) {
+        slots.append(Slot(pane: pane, frame: frame, isFirst: true))
     }
 
     /// Gives panes one line each, from `row` down to the footer.

@@ -43,7 +43,13 @@ package struct MembershipChart {
     private var isExact: Bool { cellSize == (1, 1) }
 
     /// The number of rows that the chart uses, with its header.
-    package var rowCount: Int { headerRows + observers.count }
+    package var rowCount: Int { headerRows + (observers.count - 1) * rowStep + 1 }
+
+    /// The rows from one observer to the next: 2 if a large pane has room for a large matrix.
+    private var rowStep: Int {
+        let isWide = 4 * subjects.count <= area.columns - nameColumns
+        return isWide && area.rows >= max(20, 2 * observers.count) ? 2 : 1
+    }
 
     /// The meaning of the symbols.
     package var legend: [StyledText] {
@@ -55,7 +61,7 @@ package struct MembershipChart {
     package func draw(on canvas: inout Canvas, selected: NodeID?) {
         guard area.rows >= 2, area.columns > nameColumns else { return }
         let plot = area.droppingColumns(nameColumns)
-        let step = 2 * subjects.count <= plot.columns ? 2 : 1
+        let step = rowStep == 2 ? 4 : 2 * subjects.count <= plot.columns ? 2 : 1
         var free = 0
         for (column, nodes) in subjects.enumerated() where headerRows > 0 && column * step >= free {
             let name = names[nodes[0]]
@@ -67,7 +73,7 @@ package struct MembershipChart {
         }
         let sets = subjects.map { NodeSet($0) }
         for (offset, nodes) in observers.enumerated() {
-            let row = area.row + headerRows + offset
+            let row = area.row + headerRows + offset * rowStep
             canvas.write(
                 names[nodes[0]].shortened(to: nameColumns - 1), column: area.column, row: row,
                 style: nodes == [selected] ? .selected : .label)

@@ -25,6 +25,8 @@ package struct ClusterPane {
     package var losses: [Message] = []
     /// Links that were cut while the value in focus spread, and may have healed since.
     package var previousCut = BlockedLinks.none
+    /// Commands that drop the next message over a link, which is marked near its receiver.
+    package var drops: [MessageCommand] = []
     /// The statuses that the failure detector gives the nodes; nil to show a value instead.
     package var membership: MembershipOverlay?
     /// Real nodes that made mistakes.

@@ -221,6 +221,13 @@ extension ClusterPicture {
             guard isCutNow || isCut(link, by: pane.previousCut) else { continue }
             canvas[markCell(of: link)] = Cell(glyph: glyphs.cut, style: isCutNow ? .cut : .faint)
         }
+        for case .next(let source, let destination) in pane.drops.map(\.target) {
+            guard let index = plan.link(from: source, to: destination) else { continue }
+            let link = plan.links[index]
+            let end = link.source == source ? link.route.steps.last : link.route.steps.first
+            let cell = link.isLatent ? nil : end?.cell
+            canvas[cell ?? markCell(of: link)] = Cell(glyph: glyphs.cut, style: .cut)
+        }
     }
 
     /// Returns the middle of a line or, for a labelled link, the arrow of its label.

@@ -5,7 +5,7 @@ package import Engine
 extension LiveCommand {
     /// Returns the command as text, such as `heap`, `loss 0.3 *|*` or `broadcast n4`. A change
     /// names only the settings that differ from `scenario`, the current scenario.
-    func line(over scenario: Scenario) -> String {
+    package func line(over scenario: Scenario) -> String {
         let line = numberedLine(over: scenario)
         if case .change = self { return line }
         return scenario.unambiguous(line)
@@ -101,7 +101,7 @@ extension LiveCommand {
     /// Returns the commands that `line` stands for; `restart` expands to one command per node.
     ///
     /// Throws a `ValidationError` if `line` does not change a running cluster.
-    static func commands(in line: String, over scenario: Scenario) throws -> [LiveCommand] {
+    package static func commands(in line: String, over scenario: Scenario) throws -> [LiveCommand] {
         let line = try scenario.numbering(line)
         let words = words(of: line)
         let first = words.first ?? ""

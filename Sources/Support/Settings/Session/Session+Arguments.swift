@@ -1,5 +1,5 @@
 import ArgumentParser
-import Engine
+package import Engine
 
 /// Sessions as arguments of a command line: options of a scenario, and `--do` with the commands and
 /// their times, such as `heap@2 cut n0-n9|n10-n24@5.1 heal@8 end@9`.
@@ -109,6 +109,21 @@ extension Session {
         guard isEarlier else { return }
         if !hasProbes { self.engine = .unnamed }
         isEngineAssumed = hasProbes
+    }
+}
+
+extension Session {
+    /// Returns the commands in the text of `--do`, for the present engine and without the first
+    /// broadcast of an endless run.
+    ///
+    /// Throws a `ValidationError` that says what is wrong.
+    package static func script(_ text: String, in scenario: Scenario) throws -> Session {
+        let named = "engine=\(EngineVersion.current.number) \(text)"
+        let session = try Session(doing: named, in: scenario)
+        let entries = session.entries.dropFirst(session.scenario.firstBroadcast == nil ? 0 : 1)
+        let script = Session(scenario: session.scenario, entries: Array(entries), end: session.end)
+        try script.checkMessageCommands()
+        return script
     }
 }
 

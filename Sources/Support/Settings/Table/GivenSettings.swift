@@ -304,7 +304,9 @@ extension Scenario {
     }
 
     /// Returns a fault or command with the nodes' names if `n0`, `n1` … would be misunderstood.
-    func unambiguous(_ line: String) -> String { NodeResolver(self)?.unambiguous(line) ?? line }
+    package func unambiguous(_ line: String) -> String {
+        NodeResolver(self)?.unambiguous(line) ?? line
+    }
 }
 
 extension SettingValue {

@@ -45,7 +45,7 @@ extension Overlay {
         if let overlay = named(text) { return overlay }
         let text = text.hasPrefix("%") ? text.percentDecoded : text
         if !text.hasPrefix(InlineGraph.prefix) {
-            if LineFile.exists(at: text) { return try file(text) }
+            if FileScope.current.contains(text) { return try file(text) }
             if !isName(text) { return try editedFile(text) }
         }
         return try parse(text)
@@ -71,7 +71,7 @@ extension Overlay {
 
     private static func file(_ path: String) throws -> Overlay {
         do {
-            let (graph, warnings) = try TopologyGraph.read(file: path)
+            let (graph, warnings) = try TopologyGraph.read(file: FileScope.current.path(of: path))
             return Overlay(graph, name: path, warnings: warnings)
         } catch {
             throw ValidationError("\(error)")
@@ -80,7 +80,7 @@ extension Overlay {
 
     private static func editedFile(_ text: String) throws -> Overlay {
         if let edits = text.firstRange(of: #/([+~](node|n\d+([->]n\d+)?))+$/#),
-            case let path = String(text[..<edits.lowerBound]), LineFile.exists(at: path)
+            case let path = String(text[..<edits.lowerBound]), FileScope.current.contains(path)
         {
             return try file(path).withEdits(in: text[edits])
         }

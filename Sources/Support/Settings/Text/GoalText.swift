@@ -5,7 +5,7 @@ import Text
 /// Goals as people write them: `p99 <= 1s`, `msgs/op <= 20`.
 package enum GoalText {
     /// The metrics by name. The prefix `near-` ignores the slowest 1 % of the nodes.
-    private static let metrics: [(name: String, metric: GoalMetric)] = {
+    package static let metrics: [(name: String, metric: GoalMetric)] = {
         let shares = [("median", 0.5), ("p95", 0.95), ("p99", 0.99), ("max", 1)]
         return shares.map { ($0.0, .everywhere(share: $0.1)) }
             + shares.map { ("near-\($0.0)", .nearlyEverywhere(share: $0.1)) }

@@ -61,7 +61,7 @@ struct LatencyMapParser {
     static func map(inFileAt path: String) throws -> LatencyMap {
         guard !path.isEmpty else { throw ValidationError("it must be the path of a file") }
         do {
-            return try map(in: TextFile(path: path).text, file: path)
+            return try map(in: TextFile(path: FileScope.current.path(of: path)).text, file: path)
         } catch let failure as SystemFailure {
             throw ValidationError("\(path): \(failure)")
         }

@@ -27,6 +27,19 @@ package enum OptionText {
         return seed
     }
 
+    /// Parses a playback speed as a multiple of real time: `0.25`, `x4`, `4x`, `50%` or `1/3`.
+    package static func speed(_ text: String) throws -> Double {
+        let isSign = { (character: Character?) in character.map("xX×".contains) ?? false }
+        let number =
+            isSign(text.first) ? text.dropFirst() : text.dropLast(isSign(text.last) ? 1 : 0)
+        guard let multiple = ratio(number), (0.01...1_000).contains(multiple) else {
+            throw ValidationError(
+                "there is no speed '\(text)': use a multiple from x0.01 to x1000, such as 4 or x0.5"
+            )
+        }
+        return multiple
+    }
+
     /// Parses a time such as `50ms` or `5s`. A number without a unit is in `unit`. Times below
     /// `shortest` are refused.
     package static func duration(

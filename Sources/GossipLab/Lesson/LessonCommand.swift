@@ -1,0 +1,123 @@
+import ArgumentParser
+import Files
+import Lessons
+import Settings
+import Text
+
+/// `gossip-lab lesson`: checks a lesson, or grades solutions of its puzzles.
+struct LessonCommand: ParsableCommand {
+    enum Format: String, CaseIterable, ExpressibleByArgument {
+        case text, csv
+    }
+
+    static let configuration = CommandConfiguration(
+        commandName: "lesson",
+        abstract: "Check a lesson, or grade solutions of its puzzles.",
+        discussion: """
+            The check runs every chapter. The marked answers must be what the runs show, each \
+            sample solution must solve its puzzle, and the texts must fit 80x24. Exit status: 0 if \
+            the lesson is right, whatever the grades, 1 if it has mistakes, 2 when the options are \
+            wrong or a file cannot be read.
+            """)
+
+    @Argument(
+        help: ArgumentHelp(
+            "A Markdown file, or a course: \(Course.all.map(\.name).joined(separator: ", ")).",
+            valueName: "file"), completion: .file())
+    var lesson: String
+
+    @Option(
+        help: ArgumentHelp(
+            "Grade the solutions in this file; - is standard input.",
+            discussion: """
+                Each line has a name, and the command that the dashboard prints for a solution. \
+                It may be a row of a CSV file.
+                """, valueName: "file"), completion: .file())
+    var grade: String?
+
+    @Option(help: "The format of the grades.")
+    var format = Format.text
+
+    func validate() throws {
+        guard format == .text || grade != nil else {
+            throw ValidationError("'--format csv' is for grades: add '--grade FILE'.")
+        }
+        guard lesson != "-" || grade != "-" else {
+            throw ValidationError("standard input is either the lesson or the solutions.")
+        }
+        try checkFilesDiffer(inputs: [lesson, grade].compactMap(\.self))
+    }
+
+    func run() throws {
+        let lesson: Lesson
+        do {
+            guard let found = try Lesson.named(self.lesson) else {
+                throw Lesson.absence(of: self.lesson)
+            }
+            lesson = found
+        } catch let invalid as InvalidLesson {
+            throw failure(invalid.errors)
+        }
+        guard let grade else { return try check(lesson) }
+        guard lesson.chapters.contains(where: { $0.puzzle != nil }) else {
+            throw InputFailure("\(lesson.name) has no puzzles: there is nothing to grade")
+        }
+        let text: String
+        do {
+            text = try TextFile(path: grade).text
+        } catch {
+            throw InputFailure("\(grade): \(error)")
+        }
+        let submissions = Submission.all(in: text)
+        guard !submissions.isEmpty else {
+            throw InputFailure("\(grade) has no solutions: a line is like \(GradeTable.example)")
+        }
+        let table: GradeTable
+        do {
+            table = try GradeTable(submissions, in: lesson)
+        } catch {
+            throw failure([error])
+        }
+        try format == .csv
+            ? StandardOutput.writeData(table.csv) : StandardOutput.writeLine(table.text)
+    }
+
+    /// Prints a line for each chapter, and then the mistakes.
+    private func check(_ lesson: Lesson) throws {
+        try StandardOutput.writeLine(lesson.title)
+        let width = lesson.chapters.map(\.name.columns).max() ?? 0
+        var mistakes: [LessonError] = []
+        for (index, chapter) in lesson.chapters.enumerated() {
+            let (own, words) = Self.check(chapter)
+            mistakes += own
+            let line = "\("\(index + 1)".rightAligned(to: 3))  \(chapter.name.padded(to: width))  "
+            try StandardOutput.writeLine(
+                (line + (own.isEmpty ? "ok     " : "WRONG  ") + words).trimmingTrailingBlanks)
+        }
+        guard mistakes.isEmpty else { throw failure(mistakes) }
+        try StandardOutput.writeLine("No mistakes in \(lesson.chapters.count.of("chapter")).")
+    }
+
+    /// Returns the mistakes of a chapter, and its answer or its best known score.
+    private static func check(_ chapter: Chapter) -> (mistakes: [LessonError], words: String) {
+        do {
+            let result = try ChapterResult(chapter)
+            let mistakes = chapter.mistakes(in: result)
+            if let question = chapter.question, let answer = result.answer(to: question) {
+                return (mistakes, "answer: \(question.choices[answer].text.text(result.readings))")
+            }
+            guard let puzzle = chapter.puzzle, let best = result.best else { return (mistakes, "") }
+            guard let quantity = puzzle.score?.quantity else { return (mistakes, "puzzle") }
+            let score = "\(quantity.text) \(quantity.measure.text(of: best.score))"
+            return (mistakes, "puzzle: \(score), \(puzzle.proof == nil ? "best known" : "optimal")")
+        } catch {
+            return ([error], "")
+        }
+    }
+
+    /// Prints `mistakes`, and returns the exit status for them.
+    private func failure(_ mistakes: [LessonError]) -> ExitCode {
+        for mistake in mistakes { StandardError.writeLine(mistake.text(in: lesson)) }
+        return .invalidRun
+    }
+}

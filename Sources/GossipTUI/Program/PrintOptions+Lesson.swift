@@ -1,0 +1,93 @@
+import Drawing
+import Engine
+import Files
+import Lessons
+
+/// Pictures and recordings of a chapter.
+extension PrintOptions {
+    /// Writes a chapter at the time of `--at`; by default at its question, or else at its end. A
+    /// recording of a puzzle types the moves of `attempt` one by one. Returns false if `--print`
+    /// was not given.
+    func write(
+        _ lesson: Lesson, chapter index: Int, _ attempt: Attempt?, _ configuration: Configuration
+    )
+        throws -> Bool
+    {
+        guard let size = print else { return false }
+        let run = ClusterRun(lesson.chapters[index].scenes[0])
+        let state = configuration.state(
+            showing: run, size: (size.columns, size.rows), glyphs: configuration.glyphs ?? .braille,
+            speed: .opening)
+        func player(from attempt: Attempt?, rate: Int64) -> LessonPlayer {
+            var model = DashboardModel(run, state)
+            model.teach(lesson, chapter: index, attempt: attempt, speed: configuration.speed)
+            return LessonPlayer(model: model, rate: rate, end: at.map { .zero + $0 })
+        }
+        let still = {
+            var player = player(from: attempt, rate: 4)
+            player.play { _, _ in }
+            return render(player.model.state)
+        }
+        let text = text(in: state.preferences.theme, still: still) { rate, body in
+            var player = player(from: nil, rate: rate)
+            let record = { (state: DashboardState, time: Double) in body(render(state), time) }
+            player.play(record)
+            for move in attempt?.moves ?? [] {
+                player.type(move, record)
+                player.play(record)
+            }
+            player.wait(seconds: 3, record)
+        }
+        try StandardOutput.writeData(text)
+        return true
+    }
+}
+
+/// Plays a chapter frame by frame, without a clock.
+private struct LessonPlayer {
+    typealias Frame = (_ state: DashboardState, _ seconds: Double) -> Void
+
+    var model: DashboardModel
+    /// The frames per second.
+    let rate: Int64
+    /// The time at which to stop; nil for the question, or else the end.
+    let end: Instant?
+    var frameCount: Int64 = 0
+
+    mutating func play(_ body: Frame) {
+        if let end, let stop = model.state.lesson?.stop, end > stop,
+            model.state.lesson?.chapter.question != nil
+        {
+            model.state.lesson?.answer(nil)
+        }
+        let stop = min(end ?? .distantFuture, model.state.lesson?.stop ?? .zero)
+        let step = model.state.speed.clusterTime(of: .microseconds(1_000_000 / rate))
+        emit(body)
+        while model.clusters.now < stop, !model.clusters.isOver {
+            model.clusters.advance(to: min(stop, model.clusters.now + step))
+            model.updateState()
+            emit(body)
+        }
+    }
+
+    /// Types `move` into the command line, and enters it.
+    mutating func type(_ move: String, _ body: Frame) {
+        wait(seconds: 1, body)
+        for count in 0...move.count {
+            model.perform(.type(String(move.prefix(count))))
+            emit(body)
+        }
+        wait(seconds: 1, body)
+        model.perform(.runLine)
+    }
+
+    mutating func wait(seconds: Int64, _ body: Frame) {
+        frameCount += seconds * rate
+        emit(body)
+    }
+
+    private mutating func emit(_ body: Frame) {
+        body(model.state, Double(frameCount) / Double(rate))
+        frameCount += 1
+    }
+}

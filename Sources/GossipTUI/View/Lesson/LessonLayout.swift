@@ -1,0 +1,69 @@
+import Drawing
+import Lessons
+
+/// The parts of a lesson's screen.
+struct LessonLayout: Hashable {
+    let view: Chapter.View
+    /// The text below the picture. The title and the footer have the same columns.
+    let text: Rect
+    let picture: Rect
+    /// The frame of a puzzle's goal beside the picture; nil if the goal is part of the text.
+    let goal: Rect?
+
+    init(columns: Int, rows: Int, view: Chapter.View, isPuzzle: Bool) {
+        self.view = view
+        let hasGoalPane = isPuzzle && columns >= 120 && rows >= 30
+        let width = max(1, min(columns - 4, 96))
+        let top = max(1, rows - Chapter.textRows - 1)
+        // The goal takes the empty row above the text as well.
+        let start = isPuzzle && !hasGoalPane ? max(1, top - 1) : top
+        text = Rect(
+            column: (columns - width) / 2, row: start, columns: width,
+            rows: max(0, rows - 1 - start))
+        let area = Rect(row: 2, columns: columns, rows: max(0, top - 3))
+        picture = hasGoalPane ? area.leftmost(columns - Self.goalColumns) : area
+        goal = hasGoalPane ? area.droppingColumns(columns - Self.goalColumns) : nil
+    }
+
+    init(_ state: DashboardState, _ progress: LessonProgress) {
+        self.init(
+            columns: state.columns, rows: state.rows, view: progress.chapter.view,
+            isPuzzle: progress.attempts != nil)
+    }
+
+    private static let goalColumns = 44
+}
+
+/// The panes of a chapter with one cluster.
+extension ScreenLayout {
+    mutating func layOutLesson(_ view: Chapter.View) {
+        let side: PaneKind? =
+            switch view {
+            case .values: .values
+            case .latency: .latency
+            case .membership: .membership
+            default: nil
+            }
+        if [.messages, .nodes, .statistics, .log].contains(view), body.rows >= 4, columns >= 20 {
+            return layOutColumns()
+        }
+        let map = LessonLayout.halves(of: body, hasSide: side != nil || view == .curves)
+        // The map has no frame, so its slot lies around it.
+        let frame = Rect(
+            column: map.left.column + 1, row: map.left.row - 1,
+            columns: max(0, map.left.columns - 2),
+            rows: map.left.rows + 2)
+        place(.cluster, in: frame)
+        if let side, let right = map.right { stack([(side, right.rows - 2)], in: right) }
+    }
+}
+
+extension LessonLayout {
+    /// Divides `area` between the map and a pane beside it, if there is one and there is room.
+    static func halves(of area: Rect, hasSide: Bool) -> (left: Rect, right: Rect?) {
+        guard hasSide, area.columns >= 60, area.rows >= 6 else { return (area, nil) }
+        let width = max(36, area.columns * 42 / 100)
+        let left = area.leftmost(area.columns - width)
+        return (left, area.droppingColumns(left.columns))
+    }
+}

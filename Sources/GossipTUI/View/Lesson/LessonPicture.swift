@@ -1,0 +1,66 @@
+import Drawing
+import Engine
+import Lessons
+import Text
+
+/// The picture of a chapter: its view of one cluster, or the maps of several, and their curves.
+struct LessonPicture {
+    let state: DashboardState
+    let progress: LessonProgress
+
+    func draw(on canvas: inout Canvas, in area: Rect) {
+        let hasCurves = progress.chapter.view == .curves
+        guard let race = state.race else {
+            Screen(state: state).drawLessonPanes(on: &canvas)
+            let chart = LessonLayout.halves(of: area, hasSide: hasCurves).right
+            if let chart { drawCurves(["value"], on: &canvas, in: chart) }
+            return
+        }
+        var maps = area
+        if hasCurves {
+            // The maps need the room that the chart leaves.
+            maps = area.highest(area.rows >= 26 ? area.rows / 2 : 0)
+            drawCurves(race.names, on: &canvas, in: area.droppingRows(maps.rows).inset(columns: 1))
+        }
+        guard maps.rows > 0 else { return }
+        let width = maps.columns / race.names.count
+        for (side, name) in race.names.enumerated() {
+            let part = maps.droppingColumns(side * width).leftmost(width).inset(columns: 2)
+            drawMap(side, called: name, on: &canvas, in: part)
+        }
+    }
+
+    private func drawCurves(_ names: [String], on canvas: inout Canvas, in frame: Rect) {
+        guard frame.columns >= 24, frame.rows >= 5 else { return }
+        RaceCurves(names: names, clusters: state.snapshots, paths: state.shownArrivals)
+            .draw(on: &canvas, in: frame, glyphs: state.glyphs)
+    }
+
+    private func drawMap(_ side: Int, called name: String, on canvas: inout Canvas, in area: Rect) {
+        var pane = ClusterPane(state, side: side)
+        let showsCounts = !progress.hidesCounts
+        let unit = area.columns < 48 ? "messages" : "messages per operation"
+        let hasLoad = pane.snapshot.scenario.workload.rate > 0
+        let cost = showsCounts && hasLoad ? Cost(pane.snapshot).map { ": \($0.text) \(unit)" } : nil
+        canvas.writeLine(StyledText(name, .title) + .label(cost ?? ""), in: area.line(0))
+        pane.countsMessages = showsCounts
+        if side == 0 {
+            (pane.arrivals, pane.losses) = (state.details.arrivals, state.details.losses)
+        }
+        pane.caption =
+            pane.epidemic?.caption(in: pane.snapshot, within: area.columns - 2)
+            ?? ClusterCaption(snapshot: pane.snapshot, focus: pane.focus).text(
+                within: area.columns - 2)
+        let matrices = [state.details.membership] + state.details.rivalMemberships
+        if side < matrices.count, let matrix = matrices[side],
+            pane.snapshot.valueCount == 0 || !matrix.isAllAlive
+        {
+            SuspicionView(
+                matrix: matrix, snapshot: pane.snapshot, rumor: nil,
+                selectedNode: state.selectedNode
+            )
+            .show(in: &pane)
+        }
+        pane.draw(on: &canvas, in: area.droppingRows(area.rows >= 18 ? 2 : 1))
+    }
+}

@@ -1,0 +1,205 @@
+import Drawing
+import Engine
+import Lessons
+import Text
+
+/// A chapter of a lesson: a large picture, and below it a sentence, a question or an answer.
+///
+/// ```
+///  3 of 11  A grid: flood the neighbours
+///
+///      n0 ──── n1 ──── n2            (the picture)
+///
+///  When will n24 know it, in the opposite corner?
+///  1  after 200 ms
+///  2  after 800 ms
+///  3  after 2,400 ms
+///
+///  1-3 choose   → continue   ← back   c courses   Esc leave
+/// ```
+struct LessonScreen {
+    let state: DashboardState
+    let progress: LessonProgress
+
+    private var layout: LessonLayout { LessonLayout(state, progress) }
+
+    func draw(on canvas: inout Canvas) {
+        let layout = layout
+        if let selection = progress.contents {
+            ContentsScreen(state: state, selection: selection).draw(on: &canvas)
+        } else {
+            drawTitle(on: &canvas, in: row(0))
+            LessonPicture(state: state, progress: progress).draw(on: &canvas, in: layout.picture)
+            if let board = PuzzleBoard(progress) {
+                board.draw(on: &canvas, in: layout)
+            } else {
+                canvas.write(lines(width: layout.text.columns), in: layout.text)
+            }
+            drawRemark(on: &canvas)
+        }
+        guard state.mode == .watching || state.mode == .help else {
+            return Footer(state).draw(on: &canvas, row: canvas.rows - 1)
+        }
+        let footer = StyledText.joining(keys.map(\.text), by: gap, within: layout.text.columns)
+        canvas.writeLine(footer, in: row(canvas.rows - 1))
+    }
+
+    /// Returns a row of the screen, as wide as the text.
+    private func row(_ row: Int) -> Rect {
+        let text = layout.text
+        return Rect(column: text.column, row: row, columns: text.columns, rows: 1)
+    }
+
+    private func drawTitle(on canvas: inout Canvas, in area: Rect) {
+        let lesson = progress.lesson
+        let title =
+            StyledText.label("\(progress.index + 1) of \(lesson.chapters.count)  ")
+            + StyledText(progress.chapter.title, .title)
+        canvas.writeLine(title, in: area)
+        let start = area.columns - lesson.title.columns
+        guard start >= title.columns + 4 else { return }
+        canvas.writeLine(.faint(lesson.title), in: area.droppingColumns(start))
+    }
+
+    /// Draws the notice, a mistake in the file, the run that a puzzle shows, or the cost of the
+    /// run. A long text lies over the picture.
+    private func drawRemark(on canvas: inout Canvas) {
+        let remarks: [(text: String?, style: Style)] = [
+            (state.notice ?? state.linkPrompt, .warning), (progress.mistake, .fail),
+            (PuzzleBoard(progress)?.runDescription ?? cost, .label),
+        ]
+        guard let (text, style) = remarks.first(where: { $0.text != nil }) else { return }
+        var area = row(1)
+        let lines = (text ?? "").wrapped(to: area.columns, style: style)
+        area.rows = min(lines.count, canvas.rows / 3)
+        canvas.fill(area, with: .blank)
+        canvas.write(lines, in: area)
+    }
+
+    /// The messages and operations of a single cluster with clients; nil for other chapters.
+    private var cost: String? {
+        let traffic = state.snapshot.figures.traffic
+        guard state.race == nil, !progress.hidesCounts, traffic.readCount > 0,
+            let cost = Cost(state.snapshot)
+        else { return nil }
+        return "\(traffic.serverSendCount.grouped("message")) for "
+            + "\(traffic.operationCount.grouped("operation")): \(cost.text) per operation"
+    }
+
+    /// Returns the key that a click at `point` stands for: a key in the footer, or the number of an
+    /// answer. Returns nil elsewhere.
+    func key(at point: Point) -> Key? {
+        let text = layout.text
+        if point.row == state.rows - 1 {
+            let index = keys.map(\.text).index(atColumn: point.column - text.column, gap: gap.count)
+            return index.flatMap { keys[$0].key }
+        }
+        guard progress.stage(at: state.now) == .asking, progress.contents == nil,
+            !progress.showsMore,
+            let question = progress.chapter.question, text.contains(point)
+        else { return nil }
+        let index = point.row - text.row - lines(of: question.text, text.columns).count
+        return question.choices.indices.contains(index)
+            ? .character(Character("\(index + 1)")) : nil
+    }
+
+    // MARK: Text
+
+    private func lines(of text: Prose, _ width: Int, style: Style = .metric) -> [StyledText] {
+        text.lines(width: width, progress.readings).map { StyledText($0, style) }
+    }
+
+    private func lines(width: Int) -> [StyledText] {
+        let chapter = progress.chapter
+        let stage = progress.stage(at: state.now)
+        if progress.showsMore {
+            return lines(
+                of: stage == .answered ? chapter.more : chapter.introduction, width, style: .plain)
+        }
+        let explanation = lines(of: chapter.explanation, width, style: .plain)
+        guard let question = chapter.question, stage != .watching else {
+            let isExplained = stage == .answered && !explanation.isEmpty
+            return isExplained ? explanation : lines(of: chapter.introduction, width)
+        }
+        let texts = question.choices.map { $0.text.text(progress.readings) }
+        let choices = texts.enumerated().map {
+            StyledText("\($0 + 1)", .key) + StyledText("  \($1)", .plain)
+        }
+        switch stage {
+        case .watching, .asking: return lines(of: question.text, width) + choices
+        case .answering:
+            let chosen = progress.choice.map { [choices[$0]] } ?? []
+            return lines(of: question.text, width) + chosen + [.label("Watch …")]
+        case .answered:
+            guard let right = progress.result?.answer(to: question) else { return explanation }
+            let wrong = progress.choice.flatMap {
+                $0 == right ? nil : StyledText("✗ \(texts[$0])", .fail)
+            }
+            return [wrong, StyledText("✓ \(texts[right])", .pass)].compactMap(\.self) + explanation
+        }
+    }
+
+    // MARK: Footer
+
+    /// An entry of the footer; one for several keys has no key.
+    typealias Entry = (key: Key?, label: String, word: String)
+
+    private var gap: String { layout.text.columns < 90 ? "  " : "   " }
+
+    /// The entries of the footer, most important first.
+    private var keys: [(key: Key?, text: StyledText)] {
+        let entries: [Entry?] =
+            if progress.contents != nil {
+                [
+                    (nil, "↑ ↓", "choose"), (nil, "← →", "course or chapter"),
+                    (.enter, "Enter", "open"), (.escape, "Esc", "close"), ("q", "q", "quit"),
+                ]
+            } else if let puzzle = progress.puzzle {
+                entries(at: puzzle)
+            } else {
+                chapterEntries
+            }
+        return entries.compactMap(\.self).map { ($0.key, .key($0.label, $0.word)) }
+    }
+
+    private var chapterEntries: [Entry?] {
+        let (stage, chapter) = (progress.stage(at: state.now), progress.chapter)
+        let isAnswered = stage == .answered
+        return [
+            stage == .asking ? (nil, "1-\(chapter.question?.choices.count ?? 0)", "choose") : nil,
+            isAnswered && progress.isLast ? nil : (.right, "→", isAnswered ? "next" : "continue"),
+            progress.index == 0 ? nil : (.left, "←", "back"),
+            isAnswered && !chapter.more.isEmpty
+                ? ("m", "m", progress.showsMore ? "less" : "more") : nil,
+            stage == .asking ? ("m", "m", progress.showsMore ? "question" : "text") : nil,
+            ("c", "c", "courses"), (.escape, "Esc", "leave"), ("R", "R", "again"),
+            ("L", "L", layout.text.columns < 90 ? "keep" : "keep this cluster"),
+        ]
+    }
+
+    private func entries(at puzzle: Puzzle) -> [Entry?] {
+        func entry(_ action: Action, _ word: String, if isShown: Bool) -> Entry? {
+            let key = state.keys.watching.first { $0.action == action }?.keys.first
+            return isShown ? key.map { ($0, $0.label, word) } : nil
+        }
+        let hasMoves = progress.attempts?.current.attempt.moves.isEmpty == false
+        let isSolved = progress.attempts?.current.isSolved ?? false
+        let more: String? =
+            progress.hasBestScore && puzzle.proof != nil
+            ? "proof" : progress.chapter.more.isEmpty ? nil : "hint"
+        return [
+            entry(.toggleLink, "or drag: link", if: puzzle.changes.contains(.links)),
+            entry(
+                .message(.alter(.drop)), puzzle.dragsDrop ? "or drag: drop" : "drop",
+                if: puzzle.changes.contains(.drops)),
+            entry(.killOrRestart, "or click: crash", if: puzzle.changes.contains(.crashes)),
+            entry(.openMenu, "settings", if: !state.parameters.isEmpty),
+            isSolved ? ("s", "s", "share") : nil, hasMoves ? ("u", "u", "undo") : nil,
+            more.map { ("m", "m", progress.showsMore ? "back" : $0) },
+            progress.isLast ? nil : ("n", "n", "next"), ("c", "c", "courses"),
+            (.escape, "Esc", "leave"), hasMoves ? ("R", "R", "reset") : nil,
+            (" ", "space", "replay"),
+            progress.index == 0 ? nil : ("p", "p", "previous"),
+        ]
+    }
+}

@@ -1,0 +1,140 @@
+import Drawing
+import Lessons
+import Text
+
+/// The task of a puzzle, the distance of the attempt from the goal, and the scores.
+///
+/// ```
+///  Add two links so that no node is more than four hops from another.
+///
+///  ✗ diameter 6, needs ≤ 4
+///  added-links 1 · best known 2, optimal
+///  link n0 n24
+/// ```
+struct PuzzleBoard {
+    private let progress: LessonProgress
+    private let puzzle: Puzzle
+    private let attempts: PuzzleAttempts
+
+    /// Creates the board; nil if the chapter is no puzzle.
+    init?(_ progress: LessonProgress) {
+        guard let puzzle = progress.puzzle, let attempts = progress.attempts else { return nil }
+        (self.progress, self.puzzle, self.attempts) = (progress, puzzle, attempts)
+    }
+
+    private var grade: Grade { attempts.current }
+
+    /// The run on the screen, if the goal must be met in several.
+    var runDescription: String? {
+        guard grade.runCount > 1 else { return nil }
+        let name = grade.scene.name.isEmpty ? "no fault" : grade.scene.name
+        return "The worst of \(grade.runCount.grouped) runs: \(name)"
+    }
+
+    func draw(on canvas: inout Canvas, in layout: LessonLayout) {
+        let width = layout.text.columns
+        if let frame = layout.goal {
+            canvas.write(prose(width: width), in: layout.text)
+            canvas.drawFrame(frame, title: grade.isSolved ? "goal ── solved" : "goal")
+            let inside = PaneFrame.inside(of: frame)
+            return canvas.write(paneLines(in: inside), in: inside)
+        }
+        var status: [StyledText] = []
+        for finding in grade.findings.map(Self.line) {
+            if let last = status.last, last.columns + 3 + finding.columns <= width {
+                status[status.count - 1] += .label("   ") + finding
+            } else {
+                status.append(finding)
+            }
+        }
+        status.append(.joining([verdict] + scores, by: " · ", within: width))
+        if status.count < 4 { status.append(moves(within: width)) }
+        let area = layout.text.lowest(status.count)
+        let (text, room) = (prose(width: width), layout.text.rows - area.rows)
+        // A spare row separates the text from the picture.
+        canvas.write(text, in: layout.text.highest(room).droppingRows(text.count < room ? 1 : 0))
+        canvas.write(status, in: area)
+    }
+
+    /// Returns the task, the hint, or after the best score the explanation and its proof.
+    private func prose(width: Int) -> [StyledText] {
+        let chapter = progress.chapter
+        if progress.showsMore, progress.hasBestScore, let proof = puzzle.proof {
+            return proof.wrapped(to: width, style: .plain)
+        }
+        var (text, readings, style) = (chapter.introduction, progress.readings, Style.metric)
+        if progress.showsMore, !chapter.more.isEmpty {
+            (text, style) = (chapter.more, .plain)
+        } else if progress.hasBestScore, !chapter.explanation.isEmpty {
+            (text, readings, style) = (
+                chapter.explanation, progress.result?.best?.readings ?? [:], .plain
+            )
+        }
+        return text.lines(width: width, readings).map { StyledText($0, style) }
+    }
+
+    private static func line(for finding: Grade.Finding) -> StyledText {
+        let (condition, readings) = (finding.condition, finding.readings)
+        let sign = finding.isMet ? StyledText("✓ ", .pass) : StyledText("✗ ", .fail)
+        return sign + .metric(condition.finding(in: readings))
+            + .label(", needs \(condition.requirement(in: readings))")
+    }
+
+    private var verdict: StyledText {
+        guard grade.isSolved else { return .label("Not solved") }
+        let isRecord = grade.beats(progress.result?.best, in: puzzle)
+        return StyledText(isRecord ? "Solved, a new record" : "Solved", .pass)
+    }
+
+    /// The score of the attempt, the user's best if it differs, and the best known score.
+    private var scores: [StyledText] {
+        guard let quantity = puzzle.score?.quantity else { return [] }
+        let entry = { (name: String, grade: Grade?) -> StyledText in
+            .label("\(name) ") + .metric(quantity.measure.text(of: grade?.score))
+        }
+        let own = attempts.best.flatMap { $0.beats(grade, in: puzzle) ? $0 : nil }
+        return [
+            entry(quantity.text, grade),
+            entry(puzzle.proof == nil ? "best known" : "optimum", progress.result?.best),
+            own.map { entry("your best", $0) } ?? .empty,
+        ]
+    }
+
+    /// Returns the latest moves that fit into one line.
+    private func moves(within width: Int) -> StyledText {
+        var moves = grade.attempt.moves[...]
+        guard !moves.isEmpty else { return .faint("no moves yet") }
+        while moves.count > 1, moves.joined(separator: ", ").columns + 3 > width {
+            moves.removeFirst()
+        }
+        return .label((moves.startIndex > 0 ? "…, " : "") + moves.joined(separator: ", "))
+    }
+
+    /// Returns a bar for each condition, the scores, the moves, and as many earlier attempts as fit.
+    private func paneLines(in area: Rect) -> [StyledText] {
+        let width = area.columns
+        var lines = grade.findings.flatMap { finding in
+            let filled = min(
+                Int(finding.progress * Double(width)), finding.isMet ? width : width - 1)
+            let bar = StyledText.bar(filled, of: width, finding.isMet ? .informed : .partlyInformed)
+            return [Self.line(for: finding), bar, .empty]
+        }
+        lines +=
+            [verdict] + scores.filter { $0.columns > 0 } + [.empty, StyledText("moves", .title)]
+        let moves = grade.attempt.line.wrapped(to: width, apart: ", ").map(StyledText.label)
+        lines += moves.isEmpty ? [.faint("none yet")] : moves
+        let room = area.rows - lines.count - 2
+        guard room > 0, !attempts.earlier.isEmpty else { return lines }
+        let earlier = attempts.earlier.suffix(room).reversed().map { grade in
+            let findings = grade.findings.map { $0.condition.finding(in: $0.readings) }
+            let score = puzzle.score.map {
+                "\($0.quantity.text) \($0.quantity.measure.text(of: grade.score))"
+            }
+            let failure = zip(grade.findings, findings).first { !$0.0.isMet }?.1
+            let parts = [score, failure == score ? nil : failure].compactMap(\.self)
+            return (grade.isSolved ? StyledText("✓ ", .pass) : StyledText("✗ ", .fail))
+                + .joining(parts.map(StyledText.label), by: ", ", within: width - 2)
+        }
+        return lines + [.empty, StyledText("earlier attempts", .title)] + earlier
+    }
+}

@@ -1,0 +1,98 @@
+package import Files
+import JSON
+
+/// The chapters that the user has opened and completed, and their attempts at puzzles.
+///
+/// The file has one JSON object per line and chapter, with the most recently used chapter last.
+package struct LearnerProgress: Hashable, Sendable {
+    package struct Record: Hashable, Sendable {
+        /// The `id` of the lesson, and the name of the chapter.
+        package let lesson: String
+        package let chapter: String
+        package var isDone = false
+        /// The moves of the latest attempt at a puzzle, and of the best solution.
+        package var attempt: String?
+        package var best: String?
+    }
+
+    private var records: [Record] = []
+
+    package init() {}
+
+    /// Reads the file at `path`. A missing file, or a line that is no record, gives no progress.
+    package init(path: String) {
+        records = ((try? Self.lines(at: path)) ?? []).compactMap(Record.init(line:))
+    }
+
+    /// The record of a chapter; a new one if it was never opened.
+    package subscript(chapter: Chapter, of lesson: Lesson) -> Record {
+        let new = Record(lesson: lesson.id, chapter: chapter.name)
+        return records.last(where: new.isOfSameChapter) ?? new
+    }
+
+    /// Returns the index of the chapter at which to resume: the most recent one, or if that is
+    /// done, the next that is not. A completed lesson begins again.
+    package func resumption(of lesson: Lesson) -> Int {
+        let name = records.last { $0.lesson == lesson.id }?.chapter
+        let latest = lesson.chapters.firstIndex { $0.name == name } ?? 0
+        let order = Array(latest..<lesson.chapters.count) + Array(0..<latest)
+        return order.first { !self[lesson.chapters[$0], of: lesson].isDone } ?? 0
+    }
+
+    /// Adds or replaces a record, which becomes the most recent one.
+    package mutating func update(_ record: Record) {
+        records = records.filter { !record.isOfSameChapter($0) } + [record]
+    }
+
+    /// Writes `record` into the file at `path`. The other lines stay, because another dashboard or
+    /// a later version may have written them.
+    package static func save(_ record: Record, at path: String) throws(SystemFailure) {
+        var file = try AtomicFile(path: path, inPlaceOf: [""])
+        var kept: [String] = []
+        var record = record
+        for line in try lines(at: path) {
+            if let old = Record(line: line), record.isOfSameChapter(old) {
+                (record.isDone, record.best) = (
+                    record.isDone || old.isDone, record.best ?? old.best
+                )
+            } else {
+                kept.append(line)
+            }
+        }
+        try file.write((kept + [record.line, ""]).joined(separator: "\n"))
+        try file.finish()
+    }
+
+    private static func lines(at path: String) throws(SystemFailure) -> [String] {
+        guard LineFile.exists(at: path), !TextFile.mayBlock(path: path) else { return [] }
+        return try TextFile(path: path).text.lines.filter { !$0.isEmpty }
+    }
+}
+
+extension LearnerProgress.Record {
+    fileprivate init?(line: String) {
+        guard let json = try? JSONValue(parsing: Array(line.utf8)[...]),
+            json.value(at: "format")?.integer == 1
+        else { return nil }
+        let text = { (key: String) -> String? in
+            if case .string(let text)? = json.value(at: key) { text } else { nil }
+        }
+        guard let lesson = text("lesson"), let chapter = text("chapter") else { return nil }
+        self.init(
+            lesson: lesson, chapter: chapter, isDone: json.value(at: "done") == true,
+            attempt: text("attempt"), best: text("best"))
+    }
+
+    fileprivate var line: String {
+        let json: JSONValue = [
+            "format": 1, "lesson": .string(lesson), "chapter": .string(chapter),
+            "done": .bool(isDone), "attempt": attempt.map(JSONValue.string) ?? .null,
+            "best": best.map(JSONValue.string) ?? .null,
+        ]
+        return json.description
+    }
+
+    fileprivate func isOfSameChapter(_ other: Self) -> Bool {
+        lesson == other.lesson && chapter == other.chapter
+    }
+}

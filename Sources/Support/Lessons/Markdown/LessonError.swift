@@ -1,0 +1,31 @@
+/// A mistake in a lesson file.
+package struct LessonError: Error, Hashable, Sendable {
+    /// The number of the line, from 1.
+    package let line: Int
+    /// The mistake, and what would be right.
+    package let message: String
+
+    init(line: Int, _ message: String) { (self.line, self.message) = (line, message) }
+
+    /// Returns the result of `body`. Any error becomes a mistake in `line`, unless it has a line.
+    static func at<Value>(_ line: Int, _ body: () throws -> Value) throws(LessonError) -> Value {
+        do {
+            return try body()
+        } catch {
+            throw error as? LessonError
+                ?? LessonError(line: line, "\(error)".replacing("\n", with: " "))
+        }
+    }
+
+    /// Returns the mistake as compilers print it: `mine.md:12: …`.
+    package func text(in file: String) -> String { "\(file):\(line): \(message)" }
+}
+
+/// The mistakes that keep a lesson from being read.
+package struct InvalidLesson: Error, CustomStringConvertible {
+    package let file: String
+    /// At least one mistake, in the order of the lines.
+    package let errors: [LessonError]
+
+    package var description: String { errors.map { $0.text(in: file) }.joined(separator: "\n") }
+}

@@ -1,0 +1,91 @@
+/// A block of the subset of GitHub's Markdown that lessons use.
+struct MarkdownBlock {
+    enum Kind: Equatable {
+        case heading(level: Int)
+        /// A paragraph, or an item of a list with its marker.
+        case paragraph
+        /// An item of a task list, without its marker.
+        case task(isChecked: Bool)
+        /// A row of a table.
+        case row
+        /// A fenced code block with its lines, which begin in the line after the fence.
+        case code([String])
+    }
+
+    let kind: Kind
+    var text: String
+    /// The number of the first line, from 1.
+    let line: Int
+
+    var headingLevel: Int? { if case .heading(let level) = kind { level } else { nil } }
+
+    /// Returns the blocks of `text`, without HTML comments, rules and front matter.
+    static func blocks(in text: String) throws(LessonError) -> [MarkdownBlock] {
+        let lines = text.lines.map(\.trimmed)
+        var blocks: [MarkdownBlock] = []
+        var index = lines.first == "---" ? (lines.dropFirst().firstIndex(of: "---") ?? 0) + 1 : 0
+        var isContinued = false
+        while index < lines.count {
+            var line = lines[index]
+            let number = index + 1
+            index += 1
+            if line.hasPrefix("```") || line.hasPrefix("~~~") {
+                let fence = line.prefix(3)
+                guard let end = lines[index...].firstIndex(where: { $0.hasPrefix(fence) }),
+                    lines[end].allSatisfy({ $0 == fence.first })
+                else {
+                    throw LessonError(
+                        line: number, "the code block has no end: add a line \(fence)")
+                }
+                blocks.append(Self(kind: .code(Array(lines[index..<end])), text: "", line: number))
+                (index, isContinued) = (end + 1, false)
+                continue
+            }
+            while let start = line.firstRange(of: "<!--") {
+                if let end = line[start.upperBound...].firstRange(of: "-->") {
+                    line = (line[..<start.lowerBound] + line[end.upperBound...]).trimmed
+                } else if index < lines.count {
+                    line += " " + lines[index]
+                    index += 1
+                } else {
+                    throw LessonError(line: number, "the comment has no end: add -->")
+                }
+            }
+            if line.allSatisfy({ "-=|:_* ".contains($0) }) {
+                isContinued = false
+            } else if let block = Self(marked: line, number: number) {
+                blocks.append(block)
+                isContinued = block.headingLevel == nil && block.kind != .row
+            } else if case let words = line.trimmingPrefix(">").trimmed, isContinued {
+                blocks[blocks.count - 1].text += " " + words
+            } else {
+                blocks.append(
+                    Self(kind: .paragraph, text: line.trimmingPrefix(">").trimmed, line: number))
+                isContinued = true
+            }
+        }
+        return blocks
+    }
+}
+
+extension MarkdownBlock {
+    /// Creates the block that `line` begins with a marker; nil if it has none.
+    private init?(marked line: String, number: Int) {
+        let marker = line.prefix { !$0.isWhitespace }
+        let rest = line.dropFirst(marker.count).trimmed
+        let isBullet = ["-", "*", "+"].contains(marker)
+        let isNumbered = marker.count == 2 && marker.last == "." && marker.first?.isNumber == true
+        if marker.allSatisfy({ $0 == "#" }) {
+            self.init(kind: .heading(level: marker.count), text: rest, line: number)
+        } else if line.hasPrefix("|") {
+            self.init(kind: .row, text: line, line: number)
+        } else if !isBullet && !isNumbered {
+            return nil
+        } else if let box = ["[ ]", "[]", "[x]", "[X]"].first(where: rest.hasPrefix) {
+            let kind = Kind.task(isChecked: box.lowercased() == "[x]")
+            self.init(kind: kind, text: rest.dropFirst(box.count).trimmed, line: number)
+        } else {
+            self.init(kind: .paragraph, text: isBullet ? "- \(rest)" : line, line: number)
+        }
+    }
+}

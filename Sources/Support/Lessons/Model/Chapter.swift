@@ -1,0 +1,99 @@
+package import Engine
+
+/// A chapter of a lesson: a run with a text, and optionally a question or a puzzle.
+package struct Chapter: Hashable, Sendable {
+    /// A command that a scene runs at a set time.
+    package struct Cue: Hashable, Sendable {
+        /// Time since the start of the run.
+        package let time: TimeSpan
+        package let command: LiveCommand
+
+        package init(time: TimeSpan, command: LiveCommand) {
+            (self.time, self.command) = (time, command)
+        }
+
+        package var instant: Instant { .zero + time }
+    }
+
+    /// One cluster of a chapter.
+    package struct Scene: Hashable, Sendable {
+        /// The heading when scenes are side by side: `every 100 ms`.
+        package var name: String
+        package var scenario: Scenario
+        /// Commands during the run, in order of time.
+        package var cues: [Cue]
+
+        package init(name: String, scenario: Scenario, cues: [Cue] = []) {
+            (self.name, self.scenario, self.cues) = (name, scenario, cues)
+        }
+    }
+
+    /// The picture above the text.
+    package enum View: String, CaseIterable, Sendable {
+        case map, messages, nodes, statistics, log
+        /// The map with one pane beside it.
+        case values, latency, membership
+        /// The share of the nodes that have the value, over time.
+        case curves
+    }
+
+    /// A multiple-choice question, at which the clock stops.
+    package struct Question: Hashable, Sendable {
+        package struct Choice: Hashable, Sendable {
+            package let text: Prose
+            /// The conditions under which the choice is right; empty if it never is.
+            let conditions: [Condition]
+        }
+
+        package let text: Prose
+        package let choices: [Choice]
+        /// The index of the choice that the author marked as right.
+        package let answer: Int
+        package let instant: Instant
+    }
+
+    /// The names on a command line, in lower case; the first is the main name.
+    package let names: [String]
+    package let title: String
+    /// The line of the heading.
+    package let line: Int
+    /// One scene, or up to four to compare.
+    package let scenes: [Scene]
+    package var view = View.map
+    /// The playback speed as a multiple of real time; nil to suit the length of the run.
+    package var speed: Double?
+    /// The time at which the chapter ends, unless its runs end earlier.
+    var end: Instant
+    /// Claims about the run, which the checker verifies.
+    var checks: [Condition] = []
+    /// The text at the start; in a puzzle, the task.
+    package var introduction = Prose()
+    package var question: Question?
+    /// The text at the end; in a puzzle, once the best known score is reached.
+    package var explanation = Prose()
+    /// Further reading, or a puzzle's hint.
+    package var more = Prose()
+    package var puzzle: Puzzle?
+
+    package var name: String { names[0] }
+
+    /// All texts of the chapter.
+    var texts: [Prose] {
+        [introduction, explanation, more]
+            + (question.map { [$0.text] + $0.choices.map(\.text) } ?? [])
+    }
+
+    /// The width and the height of the text on a screen of 80x24.
+    package static let textColumns = 76
+    package static let textRows = 6
+    /// The rows of a puzzle's texts; the goal and the score take the others.
+    package static let taskRows = 3
+}
+
+extension [Chapter.Cue] {
+    /// Returns these cues and `others` in order of time; at equal times, these come first.
+    func merging(_ others: [Chapter.Cue]) -> [Chapter.Cue] {
+        (self + others).enumerated()
+            .sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }.map(\.element)
+    }
+}

@@ -1,0 +1,183 @@
+import ArgumentParser
+package import Engine
+import Settings
+import Text
+
+/// Attempts from text, and from changes on the screen.
+extension Puzzle {
+    private static let maxMoveCount = 300
+
+    /// The attempt without any move.
+    package var untouched: Attempt { attempt(at: start.scenario, crashes: [], drops: []) }
+
+    /// Returns the attempt in `line`: commands as after `:`, separated by commas.
+    ///
+    /// Throws a `ValidationError` if a move is malformed, or if the puzzle does not allow it.
+    package func attempt(_ line: String) throws -> Attempt {
+        let moves = line.withoutTypography.replacing("@0", with: ",").split { ",;".contains($0) }
+            .map { LiveCommand.words(of: $0.trimmed.replacing("--", with: "")) }
+            .filter { !$0.isEmpty }
+        guard moves.count <= Self.maxMoveCount else {
+            throw ValidationError("a solution has at most \(Self.maxMoveCount) moves")
+        }
+        let isSetting = { (move: [String]) in
+            !LiveCommand.isFault(move) && Setting(option: "--\(move[0])") != nil
+        }
+        return try FileScope.$current.withValue(.nowhere) {
+            var scenario = try scenario(with: Array(moves.filter(isSetting).joined()))
+            var (crashes, drops) = (NodeSet(), [MessageCommand]())
+            for move in moves where !isSetting(move) {
+                for command in try commands(of: move, over: scenario) {
+                    switch command {
+                    case .change(let change): change.apply(to: &scenario)
+                    case .strike(.kill(.nodes(.nodes(let nodes)))): crashes = crashes.union(nodes)
+                    case .message(let drop): drops = drops.filter { $0 != drop } + [drop]
+                    default:
+                        throw ValidationError(
+                            "'\(move.joined(separator: " "))' must name nodes, as in 'kill n3'")
+                    }
+                }
+            }
+            if let origin = origins.first(where: crashes.contains) {
+                throw ValidationError(
+                    scenario.naming("\(origin) gets the value: crash other nodes"))
+            }
+            return attempt(at: scenario, crashes: Array(crashes), drops: drops)
+        }
+    }
+
+    /// The nodes that the commands give a value.
+    var origins: [NodeID] {
+        hasAnyOrigin
+            ? []
+            : start.cues.compactMap {
+                if case .broadcast(let node) = $0.command { node } else { nil }
+            }
+    }
+
+    private func scenario(with words: [String]) throws -> Scenario {
+        guard !words.isEmpty else { return start.scenario }
+        let arguments = Setting.arguments(for: words)
+        for setting in Setting.all
+        where !changes.contains(.setting(setting.name))
+            && arguments.contains(where: { Setting(option: $0)?.name == setting.name })
+        {
+            throw ValidationError("\(restriction), not \(setting.name)")
+        }
+        let given = try GivenSettings(arguments: arguments)
+        let scenario = try given.scenario(base: start.scenario)
+        let overlay = scenario.overlay
+        guard
+            overlay == start.scenario.overlay || overlay.edits.isEmpty && overlay.givenGraph == nil
+        else { throw ValidationError("a topology must be a plain name here, such as heap") }
+        return scenario
+    }
+
+    private func commands(of move: [String], over scenario: Scenario) throws -> [LiveCommand] {
+        let text = move.joined(separator: " ")
+        let kinds: [String: Change] = [
+            "link": .links, "unlink": .links, "drop": .drops, "kill": .crashes,
+        ]
+        guard let kind = kinds[move[0]], changes.contains(kind) else {
+            throw ValidationError("'\(text.shortened(to: 40))' is not allowed: \(restriction)")
+        }
+        guard kind != .drops || text.contains(">") else {
+            throw ValidationError("'\(text)' must name nodes, as in 'drop n0>n1'")
+        }
+        guard kind != .links || !text.contains(">") || !scenario.overlay.isUndirected else {
+            throw ValidationError("links go both ways here: leave out the '>' in '\(text)'")
+        }
+        return try LiveCommand.commands(in: text, over: scenario)
+    }
+
+    // MARK: Changes on the screen
+
+    /// Returns the attempt with the settings and links of `scenario`.
+    ///
+    /// Throws a `ValidationError` if the puzzle does not allow the change.
+    package func attempt(_ current: Attempt, changedTo scenario: Scenario) throws -> Attempt {
+        guard scenario.nodeCount == current.scenario.nodeCount else {
+            throw ValidationError(restriction)
+        }
+        let wanted = attempt(at: scenario, crashes: current.crashes, drops: current.drops)
+        let next = try attempt(wanted.line)
+        guard next != current else { throw ValidationError(restriction) }
+        return next
+    }
+
+    /// Returns the attempt after a command. A crash or a drop that it has already is taken back,
+    /// and a link that is cut is removed.
+    ///
+    /// Throws a `ValidationError` if the puzzle does not allow the command.
+    package func attempt(_ current: Attempt, applying command: LiveCommand) throws -> Attempt {
+        var scenario = current.scenario
+        switch command {
+        case .change(let change):
+            change.apply(to: &scenario)
+            return try attempt(current, changedTo: scenario)
+        case .strike(.cut(let link)) where changes.contains(.links):
+            let edited = try scenario.edited(by: ["unlink", "\(link)"])
+            return try attempt(current, changedTo: edited)
+        case .restart(let node): return try attempt(current, applying: .kill(node))
+        default:
+            let move = Self.text(of: command, over: scenario)
+            let others = current.moves.filter { $0 != move }
+            let moves = others == current.moves ? others + [move] : others
+            return try attempt(moves.joined(separator: ","))
+        }
+    }
+
+    // MARK: The canonical form
+
+    private func attempt(at scenario: Scenario, crashes: [NodeID], drops: [MessageCommand])
+        -> Attempt
+    {
+        let links = linkMoves(to: scenario)
+        let commands = crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message)
+        let counts = Sample.MoveCounts(
+            addedLinks: links.count { $0.hasPrefix("link") },
+            removedLinks: links.count { $0.hasPrefix("unlink") }, drops: drops.count,
+            crashes: crashes.count)
+        return Attempt(
+            scenario: scenario, crashes: crashes, drops: drops,
+            moves: settingMoves(to: scenario) + links
+                + commands.map { Self.text(of: $0, over: scenario) },
+            counts: counts)
+    }
+
+    private static func text(of command: LiveCommand, over scenario: Scenario) -> String {
+        command.line(over: scenario).replacing("drop next ", with: "drop ")
+    }
+
+    /// Returns the allowed settings that differ from the start, or from the defaults that other
+    /// settings bring with them.
+    private func settingMoves(to scenario: Scenario) -> [String] {
+        var plain = scenario
+        let isSameBase = scenario.overlay.base == start.scenario.overlay.base
+        plain.overlay = isSameBase ? start.scenario.overlay : scenario.overlay.base
+        var (moves, reached) = ([[String]](), start.scenario)
+        for setting in Setting.all where changes.contains(.setting(setting.name)) {
+            let value = setting.value(plain)
+            guard value != setting.value(reached), value != .absent else { continue }
+            moves.append(value.arguments(of: setting.name).map { String($0.trimmingPrefix("--")) })
+            reached = (try? self.scenario(with: Array(moves.joined()))) ?? reached
+        }
+        return moves.map { $0.joined(separator: " ") }
+    }
+
+    private func linkMoves(to scenario: Scenario) -> [String] {
+        let (overlay, count) = (scenario.overlay, scenario.nodeCount)
+        let original =
+            overlay.base == start.scenario.overlay.base ? start.scenario.overlay : overlay.base
+        guard overlay != original else { return [] }
+        let (old, new) = (original.neighbors(nodeCount: count), overlay.neighbors(nodeCount: count))
+        let isUndirected = original.isUndirected && overlay.isUndirected
+        return [("link", new, old), ("unlink", old, new)].flatMap { verb, with, without in
+            with.indices.flatMap { index in
+                with[index].filter {
+                    !without[index].contains($0) && (!isUndirected || index < $0.index)
+                }.map { scenario.unambiguous("\(verb) n\(index)\(isUndirected ? " " : ">")\($0)") }
+            }
+        }
+    }
+}

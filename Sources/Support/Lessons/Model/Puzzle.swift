@@ -1,0 +1,92 @@
+package import Engine
+import Text
+
+/// The rules of a chapter in which the learner changes the cluster until it meets a goal.
+package struct Puzzle: Hashable, Sendable {
+    /// A kind of change that a puzzle can allow.
+    package enum Change: Hashable, Sendable {
+        case links
+        case drops
+        case crashes
+        case setting(String)
+
+        /// The word in a lesson.
+        package var name: String {
+            switch self {
+            case .links: "links"
+            case .drops: "drops"
+            case .crashes: "crashes"
+            case .setting(let name): name
+            }
+        }
+    }
+
+    /// Faults despite which the goal must be met. Each case stands for runs of its own.
+    enum Adversity: Hashable {
+        /// Every choice of this many nodes crashes at the start.
+        case crashes(Int)
+        /// Each link in turn is cut at the start.
+        case cutLink
+        case commands(String, [Chapter.Cue])
+    }
+
+    /// The quantity by which solutions are ranked.
+    package struct Score: Hashable, Sendable {
+        package let quantity: Quantity
+        let isMinimized: Bool
+
+        /// Returns true if `value` is a better score than `other`.
+        package func isBetter(_ value: Double, than other: Double) -> Bool {
+            value != other && abs(value - other) > 1e-9 && (value < other) == isMinimized
+        }
+    }
+
+    /// The cluster before any move.
+    let start: Chapter.Scene
+    /// True if each node in turn gets the broadcasts.
+    let hasAnyOrigin: Bool
+    package let changes: [Change]
+    package let goal: [Condition]
+    var adversities: [Adversity] = []
+    /// The number of consecutive seeds with which the goal must be met.
+    var seedCount = 1
+    package var score: Score?
+    /// The author's solution, which sets the best known score, and its line in the lesson.
+    package var solution = ""
+    var solutionLine = 0
+    /// The author's reason why no solution is better; nil if that is not proven.
+    package var proof: String?
+
+    /// True if a drag between two nodes drops a message, because it cannot change a link.
+    package var dragsDrop: Bool { changes.contains(.drops) && !changes.contains(.links) }
+
+    /// The reason for refusing a move that the puzzle does not allow.
+    package var restriction: String {
+        "this puzzle lets you change only \(changes.map(\.name).joined(separator: ", "))"
+    }
+}
+
+/// An attempt at a puzzle. All its moves take effect at the start of the run.
+package struct Attempt: Hashable, Sendable {
+    /// The scenario with the attempt's settings and links.
+    package let scenario: Scenario
+    /// The nodes that crash, ascending.
+    let crashes: [NodeID]
+    /// The links whose first message is dropped.
+    package let drops: [MessageCommand]
+    /// The moves in their canonical form: `link n0 n24`.
+    package let moves: [String]
+    let counts: Sample.MoveCounts
+
+    /// The moves in one line, from which the attempt can be repeated.
+    package var line: String { moves.joined(separator: ", ") }
+
+    /// The crashes and drops as commands.
+    var commands: [LiveCommand] { crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message) }
+}
+
+extension LiveCommand {
+    package static func kill(_ node: NodeID) -> LiveCommand {
+        .strike(.kill(.nodes(.nodes(NodeSet([node])))))
+    }
+}

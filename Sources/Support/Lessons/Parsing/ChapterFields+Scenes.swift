@@ -1,0 +1,130 @@
+import ArgumentParser
+import Engine
+import Settings
+import Text
+
+/// The clusters of a chapter, and the time at which it ends.
+extension ChapterFields {
+    private static let maxNodeCount = 2_000
+    private static let maxSceneCount = 4
+    private static let latestEnd = Instant.zero + .seconds(600)
+
+    /// The scenario that `scenario:` changes: a grid of 25 nodes, exactly 100 ms apart, without
+    /// clients or a time limit.
+    private static var base: Scenario {
+        var scenario = Scenario()
+        scenario.network.delivery = .ideal
+        (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
+        return scenario
+    }
+
+    /// True if a command gives the value to any node.
+    var hasAnyOrigin: Bool { all("do").contains { $0.value.contains("broadcast any") } }
+
+    func scenes() throws(LessonError) -> [Chapter.Scene] {
+        let rivals = all("compare")
+        for (index, rival) in rivals.enumerated() {
+            guard !rival.label.isEmpty,
+                !rivals[..<index].contains(where: { $0.label == rival.label })
+            else {
+                throw rival.error("give each cluster its own name: 'compare heap: --topology heap'")
+            }
+            guard rivals.count > 1, index < Self.maxSceneCount else {
+                throw rival.error("a chapter compares 2 to \(Self.maxSceneCount) clusters")
+            }
+        }
+        if let stray = all("do").first(where: { !([""] + rivals.map(\.label)).contains($0.label) })
+        {
+            throw stray.error(
+                "no cluster is called '\(stray.label)': write 'do:', or add 'compare \(stray.label):'"
+            )
+        }
+        var scenes: [Chapter.Scene] = []
+        for rival in rivals.isEmpty ? [nil] : rivals.map(Optional.some) {
+            let scenario = try scenario(from: all("scenario") + [rival].compactMap(\.self))
+            if let rival,
+                scenario.nodeCount != scenes.first?.scenario.nodeCount ?? scenario.nodeCount
+            {
+                throw rival.error("compared clusters need the same number of nodes")
+            }
+            var scene = Chapter.Scene(name: rival?.label.visible ?? "", scenario: scenario)
+            for field in all("do") where field.label.isEmpty || field.label == rival?.label {
+                scene.cues = scene.cues.merging(try cues(in: field, over: scenario))
+            }
+            scenes.append(scene)
+        }
+        return scenes
+    }
+
+    private func scenario(from fields: [Field]) throws(LessonError) -> Scenario {
+        var given = GivenSettings()
+        for field in fields {
+            given = given.adding(
+                try field.parse { text in
+                    let words = try text.shellWords()
+                    guard !words.contains("--do") else {
+                        throw ValidationError("put the commands into a line of their own, 'do: …'")
+                    }
+                    return try GivenSettings(arguments: Setting.arguments(for: words))
+                })
+        }
+        return try LessonError.at(fields.last?.line ?? 0) {
+            let scenario = try given.interactiveScenario(base: Self.base)
+            guard scenario.nodeCount <= Self.maxNodeCount else {
+                throw ValidationError("a lesson has at most \(Self.maxNodeCount.grouped) nodes")
+            }
+            return scenario
+        }
+    }
+
+    /// Returns the commands in `field`, which are written as for `--do`.
+    func cues(in field: Field, over scenario: Scenario) throws(LessonError) -> [Chapter.Cue] {
+        try field.parse { text in
+            let isQuoted =
+                text.count > 1 && text.first == text.last && "'\"".contains(text.prefix(1))
+            let commands = (isQuoted ? String(text.dropFirst().dropLast()) : text)
+                .replacing("broadcast any", with: scenario.unambiguous("broadcast n0"))
+            // Checking a command for a message runs the scenario up to the command.
+            for word in commands.split(separator: "@").dropFirst() {
+                let instant = try? Instant(text: String(word.prefix { $0 != " " }))
+                if let instant { _ = try Self.limited(instant) }
+            }
+            let script = try Session.script(commands, in: scenario)
+            guard script.end == nil else {
+                throw ValidationError("write the end in a line of its own, 'until: …'")
+            }
+            guard script.scenario == scenario else {
+                throw ValidationError(
+                    "add and remove nodes in 'scenario', as in '--topology grid=25~n7'")
+            }
+            return script.entries.map {
+                Chapter.Cue(time: $0.moment.instant.sinceStart, command: $0.liveCommand)
+            }
+        }
+    }
+
+    private static func limited(_ instant: Instant) throws -> Instant {
+        guard instant > latestEnd else { return instant }
+        throw ValidationError("a chapter lasts at most \(latestEnd.sinceStart.inSeconds.plain) s")
+    }
+
+    /// Returns the time in the field with this key; nil if there is none.
+    func instant(_ key: String) throws(LessonError) -> Instant? {
+        guard let field = self[key] else { return nil }
+        return try field.parse { try Self.limited(Instant(text: $0)) }
+    }
+
+    /// Returns the time of `until`. By default, runs with a time limit go to their end, and others
+    /// for 2 s after the last command.
+    func end(of scenes: [Chapter.Scene]) throws(LessonError) -> Instant {
+        let last = scenes.compactMap(\.cues.last?.instant).max() ?? .zero
+        guard let field = self["until"], let end = try instant("until") else {
+            let isLimited = scenes.allSatisfy { $0.scenario.workload.timeLimit != nil }
+            return isLimited ? Self.latestEnd : max(last, try instant("ask") ?? last) + .seconds(2)
+        }
+        guard end > last else {
+            throw field.error("'until' must be later than \(last.sinceStart.inSeconds.plain) s")
+        }
+        return end
+    }
+}

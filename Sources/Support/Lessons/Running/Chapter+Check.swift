@@ -1,0 +1,124 @@
+import Engine
+import Text
+
+/// Checking a chapter against its run.
+extension Chapter {
+    /// Returns the claims that `result` contradicts, and the texts that do not fit 80x24.
+    package func mistakes(in result: ChapterResult) -> [LessonError] {
+        let all =
+            placeholderMistakes(in: result) + failures(of: checks, in: result.readings)
+            + questionMistakes(in: result) + puzzleMistakes(in: result) + overflows(in: result)
+        return all.sorted { $0.line < $1.line }
+    }
+
+    /// Returns the readings for `text`. A puzzle's explanation describes the sample solution.
+    private func readings(for text: Prose, in result: ChapterResult) -> Readings {
+        text == explanation ? result.best?.readings ?? result.readings : result.readings
+    }
+
+    private func placeholderMistakes(in result: ChapterResult) -> [LessonError] {
+        texts.flatMap { text in
+            text.quantities.filter { readings(for: text, in: result)[$0] == nil }.map {
+                LessonError(line: text.line, absence(of: $0))
+            }
+        }
+    }
+
+    private func absence(of quantity: Quantity) -> String {
+        guard quantity.instant ?? end > end else {
+            return
+                "the run has no value for '\(quantity.text)': use another measure, or a later time"
+        }
+        return
+            "'\(quantity.text)' is after the end at \(end.sinceStart.inSeconds.plain) s: raise 'until'"
+    }
+
+    private func failures(of conditions: [Condition], in readings: Readings, start: String = "")
+        -> [LessonError]
+    {
+        conditions.filter { !$0.holds(in: readings) }.map { condition in
+            let missing = condition.quantities.first { readings[$0] == nil }
+            return LessonError(
+                line: condition.line,
+                missing.map(absence)
+                    ?? "\(start)the run has \(condition.finding(in: readings)), not "
+                    + condition.requirement(in: readings))
+        }
+    }
+
+    private func questionMistakes(in result: ChapterResult) -> [LessonError] {
+        guard let question else { return [] }
+        let readings = result.readings
+        var mistakes = failures(
+            of: question.choices[question.answer].conditions, in: readings,
+            start: "the marked answer is wrong: ")
+        for (index, choice) in question.choices.enumerated()
+        where index != question.answer && !choice.conditions.isEmpty
+            && choice.conditions.allSatisfy({ $0.holds(in: readings) })
+        {
+            mistakes.append(
+                LessonError(
+                    line: choice.text.line,
+                    "the run shows this answer: mark it with [x], or narrow its condition"))
+        }
+        if question.instant >= result.end {
+            mistakes.append(
+                LessonError(
+                    line: question.text.line,
+                    "the run is over at \(result.end.sinceStart.inSeconds.plain) s: give an earlier "
+                        + "'ask', or a later 'until'"))
+        }
+        return mistakes
+    }
+
+    private func puzzleMistakes(in result: ChapterResult) -> [LessonError] {
+        guard let puzzle, let best = result.best else { return [] }
+        var messages: [String] = []
+        if !best.isSolved { messages.append("the solution misses the goal: \(best.shortfall)") }
+        if let score = puzzle.score, best.score == nil {
+            messages.append(absence(of: score.quantity))
+        }
+        var mistakes = messages.map { LessonError(line: puzzle.solutionLine, $0) }
+        if let start = result.start, start.isSolved, !best.beats(start, in: puzzle) {
+            mistakes.append(
+                LessonError(
+                    line: puzzle.goal[0].line,
+                    "the goal is met without a move, and the solution is no better: raise the goal")
+            )
+        }
+        return mistakes
+    }
+
+    private func overflows(in result: ChapterResult) -> [LessonError] {
+        let rows = puzzle == nil ? Self.textRows : Self.taskRows
+        // A wrong choice and the right one stand above the explanation.
+        var limits: [(text: Prose, columns: Int, rows: Int)] = [
+            (introduction, Self.textColumns, rows), (more, Self.textColumns, rows),
+            (explanation, Self.textColumns, rows - (question == nil ? 0 : 2)),
+        ]
+        if let question {
+            limits.append((question.text, Self.textColumns, rows - question.choices.count))
+            limits += question.choices.map { ($0.text, Self.textColumns - 3, 1) }
+        }
+        var mistakes = limits.compactMap { text, columns, rows -> LessonError? in
+            let lines = text.lines(width: columns, readings(for: text, in: result))
+            let width = lines.map(\.columns).max() ?? 0
+            guard lines.count > rows || width > columns else { return nil }
+            let size =
+                lines.count > rows
+                ? "takes \(lines.count) lines at 80x24: shorten it to \(rows.of("line")) of \(columns) characters"
+                : "has a line of \(width) characters: at 80x24 there is room for \(columns)"
+            return LessonError(line: text.line, "this text \(size)")
+        }
+        if let puzzle, puzzle.proof?.wrapped(to: Self.textColumns).count ?? 0 > rows {
+            mistakes.append(LessonError(line: line, "shorten 'optimal' to \(rows) lines"))
+        }
+        if title.columns > Self.titleColumns {
+            mistakes.append(
+                LessonError(line: line, "shorten the title to \(Self.titleColumns) characters"))
+        }
+        return mistakes
+    }
+
+    private static let titleColumns = 64
+}

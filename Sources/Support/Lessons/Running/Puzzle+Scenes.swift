@@ -1,0 +1,98 @@
+import ArgumentParser
+import Engine
+import Settings
+import Text
+
+extension Puzzle {
+    private static let maxRunCount = 2_000
+
+    /// A fault to survive, with its description.
+    private struct Fault {
+        var words: String?
+        var cues: [Chapter.Cue] = []
+        var crashes: [NodeID] = []
+    }
+
+    /// Returns the runs in which `attempt` must meet the goal: each seed with each fault and each
+    /// origin. There is at least one.
+    func scenes(for attempt: Attempt) throws -> [Chapter.Scene] {
+        let moves = attempt.commands.map { Chapter.Cue(time: .zero, command: $0) }
+        let nodes = (0..<attempt.scenario.nodeCount).map(NodeID.init)
+        var scenes: [Chapter.Scene] = []
+        for offset in 0..<seedCount {
+            let scenario = attempt.scenario.seeded(attempt.scenario.seed &+ UInt64(offset))
+            for fault in try faults(in: scenario) {
+                let live = nodes.filter { !(fault.crashes + attempt.crashes).contains($0) }
+                for origin in hasAnyOrigin ? live.map(Optional.some) : [nil] {
+                    let cues = start.cues.map { cue in
+                        guard let origin, case .broadcast = cue.command else { return cue }
+                        return Chapter.Cue(time: cue.time, command: .broadcast(at: origin))
+                    }
+                    let words: [String?] = [
+                        origin.map { "from \($0)" }, fault.words,
+                        seedCount > 1 ? "seed \(scenario.seed)" : nil,
+                    ]
+                    scenes.append(
+                        Chapter.Scene(
+                            name: scenario.naming(words.compactMap(\.self).joined(separator: ", ")),
+                            scenario: scenario, cues: moves.merging(fault.cues).merging(cues)))
+                    try Self.check(runCount: scenes.count)
+                }
+            }
+        }
+        guard !scenes.isEmpty else { throw ValidationError("leave a node to get the value") }
+        return scenes
+    }
+
+    private static func check(runCount: Int) throws {
+        guard runCount > maxRunCount else { return }
+        throw ValidationError(
+            "this takes more than \(maxRunCount.grouped) runs: use fewer nodes, links, faults or seeds"
+        )
+    }
+
+    /// Returns the faults to survive, after the absence of any.
+    private func faults(in scenario: Scenario) throws -> [Fault] {
+        var faults = [Fault()]
+        for adversity in adversities {
+            switch adversity {
+            case .commands(let text, let cues): faults.append(Fault(words: text, cues: cues))
+            case .crashes(let count):
+                let nodes = (0..<scenario.nodeCount).map(NodeID.init).filter {
+                    !origins.contains($0)
+                }
+                var choices: [[NodeID]] = [[]]
+                for _ in 0..<count {
+                    try Self.check(runCount: choices.count)
+                    choices = choices.flatMap { chosen in
+                        nodes.filter { node in chosen.allSatisfy { $0 < node } }.map {
+                            chosen + [$0]
+                        }
+                    }
+                }
+                faults += choices.map { chosen in
+                    Fault(
+                        words: chosen.map { "\($0)" }.joined(separator: " and ")
+                            + (count == 1 ? " crashes" : " crash"),
+                        cues: chosen.map { Chapter.Cue(time: .zero, command: .kill($0)) },
+                        crashes: chosen)
+                }
+            case .cutLink: faults += Self.cuts(in: scenario)
+            }
+        }
+        return faults
+    }
+
+    private static func cuts(in scenario: Scenario) -> [Fault] {
+        let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
+        return neighbors.indices.map(NodeID.init).flatMap { one in
+            neighbors[one.index].filter { one < $0 || !neighbors[$0.index].contains(one) }.map {
+                let link = LinkGroup(
+                    from: .nodes(NodeSet([one])), to: .nodes(NodeSet([$0])), isMutual: true)
+                return Fault(
+                    words: "the link from \(one) to \($0) fails",
+                    cues: [Chapter.Cue(time: .zero, command: .strike(.cut(link)))])
+            }
+        }
+    }
+}

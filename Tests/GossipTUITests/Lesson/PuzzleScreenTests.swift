@@ -1,0 +1,176 @@
+import Drawing
+import Engine
+import Lessons
+import TestSupport
+import Testing
+
+@testable import GossipTUI
+
+/// Playing puzzles, the list of courses, and the screens of all courses.
+@Suite struct PuzzleScreenTests {
+    private func room(_ fields: String, columns: Int = 80, rows: Int = 24) throws -> Classroom {
+        let source =
+            "# Mine\n## One\n```\n\(fields)\n```\nTask.\n### Hint\nClue.\n### Answer\nReason."
+        return Classroom(try Lesson(source, name: "mine.md"), columns: columns, rows: rows)
+    }
+
+    private static let links = """
+        do: broadcast any@0.3
+        change: links
+        goal: max <= 400ms
+        minimize: added-links
+        solution: link n0 n24, link n4 n20
+        """
+
+    @Test(arguments: [(80, 24), (160, 50)])
+    func `Each drag is graded at once, and the worst run is shown`(columns: Int, rows: Int) throws {
+        var room = try room(Self.links, columns: columns, rows: rows)
+        #expect(
+            room.text.contains("✗ max 800 ms, needs ≤ 400 ms") && room.text.contains("best known 2")
+        )
+        try room.drag(from: 0, to: 24)
+        #expect(room.text.contains("The worst of 25 runs: from n4") && room.state.now == .zero)
+        room.press("m")
+        #expect(room.text.contains("Clue.") && !room.text.contains("Task."))
+        try room.drag(from: 20, to: 4)
+        for words in [
+            "✓ max 400 ms", "Solved", "added-links 2", "Reason.", "link n0 n24, link n4 n20",
+        ] {
+            #expect(room.text.contains(words), "\(room.text)")
+        }
+        room.press("s")
+        let line = "lesson mine.md one --solution 'link n0 n24, link n4 n20'"
+        #expect(room.player.model.copiedText?.hasSuffix(line) == true)
+        // A link of the grid is removed, and not cut.
+        try room.drag(from: 0, to: 1)
+        #expect(room.moves == "link n0 n24, link n4 n20, unlink n0 n1")
+        room.press("R")
+        #expect(room.moves == "" && room.text.contains("your best 2"))
+        room.press("u", "u")
+        #expect(room.moves == "link n0 n24, link n4 n20")
+        #expect(try room.player.model.exitMessage(after: []).last?.hasSuffix(line) == true)
+    }
+
+    @Test(arguments: [
+        "x", "t", "i", ":node-count 9", ":broadcast n3", ":latency 1", ":again", ":add-node n1",
+        ":drop n0>n1",
+    ])
+    func `A move outside the rules changes nothing`(input: String) throws {
+        var room = try room(Self.links)
+        room.player.type("link n0 n24")
+        if input.count == 1 {
+            room.press(.character(Character(input)))
+        } else {
+            room.player.type(String(input.dropFirst()))
+        }
+        #expect(room.state.notice?.contains("this puzzle lets you change only links") == true)
+        #expect(room.moves == "link n0 n24" && room.state.mode == .watching)
+        #expect(room.player.clusters.first.scenario.overlay.name == "grid+n0-n24")
+    }
+
+    @Test func `Drags and keys drop messages, and clicks crash nodes`() throws {
+        var room = try room(
+            "do: broadcast n12@0.3\nchange: drops, crashes\ngoal: unreached > 0\nsolution: kill n1, kill n5"
+        )
+        try room.drag(from: 1, to: 0)
+        #expect(room.moves == "drop n1>n0" && room.text.contains("╳"))
+        try room.drag(from: 5, to: 5)
+        #expect(room.moves == "kill n5, drop n1>n0" && room.text.contains("Solved"))
+        room.press("x", "d", .up, "d")
+        #expect(room.moves == "drop n1>n0, drop n5>n0")
+        try room.drag(from: 1, to: 0)
+        room.play(.milliseconds(350))
+        room.press("o", "d")
+        #expect(room.moves == "drop n5>n0, drop n12>n7")
+    }
+
+    @Test func `The menu has the settings of the puzzle, also after the run is over`() throws {
+        var room = try room(
+            "scenario: --rate 50 --time-limit 1 --recovery 2s\nchange: batch-interval, value-size\ngoal: msgs/op < 20\nsolution: batch-interval 1s"
+        )
+        room.play(.seconds(60))
+        #expect(room.state.isOver && room.stage == .answered)
+        room.press(.enter)
+        #expect(room.state.activeParameters.map(\.name) == ["batch-interval", "value-size"])
+        room.press(.right, .right, .down, .right, "w")
+        #expect(room.state.mode == .menu && room.moves?.hasSuffix(", batch-interval 20ms") == true)
+        room.press(.escape, .escape)
+        #expect(room.state.lesson == nil)
+    }
+
+    @Test func `Progress and attempts are there in the next session`() throws {
+        let file = try TemporaryFile("")
+        defer { file.remove() }
+        func session(_ lesson: Lesson, chapter: Int? = nil) -> Classroom {
+            var room = Classroom()
+            room.player.model.keepProgress(at: file.path)
+            room.player.model.teach(lesson, chapter: chapter)
+            return room
+        }
+        var room = session(.first)
+        room.press(.right, .right, .right)
+        #expect(session(.first).state.lesson?.index == 1)
+        let (puzzles, index) = try Lesson.find("two-links")
+        room = session(puzzles, chapter: index)
+        for move in ["link n0 n24", "link n4 n20", "unlink n0 n24"] { room.player.type(move) }
+        room = session(puzzles, chapter: index)
+        #expect(room.moves == "link n4 n20" && room.text.contains("your best 2"))
+        room.press("c")
+        #expect(room.text.contains("1/11") && room.text.contains("1/10"))
+    }
+
+    @Test func `The list of courses opens any chapter, by keys and by clicks`() throws {
+        var room = Classroom()
+        room.press("c")
+        #expect(!room.state.isMoving)
+        for course in Course.all { #expect(room.text.contains(course.lesson.title)) }
+        room.press(.up, .down, .right, .down, .enter)
+        #expect(room.state.lesson?.lesson.name == "article" && room.state.lesson?.index == 1)
+        room.press("c")
+        room.press(try room.click(on: "Gossip in eleven"))
+        room.press(try room.click(on: "A ring"))
+        #expect(room.text.contains("4 of 11  A ring"))
+        room.press("c", .escape, "n")
+        #expect(room.state.lesson?.index == 4)
+    }
+
+    /// The checker and the screen must agree on what fits.
+    @Test(arguments: Course.all.map(\.name))
+    func `Every chapter shows its whole text at 80x24, and survives any size`(name: String) throws {
+        let lesson = try #require(try Lesson.named(name))
+        for (index, chapter) in lesson.chapters.enumerated() {
+            var room = Classroom(lesson, chapter: index)
+            let progress = try #require(room.state.lesson)
+            func expect(_ prose: Prose) {
+                let text = room.text
+                for line in prose.lines(width: 76, progress.readings) {
+                    #expect(text.contains(line), "\(text)")
+                }
+            }
+            expect(chapter.introduction)
+            let seconds =
+                progress.end.sinceStart.inSeconds * 1_000 / Double(room.state.speed.thousandths)
+            #expect(seconds <= 20, "\(chapter.name)")
+            room.play(.seconds(600))
+            if let question = chapter.question {
+                expect(question.text)
+                room.press(question.answer == 0 ? "2" : "1")
+                room.play(.seconds(600))
+            }
+            #expect(room.stage == .answered && !room.state.isMoving)
+            if chapter.puzzle == nil { expect(chapter.explanation) }
+            room.press("m")
+            expect(chapter.more)
+            for (columns, rows) in [(60, 20), (24, 11), (3, 2)] {
+                (room.player.state.display.columns, room.player.state.display.rows) = (
+                    columns, rows
+                )
+                #expect(render(room.state).columns == columns)
+            }
+        }
+    }
+}
+
+extension Classroom {
+    fileprivate var moves: String? { state.lesson?.attempts?.current.attempt.line }
+}

@@ -1,0 +1,58 @@
+"""`gossip-lab lesson`: checking a file, and grading a class."""
+
+import csv
+import io
+import pathlib
+
+from laboratory import output, refusal, run
+from programs import ROOT
+
+EXAMPLE = ROOT / "docs/examples/lesson.md"
+COMMAND = "gossip-tui lesson lesson.md shortcut --solution"
+CLASS = (
+    "name,answer\r\n"
+    f"A,\"{COMMAND} 'link n0 n6'\"\r\n"
+    f"=B,\"{COMMAND} 'link n0 n4, link n0 n8'\"\r\n"
+    f"C,\"{COMMAND} 'link n0 n2'\"\r\n"
+    f"D,\"{COMMAND} 'latency 1'\"\r\n"
+    "E,no idea\r\n"
+    "F,gossip-tui lesson lesson.md shortct --solution 'link n0 n6'\r\n")
+
+
+def test_a_lesson_is_checked_in_any_encoding():
+    pathlib.Path("mine.md").write_text(EXAMPLE.read_text(), encoding="utf-16", newline="\r\n")
+    text = output("lesson", "mine.md")
+    assert "answer: after 600 ms" in text
+    assert "puzzle: added-links 1, best known" in text
+    assert text.endswith("No mistakes in 3 chapters.\n")
+
+
+def test_each_mistake_has_its_line():
+    text = EXAMPLE.read_text().replace("= 600ms", "= 500ms").replace("n0 n6", "n0 n5")
+    pathlib.Path("mine.md").write_text(text)
+    ended = run("lesson", "mine.md")
+    assert ended.returncode == 1
+    assert ended.stdout.count("WRONG") == 2
+    first, second = ended.stderr.splitlines()
+    assert first == "mine.md:18: the marked answer is wrong: the run has max 600 ms, not 500 ms"
+    assert second.startswith("mine.md:47: the solution misses the goal: max 400 ms")
+
+
+def test_a_class_is_graded_into_csv():
+    text = output("lesson", EXAMPLE, "--grade", "-", "--format", "csv", input=CLASS)
+    rows = list(csv.DictReader(io.StringIO(text)))
+    assert [(row["student"], row["result"], row["score"]) for row in rows] == [
+        ("A", "solved", "1"), ("'=B", "solved", "2"), ("C", "not solved", ""),
+        ("D", "invalid", ""), ("E, no idea", "invalid", ""), ("F", "invalid", "")]
+    assert rows[0]["remark"] == "best known"
+    assert "only links, not latency" in rows[3]["remark"]
+    assert "did you mean 'shortcut'?" in rows[5]["remark"]
+    assert output("lesson", EXAMPLE, "--grade", "-", input=CLASS).endswith("2 of 6 solved.\n")
+
+
+def test_wrong_arguments_are_refused():
+    refusal("lesson", "missing.md", says=["missing.md"])
+    refusal("lesson", "puzzle", says=["did you mean 'puzzles'?"])
+    refusal("lesson", "basics", "--grade", EXAMPLE, says=["has no puzzles"])
+    refusal("lesson", EXAMPLE, "--format", "csv", says=["add '--grade FILE'"])
+    refusal("lesson", EXAMPLE, "--grade", "-", input="", says=["has no solutions"])
