@@ -52,20 +52,4 @@ struct CompactGraph {
             for index in other.indices(of: node) { add(other.targets[index]) }
         }
     }
-
-    /// Returns each node's parent in a breadth-first search: -1 if the search does not reach the
-    /// node. `origin` is its own parent.
-    func parents(from origin: Int) -> [Int32] {
-        var parents = [Int32](repeating: -1, count: nodeCount)
-        var (queue, head) = ([Int32(origin)], 0)
-        parents[origin] = Int32(origin)
-        while head < queue.count {
-            for other in targets[indices(of: Int(queue[head]))] where parents[Int(other)] < 0 {
-                parents[Int(other)] = queue[head]
-                queue.append(other)
-            }
-            head += 1
-        }
-        return parents
-    }
 }

@@ -60,18 +60,16 @@ package struct GraphStatistics: Hashable, Sendable {
         guard nodeCount > 0 else { return }
         searchDepthFirst(undirected)
 
-        let parents = forward.parents(from: 0)
-        if let node = parents.firstIndex(of: -1) {
-            missingPath = MissingPath(source: NodeID(0), destination: NodeID(node))
-        } else if isDirected, let node = backward.parents(from: 0).firstIndex(of: -1) {
-            missingPath = MissingPath(source: NodeID(node), destination: NodeID(0))
-        } else {
-            // A node forwards to all neighbours but the one that it has the value from.
-            let spared = (1..<nodeCount).count { node in
-                forward.targets[forward.indices(of: node)].contains(parents[node])
-            }
-            floodMessageCount = forward.targets.count + selfLoopCount - spared
+        let first = NodeID(0)
+        var search = BreadthFirstSearch(forward)
+        search.run(from: first)
+        missingPath = search.firstUnreached.map { MissingPath(source: first, destination: $0) }
+        if isConnected, isDirected {
+            var back = BreadthFirstSearch(backward)
+            back.run(from: first)
+            missingPath = back.firstUnreached.map { MissingPath(source: $0, destination: first) }
         }
+        if isConnected { floodMessageCount = search.floodMessageCount + selfLoopCount }
     }
 
     /// Finds components, cut vertices and bridges by the low points of Hopcroft and Tarjan.

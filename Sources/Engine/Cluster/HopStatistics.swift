@@ -26,68 +26,27 @@ extension TopologyGraph {
     /// a quarter of the limit; there are at least eight.
     package func hopStatistics(stepLimit: Int = defaultStepLimit) -> HopStatistics? {
         let graph = CompactGraph(self)
-        guard nodeCount > 0, !graph.reversed.parents(from: 0).contains(-1) else { return nil }
+        var search = BreadthFirstSearch(graph.reversed)
+        guard nodeCount > 0, search.run(from: NodeID(0)).isComplete else { return nil }
         let affordable = stepLimit / (nodeCount + graph.targets.count)
         let count = affordable >= nodeCount ? nodeCount : min(nodeCount, max(8, affordable / 4))
-        var search = BreadthFirstSearch(graph)
-        var (diameter, radius, center, farthest, total) = (0, Int.max, 0, 0, 0)
+        search = BreadthFirstSearch(graph)
+        var (diameter, radius, center, farthest, total) = (0, Int.max, 0, NodeID(0), 0)
         for sample in 0..<count {
             // One node of each stretch; a fixed offset could stay in one column of a grid.
             let (start, end) = (sample * nodeCount / count, (sample + 1) * nodeCount / count)
             let origin = start + (end - start) * ((sample + 1) * 40_503 % 65_536) / 65_536
-            guard let result = search.run(from: origin) else { return nil }
-            total += result.totalHops
-            if result.hops > diameter { (diameter, farthest) = (result.hops, result.farthest) }
-            if result.hops < radius { (radius, center) = (result.hops, origin) }
+            let reach = search.run(from: NodeID(origin))
+            guard reach.isComplete else { return nil }
+            total += reach.totalHopCount
+            if reach.hopCount > diameter { (diameter, farthest) = (reach.hopCount, reach.farthest) }
+            if reach.hopCount < radius { (radius, center) = (reach.hopCount, origin) }
         }
         // A double sweep: the bound is exact for trees, and close for most other graphs.
-        diameter = max(diameter, search.run(from: farthest)?.hops ?? 0)
+        diameter = max(diameter, search.run(from: farthest).hopCount)
         return HopStatistics(
             diameter: diameter, radius: radius, center: NodeID(center),
             meanHops: Double(total) / Double(max(1, count * (nodeCount - 1))), originCount: count,
             isExact: count == nodeCount)
-    }
-}
-
-/// A breadth-first search that reuses its memory.
-private struct BreadthFirstSearch {
-    private let graph: CompactGraph
-    private var queue: [Int32]
-    /// Entry i is the number of the last run that reached node i.
-    private var lastRun: [Int32]
-    private var runCount: Int32 = 0
-
-    init(_ graph: CompactGraph) {
-        self.graph = graph
-        queue = [Int32](repeating: 0, count: graph.nodeCount)
-        lastRun = queue
-    }
-
-    /// Returns the farthest node, the hops to it, and the sum of the hops to all nodes; nil if some
-    /// node is out of reach.
-    mutating func run(from origin: Int) -> (farthest: Int, hops: Int, totalHops: Int)? {
-        runCount += 1
-        (queue[0], lastRun[origin]) = (Int32(origin), runCount)
-        var (head, tail, hops, total) = (0, 1, 0, 0)
-        while tail < queue.count {
-            let levelEnd = tail
-            guard head < levelEnd else { return nil }
-            while head < levelEnd {
-                var index = graph.starts[Int(queue[head])]
-                let end = graph.starts[Int(queue[head]) + 1]
-                while index < end {
-                    let other = graph.targets[index]
-                    index += 1
-                    if lastRun[Int(other)] == runCount { continue }
-                    lastRun[Int(other)] = runCount
-                    queue[tail] = other
-                    tail += 1
-                }
-                head += 1
-            }
-            hops += 1
-            total += hops * (tail - levelEnd)
-        }
-        return (Int(queue[tail - 1]), hops, total)
     }
 }

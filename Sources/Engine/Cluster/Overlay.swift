@@ -190,19 +190,8 @@ extension Overlay {
     /// Returns the largest number of hops from a node to one that it reaches. O(n (n + links)).
     package func diameter(nodeCount: Int) -> Int {
         let neighbors = neighbors(nodeCount: nodeCount)
-        return neighbors.indices.map { origin in
-            var isReached = [Bool](repeating: false, count: neighbors.count)
-            isReached[origin] = true
-            var (frontier, hops) = ([NodeID(origin)], -1)
-            while !frontier.isEmpty {
-                hops += 1
-                frontier = frontier.flatMap { neighbors[$0.index] }.filter { node in
-                    defer { isReached[node.index] = true }
-                    return !isReached[node.index]
-                }
-            }
-            return hops
-        }.max() ?? 0
+        var search = BreadthFirstSearch(neighbors)
+        return neighbors.indices.map { search.run(from: NodeID($0)).hopCount }.max() ?? 0
     }
 }
 

@@ -85,17 +85,9 @@ extension Explanation {
     /// Returns the length of the shortest path from `origin` to `destination` in the topology, by
     /// breadth-first search; nil if there is no path.
     private func distance(from origin: NodeID, to destination: NodeID) -> Int? {
-        let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
-        var seen: Set = [origin]
-        var frontier = [origin]
-        var distance = 0
-        while !frontier.isEmpty {
-            if frontier.contains(destination) { return distance }
-            distance += 1
-            let next = frontier.flatMap { neighbors[$0.index] }
-            frontier = next.filter { seen.insert($0).inserted }
-        }
-        return nil
+        var search = BreadthFirstSearch(scenario.overlay.neighbors(nodeCount: scenario.nodeCount))
+        search.run(from: origin)
+        return search.hopCount(to: destination)
     }
 
     private func text(of hop: Hop) -> String {

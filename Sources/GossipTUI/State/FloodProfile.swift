@@ -29,16 +29,19 @@ struct FloodProfile: Hashable {
         let arcCount = neighbors.reduce(0) { $0 + $1.count }
         linkCount = scenario.overlay.isUndirected ? arcCount / 2 : arcCount
         let isExact = neighbors.count * (arcCount + 1) <= Self.maxWork
-        var floods: [Flood] = []
+        var search = BreadthFirstSearch(neighbors)
+        var (floods, totalMessageCount) = ([BreadthFirstSearch.Reach](), 0)
         // In a large graph, each search starts at the farthest node of the previous search.
         for index in 0..<(isExact ? neighbors.count : 3) {
-            floods.append(Flood(from: isExact ? index : floods.last?.farthest ?? 0, neighbors))
+            let farthest = isExact ? nil : floods.last?.farthest
+            floods.append(search.run(from: farthest ?? NodeID(index)))
+            totalMessageCount += search.floodMessageCount
         }
         eccentricities = isExact ? floods.map(\.hopCount) : []
         diameter = floods.allSatisfy(\.isComplete) ? floods.map(\.hopCount).max() : nil
         let longest = diameter.flatMap { hops in floods.first { $0.hopCount == hops } }
-        farthestPair = longest.map { [NodeID($0.origin), NodeID($0.farthest)] } ?? []
-        messageCount = Double(floods.reduce(0) { $0 + $1.messageCount }) / Double(floods.count)
+        farthestPair = longest.map { [$0.origin, $0.farthest] } ?? []
+        messageCount = Double(totalMessageCount) / Double(floods.count)
         let wait = scenario.broadcastProtocol.batching.interval ?? .zero
         worstLatency = diameter.map { diameter in
             guard let map = scenario.network.latencyMap else {
@@ -46,7 +49,7 @@ struct FloodProfile: Hashable {
                     Int64(scenario.network.latency.meanMilliseconds))
                 return (latency + wait) * Int64(diameter)
             }
-            return floods.map { Self.latency(from: $0.origin, neighbors, map, wait: wait) }
+            return floods.map { Self.latency(from: $0.origin.index, neighbors, map, wait: wait) }
                 .reduce(.zero, max)
         }
     }
@@ -69,34 +72,5 @@ struct FloodProfile: Hashable {
             }
         }
         return times.compactMap(\.self).reduce(.zero, max)
-    }
-}
-
-/// A breadth-first search in which each node sends to all neighbours but its parent.
-private struct Flood {
-    let origin: Int
-    let farthest: Int
-    let hopCount: Int
-    let messageCount: Int
-    let isComplete: Bool
-
-    init(from origin: Int, _ neighbors: [[NodeID]]) {
-        var hops = [Int](repeating: -1, count: neighbors.count)
-        hops[origin] = 0
-        var queue: [(node: Int, parent: Int)] = [(origin, -1)]
-        var (position, count) = (0, 0)
-        while position < queue.count {
-            let (node, parent) = queue[position]
-            position += 1
-            for next in neighbors[node] where next.index != parent {
-                count += 1
-                guard hops[next.index] < 0 else { continue }
-                hops[next.index] = hops[node] + 1
-                queue.append((next.index, node))
-            }
-        }
-        (self.origin, farthest) = (origin, queue[position - 1].node)
-        (hopCount, messageCount) = (hops[farthest], count)
-        isComplete = position == neighbors.count
     }
 }

@@ -108,19 +108,7 @@ extension ClusterSnapshot {
     /// very large clusters.
     fileprivate func stepCount(from origin: NodeID) -> Int {
         guard neighbors.count <= Self.maxSearchedNodes else { return 0 }
-        var isReached = Array(repeating: false, count: neighbors.count)
-        isReached[origin.index] = true
-        var (reached, count) = ([origin], 0)
-        while true {
-            var next: [NodeID] = []
-            for node in reached {
-                for neighbor in neighbors[node.index] where !isReached[neighbor.index] {
-                    isReached[neighbor.index] = true
-                    next.append(neighbor)
-                }
-            }
-            guard !next.isEmpty else { return count }
-            (reached, count) = (next, count + 1)
-        }
+        var search = BreadthFirstSearch(neighbors)
+        return search.run(from: origin).hopCount
     }
 }

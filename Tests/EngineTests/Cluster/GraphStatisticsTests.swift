@@ -21,6 +21,23 @@ import Testing
         return (0..<count).count { node in table[node][..<node].allSatisfy { $0 == 99 } }
     }
 
+    @Test func aSearchFollowsTheLinksAndForgetsTheSearchBefore() {
+        let arcs = [(0, 1), (1, 2), (2, 2), (1, 0), (3, 0), (0, 4), (4, 2)]
+        let table = Self.distances(5, arcs)
+        var search = BreadthFirstSearch(
+            (0..<5).map { node in arcs.filter { $0.0 == node }.map { NodeID($0.1) } })
+        for origin in [3, 2, 0, 4, 1] {
+            let reach = search.run(from: NodeID(origin))
+            let hops = table[origin].filter { $0 < 99 }
+            #expect((0..<5).map { search.hopCount(to: NodeID($0)) ?? 99 } == table[origin])
+            #expect(reach.hopCount == hops.max() && reach.totalHopCount == hops.reduce(0, +))
+            #expect(table[origin][reach.farthest.index] == reach.hopCount)
+            #expect(reach.isComplete == (origin == 3))
+        }
+        // All arcs but the one from n3, which is not reached, and the one back from n0 to n1.
+        #expect(search.floodMessageCount == 5)
+    }
+
     @Test func smallGraphsAgreeWithTheDefinitions() {
         for seed: UInt64 in 0..<80 {
             var random = RandomStream(seed: seed, purpose: .node)
