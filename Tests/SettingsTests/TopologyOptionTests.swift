@@ -113,6 +113,23 @@ struct TopologyOptionTests {
         #expect(try scenario("ring~n3-n4").topologyWarnings.isEmpty)
     }
 
+    @Test(arguments: [
+        ("grid~n0-n24", "'~n0-n24' has no effect on grid of 25 nodes: n0 has links only to n1 n5"),
+        ("grid+n0-n1", "the link exists, and '~n0-n1' would remove it"),
+        ("heap~n1>n0", "n1 has links only to n3 n4"),
+        ("ring+n0-n9+n0-n9~n0-n5", "would remove it; 1 more edit has no effect"),
+        ("line=4~n0+node+n1-n4~n2-n4", "on line: n2 has links only to n1 n3"),
+        ("small-world:2:0~n0-n2", "of 25 nodes with seed 42: n0 has links only to n1 n24"),
+    ])
+    func anEditWithoutEffectGetsAWarning(topology: String, ending: String) throws {
+        #expect(try scenario(topology).topologyWarnings.first?.hasSuffix(ending) == true)
+    }
+
+    @Test(arguments: ["grid", "heap+n0-n1", "grid~n0-n1+n0-n1", "grid=25~n7+node+n8-n25"])
+    func editsWithAnEffectGetNoWarning(topology: String) throws {
+        #expect(try scenario(topology).editWarning == nil)
+    }
+
     @Test func anyGraphSurvivesAsOneWord() throws {
         var random = RandomStream(seed: 1, purpose: .node)
         let pieces = [

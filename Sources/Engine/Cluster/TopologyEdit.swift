@@ -95,6 +95,22 @@ extension Overlay {
         return areSame ? result : appended
     }
 
+    /// Returns the edits of links that change nothing in a cluster of `nodeCount` nodes. Each comes
+    /// with the numbers of the nodes to which its first node sends at that point. O(links).
+    package func ineffectiveEdits(nodeCount: Int) -> [(edit: TopologyEdit, neighbors: [Int])] {
+        guard !edits.isEmpty else { return [] }
+        var graph = base.graph(nodeCount: baseNodeCount ?? nodeCount)
+        return edits.compactMap { edit in
+            // Nodes are not removed, so that the others keep their numbers.
+            if edit == .addNode { graph.apply([edit]) }
+            guard !edit.changesNodes, edit.highestNumber < graph.nodeCount else { return nil }
+            let before = edit.numbers.map { graph.neighbors[$0] }
+            graph.apply([edit])
+            let isSame = edit.numbers.map { graph.neighbors[$0] } == before
+            return isSame ? (edit, before[0].map(\.index)) : nil
+        }
+    }
+
     /// Returns the number by which edits refer to `node`. Numbers below `baseNodeCount` are the
     /// nodes of `base`.
     package func editNumber(of node: NodeID) -> Int {

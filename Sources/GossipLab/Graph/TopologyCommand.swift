@@ -58,6 +58,9 @@ struct TopologyCommand: ParsableCommand {
         else {
             let scenario = try ScenarioOptions.parse(reading: arguments + ["--topology", topology])
                 .scenario()
+            if let warning = scenario.editWarning {
+                StandardError.writeLine("gossip-lab: warning: \(warning)")
+            }
             let overlay = scenario.overlay
             let title = overlay.name + (overlay.isRandom ? ", seed \(scenario.seed)" : "")
             return (overlay.graph(nodeCount: scenario.nodeCount), title)

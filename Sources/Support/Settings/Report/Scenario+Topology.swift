@@ -1,14 +1,39 @@
 package import Engine
+import Text
 
 /// The remarks of reports on the topology and its nodes.
 extension Scenario {
     /// Returns `text` with the names of groups and nodes in place of `n0`, `n1` ….
     package func naming(_ text: String) -> String { overlay.nodeNames.naming(network.naming(text)) }
 
-    /// The warnings about the topology's file, and about a graph that is not connected.
+    /// The warnings about the topology's file, its edits, and a graph that is not connected.
     package var topologyWarnings: [String] {
         let isTold = overlay.edits.isEmpty && overlay.warnings.contains { $0.contains("connected") }
-        return overlay.warnings + [isTold ? nil : connectivityWarning].compactMap(\.self)
+        return overlay.warnings
+            + [editWarning, isTold ? nil : connectivityWarning].compactMap(\.self)
+    }
+
+    /// A warning about the first edit of a link that changes nothing; otherwise nil. O(links).
+    ///
+    /// Such an edit is no error, because it may have an effect with another size or seed.
+    package var editWarning: String? {
+        let edits = overlay.ineffectiveEdits(nodeCount: nodeCount)
+        guard let (edit, neighbors) = edits.first else { return nil }
+        let (node, others) = ("n\(edit.numbers[0])", neighbors.map { "n\($0)" }.listed(atMost: 6))
+        let reason =
+            if case .link = edit {
+                "the link exists, and '~\(edit.description.dropFirst())' would remove it"
+            } else if neighbors.isEmpty {
+                "\(node) has no links"
+            } else {
+                "\(node) has links only to \(others)"
+            }
+        let size = overlay.fixedNodeCount == nil ? " of \(nodeCount.grouped("node"))" : ""
+        let base = overlay.givenGraph == nil ? overlay.base.name : overlay.base.title
+        let name = base + size + (overlay.isRandom ? " with seed \(seed)" : "")
+        let more = (edits.count - 1).grouped("more edit has", plural: "more edits have")
+        return "'\(edit)' has no effect on \(name): \(reason)"
+            + (edits.count > 1 ? "; \(more) no effect" : "")
     }
 
     /// A warning if the links do not lead from every node to every other; otherwise nil. O(links).
