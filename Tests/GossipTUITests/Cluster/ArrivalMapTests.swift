@@ -62,18 +62,18 @@ struct ArrivalMapTests {
         func text(_ columns: Int, _ hasColors: Bool = false) -> String {
             news.legend(within: columns, hasColors ? .colors : .digits).spans.map(\.text).joined()
         }
-        #expect(
-            text(90) == "latency 0 012345 800 ms   late: 4.0 s 6789 over 4.7 s   ◆ anti-entropy")
-        #expect(text(60) == "latency 0 012345 800 ms   late: 4.0 s 6789 over 4.7 s")
-        #expect(text(34) == "0 012345 800 ms  4.0 s 6789 4.7 s")
-        #expect(text(20) == "0 012345 800 ms")
+        let long = "latency digits: 0 = 0 ms, 5 = 800 ms   late: 6 = 4.0 s, 9 = over 4.7 s"
+        #expect(text(90) == long + "   ◆ anti-entropy")
+        #expect(text(72) == long)
+        #expect(text(60) == "digit 0 = 0 ms, 5 = 800 ms   late: 6 = 4.0 s, 9 = over 4.7 s")
+        #expect(text(34) == "0 = 0 ms, 5 = 800 ms  6 = 4.0 s")
+        #expect(text(20) == "0 = 0 ms, 5 = 800 ms")
         #expect(text(10).isEmpty)
-        // Half of a screen of 80 columns has room for all colours.
-        #expect(
-            text(34, true).filter { $0 == " " }.count == text(34).filter { $0 == " " }.count + 10)
+        // Half of a screen of 80 columns has room for all colours, which are blank cells.
+        #expect(text(34, true) == "0        800 ms  4.0 s      4.7 s")
         #expect(
             map([0]).legend(within: 90, .digits).spans.map(\.text).joined()
-                == "latency 0 012345 800 ms")
+                == "latency digits: 0 = 0 ms, 5 = 800 ms")
     }
 
     @Test func `Values that wait for a batch at every node are not late`() throws {

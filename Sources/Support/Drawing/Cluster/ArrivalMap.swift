@@ -128,13 +128,17 @@ package struct ArrivalMap: Hashable, Sendable {
 
     /// The scale in one line, at most `columns` wide; empty if that is too narrow.
     ///
-    /// `latency 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ anti-entropy`
+    /// ```
+    /// latency 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ anti-entropy
+    /// latency digits: 0 = 0 ms, 5 = 2.6 s   late: 6 = 4.8 s, 9 = over 7.0 s
+    /// ```
     package func legend(within columns: Int, _ form: ArrivalScale) -> StyledText {
         let mark =
             repairedNodes.isEmpty ? .empty : StyledText("◆", .repair) + .faint(" anti-entropy")
-        let wide = scale(width: form == .colors ? 2 : 1, form)
-        let narrow = scale(width: 1, form)
-        let brief = scale(width: 1, form, hasWords: false)
+        let (wide, narrow, brief) =
+            form == .colors
+            ? (scale(width: 2), scale(width: 1), scale(width: 1, hasWords: false))
+            : (key("latency digits: ", form), key("digit ", form), key("", form))
         let texts: [StyledText] = [
             .joining(wide + [mark], by: "   "), .joining(wide, by: "   "),
             .joining(narrow, by: "   "), .joining(brief), brief[0],
@@ -144,23 +148,40 @@ package struct ArrivalMap: Hashable, Sendable {
 
     /// Returns the blue and the orange part of the scale with their time ranges. Each colour is
     /// `width` cells wide. The orange part is empty if no arrival was late.
-    private func scale(width: Int, _ form: ArrivalScale, hasWords: Bool = true) -> [StyledText] {
-        let steps = Style.heard.indices.map { age in
-            let cell = Self.cell(age: age, form)
-            return StyledText.sign(cell.glyph, cell.style, count: width)
-        }
+    private func scale(width: Int, hasWords: Bool = true) -> [StyledText] {
+        let steps = Style.heard.map { StyledText.sign(" ", $0, count: width) }
         let count = Self.expectedBounds.count
         let early =
             .faint(hasWords ? "latency 0 " : "0 ") + steps.prefix(count).reduce(.empty, +)
             + .faint(" \(usual.brief)")
-        guard let delay, let last = Self.lateBounds.last else { return [early, .empty] }
-        let end = delay + .microseconds(usual.microseconds * last / 16)
+        guard let late = lateTimes else { return [early, .empty] }
         return [
             early,
-            .faint((hasWords ? "late: " : "") + "\(delay.brief) ")
+            .faint((hasWords ? "late: " : "") + "\(late.lowerBound.brief) ")
                 + steps.dropFirst(count).reduce(.empty, +)
-                + .faint((hasWords ? " over " : " ") + end.brief),
+                + .faint((hasWords ? " over " : " ") + late.upperBound.brief),
         ]
+    }
+
+    /// Returns the times of the first and the last digit, for expected and for late arrivals.
+    /// Without a heading, the late arrivals have only their first digit.
+    private func key(_ heading: String, _ form: ArrivalScale) -> [StyledText] {
+        let entry = { (age: Int, time: String) -> StyledText in
+            let cell = Self.cell(age: age, form)
+            return .sign(cell.glyph, cell.style) + .faint(" = \(time)")
+        }
+        let count = Self.expectedBounds.count
+        let early: StyledText = .faint(heading) + entry(0, "0 ms, ") + entry(count - 1, usual.brief)
+        guard let late = lateTimes else { return [early, .empty] }
+        let first = entry(count, late.lowerBound.brief)
+        let last = entry(count + Self.lateBounds.count, "over \(late.upperBound.brief)")
+        return [early, heading.isEmpty ? first : .faint("late: ") + first + .faint(", ") + last]
+    }
+
+    /// The times at which the first and the last orange colour begin; nil if no arrival was late.
+    private var lateTimes: ClosedRange<TimeSpan>? {
+        guard let delay, let last = Self.lateBounds.last else { return nil }
+        return delay...delay + .microseconds(usual.microseconds * last / 16)
     }
 
     /// Returns a cell with the colour or digit for `age`. Without colours, late cells are in
