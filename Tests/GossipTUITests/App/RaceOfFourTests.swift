@@ -30,9 +30,9 @@ struct RaceOfFourTests {
             #expect(text.contains(words), "\(text)")
         }
         #expect(text.contains("p partition") && text.ranges(of: "in flight").count == 4)
-        // The rows of the grid touch, and the nodes of the ring and the chords have no names.
+        // The rows of the grid touch, the ring has numbers, and the chords have no names.
         #expect(text.contains("some links are hidden") && !text.contains("n4  ╮"))
-        #expect(text.ranges(of: "●").count > 40)
+        #expect(text.ranges(of: "●").count == 25 && text.contains("23─24─0 ─1 ─2"))
     }
 
     @Test(arguments: [

@@ -27,6 +27,23 @@ struct ClusterLayoutTests {
         )
     }
 
+    @Test(arguments: [(25, 76, 12), (25, 44, 17), (25, 38, 9), (40, 44, 17)])
+    func `A crowded ring has a straight line from each node to the next`(
+        nodeCount: Int, columns: Int, rows: Int
+    ) {
+        let layout = layout(.ring, nodeCount, columns, rows)
+        for node in 0..<nodeCount {
+            let (one, next) = (layout.area(of: node), layout.area(of: (node + 1) % nodeCount))
+            #expect(one.row == next.row || one.column == next.column, "n\(node)")
+            let gap = gap(between: one, next)
+            #expect(max(gap.columns, gap.rows) >= 1, "n\(node)")
+        }
+    }
+
+    @Test func `A ring with room for its links is round`() {
+        #expect(layout(.ring, 25, 72, 34).positions.count { $0.row == 0 } == 1)
+    }
+
     @Test(
         "In any size nodes are inside the picture and do not touch", arguments: Overlay.all)
     func nodesAreApart(topology: Overlay) {

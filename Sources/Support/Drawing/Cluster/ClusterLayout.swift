@@ -114,7 +114,14 @@ package struct ClusterLayout: Hashable, Sendable {
         region.hasMargins = !size.hasValueSet || area.rows >= 24
         var layout = ClusterLayout(size: size, positions: region.positions(of: overlay.outline))
         layout.isInRows = overlay.outline != .circle && overlay.outline != .star
-        return areApart(layout.positions, size: size, in: area) ? layout : nil
+        let fits = areApart(layout.positions, size: size, in: area)
+        // For the sake of large nodes alone, a ring does not give up its round shape.
+        if overlay == .ring, size != .dot, fits ? layout.hasTouchingNeighbors : size.rows == 1,
+            let rectangle = ClusterLayout(rectangularRingIn: region)
+        {
+            return rectangle
+        }
+        return fits ? layout : nil
     }
 
     /// Lays out a snapshot's cluster, including its services and latency groups if they fit.
@@ -160,6 +167,9 @@ package struct ClusterLayout: Hashable, Sendable {
 
     /// The largest grid that is drawn with names. Larger grids are drawn as a `TileGrid`.
     private static let largestNamedGrid = 225
+
+    /// True if the nodes are so small that they show their numbers without the `n`.
+    var showsNumbers: Bool { size.columns == 2 && labels.isEmpty && !isGrouped }
 
     /// Returns the cells of `node`.
     package func area(of node: Int) -> Rect {
@@ -258,9 +268,12 @@ extension ClusterLayout {
                 case .star: [center] + ellipse(of: nodeCount - 1)
                 case .circle, .free: nodeCount == 1 ? [center] : ellipse(of: nodeCount)
                 }
-            return points.map {
-                Point(column: $0.column + size.columns / 2, row: $0.row + size.rows / 2)
-            }
+            return points.map(middle)
+        }
+
+        /// Returns the middle cell of a node whose top left cell is `corner`.
+        func middle(of corner: Point) -> Point {
+            Point(column: corner.column + size.columns / 2, row: corner.row + size.rows / 2)
         }
 
         private var center: Point { Point(column: columns / 2, row: rows / 2) }
