@@ -35,6 +35,25 @@ struct ClusterMessagesTests {
         }
     }
 
+    @Test func `Heavy traffic leaves the forks and arrowheads of a small heap visible`() {
+        let idle = ClusterSnapshot.example(.heap, nodeCount: 25)
+        var busy = idle
+        for (source, destinations) in idle.neighbors.enumerated() {
+            for node in destinations {
+                for hundredths in [20, 70] {
+                    busy = busy.sending(
+                        .redundant, from: source, to: node.index, hundredths: hundredths)
+                }
+            }
+        }
+        let (before, after) = (idle.picture(36, 10).text, busy.picture(36, 10).text)
+        #expect(before.contains("some links") && !before.contains("n12 →"))
+        #expect(after.count { $0 == "◦" } > 10, "\(after)")
+        for sign: Character in ["┴", "▾", "╭", "╮"] {
+            #expect(after.count { $0 == sign } == before.count { $0 == sign }, "\(after)")
+        }
+    }
+
     /// Returns the cells of the messages on the link, and the styles that they have.
     private func look(_ picture: Canvas) -> String {
         let cells = link.map { picture[$0, 0] }.filter { ![.link, .label].contains($0.style) }

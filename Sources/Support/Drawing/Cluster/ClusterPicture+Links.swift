@@ -15,7 +15,7 @@ extension ClusterPicture {
         for (index, link) in plan.links.enumerated() {
             if link.isLatent {
                 let isUsed = traffic[index] > 0 && busyCount <= Self.maxLatentLines
-                if isUsed || isDelivering(over: link) || isTravelled(link)
+                if !isCramped && (isUsed || isDelivering(over: link)) || isTravelled(link)
                     || link.source == pane.selectedNode
                 {
                     drawExtra(link)

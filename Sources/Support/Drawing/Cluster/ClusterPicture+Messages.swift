@@ -24,11 +24,14 @@ extension ClusterPicture {
     private static let maxProminentMessages = 24
 
     /// The largest number of batches that show their sizes among nodes that show only numbers.
-    private static let maxSizesAmongNumbers = 6
+    private static let maxSizesAmongNumbers = 3
 
     /// True if there are so many messages that those without the value in focus must take little
     /// room.
     var isBusy: Bool { messages.count > Self.maxProminentMessages }
+
+    /// True if the picture is so small and busy that only permanent lines show their traffic.
+    var isCramped: Bool { isBusy && layout.showsNumbers }
 
     /// Returns the messages to draw: those in flight, and those that were too quick to be seen,
     /// slowed down.
@@ -56,11 +59,12 @@ extension ClusterPicture {
         let ranks = messages.map(rank)
         var tails: [(index: Int, place: MessagePlace, style: Style)] = []
         // Among nodes without the `n`, a size without brackets would look like a node.
-        let isAmongNumbers = layout.size.columns == 2 && layout.labels.isEmpty && !layout.isGrouped
+        let isAmongNumbers = layout.showsNumbers
         var sizesLeft = isAmongNumbers ? Self.maxSizesAmongNumbers : Int.max
         for rank in Rank.allCases {
             for index in ranks.indices where ranks[index] == rank {
                 let message = messages[index]
+                if isCramped, rank != .selected, isOnLatentLink(message) { continue }
                 let isProminent = rank.rawValue <= Rank.carryingFocus.rawValue
                 guard var place = place(of: message, isProminent: isProminent) else { continue }
                 var look = look(of: message, rank, heading: place.heading)
@@ -68,8 +72,10 @@ extension ClusterPicture {
                 // A share of push-sum is no batch, although it carries the clients' values too.
                 let size = snapshot.averaging == nil ? message.content.valueCount : 1
                 let isCompact = isBusy && !isProminent
-                let showsSize = size > 1 && sizesLeft > 0 && !(isCompact && isAmongNumbers)
-                if showsSize && drawBatch(index, at: &place, look, isCompact: isCompact) {
+                let showsSize = size > 1 && sizesLeft > 0
+                if isCramped && !isProminent {
+                    if leavesLineVisible(place.head) { put(look, at: place.head, for: index) }
+                } else if showsSize && drawBatch(index, at: &place, look, isCompact: isCompact) {
                     sizesLeft -= 1
                     tails.append((index, place, look.style))
                 } else if isVacant(place.head) {
@@ -103,6 +109,20 @@ extension ClusterPicture {
 
     private func isVacant(_ cell: Point) -> Bool {
         messageAt[cell] < 0 && !isCovered(cell) && canvas.bounds.contains(cell)
+    }
+
+    private func isOnLatentLink(_ message: InFlightMessage) -> Bool {
+        plan.link(from: message.source, to: message.destination).map { plan.links[$0].isLatent }
+            ?? false
+    }
+
+    /// True if a message in `cell` would hide no bend, fork or arrowhead, and touch no other.
+    private func leavesLineVisible(_ cell: Point) -> Bool {
+        guard isVacant(cell), message(near: cell) == nil else { return false }
+        if case .box(let sides)? = plan.router.strokes[cell], sides != 0b0101, sides != 0b1010 {
+            return false
+        }
+        return !glyphs.arrows.contains(canvas[cell].glyph)
     }
 
     private mutating func put(_ look: Cell, at cell: Point, for index: Int) {

@@ -103,8 +103,8 @@ extension ClusterPicture {
             let cell = Point(column: column + offset, row: row)
             return cell.column < canvas.columns && !isCovered(cell) && messageAt[cell] < 0
         }
-        // On a busy link, the number would look like a batch in flight.
-        guard area.rows > 1 || hasRoom && !isBusy else { return }
+        // On a busy link, the number would look like a batch, and among numbers like a node.
+        guard area.rows > 1 || hasRoom && !isBusy && !layout.showsNumbers else { return }
         // Within a filled node, the number keeps the node's colour.
         let style =
             area.rows > 1 && canvas[column, row].glyph == " " ? canvas[column, row].style : .label

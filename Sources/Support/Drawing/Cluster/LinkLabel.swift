@@ -51,7 +51,10 @@ struct LabelPlacement {
             }
         }
         // A partial list would look complete.
-        return rest.count <= input.bounds.rows && rest.filter { !list(targets[$0], of: $0) }.isEmpty
+        var listed = self
+        guard rest.allSatisfy({ listed.list(targets[$0], of: $0) }) else { return false }
+        self = listed
+        return true
     }
 
     private func lines(_ targets: [NodeID], of node: Int, _ form: Form) -> [Line] {
