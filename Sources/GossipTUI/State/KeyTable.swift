@@ -38,7 +38,7 @@ enum KeyTable {
         .init(
             "pause-node", ["z"], "pause or resume selected node", footer: "stall", .cluster,
             .pauseOrResume),
-        .init("link", ["a"], "add or remove a link", footer: "link", .topology, .toggleLink),
+        .init("link", ["a"], "add or remove a link", footer: "link", .essential, .toggleLink),
         .init("add-node", ["A"], "add a node at the selected one", .topology, .addNode),
         .init("remove-node", ["X"], "remove the selected node", .topology, .removeNode),
         .init(
@@ -51,12 +51,12 @@ enum KeyTable {
         .init("older-value", ["<"], "follow the previous value", .cluster, .olderValue),
         .init("newer-value", [">"], "follow the next value", .cluster, .newerValue),
         .init(
-            "next-message", ["o"], "select the next message", footer: "open", .cluster,
+            "next-message", ["o"], "select the next message", footer: "open", .essential,
             .message(.move(1))),
         .init(
             "previous-message", ["O"], "select the previous message", .cluster, .message(.move(-1))),
         .init(
-            "drop", ["d"], "drop the selected message", footer: "drop", .cluster,
+            "drop", ["d"], "drop the selected message", footer: "drop", .essential,
             .message(.alter(.drop))),
         .init(
             "duplicate", ["D"], "duplicate the selected message", footer: "duplicate", .cluster,

@@ -67,12 +67,13 @@ import Text
         #expect(lines(state)[23].contains("x kill  z stall"))
     }
 
-    @Test func `The first page of the help has the ten keys that matter`() {
+    @Test func `The first page of the help has the keys that matter`() {
         var state = state
         _ = state.apply(.toggleHelp)
         let essential = KeyTable.watching.filter { $0.group == .essential }
-        #expect(essential.count == 10)
-        #expect(Set(essential.map(\.label)).isSuperset(of: ["t", "p", "b", "i", "r"]))
+        #expect(essential.count == 13)
+        let labels = Set(essential.map(\.label))
+        #expect(labels.isSuperset(of: ["t", "p", "b", "i", "r", "a", "o", "d"]))
         let page = render(state).text
         for binding in essential { #expect(page.contains(binding.summary.prefix(20))) }
         _ = state.apply(.searchHelp("theme of the screen"))

@@ -2,7 +2,7 @@ import Drawing
 import Engine
 import Text
 
-/// The help: the ten keys that matter most, the other key bindings by group, and the legend.
+/// The help: the keys that matter most, the other key bindings by group, and the legend.
 struct HelpOverlay {
     let state: DashboardState
 
