@@ -45,8 +45,10 @@ package struct ClusterCaption {
         }
         guard focus.holderCount < live else {
             let time = hasAge && hasTime ? latency : nil
-            return StyledText("\(isRepaired ? "Repaired: all" : "All") \(live.grouped)", .pass)
-                + .label(" nodes know value ") + .metric("\(focus.value)")
+            let all = live == 1 ? "1" : "\(isRepaired ? "Repaired: all" : "All") \(live.grouped)"
+            return StyledText(all, .pass)
+                + .label(live == 1 ? " node knows value " : " nodes know value ")
+                + .metric("\(focus.value)")
                 + .label(time.map { " after \($0.wholeMilliseconds) ms." } ?? ".")
         }
         let audience = snapshot.blockedLinks.isEmpty ? live : snapshot.audience(of: focus).count
