@@ -114,7 +114,10 @@ extension DashboardState {
     /// The filter of the diagram now.
     var messageFilter: MessageFilter {
         switch messageBrowser.scope {
-        case .followedValue: shownValue.map(MessageFilter.value) ?? .all
+        case .followedValue:
+            // Push-sum goes on after a value has reached all nodes.
+            (snapshot.averaging == nil ? shownValue : selectedValue).map(MessageFilter.value)
+                ?? .all
         case .all: .all
         case .nodes(let nodes): .nodes(nodes)
         case .inFlight: .inFlight

@@ -30,6 +30,22 @@ struct MessageViewTests {
         #expect(player.state.selectedMessage == nil)
     }
 
+    @Test func `Push-sum shows all shares, and a rumour that is pushed again has not waited`()
+        throws
+    {
+        let watch = { (name: String) in
+            let words = ["node-count", "4", "dissemination", name]
+            var player = Player(try Scenario.playground.changed(by: words), columns: 80, rows: 24)
+            player.play(to: .zero + .milliseconds(550))
+            player.type("messages")
+            player.press(.up)
+            return player
+        }
+        #expect(try watch("push-sum").state.messageFilter == .all)
+        let text = screen(try watch("rumor"))
+        #expect(text.contains("before sending") && !text.contains("waited"), "\(text)")
+    }
+
     @Test func `Keys, the wheel and clicks move the selection`() throws {
         var player = try player()
         let rows = player.state.details.messageWindow.rows.map(\.event)

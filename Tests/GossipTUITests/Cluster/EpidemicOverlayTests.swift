@@ -44,6 +44,27 @@ struct EpidemicOverlayTests {
             plain(overlay.caption(in: snapshot, within: 44)).hasPrefix("lost mass: the result is "))
     }
 
+    @Test func nobodyKnowsARumorWhileAllNodesAreDown() throws {
+        let snapshot = ClusterSnapshot.example(.grid, nodeCount: 2).knowing([]).with([0, 1], .down)
+        let overlay = EpidemicOverlay.rumor(
+            try #require(snapshot.recentValues.first), infective: NodeSet())
+        #expect(plain(overlay.caption(in: snapshot, within: 44)) == "no node is running")
+    }
+
+    @Test(arguments: [(250, "0 2 4 s"), (100, "0.1 0.9 1.7 s"), (10, "0.01 0.09 0.17 s")])
+    func theTimeAxisHasTheTimesOfShortRounds(milliseconds: Int64, labels: String) throws {
+        let interval = TimeSpan.milliseconds(milliseconds)
+        var scenario = Scenario(nodeCount: 4, protocol: .pushSum())
+        scenario.broadcastProtocol.rule = .pushSum(roundInterval: interval)
+        var run = WatchedRun(scenario)
+        for round: Int64 in 1...20 { run.run(until: .zero + interval * round) }
+        let history = try #require(run.snapshot(newest: 1).averaging).history
+        var canvas = Canvas(columns: 40, rows: 8)
+        AveragingChart(history, of: .error).draw(on: &canvas, in: canvas.bounds)
+        let axis = try #require(canvas.text.split(separator: "\n").last)
+        #expect(axis.split(separator: " ").joined(separator: " ") == labels)
+    }
+
     @Test func aRumorIsInfectiveUntilItDiesOut() {
         #expect(picture(of: .rumor(), after: 1).contains(" infective, 0 removed"))
         #expect(picture(of: .rumor(), after: 15).contains("has died out"))

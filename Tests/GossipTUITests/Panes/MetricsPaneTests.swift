@@ -42,6 +42,9 @@ import Testing
                 .text
         }
         #expect(text(snapshot).contains("15 to spread + 13 to repair"))
+        var rumor = snapshot
+        rumor.scenario.broadcastProtocol = .rumor()
+        #expect(Cost(rumor)?.parts == nil, "feedback repairs nothing")
         snapshot.figures.propagation = LatencyHistogram()
         #expect(text(snapshot).contains("15 to spread"), "many operations are enough")
         (snapshot.figures.traffic.readCount, snapshot.figures.traffic.broadcastCount) = (2, 2)

@@ -80,8 +80,9 @@ struct MessageDetails {
     private func facts(within columns: Int) -> [String] {
         // A share is never redundant, so its values count only if they are new.
         var facts = share + (share.isEmpty || record.wasUseful ? values(within: columns) : [])
-        if isReal, let batchWait, batchWait >= .milliseconds(1) {
-            // The message may be an acknowledgement or a retry, which has not waited at all.
+        let mayRepeat = isReal || snapshot.scenario.broadcastProtocol.rule.roundInterval != nil
+        if mayRepeat, let batchWait, batchWait >= .milliseconds(1) {
+            // The message may be an acknowledgement or a repetition, which has not waited at all.
             let value = record.content.valueCount > 1 ? "the first value" : "the value"
             facts.append(
                 "\(snapshot.names[record.source]) got \(value) \(Self.text(batchWait)) before sending"

@@ -5,7 +5,7 @@ import Text
 /// The messages per operation, once there are enough samples to show the number.
 struct Cost {
     let total: Double
-    /// The part of the total that anti-entropy accounts for.
+    /// The part of the total that anti-entropy accounts for; 0 if that is unknown.
     let repair: Double
 
     /// The sample size that suffices: complete values or, if values are lost or the workload has
@@ -21,7 +21,9 @@ struct Cost {
                 || traffic.operationCount >= Self.enough.operations
         else { return nil }
         self.total = total
-        repair = traffic.repairsPerOperation ?? 0
+        // A rumour's feedback and push-sum's shares count as repairs, but repair nothing.
+        let hasRounds = run.scenario.broadcastProtocol.rule.roundInterval != nil
+        repair = hasRounds ? 0 : traffic.repairsPerOperation ?? 0
     }
 
     /// The total: `27.8`, `1,944`.

@@ -80,9 +80,14 @@ package struct AveragingChart {
 
     private func drawTimeAxis(below plot: Rect, stride: Int, on canvas: inout Canvas) {
         let columns = Swift.stride(from: 0, to: plot.columns, by: 8)
-        let ticks = columns.filter { $0 * stride < samples.count }.map { column in
-            (column: column, label: samples[column * stride].instant.sinceStart.inSeconds.fixed(0))
+            .filter { $0 * stride < samples.count }
+        let times = columns.map { samples[$0 * stride].instant.sinceStart.inSeconds }
+        // Labels get the fewest decimals with which none is off by much more than a column.
+        let limit = times.count > 1 ? (times[1] - times[0]) / 7 : 0.5
+        let digits = [1.0, 10, 100].firstIndex { scale in
+            times.allSatisfy { abs(($0 * scale).rounded() / scale - $0) <= limit }
         }
+        let ticks = zip(columns, times).map { (column: $0, label: $1.fixed(digits ?? 3)) }
         ChartAxes(plot: plot).draw(vertical: [], horizontal: ticks, unit: "s", on: &canvas)
     }
 }

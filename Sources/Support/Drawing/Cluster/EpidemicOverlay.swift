@@ -178,6 +178,7 @@ package enum EpidemicOverlay {
     private static func sentences(
         about spread: ValueSpread, _ infectiveCount: Int, in snapshot: ClusterSnapshot
     ) -> ([String], Style) {
+        guard snapshot.liveCount > 0 else { return (["no node is running"], .warning) }
         let (rumor, missing) = ("rumour \(spread.value)", snapshot.liveCount - spread.holderCount)
         guard infectiveCount == 0, !snapshot.messages.contains(where: { $0.brings(spread.value) })
         else {
