@@ -49,6 +49,10 @@ import Text
     @Test(arguments: [
         ("**Bold**, *slanted* and `a*b*`: 2 * 3 * 4", ["Bold, slanted and a*b*: 2 * 3 * 4"]),
         ("[A link](https://example.org) <https://example.org>", ["A link https://example.org"]),
+        (
+            "_one_ __two__ send_empty 2 * 3\n<details><summary>Spoiler</summary>",
+            ["one two send_empty 2 * 3"]
+        ),
         ("{0-4} \\{max} `{max}`", ["{0-4} {max} {max}"]),
         ("one\ntwo <!-- not\nthis -->\n\nthree\n* four", ["one two", "three", "- four"]),
         ("| a | long |\n|---|---|\n| three | {nodes} |", ["a       long", "three   25"]),
@@ -83,13 +87,11 @@ import Text
         ("change: links", "4: this line is for puzzles"),
         ("check: diamter = 8", "4: there is no measure 'diamter'; did you mean 'diameter'?"),
         ("check: max < 800", "4: 'max < 800' must end with a value, as in 'max < 800ms'"),
+        ("check: diameter < 8,5", "4: 'diameter < 8,5' must end with a value"),
+        ("scenario: --topology total --node-count 300 --rate 1000000", "2: this takes more than"),
         ("check: diameter = 7", "4: the run has diameter 8, not 7"),
         ("check: rounds = 7", "4: the run has no value for 'rounds'"),
         ("check: nodes at 9 = 25", "4: 'nodes at 9' is after the end at 2 s"),
-        (
-            "scenario: --topology total --node-count 500 --rate 100",
-            "2: this takes more than 5,000,000"
-        ),
     ])
     func `A mistake in the code block has its line, and what would be right`(
         fields: String, expected: String

@@ -63,7 +63,7 @@ import Testing
     @Test func `An attempt is graded by its distance from the goal, and its score`() throws {
         let untouched = try grade("", Example.puzzle)
         #expect(
-            untouched.shortfall == "max 600 ms, needs ≤ 300 ms"
+            untouched.shortfall == "max 600 ms, needs <= 300 ms"
                 && untouched.findings[0].progress == 0.5)
         let (one, two) = (
             try grade("link n0 n6", Example.puzzle),
@@ -103,7 +103,7 @@ import Testing
         #expect(line.isSolved && line.scene.name == "from n2")
         #expect(line.scene.cues.map(\.command) == [.broadcast(at: NodeID(2))])
         let broken = try grade("unlink n2 n3", fields + "survive: any crash")
-        #expect(broken.shortfall == "max never, needs ≤ 3 s (from n1, n0 crashes)")
+        #expect(broken.shortfall == "max never, needs <= 3 s (from n1, n0 crashes)")
     }
 
     @Test func `A dropped message is that of the first on its link`() throws {
@@ -115,7 +115,10 @@ import Testing
     }
 
     @Test(arguments: [
-        ("link n0 n6", "link n0 n2", "9: the solution misses the goal: max 600 ms, needs ≤ 300 ms"),
+        (
+            "link n0 n6", "link n0 n2",
+            "9: the solution misses the goal: max 500 ms, needs <= 300 ms"
+        ),
         (
             "link n0 n6", "kill n3",
             "9: 'kill n3' is not allowed: this puzzle lets you change only links"

@@ -80,6 +80,8 @@ extension DashboardModel {
             try Folder.create(String(path[..<(path.lastIndex(of: "/") ?? path.startIndex)]))
             try LearnerProgress.save(record, at: path)
         } catch {
+            guard !hasFailedToSave else { return }
+            hasFailedToSave = true
             showNotice("your progress cannot be saved in \(path): \(error)")
         }
     }

@@ -44,7 +44,7 @@ struct DashboardModel: Sendable {
     var hasQuit = false
     /// The end of the current notice; nil if there is none.
     var noticeDeadline: ContinuousClock.Instant?
-    /// The end of the pause for reading a chapter or a line of the minimal run; nil if there is none.
+    /// The end of the pause for reading a chapter or a line of the minimal run; nil for no pause.
     var readingEnd: ContinuousClock.Instant?
     /// The start of the animation after a change of topology; nil if there is none.
     var morphStart: ContinuousClock.Instant?
@@ -61,6 +61,8 @@ struct DashboardModel: Sendable {
     var autoplay: Autoplay?
     /// The file with the user's progress in lessons; nil if it is not saved.
     var progressPath: String?
+    /// True once the user has been told that the progress cannot be saved.
+    var hasFailedToSave = false
     /// The version of the lesson's file that could not be read; nil if there is none.
     var rejectedVersion: FileVersion?
     /// The commands for the best solutions of the puzzles that were played in this session.

@@ -71,7 +71,8 @@ extension DashboardState {
     func topologyWarning(in scenario: Scenario) -> String {
         guard scenario.overlay != snapshot.scenario.overlay else { return "" }
         let ofFile = scenario.overlay.edits.isEmpty ? scenario.overlay.warnings.first : nil
-        return (scenario.connectivityWarning ?? ofFile).map { "; \($0)" } ?? ""
+        return (scenario.connectivityWarning ?? scenario.editWarning ?? ofFile).map { "; \($0)" }
+            ?? ""
     }
 
     /// Returns a note if the running nodes have other names in `overlay`; otherwise nothing.

@@ -26,7 +26,8 @@ import Testing
     func `Each drag is graded at once, and the worst run is shown`(columns: Int, rows: Int) throws {
         var room = try room(Self.links, columns: columns, rows: rows)
         #expect(
-            room.text.contains("✗ max 800 ms, needs ≤ 400 ms") && room.text.contains("best known 2")
+            room.text.contains("✗ max 800 ms, needs <= 400 ms")
+                && room.text.contains("best known 2")
         )
         try room.drag(from: 0, to: 24)
         #expect(room.text.contains("The worst of 25 runs: from n4") && room.state.now == .zero)
@@ -52,7 +53,7 @@ import Testing
     }
 
     @Test(arguments: [
-        "x", "t", "i", ":node-count 9", ":broadcast n3", ":latency 1", ":again", ":add-node n1",
+        "x", "t", "i", ":node-count 36", ":broadcast n3", ":latency 1", ":again", ":add-node n1",
         ":drop n0>n1",
     ])
     func `A move outside the rules changes nothing`(input: String) throws {
@@ -86,14 +87,14 @@ import Testing
 
     @Test func `The menu has the settings of the puzzle, also after the run is over`() throws {
         var room = try room(
-            "scenario: --rate 50 --time-limit 1 --recovery 2s\nchange: batch-interval, value-size\ngoal: msgs/op < 20\nsolution: batch-interval 1s"
+            "scenario: --rate 50 --time-limit 1 --recovery 2s\nchange: batch-interval, durable\ngoal: msgs/op < 20\nsolution: batch-interval 1s"
         )
         room.play(.seconds(60))
         #expect(room.state.isOver && room.stage == .answered)
         room.press(.enter)
-        #expect(room.state.activeParameters.map(\.name) == ["batch-interval", "value-size"])
+        #expect(room.state.activeParameters.map(\.name) == ["batch-interval", "durable"])
         room.press(.right, .right, .down, .right, "w")
-        #expect(room.state.mode == .menu && room.moves?.hasSuffix(", batch-interval 20ms") == true)
+        #expect(room.state.mode == .menu && room.moves == "batch-interval 20ms, durable")
         room.press(.escape, .escape)
         #expect(room.state.lesson == nil)
     }

@@ -7,7 +7,7 @@ import Text
 /// ```
 ///  Add two links so that no node is more than four hops from another.
 ///
-///  ✗ diameter 6, needs ≤ 4
+///  ✗ diameter 6, needs <= 4
 ///  added-links 1 · best known 2, optimal
 ///  link n0 n24
 /// ```
@@ -110,7 +110,7 @@ struct PuzzleBoard {
         return .label((moves.startIndex > 0 ? "…, " : "") + moves.joined(separator: ", "))
     }
 
-    /// Returns a bar for each condition, the scores, the moves, and as many earlier attempts as fit.
+    /// Returns a bar for each condition, the scores, the moves, and the earlier attempts that fit.
     private func paneLines(in area: Rect) -> [StyledText] {
         let width = area.columns
         var lines = grade.findings.flatMap { finding in

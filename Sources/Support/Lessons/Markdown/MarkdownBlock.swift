@@ -19,7 +19,7 @@ struct MarkdownBlock {
 
     var headingLevel: Int? { if case .heading(let level) = kind { level } else { nil } }
 
-    /// Returns the blocks of `text`, without HTML comments, rules and front matter.
+    /// Returns the blocks of `text`, without comments, lines of HTML, rules and front matter.
     static func blocks(in text: String) throws(LessonError) -> [MarkdownBlock] {
         let lines = text.lines.map(\.trimmed)
         var blocks: [MarkdownBlock] = []
@@ -42,16 +42,17 @@ struct MarkdownBlock {
                 continue
             }
             while let start = line.firstRange(of: "<!--") {
-                if let end = line[start.upperBound...].firstRange(of: "-->") {
-                    line = (line[..<start.lowerBound] + line[end.upperBound...]).trimmed
-                } else if index < lines.count {
-                    line += " " + lines[index]
-                    index += 1
-                } else {
+                var rest = line[start.upperBound...]
+                while !rest.contains("-->"), index < lines.count {
+                    (rest, index) = (lines[index][...], index + 1)
+                }
+                guard let end = rest.firstRange(of: "-->") else {
                     throw LessonError(line: number, "the comment has no end: add -->")
                 }
+                line = (line[..<start.lowerBound] + rest[end.upperBound...]).trimmed
             }
-            if line.allSatisfy({ "-=|:_* ".contains($0) }) {
+            let isHTML = line.hasPrefix("<") && line.hasSuffix(">") && !line.hasPrefix("<http")
+            if isHTML || line.allSatisfy({ "-=|:_* ".contains($0) }) {
                 isContinued = false
             } else if let block = Self(marked: line, number: number) {
                 blocks.append(block)

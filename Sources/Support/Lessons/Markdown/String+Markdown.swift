@@ -42,6 +42,10 @@ extension String {
         let text = Array(self)
         var (result, index, isCode) = ("", 0, false)
         let isSpace = { (index: Int) in !text.indices.contains(index) || text[index].isWhitespace }
+        let isLetter = { (index: Int) in
+            text.indices.contains(index) && (text[index].isLetter || text[index].isNumber)
+        }
+        let marks = ["*", "_"].filter { (mark: Character) in count { $0 == mark } > 1 }
         while index < text.count {
             let character = text[index]
             defer { index += 1 }
@@ -52,8 +56,8 @@ extension String {
             } else if character == "\\", !isSpace(index + 1), !text[index + 1].isLetter {
                 index += 1
                 result.append(text[index])
-            } else if character == "*", !isSpace(index - 1) || !isSpace(index + 1),
-                count(where: { $0 == "*" }) > 1
+            } else if marks.contains(character), !isSpace(index - 1) || !isSpace(index + 1),
+                !isLetter(index - 1) || !isLetter(index + 1)
             {
                 continue
             } else if character == "]", text[index...].starts(with: "]("),

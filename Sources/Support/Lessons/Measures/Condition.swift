@@ -47,13 +47,13 @@ package typealias Readings = [Quantity: Double]
 /// A comparison of a quantity with a number or with another quantity: `diameter <= 4`.
 package struct Condition: Hashable, Sendable {
     enum Relation: String, Sendable {
-        case atMost = "≤"
-        case atLeast = "≥"
+        case atMost = "<="
+        case atLeast = ">="
         case below = "<"
         case above = ">"
         case equal = "="
         /// Within 10 %.
-        case near = "≈"
+        case near = "~"
     }
 
     private enum Bound: Hashable {
@@ -68,7 +68,7 @@ package struct Condition: Hashable, Sendable {
     let line: Int
 
     private static let relations: [String: Relation] = [
-        "<=": .atMost, ">=": .atLeast, "==": .equal, "~": .near,
+        "≤": .atMost, "≥": .atLeast, "==": .equal, "≈": .near,
     ]
 
     /// Parses conditions that are joined by `and`, or by a comma and a space.
@@ -147,13 +147,13 @@ package struct Condition: Hashable, Sendable {
         "\(quantity.text) \(quantity.measure.text(of: readings[quantity]))"
     }
 
-    /// Returns the wanted side: `≤ 4`.
+    /// Returns the wanted side: `<= 4`.
     package func requirement(in readings: Readings) -> String {
         let limit = quantity.measure.text(of: limit(in: readings))
         return relation == .equal ? limit : "\(relation.rawValue) \(limit)"
     }
 
-    /// Returns both sides: `diameter 6, needs ≤ 4`.
+    /// Returns both sides: `diameter 6, needs <= 4`.
     package func shortfall(in readings: Readings) -> String {
         "\(finding(in: readings)), needs \(requirement(in: readings))"
     }

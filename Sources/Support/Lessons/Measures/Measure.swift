@@ -60,7 +60,12 @@ package struct Measure: Hashable, Sendable {
 
     /// Returns the value in `text`, such as `800ms` or `5%`; nil if it is not one of this measure.
     func value(in text: String) -> Double? {
-        let text = text.filter { $0 != "," && $0 != " " }[...]
+        // A comma separates thousands. A decimal comma must not be mistaken for that.
+        let groups = text.filter { $0 != " " }.split(separator: ",")
+        guard groups.dropFirst().allSatisfy({ $0.prefix(while: \.isNumber).count == 3 }) else {
+            return nil
+        }
+        let text = groups.joined()[...]
         switch unit {
         case .milliseconds:
             return text == "never" ? .infinity : OptionText.span(text)?.inMilliseconds

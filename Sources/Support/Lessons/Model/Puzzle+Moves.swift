@@ -96,7 +96,10 @@ extension Puzzle {
     ///
     /// Throws a `ValidationError` if the puzzle does not allow the change.
     package func attempt(_ current: Attempt, changedTo scenario: Scenario) throws -> Attempt {
-        guard scenario.nodeCount == current.scenario.nodeCount else {
+        let isSameBase = scenario.overlay.base == current.scenario.overlay.base
+        guard scenario.nodeCount == current.scenario.nodeCount,
+            isSameBase || changes.contains(.setting("topology"))
+        else {
             throw ValidationError(restriction)
         }
         let wanted = attempt(at: scenario, crashes: current.crashes, drops: current.drops)

@@ -27,6 +27,11 @@ extension Lesson {
     package init(_ text: String, name: String, files: FileScope = .nowhere)
         throws(InvalidLesson)
     {
+        guard text.utf8.count <= 500_000 else {
+            let error = LessonError(
+                line: 1, "a lesson has at most 500 kB: divide it into several files")
+            throw InvalidLesson(file: name, errors: [error])
+        }
         let blocks: [MarkdownBlock]
         do {
             blocks = try MarkdownBlock.blocks(in: text)

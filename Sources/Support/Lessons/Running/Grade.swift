@@ -35,7 +35,7 @@ package struct Grade: Hashable, Sendable {
 
     package var isSolved: Bool { findings.allSatisfy(\.isMet) }
 
-    /// The conditions that are not met, and the run that shows it: `max never, needs ≤ 1 s (n3
+    /// The conditions that are not met, and the run that shows it: `max never, needs <= 1 s (n3
     /// crashes)`.
     package var shortfall: String {
         let failures = findings.filter { !$0.isMet }

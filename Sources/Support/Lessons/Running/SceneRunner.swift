@@ -25,10 +25,16 @@ struct SceneRunner {
         var detector =
             needsDetector && run.membership != nil
             ? DetectorLog(start: cues.first?.instant ?? .zero) : nil
+        // A step must not hold so many operations that it exceeds the limit by far.
+        let rates = scene.cues.map {
+            if case .change(.rate(let rate)) = $0.command { rate } else { 0.0 }
+        }
+        let rate = rates.reduce(max(1, scene.scenario.workload.rate), max)
+        let step = min(Self.step, .microseconds(max(1, Int64(2e6 / rate))))
         var readings = Readings()
         for stop in Set(quantities.compactMap(\.instant) + [end]).sorted() where stop <= end {
             repeat {
-                run.run(until: min(stop, run.now + Self.step, cues.first?.instant ?? stop))
+                run.run(until: min(stop, run.now + step, cues.first?.instant ?? stop))
                 while let cue = cues.first, cue.instant <= run.now {
                     run.apply(cue.command)
                     run.run(until: run.now)
@@ -37,7 +43,9 @@ struct SceneRunner {
                 if detector != nil, let matrix = run.membership {
                     detector?.record(matrix, at: run.now)
                 }
-                guard eventCount + run.moment.eventCount <= Self.maxEventCount else {
+                guard
+                    eventCount + max(run.moment.eventCount, run.messageCount) <= Self.maxEventCount
+                else {
                     throw ValidationError(
                         "this takes more than \(Self.maxEventCount.grouped) events: use fewer nodes, "
                             + "fewer messages or less time")
