@@ -203,7 +203,7 @@ let tests: [Target] = [
         ], resources: [.copy("Recorded")], swiftSettings: strict),
     .testTarget(
         name: "LessonsTests",
-        dependencies: ["Engine", "Lessons", "TestSupport", "Text", argumentParser],
+        dependencies: ["Engine", "Lessons", "Settings", "TestSupport", "Text", argumentParser],
         swiftSettings: strict),
     .testTarget(
         name: "MaelstromTests", dependencies: ["Engine", "Maelstrom", "TestSupport"],

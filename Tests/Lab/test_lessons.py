@@ -43,11 +43,19 @@ def test_a_class_is_graded_into_csv():
     rows = list(csv.DictReader(io.StringIO(text)))
     assert [(row["student"], row["result"], row["score"]) for row in rows] == [
         ("A", "solved", "1"), ("'=B", "solved", "2"), ("C", "not solved", ""),
-        ("D", "invalid", ""), ("E, no idea", "invalid", ""), ("F", "invalid", "")]
+        ("D", "invalid", ""), ("E", "no solution", ""), ("F", "invalid", "")]
     assert rows[0]["remark"] == "best known"
     assert "only links, not latency" in rows[3]["remark"]
     assert "did you mean 'shortcut'?" in rows[5]["remark"]
-    assert output("lesson", EXAMPLE, "--grade", "-", input=CLASS).endswith("2 of 6 solved.\n")
+    table = output("lesson", EXAMPLE, "--grade", "-", input=CLASS)
+    assert table.endswith("2 of 5 solved; 1 line without a solution.\n")
+
+
+def test_nobody_is_graded_against_a_wrong_sample_solution():
+    pathlib.Path("mine.md").write_text(EXAMPLE.read_text().replace("n0 n6", "n0 n5"))
+    ended = run("lesson", "mine.md", "--grade", "-", input=CLASS)
+    assert (ended.returncode, ended.stdout) == (1, "")
+    assert "the solution misses the goal" in ended.stderr
 
 
 def test_wrong_arguments_are_refused():

@@ -57,7 +57,8 @@ import Testing
         let chapter = Lesson.first.chapters[number - 1]
         let (question, result) = (try #require(chapter.question), try ChapterResult(chapter))
         #expect(
-            question.choices[try #require(result.answer(to: question))].text.text([:]) == answer)
+            question.choices[try #require(result.confirms(question) ? question.answer : nil)].text
+                .text([:]) == answer)
         let text = chapter.explanation.text(result.readings)
         for phrase in phrases { #expect(text.contains(phrase), "\(text)") }
     }
@@ -100,10 +101,9 @@ import Testing
             progress.resumption(of: .first) == 2 && LearnerProgress().resumption(of: .first) == 0)
         let chapter = puzzles.0.chapters[try #require(puzzles.1)]
         #expect(progress[chapter, of: puzzles.0].best == "link n0 n24")
-        // A dashboard that began earlier knows nothing of the solution.
-        var record = LearnerProgress()[chapter, of: puzzles.0]
-        record.attempt = "link n1 n3"
-        try LearnerProgress.save(record, at: file.path)
+        _ = try LearnerProgress.update(chapter, of: puzzles.0, at: file.path) {
+            $0.attempt = "link n1 n3"
+        }
         let saved = LearnerProgress(path: file.path)[chapter, of: puzzles.0]
         #expect(saved.isDone && saved.best == "link n0 n24" && saved.attempt == "link n1 n3")
         let lines = try String(contentsOfFile: file.path, encoding: .utf8).split(separator: "\n")

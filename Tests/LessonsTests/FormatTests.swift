@@ -75,6 +75,18 @@ import Text
         ("scenario: --do 'heal@1'", "4: put the commands into a line of their own"),
         ("\ndo: broadcast n0", "5: 'broadcast n0' has no time"),
         ("do: heal@1 end@3", "4: write the end in a line of its own"),
+        ("do: heal at 5000", "4: a chapter lasts at most 600 s"),
+        ("do: drop message 3@1", "2: there is no message 3"),
+        ("scenario: --time-limit 1 --recovery 1\ndo: kill n3@100", "before the command at 100 s"),
+        ("topology: ring", "4: options go after 'scenario', as in 'scenario: --topology ring'"),
+        (
+            "do: broadcast n0@0, heal@1 # a remark\ncheck: max > nodes",
+            "5: 'max > nodes' compares different units"
+        ),
+        (
+            "scenario: --latency 401\ndo: broadcast n0@0\nuntil: 4\ncheck: max = 3.2s",
+            "7: the run has max 3,208 ms, not 3,200 ms"
+        ),
         ("do: drop message 3@99999", "4: a chapter lasts at most 600 s"),
         ("do: heal@3\nuntil: 2", "5: 'until' must be later than 3 s"),
         ("compare a: --rate 1", "4: a chapter compares 2 to 4 clusters"),
@@ -86,7 +98,10 @@ import Text
         ("name: 12", "4: a chapter's name has letters"),
         ("change: links", "4: this line is for puzzles"),
         ("check: diamter = 8", "4: there is no measure 'diamter'; did you mean 'diameter'?"),
-        ("check: max < 800", "4: 'max < 800' must end with a value, as in 'max < 800ms'"),
+        (
+            "check: max < 800",
+            "4: 'max < 800' must end with a value with its unit, as in 'max < 800ms'"
+        ),
         ("check: diameter < 8,5", "4: 'diameter < 8,5' must end with a value"),
         ("scenario: --topology total --node-count 300 --rate 1000000", "2: this takes more than"),
         ("check: diameter = 7", "4: the run has diameter 8, not 7"),
@@ -108,6 +123,9 @@ import Text
         ("max < 800ms", "max <= 800ms", "8: the run shows this answer"),
         (" `max = 800ms`", "", "9: end the marked answer with a condition"),
         ("[ ]", "[x]", "9: mark exactly one answer"),
+        ("### When", "###When", "7: put a space after"),
+        ("800ms`\n\n", "800ms`\n- never\n", "10: an answer begins with"),
+        ("max < 800ms", "detect < 1s", "8: the run has no value for 'detect'"),
         ("[x]", "[ ]", "8: mark exactly one answer"),
         ("### When?\n", "", "7: put the question above its answers"),
         ("{max}", "{maxx}", "11: there is no measure 'maxx'"),

@@ -51,7 +51,7 @@ struct OptimaTests {
             case .moore: try fewestLinks(toMeetMooreBoundFrom: graph, puzzle)
             }
         let result = try ChapterResult(chapter)
-        let best = try #require(result.best)
+        let best = try #require(result.sample)
         #expect(best.isSolved)
         #expect(best.score == Double(bound))
     }

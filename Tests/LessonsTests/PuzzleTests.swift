@@ -1,5 +1,7 @@
 import ArgumentParser
 import Engine
+import Settings
+import TestSupport
 import Testing
 
 @testable import Lessons
@@ -24,7 +26,7 @@ import Testing
     @Test(arguments: [
         ("", ""), ("link n8 n0; link n0 n4", "link n0 n4, link n0 n8"),
         ("link n0 n8@0 unlink n0 n1@0", "link n0 n8, unlink n0 n1"),
-        ("link n0 n8, unlink n8 n0", ""),
+        ("link n0 n8, unlink n8 n0", ""), ("Link n0 n8.", "link n0 n8"),
         ("kill n5, kill n2-n3, kill n5", "kill n2, kill n3, kill n5"),
         ("drop next n0>n1, drop n0>n1", "drop n0>n1"),
         (
@@ -46,7 +48,9 @@ import Testing
         ("kill n0", "n0 gets the value"), ("kill one", "must name nodes"),
         ("drop message 3", "must name nodes"),
         ("link n0>n8", "links go both ways"), ("link n0 n1", "has a link to n1 already"),
-        ("latency 1", "not latency"), ("batch-interval 5ms latency 1", "not latency"),
+        ("latency 1", "not latency"), ("link n0 n8@0.3", "leave out the time"),
+        ("link n0 n8 link n1 n7", "with commas"), ("drop n0>n8", "n0 has no link to n8"),
+        ("batch-interval 5ms latency 1", "not latency"),
         ("batch-interval 5ms latency=1", ""), ("seed 3", "not seed"),
         ("heal", "'heal' is not allowed"),
         ("add-node n1", "is not allowed"), ("broadcast n8", "is not allowed"),
@@ -64,7 +68,7 @@ import Testing
         let untouched = try grade("", Example.puzzle)
         #expect(
             untouched.shortfall == "max 600 ms, needs <= 300 ms"
-                && untouched.findings[0].progress == 0.5)
+                && untouched.findings[0].closeness == 0.5)
         let (one, two) = (
             try grade("link n0 n6", Example.puzzle),
             try grade("link n0 n4, link n0 n8", Example.puzzle)
@@ -129,6 +133,12 @@ import Testing
             "6: 'link' cannot be changed in a puzzle; did you mean 'links'?"
         ),
         ("change: links", "change: seed", "6: 'seed' cannot be changed"),
+        ("n0@0.3", "n0@0.3 unlink n1 n2@1", "5: a puzzle's commands cannot change the topology"),
+        ("n0@0.3", "any@0.3 broadcast n1@1", "5: with 'broadcast any', write every broadcast"),
+        (
+            "minimize: added-links", "minimize: added links",
+            "8: there is no measure 'added'; did you mean 'added-links'?"
+        ),
         ("minimize: added-links", "optimal: trust me", "8: 'optimal' needs a score"),
         ("minimize: added-links", "survive: any storm", "8: write 'any crash'"),
         ("300ms", "600ms", "7: the goal is met without a move"),
@@ -142,22 +152,33 @@ import Testing
         #expect(mistakes.count == 1 && mistakes[0].hasPrefix(expected), "\(mistakes)")
     }
 
-    @Test(arguments: [
-        "Ada L: gossip-tui lesson my lesson.md two-links --solution 'link n0 n1, kill n3'",
-        "Ada L  scripts/run lesson puzzles two-links --solution=\"link n0 n1, kill n3\"",
-        "Ada L: /usr/bin/gossip-tui lesson puzzles two-links –solution ‘link n0 n1, kill n3’",
-        "\"Ada L\",\"gossip-tui lesson puzzles two-links --solution 'link n0 n1, kill n3'\"",
-        "Ada L;\"gossip-tui lesson puzzles two-links --solution \"\"link n0 n1, kill n3\"\"\"",
-        "Ada L\ttwo-links --solution link n0 n1, kill n3",
-        "\"gossip-tui lesson puzzles two-links --solution 'link n0 n1, kill n3'\",Ada L",
-        "Ada L: `gossip-tui lesson puzzles two-links --solution 'link n0 n1, kill n3'`",
-    ])
-    func `A submitted line is read as mail and spreadsheets change it`(line: String) {
-        let submissions = Submission.all(
-            in: "\u{FEFF}name,answer\r\n\r\n# a comment\r\n\(line)\r\n")
-        #expect(submissions.map(\.line) == [4] && submissions.map(\.student) == ["Ada L"])
+    @Test func `A fault to survive always happens, and spares the origin`() throws {
+        let start = Self.ring + "change: links\ngoal: unreached = 0 and max <= 3s\nsolution: -\n"
+        let late = try grade(
+            "unlink n0 n5", start + "do: broadcast n0@0.3\nsurvive: kill n1@5 restart n1@6")
+        #expect(!late.isSolved && late.end == .zero + .seconds(8))
+        let early = try grade("", start + "do: broadcast any@0.3\nsurvive: kill n3@0\nuntil: 600")
+        #expect(early.isSolved && early.runCount == 11)
+    }
+
+    @Test func `The run that is shown has the number that is shown`() throws {
+        let fields =
+            "scenario: --topology line --node-count 6\ndo: broadcast any@0\nchange: links\n"
+        let line = try grade("", fields + "goal: unreached = 0\nsurvive: any crash\nsolution: -")
+        #expect(line.shortfall == "unreached 4, needs 0 (from n0, n1 crashes)")
+        #expect(line.scene.name == "from n0, n1 crashes")
+    }
+
+    @Test func `Moves have the names of the map, if those can be read back`() throws {
+        let file = try TemporaryFile("Zürich,Bad Ems\nBad Ems,all\nall,St John's\n", ending: ".csv")
+        defer { file.remove() }
+        let fields =
+            "scenario: --topology \(file.path)\nchange: links, drops, crashes\ngoal: links = 9\nsolution: -"
+        let lesson = try Lesson(Example.source(fields), name: "a", files: .anywhere)
+        let puzzle = try #require(lesson.chapters[0].puzzle)
+        let attempt = try puzzle.attempt("link n0 n3, unlink n1 n0, kill n0, drop n1>n2")
         #expect(
-            submissions.first?.solution
-                == Submission.Solution(puzzle: "two-links", moves: "link n0 n1, kill n3"))
+            attempt.moves.prefix(3) == ["link n0 n3", "unlink Zürich \"Bad Ems\"", "kill Zürich"])
+        #expect(try puzzle.attempt(attempt.line) == attempt)
     }
 }

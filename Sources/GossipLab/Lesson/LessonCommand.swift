@@ -31,7 +31,7 @@ struct LessonCommand: ParsableCommand {
             "Grade the solutions in this file; - is standard input.",
             discussion: """
                 Each line has a name, and the command that the dashboard prints for a solution. \
-                It may be a row of a CSV file.
+                A CSV file needs a header.
                 """, valueName: "file"), completion: .file())
     var grade: String?
 
@@ -69,7 +69,7 @@ struct LessonCommand: ParsableCommand {
             throw InputFailure("\(grade): \(error)")
         }
         let submissions = Submission.all(in: text)
-        guard !submissions.isEmpty else {
+        guard submissions.contains(where: { $0.solution != nil }) else {
             throw InputFailure("\(grade) has no solutions: a line is like \(GradeTable.example)")
         }
         let table: GradeTable
@@ -103,10 +103,15 @@ struct LessonCommand: ParsableCommand {
         do {
             let result = try ChapterResult(chapter)
             let mistakes = chapter.mistakes(in: result)
-            if let question = chapter.question, let answer = result.answer(to: question) {
-                return (mistakes, "answer: \(question.choices[answer].text.text(result.readings))")
+            if let question = chapter.question, result.confirms(question) {
+                return (
+                    mistakes,
+                    "answer: \(question.choices[question.answer].text.text(result.readings))"
+                )
             }
-            guard let puzzle = chapter.puzzle, let best = result.best else { return (mistakes, "") }
+            guard let puzzle = chapter.puzzle, let best = result.sample else {
+                return (mistakes, "")
+            }
             guard let quantity = puzzle.score?.quantity else { return (mistakes, "puzzle") }
             let score = "\(quantity.text) \(quantity.measure.text(of: best.score))"
             return (mistakes, "puzzle: \(score), \(puzzle.proof == nil ? "best known" : "optimal")")

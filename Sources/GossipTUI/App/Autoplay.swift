@@ -6,15 +6,15 @@ struct Autoplay {
     /// The time to continue; nil while the run is not ready, and at the end.
     private(set) var deadline: ContinuousClock.Instant?
     /// The page for which the deadline was set.
-    private var page: (index: Int, stage: LessonProgress.Stage)?
+    private var page: (index: Int, stage: ChapterState.Stage)?
 
-    /// The time to read a character, and the minimum for a page.
-    private static let perCharacter = Duration.milliseconds(55)
+    /// The time for a character, which includes some time to think, and the minimum for a page.
+    private static let perCharacter = ChapterState.readingTimePerCharacter * 1.25
     private static let shortest = Duration.seconds(4)
 
     /// Returns true once the time for the current page is over. `instant` is the cluster's time.
     mutating func isOver(
-        _ lesson: LessonProgress?, at now: ContinuousClock.Instant, of instant: Instant
+        _ lesson: ChapterState?, at now: ContinuousClock.Instant, of instant: Instant
     ) -> Bool {
         guard let lesson else {
             (page, deadline) = (nil, nil)
@@ -31,7 +31,7 @@ struct Autoplay {
     }
 
     /// The time for a page; nil if it depends on the run, and in a puzzle.
-    private func span(for lesson: LessonProgress, _ stage: LessonProgress.Stage) -> Duration? {
+    private func span(for lesson: ChapterState, _ stage: ChapterState.Stage) -> Duration? {
         switch stage {
         case .watching, .answering: return nil
         case .asking:
@@ -45,7 +45,7 @@ struct Autoplay {
         }
     }
 
-    private func span(for texts: [Prose], in lesson: LessonProgress) -> Duration {
+    private func span(for texts: [Prose], in lesson: ChapterState) -> Duration {
         max(
             Self.shortest, Self.perCharacter * texts.map { $0.text(lesson.readings) }.joined().count
         )

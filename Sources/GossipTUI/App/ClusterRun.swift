@@ -153,12 +153,12 @@ struct ClusterRun: Sendable {
 
     /// The next cue not yet applied; nil if there is none or the run is over.
     private var nextCue: Chapter.Cue? {
-        guard !isOver else { return nil }
-        // Two cues may be the same command at the same time.
-        return cues.indices.first { index in
-            history.entries.count(where: cues[index].isApplied)
-                <= cues[..<index].count { $0 == cues[index] }
-        }.map { cues[$0] }
+        guard !isOver, !cues.isEmpty else { return nil }
+        var count = 0
+        for entry in history.entries where count < cues.count && cues[count].isApplied(by: entry) {
+            count += 1
+        }
+        return count < cues.count ? cues[count] : nil
     }
 
     /// True if the user has given a command.

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Lessons
 import Settings
 
 /// The cluster on the screen, or the clusters of a race, kept at the same simulated time.
@@ -14,6 +15,11 @@ struct Clusters: Sendable {
 
     init(_ first: ClusterRun, against rivals: [ClusterRun] = []) {
         (self.first, self.rivals) = (first, rivals)
+    }
+
+    /// Starts one or more scenes.
+    init(_ scenes: [Chapter.Scene]) {
+        self.init(ClusterRun(scenes[0]), against: scenes.dropFirst().map { ClusterRun($0) })
     }
 
     var all: [ClusterRun] { [first] + rivals }

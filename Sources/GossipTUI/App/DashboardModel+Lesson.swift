@@ -31,59 +31,64 @@ extension DashboardModel {
         _ lesson: Lesson, chapter index: Int?, attempt: Attempt? = nil, isReloading: Bool = false
     ) {
         let index = index ?? state.preferences.catalog.progress.resumption(of: lesson)
-        var progress = LessonProgress(lesson: lesson, index: index)
-        let chapter = progress.chapter
-        let record = state.preferences.catalog.progress[chapter, of: lesson]
+        var shown = ChapterState(lesson: lesson, index: index)
+        let chapter = shown.chapter
+        // This makes the chapter the most recent one, and reads what other dashboards have saved.
+        updateRecord(of: shown) { _ in }
         do {
             let result = try ChapterResult(chapter)
-            progress.result = result
-            progress.mistake = chapter.mistakes(in: result).first?.text(in: lesson.name)
-            progress.attempts = Self.attempts(at: chapter, result, from: attempt, record)
+            let record = state.preferences.catalog.progress[chapter, of: lesson]
+            shown.result = result
+            shown.mistake = chapter.mistakes(in: result).first?.text(in: lesson.name)
+            shown.attempts = Self.attempts(at: chapter, result, from: attempt, record)
         } catch {
-            progress.mistake = error.text(in: lesson.name)
+            shown.mistake = error.text(in: lesson.name)
         }
         state.preferences.catalog.noteOpening(of: lesson, at: index)
         (state.mode, state.marksSelection, rejectedVersion) = (.watching, false, nil)
         // A text may describe the view of the selected node.
         state.selectedNode = NodeID(chapter.scenes[0].scenario.nodeCount / 2)
-        show(progress)
+        show(shown)
         // Whoever sets the speed, or saves the file again, knows the text.
         let isNew = state.preferences.lessonSpeed == nil && !isReloading
-        readingEnd = isNew ? clock.now + progress.readingPause : nil
-        save(record)
+        readingEnd = isNew ? clock.now + shown.readingPause : nil
     }
 
-    /// Shows the runs of `progress` from their start.
-    mutating func show(_ progress: LessonProgress) {
-        state.show(progress)
-        let runs = progress.scenes.map { ClusterRun($0) }
-        clusters = Clusters(runs[0], against: Array(runs.dropFirst()))
+    /// Shows the runs of a chapter from their start.
+    mutating func show(_ chapter: ChapterState) {
+        state.show(chapter)
+        clusters = Clusters(chapter.scenes)
         // Commands at time 0 are part of the first picture.
         clusters.settle()
     }
 
     /// Marks the chapter as done once its answer is on the screen.
     mutating func noteCompletion() {
-        guard let lesson = state.lesson, lesson.stage(at: state.now) == .answered,
-            lesson.chapter.puzzle == nil
+        guard let shown = state.lesson, shown.stage(at: state.now) == .answered,
+            shown.result != nil, shown.attempts == nil,
+            !state.preferences.catalog.isDone(shown.chapter, of: shown.lesson)
         else { return }
-        var record = state.preferences.catalog.progress[lesson.chapter, of: lesson.lesson]
-        guard !record.isDone else { return }
-        record.isDone = true
-        save(record)
+        updateRecord(of: shown) { $0.isDone = true }
     }
 
-    mutating func save(_ record: LearnerProgress.Record) {
-        state.preferences.catalog.progress.update(record)
-        guard let path = progressPath else { return }
-        do {
-            try Folder.create(String(path[..<(path.lastIndex(of: "/") ?? path.startIndex)]))
-            try LearnerProgress.save(record, at: path)
-        } catch {
-            guard !hasFailedToSave else { return }
-            hasFailedToSave = true
-            showNotice("your progress cannot be saved in \(path): \(error)")
+    /// Changes the user's progress in a chapter, and saves it.
+    mutating func updateRecord(
+        of shown: ChapterState, _ change: (inout LearnerProgress.Record) -> Void
+    ) {
+        if let path = progressPath {
+            do {
+                try Folder.create(String(path[..<(path.lastIndex(of: "/") ?? path.startIndex)]))
+                state.preferences.catalog.progress = try LearnerProgress.update(
+                    shown.chapter, of: shown.lesson, at: path, change)
+                return
+            } catch {
+                if !hasFailedToSave {
+                    showNotice("your progress cannot be saved in \(path): \(error)")
+                }
+                hasFailedToSave = true
+            }
         }
+        state.preferences.catalog.progress.update(shown.chapter, of: shown.lesson, change)
     }
 
     // MARK: Reloading
@@ -94,7 +99,8 @@ extension DashboardModel {
     /// Reads the lesson again if its file has changed. While it has a mistake, the last good
     /// version stays on the screen.
     mutating func reloadLesson() {
-        guard watchesLessonFile, let shown = state.lesson,
+        // Do not interrupt the user in a menu or on the command line.
+        guard watchesLessonFile, state.mode == .watching, let shown = state.lesson,
             let version = FileVersion(path: shown.lesson.name), version != shown.lesson.version,
             version != rejectedVersion, !TextFile.mayBlock(path: shown.lesson.name)
         else { return }

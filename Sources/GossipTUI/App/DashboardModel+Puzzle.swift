@@ -27,20 +27,20 @@ extension DashboardModel {
     mutating func playPuzzle(_ rest: Action, of action: Action, from previous: DashboardState)
         -> Bool
     {
-        guard var progress = previous.lesson, let puzzle = progress.puzzle,
-            let current = progress.attempts?.current.attempt
+        guard var shown = previous.lesson, let puzzle = shown.puzzle,
+            let current = shown.attempts?.current.attempt
         else { return false }
         do {
             switch rest {
-            case .puzzle(.replay): show(progress)
+            case .puzzle(.replay): show(shown)
             case .puzzle(.undo):
-                guard progress.attempts?.undo() == true else {
+                guard shown.attempts?.undo() == true else {
                     throw ValidationError("there is no move to undo")
                 }
-                record(progress)
+                showAttempt(of: shown)
             case .share:
                 guard !current.moves.isEmpty else { throw ValidationError("make a move first") }
-                copiedText = Self.command(for: current, in: progress)
+                copiedText = Self.command(for: current, in: shown)
                 showNotice(copiedText ?? "", for: Self.longNoticeDuration)
             default:
                 // Leaving the lesson restarts the cluster, too.
@@ -48,11 +48,11 @@ extension DashboardModel {
                 guard let next = try attempt(after: current, at: puzzle, doing: rest) else {
                     return false
                 }
-                guard next != current, let grade = try Grade(next, in: progress.chapter) else {
+                guard next != current, let grade = try Grade(next, in: shown.chapter) else {
                     break
                 }
-                progress.attempts?.add(grade, at: puzzle)
-                record(progress)
+                shown.attempts?.add(grade, at: puzzle)
+                showAttempt(of: shown)
             }
         } catch {
             // A typed setting has already reset the screen for a new run.
@@ -70,6 +70,7 @@ extension DashboardModel {
     {
         switch action {
         case .puzzle(.reset): return puzzle.untouched
+        case .puzzle(.add(let moves)): return try puzzle.attempt(current.line + "," + moves)
         case .restart(let scenario):
             return try puzzle.attempt(current, changedTo: scenario.seeded(current.scenario.seed))
         case .commands(let commands):
@@ -87,24 +88,31 @@ extension DashboardModel {
         }
     }
 
-    /// Shows the current attempt of `progress`, and remembers it.
-    private mutating func record(_ progress: LessonProgress) {
-        var progress = progress
-        progress.showsMore = false
-        show(progress)
+    /// Shows the current attempt of a chapter, and remembers it.
+    private mutating func showAttempt(of chapter: ChapterState) {
+        var shown = chapter
+        shown.showsMore = false
+        show(shown)
         state.notice = nil
-        var record = state.preferences.catalog.progress[progress.chapter, of: progress.lesson]
-        record.attempt = progress.attempts?.current.attempt.line
-        if let best = progress.attempts?.best?.attempt {
-            (record.isDone, record.best) = (true, best.line)
-            let puzzle = [record.lesson, record.chapter]
-            solutions.removeAll { $0.puzzle == puzzle }
-            solutions.append((puzzle, Self.command(for: best, in: progress)))
+        guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return }
+        updateRecord(of: shown) { record in
+            record.attempt = attempts.current.attempt.line
+            guard let best = attempts.best, best == attempts.current,
+                best.attempt.line != record.best
+            else { return }
+            // Another dashboard may have saved a better solution.
+            let stored = record.best.flatMap { try? Grade(puzzle.attempt($0), in: chapter.chapter) }
+            if best.beats(stored, in: puzzle) {
+                (record.isDone, record.best) = (true, best.attempt.line)
+            }
         }
-        save(record)
+        guard let best = attempts.best?.attempt else { return }
+        let (lesson, name) = (shown.lesson.id, shown.chapter.name)
+        solutions.removeAll { $0.lesson == lesson && $0.puzzle == name }
+        solutions.append((lesson, name, Self.command(for: best, in: shown)))
     }
 
-    private static func command(for attempt: Attempt, in progress: LessonProgress) -> String {
-        ClusterRun.command(progress.lesson.arguments(for: attempt, at: progress.chapter))
+    private static func command(for attempt: Attempt, in shown: ChapterState) -> String {
+        ClusterRun.command(shown.lesson.arguments(for: attempt, at: shown.chapter))
     }
 }

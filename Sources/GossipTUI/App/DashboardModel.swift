@@ -66,7 +66,7 @@ struct DashboardModel: Sendable {
     /// The version of the lesson's file that could not be read; nil if there is none.
     var rejectedVersion: FileVersion?
     /// The commands for the best solutions of the puzzles that were played in this session.
-    var solutions: [(puzzle: [String], command: String)] = []
+    var solutions: [(lesson: String, puzzle: String, command: String)] = []
     /// The background runs of the Pareto search; nil if there is no search.
     var search: BackgroundRuns?
     /// The shrinker; nil unless a failure is being shrunk.
@@ -208,9 +208,7 @@ extension DashboardModel {
             head(for: waypoint)
         case .commands(let commands): state.change(&clusters, by: commands)
         case .restart(let scenario): restart(as: scenario, after: previous)
-        case .start(let scenes):
-            let runs = scenes.map { ClusterRun($0) }
-            clusters = Clusters(runs[0], against: Array(runs.dropFirst()))
+        case .start(let scenes): clusters = Clusters(scenes)
         case .openLesson(let lesson, let index): open(lesson, chapter: index)
         case .toggleRace: clusters.endRace()
         default: break

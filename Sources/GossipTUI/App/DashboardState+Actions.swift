@@ -68,7 +68,7 @@ extension DashboardState {
     }
 
     private func action(for mouse: Mouse) -> Action? {
-        if let lesson, mode != .help { return action(for: mouse, in: lesson) }
+        if let lesson { return action(for: mouse, in: lesson) }
         return footerAction(at: mouse) ?? (mode == .help ? nil : .point(mouse))
     }
 
@@ -112,6 +112,8 @@ extension DashboardState {
         if let meaning = messageAction(for: action) { return browse(meaning) }
         switch action {
         case .close: return close()
+        case .lessonHelp: lesson?.showsHelp.toggle()
+        case .toggleHelp where lesson != nil: return apply(.lessonHelp)
         case .toggleHelp:
             (mode, helpOffset, helpSearch) = (mode == .help ? .watching : .help, 0, nil)
         case .scrollHelp(let lines):

@@ -19,6 +19,7 @@ extension DashboardState {
     }
 
     private mutating func execute(_ line: String) throws -> Action? {
+        if lesson?.attempts != nil, line.contains(",") { return .puzzle(.add(line)) }
         let words = LiveCommand.words(of: line)
         for (name, path) in zip(words, words.dropFirst())
         where ["latency-map", "topology", "lesson"].contains(name) || words.first == "race" {

@@ -4,12 +4,19 @@ import Lessons
 /// The lesson's keys, and their effects on the screen.
 extension DashboardState {
     /// Returns the action that `key` stands for in the lesson; nil if there is none.
-    func action(for key: Key, in lesson: LessonProgress) -> Action? {
-        if key == "q" || key == .control("c") { return .quit }
+    func action(for key: Key, in lesson: ChapterState) -> Action? {
+        if key == .control("c") { return .quit }
+        if lesson.showsHelp { return .lessonHelp }
+        if key == "q" { return .quit }
         if let selection = lesson.contents { return action(for: key, at: selection) }
         if let puzzle = lesson.puzzle, let action = action(for: key, at: puzzle) { return action }
         let stage = lesson.stage(at: now)
         switch key {
+        case "?": return .lessonHelp
+        case .escape where lesson.showsMore: return .lessonMore
+        case .enter where lesson.attempts != nil:
+            let isSolved = lesson.attempts?.current.isSolved ?? false
+            return isSolved && !lesson.isLast ? .lesson(lesson.index + 1) : nil
         case .right, .enter, " ": return .lessonForward
         case .left, .backspace, .pageUp, "p": return .lesson(max(0, lesson.index - 1))
         case .pageDown, "n": return lesson.isLast ? nil : .lesson(lesson.index + 1)
@@ -30,11 +37,12 @@ extension DashboardState {
     }
 
     /// Returns the action of a mouse event in the lesson; nil if there is none.
-    func action(for mouse: Mouse, in lesson: LessonProgress) -> Action? {
+    func action(for mouse: Mouse, in lesson: ChapterState) -> Action? {
+        if lesson.showsHelp { return mouse.action == .press ? .lessonHelp : nil }
         guard mouse.action == .press, mode == .watching else {
             return lesson.puzzle != nil && lesson.contents == nil ? .point(mouse) : nil
         }
-        if let key = LessonScreen(state: self, progress: lesson).key(at: mouse.point) {
+        if let key = LessonScreen(state: self, shown: lesson).key(at: mouse.point) {
             return action(for: key, in: lesson)
         }
         guard let selection = lesson.contents else {
@@ -79,13 +87,13 @@ extension DashboardState {
     }
 
     /// Shows a chapter, or another attempt at its puzzle, from the start of its run.
-    mutating func show(_ progress: LessonProgress) {
-        let scenes = progress.scenes
+    mutating func show(_ shown: ChapterState) {
+        let scenes = shown.scenes
         reset(nodeCount: scenes[0].scenario.nodeCount)
-        lesson = progress
+        lesson = shown
         lesson?.hasEnded = false
-        speed = preferences.lessonSpeed ?? progress.speed
-        view = ViewKind(rawValue: progress.chapter.view.rawValue) ?? .map
+        speed = preferences.lessonSpeed ?? shown.speed
+        view = ViewKind(rawValue: shown.chapter.view.rawValue) ?? .map
         messageBrowser.scope = .all
         guard scenes.count > 1 else { return }
         let rivals = scenes.dropFirst().map { scene in

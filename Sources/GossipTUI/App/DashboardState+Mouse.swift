@@ -92,6 +92,9 @@ extension DashboardState {
             return canStartValue(at: node) ? broadcast() : nil
         }
         guard let start = dragStart?.point, start != mouse.point else { return nil }
+        if lesson?.puzzle?.changes.contains(.links) == false {
+            return refuse("start and end a drag on a node")
+        }
         let links = linksCrossed(from: start, to: mouse.point)
         if links.isEmpty { notice = "no link crossed" }
         return cutOrHeal(links)

@@ -7,6 +7,7 @@ extension DashboardState {
     func action(for key: Key, at puzzle: Puzzle) -> Action? {
         let usual = KeyMap.action(for: key, in: keys.bindings(in: .map))
         switch usual {
+        case .openMenu? where linkStart != nil: return .toggleLink
         case .openMenu? where parameters.isEmpty: break
         case .message(.alter(.drop, nil))? where puzzle.dragsDrop && selectedMessage == nil:
             return .toggleLink
@@ -23,7 +24,8 @@ extension DashboardState {
         case "u", .backspace: return .puzzle(.undo)
         case "R": return .puzzle(.reset)
         case "s": return .share
-        case "m": return .lessonMore
+        case "m" where puzzle.proof != nil || lesson?.chapter.more.isEmpty == false:
+            return .lessonMore
         default: return nil
         }
     }

@@ -152,6 +152,8 @@ enum Action: Hashable {
     case lessonForward
     /// Shows or hides the chapter's further explanation.
     case lessonMore
+    /// Shows or hides the keys of the lesson.
+    case lessonHelp
     /// Returns to the previous run.
     case popRun
     /// Opens the trade-off pane and searches for the Pareto front, or stops the search.
@@ -182,11 +184,13 @@ enum Action: Hashable {
     }
 }
 
-/// A request in a puzzle, other than a move.
+/// A request that only puzzles have.
 enum PuzzleAction: Hashable {
     /// Plays the run again.
     case replay
     case undo
+    /// Makes these moves, which are separated by commas.
+    case add(String)
     /// Takes back all moves.
     case reset
     /// Explains which moves the puzzle allows.

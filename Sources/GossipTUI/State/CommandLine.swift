@@ -1,3 +1,5 @@
+import Text
+
 /// The line that the user types after `:`, and the history of lines.
 struct CommandLine: Hashable {
     private static let maxHistoryCount = 100
@@ -21,7 +23,7 @@ struct CommandLine: Hashable {
         switch key {
         // Completion may have added a blank already.
         case " " where left.hasSuffix(" "): break
-        case .character(let character) where character.isASCII:
+        case .character(let character) where Self.accepts(character):
             replace(last: 0, with: String(character))
         case .paste(let new): replace(last: 0, with: Self.line(from: new))
         case .backspace: replace(last: min(1, cursor), with: "")
@@ -43,10 +45,18 @@ struct CommandLine: Hashable {
         }
     }
 
-    /// Returns pasted text as a single line of printable ASCII.
+    /// Returns true for printable ASCII, and for the letters that names of nodes may have, as long as
+    /// they take one cell.
+    private static func accepts(_ character: Character) -> Bool {
+        character.isASCII
+            ? character >= " " && character != "\u{7f}"
+            : character.isLetter && String(character).columns == 1
+    }
+
+    /// Returns pasted text as a single line of accepted characters.
     private static func line(from text: String) -> String {
         text.prefix(maxPasteLength)
-            .filter { $0.isWhitespace || $0.isASCII && $0 >= " " && $0 != "\u{7f}" }
+            .filter { $0.isWhitespace || accepts($0) }
             .split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
 

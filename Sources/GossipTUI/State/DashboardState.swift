@@ -29,7 +29,7 @@ struct DashboardState: Hashable {
     /// True while the intro plays, until a key is pressed.
     var isIntro = false
     /// The progress in the lesson; nil outside of it.
-    @Indirect var lesson: LessonProgress?
+    @Indirect var lesson: ChapterState?
     /// The other clusters; nil if there is no race.
     @Indirect var race: Race?
     /// The run as a whole, not just the moment on the screen.

@@ -55,7 +55,7 @@ struct SuspicionView {
         }
         if let rumor, matrix.sides.isEmpty { return rumor.caption }
         if !matrix.sides.isEmpty, snapshot.blockedLinks.isEmpty {
-            return StyledText("No cut now, but nobody probes the dead.", .fail)
+            return StyledText("No cut, but nobody probes the dead.", .fail)
         }
         let (text, style) = matrix.finding(in: snapshot)
         return StyledText(text, style)

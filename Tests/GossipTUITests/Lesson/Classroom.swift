@@ -17,7 +17,7 @@ struct Classroom {
 
     var state: DashboardState { player.state }
 
-    var stage: LessonProgress.Stage? { state.lesson?.stage(at: state.now) }
+    var stage: ChapterState.Stage? { state.lesson?.stage(at: state.now) }
 
     var text: String { render(state).text }
 

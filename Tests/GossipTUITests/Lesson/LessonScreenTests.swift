@@ -60,7 +60,7 @@ import Text
 
     @Test func aKeyGoesToTheQuestionToTheAnswerAndToTheNextChapter() {
         var room = Classroom()
-        var stages: [LessonProgress.Stage?] = []
+        var stages: [ChapterState.Stage?] = []
         for key in [Key.right, " ", .enter] {
             room.press(key)
             stages.append(room.stage)

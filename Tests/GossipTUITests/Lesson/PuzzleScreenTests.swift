@@ -120,6 +120,28 @@ import Testing
         #expect(room.text.contains("1/11") && room.text.contains("1/10"))
     }
 
+    @Test func `Two dashboards keep the better solution`() throws {
+        let file = try TemporaryFile("")
+        defer { file.remove() }
+        var rooms = [try room(Self.links), try room(Self.links)]
+        for index in rooms.indices { rooms[index].player.model.keepProgress(at: file.path) }
+        rooms[0].player.type("link n0 n24, link n4 n20")
+        rooms[1].player.type("link n0 n24, link n4 n20, link n2 n22")
+        rooms[1].player.model.perform(.lesson(0))
+        #expect(rooms[1].text.contains("added-links 3") && rooms[1].text.contains("your best 2"))
+    }
+
+    @Test func `Enter and Esc do not leave a puzzle by accident, and a key lists the keys`() throws
+    {
+        var room = Classroom(try #require(try Lesson.named("puzzles")))
+        room.press("a", .up, .enter, "m", .escape, "u", .enter, .enter)
+        #expect(room.state.lesson?.index == 0 && room.state.lesson?.showsMore == false)
+        room.press("?")
+        #expect(room.text.contains("add or remove a link") && !room.text.contains("crash"))
+        room.press("n")
+        #expect(room.state.lesson?.index == 0 && !room.text.contains("any key closes"))
+    }
+
     @Test func `The list of courses opens any chapter, by keys and by clicks`() throws {
         var room = Classroom()
         room.press("c")

@@ -54,7 +54,7 @@ struct ScreenPainterTests {
             { (state: inout DashboardState) in state.playback = .paused },
             { $0.snapshot.phase = .finished }, { $0.mode = .help }, { $0.mode = .partitionMenu },
             { $0.display.columns = 100 }, { $0.display.rows = 30 },
-            { $0.lesson = LessonProgress(lesson: .first, index: 2) },
+            { $0.lesson = ChapterState(lesson: .first, index: 2) },
             { $0.isIntro = true }, { ($0.display.columns, $0.display.rows) = (20, 6) },
         ] {
             var other = second

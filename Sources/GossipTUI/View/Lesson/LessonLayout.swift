@@ -10,13 +10,17 @@ struct LessonLayout: Hashable {
     /// The frame of a puzzle's goal beside the picture; nil if the goal is part of the text.
     let goal: Rect?
 
-    init(columns: Int, rows: Int, view: Chapter.View, isPuzzle: Bool) {
+    /// Creates the layout for a puzzle with so many conditions, or for a chapter if that is 0.
+    init(columns: Int, rows: Int, view: Chapter.View, conditionCount: Int) {
         self.view = view
-        let hasGoalPane = isPuzzle && columns >= 120 && rows >= 30
+        let hasGoalPane = conditionCount > 0 && columns >= 120 && rows >= 30
+        let hasBoard = conditionCount > 0 && !hasGoalPane
         let width = max(1, min(columns - 4, 96))
-        let top = max(1, rows - Chapter.textRows - 1)
-        // The goal takes the empty row above the text as well.
-        let start = isPuzzle && !hasGoalPane ? max(1, top - 1) : top
+        // The board has the task, a row for each condition, the scores and the moves. It also takes
+        // the empty row below the picture.
+        let height = max(Chapter.textRows + 1, hasBoard ? Chapter.taskRows + conditionCount + 2 : 0)
+        let top = max(1, rows - height)
+        let start = hasBoard ? max(1, top - 1) : top
         text = Rect(
             column: (columns - width) / 2, row: start, columns: width,
             rows: max(0, rows - 1 - start))
@@ -25,10 +29,10 @@ struct LessonLayout: Hashable {
         goal = hasGoalPane ? area.droppingColumns(columns - Self.goalColumns) : nil
     }
 
-    init(_ state: DashboardState, _ progress: LessonProgress) {
+    init(_ state: DashboardState, _ shown: ChapterState) {
         self.init(
-            columns: state.columns, rows: state.rows, view: progress.chapter.view,
-            isPuzzle: progress.attempts != nil)
+            columns: state.columns, rows: state.rows, view: shown.chapter.view,
+            conditionCount: shown.puzzle?.goal.count ?? 0)
     }
 
     private static let goalColumns = 44

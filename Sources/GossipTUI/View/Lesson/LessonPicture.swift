@@ -6,10 +6,10 @@ import Text
 /// The picture of a chapter: its view of one cluster, or the maps of several, and their curves.
 struct LessonPicture {
     let state: DashboardState
-    let progress: LessonProgress
+    let shown: ChapterState
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        let hasCurves = progress.chapter.view == .curves
+        let hasCurves = shown.chapter.view == .curves
         guard let race = state.race else {
             Screen(state: state).drawLessonPanes(on: &canvas)
             let chart = LessonLayout.halves(of: area, hasSide: hasCurves).right
@@ -38,7 +38,7 @@ struct LessonPicture {
 
     private func drawMap(_ side: Int, called name: String, on canvas: inout Canvas, in area: Rect) {
         var pane = ClusterPane(state, side: side)
-        let showsCounts = !progress.hidesCounts
+        let showsCounts = !shown.hidesCounts
         let unit = area.columns < 48 ? "messages" : "messages per operation"
         let hasLoad = pane.snapshot.scenario.workload.rate > 0
         let cost = showsCounts && hasLoad ? Cost(pane.snapshot).map { ": \($0.text) \(unit)" } : nil
@@ -51,6 +51,7 @@ struct LessonPicture {
             pane.epidemic?.caption(in: pane.snapshot, within: area.columns - 2)
             ?? ClusterCaption(snapshot: pane.snapshot, focus: pane.focus).text(
                 within: area.columns - 2)
+        if pane.snapshot.valueCount == 0, pane.epidemic == nil { pane.caption = .empty }
         let matrices = [state.details.membership] + state.details.rivalMemberships
         if side < matrices.count, let matrix = matrices[side],
             pane.snapshot.valueCount == 0 || !matrix.isAllAlive

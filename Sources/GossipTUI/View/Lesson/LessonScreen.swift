@@ -19,28 +19,29 @@ import Text
 /// ```
 struct LessonScreen {
     let state: DashboardState
-    let progress: LessonProgress
+    let shown: ChapterState
 
-    private var layout: LessonLayout { LessonLayout(state, progress) }
+    private var layout: LessonLayout { LessonLayout(state, shown) }
 
     func draw(on canvas: inout Canvas) {
         let layout = layout
-        if let selection = progress.contents {
+        if let selection = shown.contents {
             ContentsScreen(state: state, selection: selection).draw(on: &canvas)
         } else {
             drawTitle(on: &canvas, in: row(0))
-            LessonPicture(state: state, progress: progress).draw(on: &canvas, in: layout.picture)
-            if let board = PuzzleBoard(progress) {
+            LessonPicture(state: state, shown: shown).draw(on: &canvas, in: layout.picture)
+            if let board = PuzzleBoard(shown) {
                 board.draw(on: &canvas, in: layout)
             } else {
                 canvas.write(lines(width: layout.text.columns), in: layout.text)
             }
             drawRemark(on: &canvas)
         }
-        guard state.mode == .watching || state.mode == .help else {
+        if shown.showsHelp { LessonHelp(keys: state.keys, puzzle: shown.puzzle).draw(on: &canvas) }
+        guard state.mode == .watching else {
             return Footer(state).draw(on: &canvas, row: canvas.rows - 1)
         }
-        let footer = StyledText.joining(keys.map(\.text), by: gap, within: layout.text.columns)
+        let footer = StyledText.joining(keys.map(\.text), by: gap)
         canvas.writeLine(footer, in: row(canvas.rows - 1))
     }
 
@@ -51,10 +52,10 @@ struct LessonScreen {
     }
 
     private func drawTitle(on canvas: inout Canvas, in area: Rect) {
-        let lesson = progress.lesson
+        let lesson = shown.lesson
         let title =
-            StyledText.label("\(progress.index + 1) of \(lesson.chapters.count)  ")
-            + StyledText(progress.chapter.title, .title)
+            StyledText.label("\(shown.index + 1) of \(lesson.chapters.count)  ")
+            + StyledText(shown.chapter.title, .title)
         canvas.writeLine(title, in: area)
         let start = area.columns - lesson.title.columns
         guard start >= title.columns + 4 else { return }
@@ -65,8 +66,8 @@ struct LessonScreen {
     /// run. A long text lies over the picture.
     private func drawRemark(on canvas: inout Canvas) {
         let remarks: [(text: String?, style: Style)] = [
-            (state.notice ?? state.linkPrompt, .warning), (progress.mistake, .fail),
-            (PuzzleBoard(progress)?.runDescription ?? cost, .label),
+            (state.notice ?? state.linkPrompt, .warning), (shown.mistake, .fail),
+            (PuzzleBoard(shown)?.runDescription ?? cost, .label),
         ]
         guard let (text, style) = remarks.first(where: { $0.text != nil }) else { return }
         var area = row(1)
@@ -79,7 +80,7 @@ struct LessonScreen {
     /// The messages and operations of a single cluster with clients; nil for other chapters.
     private var cost: String? {
         let traffic = state.snapshot.figures.traffic
-        guard state.race == nil, !progress.hidesCounts, traffic.readCount > 0,
+        guard state.race == nil, !shown.hidesCounts, state.snapshot.scenario.workload.rate > 0,
             let cost = Cost(state.snapshot)
         else { return nil }
         return "\(traffic.serverSendCount.grouped("message")) for "
@@ -94,9 +95,9 @@ struct LessonScreen {
             let index = keys.map(\.text).index(atColumn: point.column - text.column, gap: gap.count)
             return index.flatMap { keys[$0].key }
         }
-        guard progress.stage(at: state.now) == .asking, progress.contents == nil,
-            !progress.showsMore,
-            let question = progress.chapter.question, text.contains(point)
+        guard shown.stage(at: state.now) == .asking, shown.contents == nil,
+            !shown.showsMore,
+            let question = shown.chapter.question, text.contains(point)
         else { return nil }
         let index = point.row - text.row - lines(of: question.text, text.columns).count
         return question.choices.indices.contains(index)
@@ -106,13 +107,13 @@ struct LessonScreen {
     // MARK: Text
 
     private func lines(of text: Prose, _ width: Int, style: Style = .metric) -> [StyledText] {
-        text.lines(width: width, progress.readings).map { StyledText($0, style) }
+        text.styledLines(width: width, shown.readings, style)
     }
 
     private func lines(width: Int) -> [StyledText] {
-        let chapter = progress.chapter
-        let stage = progress.stage(at: state.now)
-        if progress.showsMore {
+        let chapter = shown.chapter
+        let stage = shown.stage(at: state.now)
+        if shown.showsMore {
             return lines(
                 of: stage == .answered ? chapter.more : chapter.introduction, width, style: .plain)
         }
@@ -121,18 +122,19 @@ struct LessonScreen {
             let isExplained = stage == .answered && !explanation.isEmpty
             return isExplained ? explanation : lines(of: chapter.introduction, width)
         }
-        let texts = question.choices.map { $0.text.text(progress.readings) }
+        let texts = question.choices.map { $0.text.text(shown.readings) }
         let choices = texts.enumerated().map {
             StyledText("\($0 + 1)", .key) + StyledText("  \($1)", .plain)
         }
         switch stage {
         case .watching, .asking: return lines(of: question.text, width) + choices
         case .answering:
-            let chosen = progress.choice.map { [choices[$0]] } ?? []
+            let chosen = shown.choice.map { [choices[$0]] } ?? []
             return lines(of: question.text, width) + chosen + [.label("Watch …")]
         case .answered:
-            guard let right = progress.result?.answer(to: question) else { return explanation }
-            let wrong = progress.choice.flatMap {
+            guard shown.result?.confirms(question) == true else { return explanation }
+            let right = question.answer
+            let wrong = shown.choice.flatMap {
                 $0 == right ? nil : StyledText("✗ \(texts[$0])", .fail)
             }
             return [wrong, StyledText("✓ \(texts[right])", .pass)].compactMap(\.self) + explanation
@@ -146,32 +148,41 @@ struct LessonScreen {
 
     private var gap: String { layout.text.columns < 90 ? "  " : "   " }
 
-    /// The entries of the footer, most important first.
+    /// The entries of the footer that fit, most important first, and the key for all others.
     private var keys: [(key: Key?, text: StyledText)] {
         let entries: [Entry?] =
-            if progress.contents != nil {
+            if shown.contents != nil {
                 [
                     (nil, "↑ ↓", "choose"), (nil, "← →", "course or chapter"),
                     (.enter, "Enter", "open"), (.escape, "Esc", "close"), ("q", "q", "quit"),
                 ]
-            } else if let puzzle = progress.puzzle {
+            } else if let puzzle = shown.puzzle {
                 entries(at: puzzle)
             } else {
                 chapterEntries
             }
-        return entries.compactMap(\.self).map { ($0.key, .key($0.label, $0.word)) }
+        let help: [(key: Key?, text: StyledText)] =
+            shown.contents == nil ? [("?", .key("?", "keys"))] : []
+        var room = layout.text.columns - (help.first?.text.columns ?? -gap.count)
+        let all: [(key: Key?, text: StyledText)] = entries.compactMap(\.self).map {
+            ($0.key, .key($0.label, $0.word))
+        }
+        return all.prefix { entry in
+            room -= entry.text.columns + gap.count
+            return room >= 0
+        } + help
     }
 
     private var chapterEntries: [Entry?] {
-        let (stage, chapter) = (progress.stage(at: state.now), progress.chapter)
+        let (stage, chapter) = (shown.stage(at: state.now), shown.chapter)
         let isAnswered = stage == .answered
         return [
             stage == .asking ? (nil, "1-\(chapter.question?.choices.count ?? 0)", "choose") : nil,
-            isAnswered && progress.isLast ? nil : (.right, "→", isAnswered ? "next" : "continue"),
-            progress.index == 0 ? nil : (.left, "←", "back"),
+            isAnswered && shown.isLast ? nil : (.right, "→", isAnswered ? "next" : "continue"),
+            shown.index == 0 ? nil : (.left, "←", "back"),
             isAnswered && !chapter.more.isEmpty
-                ? ("m", "m", progress.showsMore ? "less" : "more") : nil,
-            stage == .asking ? ("m", "m", progress.showsMore ? "question" : "text") : nil,
+                ? ("m", "m", shown.showsMore ? "less" : "more") : nil,
+            stage == .asking ? ("m", "m", shown.showsMore ? "question" : "text") : nil,
             ("c", "c", "courses"), (.escape, "Esc", "leave"), ("R", "R", "again"),
             ("L", "L", layout.text.columns < 90 ? "keep" : "keep this cluster"),
         ]
@@ -182,11 +193,11 @@ struct LessonScreen {
             let key = state.keys.watching.first { $0.action == action }?.keys.first
             return isShown ? key.map { ($0, $0.label, word) } : nil
         }
-        let hasMoves = progress.attempts?.current.attempt.moves.isEmpty == false
-        let isSolved = progress.attempts?.current.isSolved ?? false
+        let hasMoves = shown.attempts?.current.attempt.moves.isEmpty == false
+        let isSolved = shown.attempts?.current.isSolved ?? false
         let more: String? =
-            progress.hasBestScore && puzzle.proof != nil
-            ? "proof" : progress.chapter.more.isEmpty ? nil : "hint"
+            shown.hasBestScore && shown.proof != nil
+            ? "proof" : shown.chapter.more.isEmpty ? nil : "hint"
         return [
             entry(.toggleLink, "or drag: link", if: puzzle.changes.contains(.links)),
             entry(
@@ -195,11 +206,18 @@ struct LessonScreen {
             entry(.killOrRestart, "or click: crash", if: puzzle.changes.contains(.crashes)),
             entry(.openMenu, "settings", if: !state.parameters.isEmpty),
             isSolved ? ("s", "s", "share") : nil, hasMoves ? ("u", "u", "undo") : nil,
-            more.map { ("m", "m", progress.showsMore ? "back" : $0) },
-            progress.isLast ? nil : ("n", "n", "next"), ("c", "c", "courses"),
+            more.map { ("m", "m", shown.showsMore ? "back" : $0) },
+            shown.isLast ? nil : ("n", "n", "next"), ("c", "c", "courses"),
             (.escape, "Esc", "leave"), hasMoves ? ("R", "R", "reset") : nil,
             (" ", "space", "replay"),
-            progress.index == 0 ? nil : ("p", "p", "previous"),
+            shown.index == 0 ? nil : ("p", "p", "previous"),
         ]
+    }
+}
+
+extension Prose {
+    /// Returns the lines in `style`, with faint headers of tables.
+    func styledLines(width: Int, _ readings: Readings, _ style: Style) -> [StyledText] {
+        layout(width: width, readings).map { StyledText($0.text, $0.isHeader ? .faint : style) }
     }
 }

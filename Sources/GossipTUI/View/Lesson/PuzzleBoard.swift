@@ -8,18 +8,18 @@ import Text
 ///  Add two links so that no node is more than four hops from another.
 ///
 ///  ✗ diameter 6, needs <= 4
-///  added-links 1 · best known 2, optimal
+///  added-links 1 · optimum 2
 ///  link n0 n24
 /// ```
 struct PuzzleBoard {
-    private let progress: LessonProgress
+    private let shown: ChapterState
     private let puzzle: Puzzle
     private let attempts: PuzzleAttempts
 
     /// Creates the board; nil if the chapter is no puzzle.
-    init?(_ progress: LessonProgress) {
-        guard let puzzle = progress.puzzle, let attempts = progress.attempts else { return nil }
-        (self.progress, self.puzzle, self.attempts) = (progress, puzzle, attempts)
+    init?(_ shown: ChapterState) {
+        guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return nil }
+        (self.shown, self.puzzle, self.attempts) = (shown, puzzle, attempts)
     }
 
     private var grade: Grade { attempts.current }
@@ -48,7 +48,7 @@ struct PuzzleBoard {
             }
         }
         status.append(.joining([verdict] + scores, by: " · ", within: width))
-        if status.count < 4 { status.append(moves(within: width)) }
+        status.append(moves(within: width))
         let area = layout.text.lowest(status.count)
         let (text, room) = (prose(width: width), layout.text.rows - area.rows)
         // A spare row separates the text from the picture.
@@ -58,19 +58,19 @@ struct PuzzleBoard {
 
     /// Returns the task, the hint, or after the best score the explanation and its proof.
     private func prose(width: Int) -> [StyledText] {
-        let chapter = progress.chapter
-        if progress.showsMore, progress.hasBestScore, let proof = puzzle.proof {
+        let chapter = shown.chapter
+        if shown.showsMore, shown.hasBestScore, let proof = shown.proof {
             return proof.wrapped(to: width, style: .plain)
         }
-        var (text, readings, style) = (chapter.introduction, progress.readings, Style.metric)
-        if progress.showsMore, !chapter.more.isEmpty {
+        var (text, readings, style) = (chapter.introduction, shown.readings, Style.metric)
+        if shown.showsMore, !chapter.more.isEmpty {
             (text, style) = (chapter.more, .plain)
-        } else if progress.hasBestScore, !chapter.explanation.isEmpty {
+        } else if shown.hasBestScore, !chapter.explanation.isEmpty {
             (text, readings, style) = (
-                chapter.explanation, progress.result?.best?.readings ?? [:], .plain
+                chapter.explanation, shown.result?.sample?.readings ?? [:], .plain
             )
         }
-        return text.lines(width: width, readings).map { StyledText($0, style) }
+        return text.styledLines(width: width, readings, style)
     }
 
     private static func line(for finding: Grade.Finding) -> StyledText {
@@ -82,7 +82,7 @@ struct PuzzleBoard {
 
     private var verdict: StyledText {
         guard grade.isSolved else { return .label("Not solved") }
-        let isRecord = grade.beats(progress.result?.best, in: puzzle)
+        let isRecord = grade.beats(shown.result?.sample, in: puzzle)
         return StyledText(isRecord ? "Solved, a new record" : "Solved", .pass)
     }
 
@@ -90,12 +90,14 @@ struct PuzzleBoard {
     private var scores: [StyledText] {
         guard let quantity = puzzle.score?.quantity else { return [] }
         let entry = { (name: String, grade: Grade?) -> StyledText in
-            .label("\(name) ") + .metric(quantity.measure.text(of: grade?.score))
+            let best = shown.result?.sample?.score
+            return .label("\(name) ")
+                + .metric(quantity.measure.text(of: grade?.score, beside: best))
         }
         let own = attempts.best.flatMap { $0.beats(grade, in: puzzle) ? $0 : nil }
         return [
             entry(quantity.text, grade),
-            entry(puzzle.proof == nil ? "best known" : "optimum", progress.result?.best),
+            entry(shown.proof == nil ? "best known" : "optimum", shown.result?.sample),
             own.map { entry("your best", $0) } ?? .empty,
         ]
     }
@@ -115,7 +117,7 @@ struct PuzzleBoard {
         let width = area.columns
         var lines = grade.findings.flatMap { finding in
             let filled = min(
-                Int(finding.progress * Double(width)), finding.isMet ? width : width - 1)
+                Int(finding.closeness * Double(width)), finding.isMet ? width : width - 1)
             let bar = StyledText.bar(filled, of: width, finding.isMet ? .informed : .partlyInformed)
             return [Self.line(for: finding), bar, .empty]
         }

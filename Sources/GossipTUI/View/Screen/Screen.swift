@@ -37,7 +37,7 @@ struct Screen {
             return canvas
         }
         if let lesson = state.lesson {
-            LessonScreen(state: state, progress: lesson).draw(on: &canvas)
+            LessonScreen(state: state, shown: lesson).draw(on: &canvas)
             drawPopup(on: &canvas)
             return canvas
         }
@@ -166,6 +166,10 @@ struct Screen {
                 snapshot: state.snapshot, focus: focus, latency: pane.arrivals?.duration,
                 isRepaired: pane.arrivalMap?.isRepaired ?? false, hasTime: !layout.shows(.figures)
             ).text(within: (layout.frame(of: .cluster)?.inner.columns ?? 0) - 2)
+        }
+        // A chapter has its own words for a cluster without values.
+        if state.lesson != nil, layout != nil, state.snapshot.valueCount == 0 {
+            pane.caption = .empty
         }
         if let epidemic = pane.epidemic, let frame = layout?.frame(of: .cluster) {
             pane.caption = epidemic.caption(in: state.snapshot, within: frame.inner.columns - 2)

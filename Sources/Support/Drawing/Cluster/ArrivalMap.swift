@@ -72,7 +72,11 @@ package struct ArrivalMap: Hashable, Sendable {
     /// corner of a large grid.
     package static func expectedTime(in scenario: Scenario, stepCount: Int = 0) -> TimeSpan {
         let side = Overlay.gridSide(nodeCount: scenario.nodeCount)
-        let hopCount = Int64(max(8, side, stepCount))
+        // Rounds with random peers take logarithmic time, whatever the links are.
+        let spreading = scenario.broadcastProtocol
+        let isEpidemic = spreading.routing == .random && spreading.roundInterval != nil
+        let doublings = Int.bitWidth - scenario.nodeCount.leadingZeroBitCount
+        let hopCount = Int64(isEpidemic ? max(8, doublings + 2) : max(8, side, stepCount))
         // On average, a value waits for half of the batch interval.
         let batch = scenario.broadcastProtocol.batching.interval ?? .zero
         let network = scenario.network

@@ -41,10 +41,12 @@ extension ClusterPicture {
         } else {
             canvas.fill(area, with: .blank)
         }
-        let name = name(of: NodeID(index), within: area.columns)
+        // A sign may replace the n of n12, but not the first letter of a long name.
+        let signColumns = appearance.sign != nil && area.columns > 5 ? 1 : 0
+        let name = name(of: NodeID(index), within: area.columns - signColumns)
         let isOnFill = appearance.isFilled && (!appearance.isPresumed || appearance.age != nil)
         let textStyle = isOnFill ? appearance.fillStyle : appearance.textStyle
-        let start = area.column + (area.columns - name.columns) / 2
+        let start = area.column + max(signColumns, (area.columns - name.columns) / 2)
         if layout.size.hasValueSet {
             drawValueSet(of: NodeID(index), in: area, style: textStyle)
             if !appearance.isFilled {

@@ -190,7 +190,9 @@ package enum EpidemicOverlay {
         guard missing > 0 else {
             return (["\(rumor) reached all nodes, and has died out", "died out, all know"], .pass)
         }
-        let residue = "\(missing) of \(snapshot.liveCount) never heard it"
+        let isFinal = !snapshot.scenario.broadcastProtocol.repairsLosses
+        let residue =
+            "\(missing) of \(snapshot.liveCount) \(isFinal ? "never heard" : "still lack") it"
         return (
             ["\(rumor) has died out: \(residue)", "died out: \(residue)", "died out"], .warning
         )

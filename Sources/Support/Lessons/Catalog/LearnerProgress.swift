@@ -39,28 +39,30 @@ package struct LearnerProgress: Hashable, Sendable {
         return order.first { !self[lesson.chapters[$0], of: lesson].isDone } ?? 0
     }
 
-    /// Adds or replaces a record, which becomes the most recent one.
-    package mutating func update(_ record: Record) {
+    /// Changes the record of a chapter, which becomes the most recent one.
+    package mutating func update(
+        _ chapter: Chapter, of lesson: Lesson, _ change: (inout Record) -> Void
+    ) {
+        var record = self[chapter, of: lesson]
+        change(&record)
         records = records.filter { !record.isOfSameChapter($0) } + [record]
     }
 
-    /// Writes `record` into the file at `path`. The other lines stay, because another dashboard or
-    /// a later version may have written them.
-    package static func save(_ record: Record, at path: String) throws(SystemFailure) {
+    /// Like `update`, for the file at `path`, and returns its progress. The file is read again,
+    /// because another dashboard may have changed it. Lines that are no records stay.
+    package static func update(
+        _ chapter: Chapter, of lesson: Lesson, at path: String, _ change: (inout Record) -> Void
+    ) throws(SystemFailure) -> LearnerProgress {
         var file = try AtomicFile(path: path, inPlaceOf: [""])
-        var kept: [String] = []
-        var record = record
-        for line in try lines(at: path) {
-            if let old = Record(line: line), record.isOfSameChapter(old) {
-                (record.isDone, record.best) = (
-                    record.isDone || old.isDone, record.best ?? old.best
-                )
-            } else {
-                kept.append(line)
-            }
-        }
+        let lines = try lines(at: path).map { ($0, Record(line: $0)) }
+        var progress = LearnerProgress()
+        progress.records = lines.compactMap(\.1)
+        progress.update(chapter, of: lesson, change)
+        let record = progress[chapter, of: lesson]
+        let kept = lines.filter { $1.map(record.isOfSameChapter) != true }.map(\.0)
         try file.write((kept + [record.line, ""]).joined(separator: "\n"))
         try file.finish()
+        return progress
     }
 
     private static func lines(at path: String) throws(SystemFailure) -> [String] {

@@ -13,15 +13,17 @@ struct MarkdownBlock {
     }
 
     let kind: Kind
+    /// The text without its marker; for a code block, the name of its language.
     var text: String
     /// The number of the first line, from 1.
     let line: Int
 
     var headingLevel: Int? { if case .heading(let level) = kind { level } else { nil } }
 
-    /// Returns the blocks of `text`, without comments, lines of HTML, rules and front matter.
+    /// Returns the blocks of `text`, without comments, `<details>` tags, rules and front matter.
     static func blocks(in text: String) throws(LessonError) -> [MarkdownBlock] {
-        let lines = text.lines.map(\.trimmed)
+        let source = text.lines
+        let lines = source.map(\.trimmed)
         var blocks: [MarkdownBlock] = []
         var index = lines.first == "---" ? (lines.dropFirst().firstIndex(of: "---") ?? 0) + 1 : 0
         var isContinued = false
@@ -37,11 +39,15 @@ struct MarkdownBlock {
                     throw LessonError(
                         line: number, "the code block has no end: add a line \(fence)")
                 }
-                blocks.append(Self(kind: .code(Array(lines[index..<end])), text: "", line: number))
+                let language = line.drop { $0 == fence.first }.trimmed
+                blocks.append(
+                    Self(kind: .code(Array(source[index..<end])), text: language, line: number))
                 (index, isContinued) = (end + 1, false)
                 continue
             }
-            while let start = line.firstRange(of: "<!--") {
+            while let start = line.firstRange(of: "<!--"),
+                line[..<start.lowerBound].count(where: { $0 == "`" }).isMultiple(of: 2)
+            {
                 var rest = line[start.upperBound...]
                 while !rest.contains("-->"), index < lines.count {
                     (rest, index) = (lines[index][...], index + 1)
@@ -51,7 +57,12 @@ struct MarkdownBlock {
                 }
                 line = (line[..<start.lowerBound] + rest[end.upperBound...]).trimmed
             }
-            let isHTML = line.hasPrefix("<") && line.hasSuffix(">") && !line.hasPrefix("<http")
+            // Answers may be folded away on GitHub.
+            let isHTML = ["<details", "</details", "<summary"].contains(where: line.hasPrefix)
+            guard !line.hasPrefix("##") || line.drop(while: { $0 == "#" }).first?.isLetter != true
+            else {
+                throw LessonError(line: number, "put a space after the # signs of a heading")
+            }
             if isHTML || line.allSatisfy({ "-=|:_* ".contains($0) }) {
                 isContinued = false
             } else if let block = Self(marked: line, number: number) {

@@ -71,6 +71,9 @@ package struct Condition: Hashable, Sendable {
         "≤": .atMost, "≥": .atLeast, "==": .equal, "≈": .near,
     ]
 
+    /// Returns true if `character` can be part of a relation.
+    static func isSign(_ character: Character) -> Bool { "<>=≤≥≈~".contains(character) }
+
     /// Parses conditions that are joined by `and`, or by a comma and a space.
     static func all(in text: String, scenes: [String], line: Int) throws(LessonError) -> [Condition]
     {
@@ -81,7 +84,10 @@ package struct Condition: Hashable, Sendable {
     }
 
     private init(_ text: String, scenes: [String], line: Int) throws {
-        let isSign = { (character: Character) in "<>=≤≥≈~".contains(character) }
+        let isSign = Self.isSign
+        guard !text.contains(" or ") else {
+            throw ValidationError("conditions are joined only by 'and': keep one side of '\(text)'")
+        }
         let text = text.filter { $0 != "'" && $0 != "\"" }
         let left = text.prefix { !isSign($0) }
         let sign = String(text.dropFirst(left.count).prefix(while: isSign))
@@ -96,10 +102,17 @@ package struct Condition: Hashable, Sendable {
         if let number = measure.value(in: right) {
             bound = .number(number)
         } else if right.first?.isLetter == true {
-            bound = .quantity(try Quantity(right, scenes: scenes))
+            let other = try Quantity(right, scenes: scenes)
+            let units = [measure, other.measure].map(\.unit)
+            guard [.milliseconds, .share].allSatisfy({ (units[0] == $0) == (units[1] == $0) })
+            else {
+                throw ValidationError(
+                    "'\(text)' compares different units: use two times, shares or numbers")
+            }
+            bound = .quantity(other)
         } else {
             throw ValidationError(
-                "'\(text)' must end with a value, as in '\(measure.name) \(sign) \(measure.example)'"
+                "'\(text)' must end with a value\(Double(right) == nil ? "" : " with its unit"), as in '\(measure.name) \(sign) \(measure.example)'"
             )
         }
     }
@@ -144,12 +157,12 @@ package struct Condition: Hashable, Sendable {
 
     /// Returns the measured side: `diameter 6`.
     package func finding(in readings: Readings) -> String {
-        "\(quantity.text) \(quantity.measure.text(of: readings[quantity]))"
+        "\(quantity.text) \(quantity.measure.text(of: readings[quantity], beside: limit(in: readings)))"
     }
 
     /// Returns the wanted side: `<= 4`.
     package func requirement(in readings: Readings) -> String {
-        let limit = quantity.measure.text(of: limit(in: readings))
+        let limit = quantity.measure.text(of: limit(in: readings), beside: readings[quantity])
         return relation == .equal ? limit : "\(relation.rawValue) \(limit)"
     }
 

@@ -50,6 +50,14 @@ package struct Measure: Hashable, Sendable {
         }
     }
 
+    /// Like `text(of:)`, but with more digits if `other` would look the same although it differs.
+    package func text(of value: Double?, beside other: Double?) -> String {
+        guard let value, let other, abs(value - other) > 1e-9, text(of: value) == text(of: other)
+        else { return text(of: value) }
+        let suffix = unit == .milliseconds ? " ms" : unit == .share ? " %" : ""
+        return Self.rounded(unit == .share ? value * 100 : value, digits: 6) + suffix
+    }
+
     /// Returns the number with at most `digits` decimals, and without zeros at the end.
     private static func rounded(_ value: Double, digits: Int) -> String {
         guard abs(value) < 1e12 else { return "\(value)" }
@@ -85,9 +93,12 @@ extension Measure {
     static func named(_ name: String) throws -> Measure {
         if let measure = all.first(where: { $0.name == name.lowercased() }) { return measure }
         let names = all.map(\.name)
+        let similar = names.first { name.hasPrefix($0) || $0.hasPrefix(name + "-") }
+        let advice =
+            similar.map { "; did you mean '\($0)'?" } ?? ": use \(names.joined(separator: ", "))"
         throw ValidationError(
             "there is no measure '\(name.shortened(to: 30))'"
-                + name.suggestion(among: names, or: ": use \(names.joined(separator: ", "))"))
+                + name.suggestion(among: names, or: advice))
     }
 
     /// All measures. The guide on lessons explains each.

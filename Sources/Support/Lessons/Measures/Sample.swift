@@ -1,15 +1,15 @@
 import Engine
 
+/// The numbers of moves of each kind in an attempt at a puzzle.
+struct MoveCounts: Hashable, Sendable {
+    var addedLinks = 0
+    var removedLinks = 0
+    var drops = 0
+    var crashes = 0
+}
+
 /// A run at one moment, from which measures take their values.
 struct Sample {
-    /// The numbers of moves of each kind in an attempt at a puzzle.
-    struct MoveCounts: Hashable, Sendable {
-        var addedLinks = 0
-        var removedLinks = 0
-        var drops = 0
-        var crashes = 0
-    }
-
     let run: WatchedRun
     let report: RunReport
     /// The failure detector's verdicts so far; nil if there is none.

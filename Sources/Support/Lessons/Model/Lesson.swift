@@ -38,6 +38,8 @@ package struct Lesson: Hashable, Sendable {
 
     /// Returns the arguments of `gossip-tui` that open a puzzle with a solution.
     package func arguments(for attempt: Attempt, at chapter: Chapter) -> [String] {
-        ["lesson", name, chapter.name, "--solution", attempt.line]
+        // An absolute path means nothing to the receiver.
+        let file = name.hasPrefix("/") ? String(name.split(separator: "/").last ?? "") : name
+        return ["lesson", file, chapter.name, "--solution", attempt.line]
     }
 }

@@ -34,16 +34,25 @@ package struct Prose: Hashable, Sendable {
 
     /// Returns the lines on a screen. Paragraphs are wrapped to `width`; tables are not.
     package func lines(width: Int, _ readings: Readings) -> [String] {
-        blocks.flatMap { block -> [String] in
+        layout(width: width, readings).map(\.text)
+    }
+
+    /// Like `lines`, with a mark on the first row of each table that has several columns.
+    package func layout(width: Int, _ readings: Readings) -> [(text: String, isHeader: Bool)] {
+        blocks.flatMap { block -> [(text: String, isHeader: Bool)] in
             switch block {
-            case .paragraph(let parts): return Self.text(of: parts, readings).wrapped(to: width)
+            case .paragraph(let parts):
+                // A number and its unit stay in one line.
+                return Self.text(of: parts, readings, space: "\u{A0}").wrapped(to: width)
+                    .map { ($0.replacing("\u{A0}", with: " "), false) }
             case .table(let rows):
                 let cells = rows.map { $0.map { Self.text(of: $0, readings) } }
                 let widths = (0..<(cells.map(\.count).max() ?? 0)).map { column in
                     cells.map { column < $0.count ? $0[column].columns : 0 }.max() ?? 0
                 }
-                return cells.map { row in
-                    zip(row, widths).map { $0.padded(to: $1 + 3) }.joined().trimmingTrailingBlanks
+                return cells.enumerated().map { index, row in
+                    let line = zip(row, widths).map { $0.padded(to: $1 + 3) }.joined()
+                    return (line.trimmingTrailingBlanks, index == 0 && widths.count > 1)
                 }
             }
         }
@@ -54,11 +63,13 @@ package struct Prose: Hashable, Sendable {
         lines(width: .max, readings).joined(separator: " ")
     }
 
-    private static func text(of parts: [Part], _ readings: Readings) -> String {
+    private static func text(of parts: [Part], _ readings: Readings, space: String = " ") -> String
+    {
         parts.map { part in
             switch part {
             case .text(let text): text
-            case .placeholder(let quantity): quantity.measure.text(of: readings[quantity])
+            case .placeholder(let quantity):
+                quantity.measure.text(of: readings[quantity]).replacing(" ", with: space)
             }
         }.joined().withoutMarkup.visible
     }
@@ -106,7 +117,7 @@ extension Prose {
                 plain.append(character)
                 continue
             }
-            guard let end = rest.firstIndex(of: "}") else {
+            guard let end = rest.firstIndex(of: "}"), !rest[..<end].contains("{") else {
                 throw ValidationError("the placeholder has no end: add }, or write \\{ for a brace")
             }
             let quantity = try Quantity(rest[..<end].withoutTypography, scenes: scenes)

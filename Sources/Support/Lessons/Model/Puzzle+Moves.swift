@@ -8,18 +8,14 @@ extension Puzzle {
     private static let maxMoveCount = 300
 
     /// The attempt without any move.
-    package var untouched: Attempt { attempt(at: start.scenario, crashes: [], drops: []) }
+    package var untouched: Attempt { canonical(start.scenario, crashes: [], drops: []) }
 
     /// Returns the attempt in `line`: commands as after `:`, separated by commas.
     ///
     /// Throws a `ValidationError` if a move is malformed, or if the puzzle does not allow it.
     package func attempt(_ line: String) throws -> Attempt {
-        let moves = line.withoutTypography.replacing("@0", with: ",").split { ",;".contains($0) }
-            .map { LiveCommand.words(of: $0.trimmed.replacing("--", with: "")) }
-            .filter { !$0.isEmpty }
-        guard moves.count <= Self.maxMoveCount else {
-            throw ValidationError("a solution has at most \(Self.maxMoveCount) moves")
-        }
+        let moves = Self.moves(in: line)
+        try Self.check(moveCount: moves.count)
         let isSetting = { (move: [String]) in
             !LiveCommand.isFault(move) && Setting(option: "--\(move[0])") != nil
         }
@@ -31,7 +27,9 @@ extension Puzzle {
                     switch command {
                     case .change(let change): change.apply(to: &scenario)
                     case .strike(.kill(.nodes(.nodes(let nodes)))): crashes = crashes.union(nodes)
-                    case .message(let drop): drops = drops.filter { $0 != drop } + [drop]
+                    case .message(let drop):
+                        try Self.check(drop, in: scenario)
+                        drops = drops.filter { $0 != drop } + [drop]
                     default:
                         throw ValidationError(
                             "'\(move.joined(separator: " "))' must name nodes, as in 'kill n3'")
@@ -42,8 +40,27 @@ extension Puzzle {
                 throw ValidationError(
                     scenario.naming("\(origin) gets the value: crash other nodes"))
             }
-            return attempt(at: scenario, crashes: Array(crashes), drops: drops)
+            try Self.check(moveCount: crashes.count + moves.count { $0[0] != "kill" })
+            return canonical(scenario, crashes: Array(crashes), drops: drops)
         }
+    }
+
+    /// Returns the words of each move. The time `@0`, as in `--do`, also ends a move.
+    private static func moves(in line: String) -> [[String]] {
+        let words = line.withoutTypography.replacing("--", with: "").split(
+            whereSeparator: \.isWhitespace)
+        let text = words.map { $0.hasSuffix("@0") ? $0.dropLast(2) + "," : $0 }.joined(
+            separator: " ")
+        return text.dropLast(text.last == "." ? 1 : 0).split { ",;".contains($0) }.map { move in
+            // Phones write the first letter as a capital.
+            let verb = move.trimmed.prefix { $0 != " " }
+            return LiveCommand.words(of: verb.lowercased() + move.trimmed.dropFirst(verb.count))
+        }.filter { !$0.isEmpty }
+    }
+
+    private static func check(moveCount: Int) throws {
+        guard moveCount > maxMoveCount else { return }
+        throw ValidationError("a solution has at most \(maxMoveCount) moves")
     }
 
     /// The nodes that the commands give a value.
@@ -81,6 +98,13 @@ extension Puzzle {
         guard let kind = kinds[move[0]], changes.contains(kind) else {
             throw ValidationError("'\(text.shortened(to: 40))' is not allowed: \(restriction)")
         }
+        guard !text.contains("@") else {
+            throw ValidationError(
+                "every move takes effect at the start: leave out the time in '\(text)'")
+        }
+        guard !move.dropFirst().contains(where: kinds.keys.contains) else {
+            throw ValidationError("separate the moves in '\(text.shortened(to: 40))' with commas")
+        }
         guard kind != .drops || text.contains(">") else {
             throw ValidationError("'\(text)' must name nodes, as in 'drop n0>n1'")
         }
@@ -88,6 +112,18 @@ extension Puzzle {
             throw ValidationError("links go both ways here: leave out the '>' in '\(text)'")
         }
         return try LiveCommand.commands(in: text, over: scenario)
+    }
+
+    /// Throws if the nodes only flood, and the message has no link to travel on.
+    private static func check(_ drop: MessageCommand, in scenario: Scenario) throws {
+        let spreading = scenario.broadcastProtocol
+        guard case .next(let source, let destination) = drop.target, spreading.rule == .flood,
+            spreading.antiEntropy == nil,
+            !scenario.overlay.neighbors(nodeCount: scenario.nodeCount)[source.index].contains(
+                destination)
+        else { return }
+        throw ValidationError(
+            scenario.naming("\(source) has no link to \(destination): choose a neighbour"))
     }
 
     // MARK: Changes on the screen
@@ -102,7 +138,7 @@ extension Puzzle {
         else {
             throw ValidationError(restriction)
         }
-        let wanted = attempt(at: scenario, crashes: current.crashes, drops: current.drops)
+        let wanted = canonical(scenario, crashes: current.crashes, drops: current.drops)
         let next = try attempt(wanted.line)
         guard next != current else { throw ValidationError(restriction) }
         return next
@@ -132,24 +168,37 @@ extension Puzzle {
 
     // MARK: The canonical form
 
-    private func attempt(at scenario: Scenario, crashes: [NodeID], drops: [MessageCommand])
+    private func canonical(_ scenario: Scenario, crashes: [NodeID], drops: [MessageCommand])
         -> Attempt
     {
-        let links = linkMoves(to: scenario)
+        let (added, removed) = linkChanges(to: scenario)
+        let links = added.map { "link \($0)" } + removed.map { "unlink \($0)" }
         let commands = crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message)
-        let counts = Sample.MoveCounts(
-            addedLinks: links.count { $0.hasPrefix("link") },
-            removedLinks: links.count { $0.hasPrefix("unlink") }, drops: drops.count,
+        let others =
+            links.map(scenario.unambiguous).map { Self.named($0, in: scenario) }
+            + commands.map { Self.text(of: $0, over: scenario) }
+        let counts = MoveCounts(
+            addedLinks: added.count, removedLinks: removed.count, drops: drops.count,
             crashes: crashes.count)
         return Attempt(
             scenario: scenario, crashes: crashes, drops: drops,
-            moves: settingMoves(to: scenario) + links
-                + commands.map { Self.text(of: $0, over: scenario) },
-            counts: counts)
+            moves: settingMoves(to: scenario) + others, counts: counts)
     }
 
     private static func text(of command: LiveCommand, over scenario: Scenario) -> String {
-        command.line(over: scenario).replacing("drop next ", with: "drop ")
+        named(command.line(over: scenario).replacing("drop next ", with: "drop "), in: scenario)
+    }
+
+    /// Returns a move with the names that the map shows, if it can be read back that way.
+    private static func named(_ move: String, in scenario: Scenario) -> String {
+        let names = scenario.overlay.nodeNames
+        guard !names.list.isEmpty else { return move }
+        let named = move.replacing(#/\bn(\d+)\b/#) { match in
+            let name = Int(match.1).map { names[NodeID($0)] } ?? String(match.0)
+            return name.contains(" ") ? "\"\(name)\"" : name
+        }
+        let readBack = moves(in: named).map { try? scenario.numbering($0.joined(separator: " ")) }
+        return !named.contains("'") && readBack == [try? scenario.numbering(move)] ? named : move
     }
 
     /// Returns the allowed settings that differ from the start, or from the defaults that other
@@ -168,19 +217,22 @@ extension Puzzle {
         return moves.map { $0.joined(separator: " ") }
     }
 
-    private func linkMoves(to scenario: Scenario) -> [String] {
+    /// Returns the ends of the links that were added and removed: `n0 n4`, or `n0>n4`.
+    private func linkChanges(to scenario: Scenario) -> (added: [String], removed: [String]) {
         let (overlay, count) = (scenario.overlay, scenario.nodeCount)
         let original =
             overlay.base == start.scenario.overlay.base ? start.scenario.overlay : overlay.base
-        guard overlay != original else { return [] }
+        guard overlay != original else { return ([], []) }
         let (old, new) = (original.neighbors(nodeCount: count), overlay.neighbors(nodeCount: count))
         let isUndirected = original.isUndirected && overlay.isUndirected
-        return [("link", new, old), ("unlink", old, new)].flatMap { verb, with, without in
-            with.indices.flatMap { index in
-                with[index].filter {
-                    !without[index].contains($0) && (!isUndirected || index < $0.index)
-                }.map { scenario.unambiguous("\(verb) n\(index)\(isUndirected ? " " : ">")\($0)") }
+        func links(in one: [[NodeID]], butNot other: [[NodeID]]) -> [String] {
+            one.indices.flatMap { index in
+                one[index].filter {
+                    !other[index].contains($0) && (!isUndirected || index < $0.index)
+                }
+                .map { "n\(index)\(isUndirected ? " " : ">")\($0)" }
             }
         }
+        return (links(in: new, butNot: old), links(in: old, butNot: new))
     }
 }

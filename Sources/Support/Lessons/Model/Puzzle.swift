@@ -57,6 +57,13 @@ package struct Puzzle: Hashable, Sendable {
     /// The author's reason why no solution is better; nil if that is not proven.
     package var proof: String?
 
+    /// The commands of all faults to survive.
+    var faultCues: [Chapter.Cue] {
+        adversities.flatMap {
+            if case .commands(_, let cues) = $0 { cues } else { [Chapter.Cue]() }
+        }
+    }
+
     /// True if a drag between two nodes drops a message, because it cannot change a link.
     package var dragsDrop: Bool { changes.contains(.drops) && !changes.contains(.links) }
 
@@ -76,7 +83,7 @@ package struct Attempt: Hashable, Sendable {
     package let drops: [MessageCommand]
     /// The moves in their canonical form: `link n0 n24`.
     package let moves: [String]
-    let counts: Sample.MoveCounts
+    let counts: MoveCounts
 
     /// The moves in one line, from which the attempt can be repeated.
     package var line: String { moves.joined(separator: ", ") }

@@ -7,7 +7,8 @@ extension Chapter {
     /// Creates the chapter from its heading and the blocks up to the next chapter.
     init(heading: MarkdownBlock, _ blocks: [MarkdownBlock]) throws(LessonError) {
         var blocks = blocks
-        let start = blocks.firstIndex { if case .code = $0.kind { true } else { false } }
+        let code = blocks.indices.filter { if case .code = blocks[$0].kind { true } else { false } }
+        let start = code.first { blocks[$0].text == "gossip" } ?? code.first
         guard let block = start.map({ blocks.remove(at: $0) }), case .code(let lines) = block.kind
         else {
             throw LessonError(
@@ -17,14 +18,16 @@ extension Chapter {
         }
         let fields = try ChapterFields(lines, start: block.line)
         let scenes = try fields.scenes()
+        let puzzle = try Puzzle(fields, scenes: scenes)
         let title = heading.text.withoutMarkup.visible
         self.init(
             names: try Self.names(in: fields, title: title, line: heading.line), title: title,
-            line: heading.line, scenes: scenes, end: try fields.end(of: scenes))
+            line: heading.line, scenes: scenes,
+            end: try fields.end(of: scenes, faults: puzzle?.faultCues ?? []))
         if let field = fields["view"] { view = try field.parse(view(called:)) }
         speed = try fields["speed"]?.parse(OptionText.speed)
         checks = try fields.conditions("check", scenes: scenes.map(\.name))
-        puzzle = try Puzzle(fields, scenes: scenes)
+        self.puzzle = puzzle
         try read(blocks[...], fields)
         if let field = fields["ask"], question == nil {
             throw field.error("'ask' needs a question: a heading '### …?' with a list of answers")
@@ -101,7 +104,14 @@ extension Chapter {
             introduction = try Prose(body, scenes: names)
             return
         }
-        if let first = body.firstIndex(where: isTask), let last = body.lastIndex(where: isTask) {
+        if let first = body.firstIndex(where: isTask), var last = body.lastIndex(where: isTask) {
+            // An item right below the answers is an answer without its box.
+            if last + 1 < body.endIndex, body[last + 1].text.hasPrefix("- "),
+                body[last + 1].line == body[last].line + 1
+            {
+                last += 1
+            }
+            let answer = try Self.answer(among: body[first...last])
             guard question == nil, puzzle == nil else {
                 throw LessonError(
                     line: heading.line,
@@ -110,8 +120,9 @@ extension Chapter {
             question = Question(
                 text: try Prose([heading] + body[..<first], scenes: names),
                 choices: try choices(in: body[first...last]),
-                answer: try Self.answer(among: body[first...last]),
-                instant: try fields.instant("ask") ?? scenes[0].cues.first?.instant ?? .zero)
+                answer: answer,
+                instant: try fields.instant("ask") ?? scenes.compactMap(\.cues.first?.instant).min()
+                    ?? .zero)
             if last + 1 < body.endIndex {
                 explanation = try Prose(body[(last + 1)...], scenes: names)
             }
@@ -121,7 +132,7 @@ extension Chapter {
             throw LessonError(
                 line: heading.line,
                 "a heading in a chapter is 'Answer', 'More', 'Hint', or a question above answers "
-                    + "such as '- [ ] no'")
+                    + "such as '- [ ] no'; a new chapter begins with '## '")
         }
         guard self[keyPath: path].isEmpty else {
             throw LessonError(
@@ -144,9 +155,10 @@ extension Chapter {
                 throw LessonError(line: block.line, "an answer begins with '- [ ]' or '- [x]'")
             }
             var conditions: [Condition] = []
+            if block.text.hasSuffix("`.") { block.text.removeLast() }
             if block.text.last == "`", let start = block.text.dropLast().lastIndex(of: "`"),
                 case let code = block.text[start...].dropFirst().dropLast(),
-                code.contains(where: "<>=≤≥≈~".contains)
+                code.contains(where: Condition.isSign)
             {
                 conditions = try Condition.all(
                     in: String(code), scenes: scenes.map(\.name), line: block.line)

@@ -18,8 +18,8 @@ extension ChapterFields {
         return scenario
     }
 
-    /// True if a command gives the value to any node.
-    var hasAnyOrigin: Bool { all("do").contains { $0.value.contains("broadcast any") } }
+    /// The command by which a puzzle gives the value to each node in turn.
+    static let anyOrigin = "broadcast any"
 
     func scenes() throws(LessonError) -> [Chapter.Scene] {
         let rivals = all("compare")
@@ -82,13 +82,14 @@ extension ChapterFields {
         try field.parse { text in
             let isQuoted =
                 text.count > 1 && text.first == text.last && "'\"".contains(text.prefix(1))
-            let commands = (isQuoted ? String(text.dropFirst().dropLast()) : text)
-                .replacing("broadcast any", with: scenario.unambiguous("broadcast n0"))
-            // Checking a command for a message runs the scenario up to the command.
-            for word in commands.split(separator: "@").dropFirst() {
-                let instant = try? Instant(text: String(word.prefix { $0 != " " }))
-                if let instant { _ = try Self.limited(instant) }
+            // Commas may separate commands, as they separate moves.
+            let words = (isQuoted ? text.dropFirst().dropLast() : text[...]).split(separator: " ")
+                .map { $0.contains("@") && $0.last == "," ? $0.dropLast() : $0 }
+            guard !words.contains("crash") else {
+                throw ValidationError("the command for a crash is 'kill'")
             }
+            let commands = words.joined(separator: " ")
+                .replacing(Self.anyOrigin, with: scenario.unambiguous("broadcast n0"))
             let script = try Session.script(commands, in: scenario)
             guard script.end == nil else {
                 throw ValidationError("write the end in a line of its own, 'until: …'")
@@ -97,8 +98,9 @@ extension ChapterFields {
                 throw ValidationError(
                     "add and remove nodes in 'scenario', as in '--topology grid=25~n7'")
             }
-            return script.entries.map {
-                Chapter.Cue(time: $0.moment.instant.sinceStart, command: $0.liveCommand)
+            return try script.entries.map {
+                Chapter.Cue(
+                    time: try Self.limited($0.moment.instant).sinceStart, command: $0.liveCommand)
             }
         }
     }
@@ -115,15 +117,18 @@ extension ChapterFields {
     }
 
     /// Returns the time of `until`. By default, runs with a time limit go to their end, and others
-    /// for 2 s after the last command.
-    func end(of scenes: [Chapter.Scene]) throws(LessonError) -> Instant {
-        let last = scenes.compactMap(\.cues.last?.instant).max() ?? .zero
+    /// for 2 s after the last command, which may be among `faults`.
+    func end(of scenes: [Chapter.Scene], faults: [Chapter.Cue]) throws(LessonError) -> Instant {
+        let last = (scenes.flatMap(\.cues) + faults).map(\.instant).max() ?? .zero
         guard let field = self["until"], let end = try instant("until") else {
             let isLimited = scenes.allSatisfy { $0.scenario.workload.timeLimit != nil }
             return isLimited ? Self.latestEnd : max(last, try instant("ask") ?? last) + .seconds(2)
         }
         guard end > last else {
             throw field.error("'until' must be later than \(last.sinceStart.inSeconds.plain) s")
+        }
+        if let question = self["ask"], let instant = try instant("ask"), instant >= end {
+            throw question.error("'ask' must be earlier than 'until', which is \(field.value)")
         }
         return end
     }

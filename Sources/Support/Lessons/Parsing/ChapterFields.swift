@@ -31,7 +31,7 @@ struct ChapterFields {
     private(set) var fields: [Field] = []
 
     /// Parses the `lines` of a code block whose fence is in line `start`. A line that ends with a
-    /// backslash continues in the next line, and one that begins with `#` is a comment.
+    /// backslash continues in the next line, and `#` begins a comment.
     init(_ lines: [String], start: Int) throws(LessonError) {
         for (offset, source) in lines.enumerated() {
             let (text, line) = (
@@ -46,7 +46,12 @@ struct ChapterFields {
             let key = head.prefix { $0 != " " }.lowercased()
             let field = Field(
                 key: key, label: head.dropFirst(key.count).trimmed,
-                value: text.dropFirst(head.count + 1).trimmed, line: line)
+                value: (text.dropFirst(head.count + 1).split(separator: " # ").first ?? "").trimmed,
+                line: line)
+            if Setting.named(key) != nil, !Self.keys.contains(key) {
+                throw field.error(
+                    "options go after 'scenario', as in 'scenario: --\(key) \(field.value)'")
+            }
             guard Self.keys.contains(key) else {
                 throw field.error(
                     "there is no key '\(key.shortened(to: 30))'"

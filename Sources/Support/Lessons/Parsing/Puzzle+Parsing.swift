@@ -16,7 +16,7 @@ extension Puzzle {
         guard let first = fields["goal"] else {
             let stray = fields.fields.first {
                 ChapterFields.puzzleKeys.contains($0.key)
-                    || $0.key == "do" && $0.value.contains("broadcast any")
+                    || $0.key == "do" && $0.value.contains(ChapterFields.anyOrigin)
             }
             guard let stray else { return nil }
             throw stray.error("this line is for puzzles: add a line such as 'goal: max <= 400ms'")
@@ -33,18 +33,46 @@ extension Puzzle {
         var changes: [Change] = []
         for field in fields.all("change") { changes += try field.parse(Self.changes) }
         self.init(
-            start: scenes[0], hasAnyOrigin: fields.hasAnyOrigin, changes: changes,
+            start: scenes[0], hasAnyOrigin: try Self.hasAnyOrigin(fields), changes: changes,
             goal: try fields.conditions("goal", scenes: [""]))
         guard (1...Self.maxConditionCount).contains(goal.count) else {
             throw first.error("a goal has 1 to \(Self.maxConditionCount) conditions")
         }
         (self.solution, solutionLine) = (solution.value.filter { $0 != "'" }, solution.line)
+        for field in fields.all("do") {
+            try check(fields.cues(in: field, over: start.scenario), in: field)
+        }
         for field in fields.all("survive") { adversities.append(try adversity(field, in: fields)) }
         seedCount = try fields["seeds"]?.parse { try OptionText.wholeNumber($0, in: 1...100) } ?? 1
         score = try Self.score(in: fields)
         proof = fields["optimal"]?.value.visible
         if let field = fields["optimal"], score == nil {
             throw field.error("'optimal' needs a score: add a line such as 'minimize: links'")
+        }
+    }
+
+    private static func hasAnyOrigin(_ fields: ChapterFields) throws(LessonError) -> Bool {
+        let isAny = { (field: ChapterFields.Field) in field.value.contains(ChapterFields.anyOrigin)
+        }
+        if let field = fields.all("survive").first(where: isAny) {
+            throw field.error("'\(ChapterFields.anyOrigin)' belongs into a line 'do:'")
+        }
+        guard fields.all("do").contains(where: isAny) else { return false }
+        for field in fields.all("do")
+        where field.value.replacing(ChapterFields.anyOrigin, with: "").contains("broadcast") {
+            throw field.error("with '\(ChapterFields.anyOrigin)', write every broadcast that way")
+        }
+        return true
+    }
+
+    /// Throws if a command would overwrite a move, or could be taken for one.
+    private func check(_ cues: [Chapter.Cue], in field: ChapterFields.Field) throws(LessonError) {
+        for case .change(let change) in cues.map(\.command) {
+            let isAllowed = change.settings.contains { changes.contains(.setting($0.setting.name)) }
+            guard isAllowed || change.overlay != nil else { continue }
+            throw field.error(
+                "a puzzle's commands cannot change the topology or the learner's settings: use "
+                    + "'scenario', or a fault such as 'cut n0|n1'")
         }
     }
 
@@ -73,7 +101,9 @@ extension Puzzle {
             throw field.error(
                 "write 'any crash', 'any two crashes', 'any link failure', or commands as for 'do'")
         default:
-            return .commands(field.value.visible, try fields.cues(in: field, over: start.scenario))
+            let cues = try fields.cues(in: field, over: start.scenario)
+            try check(cues, in: field)
+            return .commands(field.value.visible, cues)
         }
     }
 

@@ -13,7 +13,7 @@ extension Chapter {
 
     /// Returns the readings for `text`. A puzzle's explanation describes the sample solution.
     private func readings(for text: Prose, in result: ChapterResult) -> Readings {
-        text == explanation ? result.best?.readings ?? result.readings : result.readings
+        text == explanation ? result.sample?.readings ?? result.readings : result.readings
     }
 
     private func placeholderMistakes(in result: ChapterResult) -> [LessonError] {
@@ -61,6 +61,12 @@ extension Chapter {
                     line: choice.text.line,
                     "the run shows this answer: mark it with [x], or narrow its condition"))
         }
+        for index in question.choices.indices where index != question.answer {
+            let unknown = question.choices[index].conditions.filter { condition in
+                condition.quantities.contains { readings[$0] == nil }
+            }
+            mistakes += failures(of: unknown, in: readings)
+        }
         if question.instant >= result.end {
             mistakes.append(
                 LessonError(
@@ -71,8 +77,9 @@ extension Chapter {
         return mistakes
     }
 
-    private func puzzleMistakes(in result: ChapterResult) -> [LessonError] {
-        guard let puzzle, let best = result.best else { return [] }
+    /// Returns the mistakes of a puzzle's goal and sample solution.
+    package func puzzleMistakes(in result: ChapterResult) -> [LessonError] {
+        guard let puzzle, let best = result.sample else { return [] }
         var messages: [String] = []
         if !best.isSolved { messages.append("the solution misses the goal: \(best.shortfall)") }
         if let score = puzzle.score, best.score == nil {

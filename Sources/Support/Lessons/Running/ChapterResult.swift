@@ -7,7 +7,7 @@ package struct ChapterResult: Hashable, Sendable {
     /// The time at which the last scene ended.
     package let end: Instant
     /// The grade of a puzzle's sample solution, which has the best known score.
-    package let best: Grade?
+    package let sample: Grade?
     /// The grade of a puzzle without any move.
     package let start: Grade?
 
@@ -20,7 +20,7 @@ package struct ChapterResult: Hashable, Sendable {
                 try Grade(puzzle.untouched, at: puzzle, until: chapter.end, measuring: quantities)
             }
             (readings, end, start) = (grade.readings, grade.end, grade)
-            best = try LessonError.at(puzzle.solutionLine) {
+            sample = try LessonError.at(puzzle.solutionLine) {
                 let attempt = try puzzle.attempt(puzzle.solution)
                 return try Grade(attempt, at: puzzle, until: chapter.end, measuring: quantities)
             }
@@ -34,12 +34,11 @@ package struct ChapterResult: Hashable, Sendable {
             }
         }
         readings = runs.reduce([:]) { $0.merging($1.readings) { first, _ in first } }
-        (end, best, start) = (runs.map(\.end).max() ?? .zero, nil, nil)
+        (end, sample, start) = (runs.map(\.end).max() ?? .zero, nil, nil)
     }
 
-    /// Returns the index of the choice that the run shows; nil if it does not show the marked one.
-    package func answer(to question: Chapter.Question) -> Int? {
+    /// Returns true if the run shows the answer that is marked as right.
+    package func confirms(_ question: Chapter.Question) -> Bool {
         question.choices[question.answer].conditions.allSatisfy { $0.holds(in: readings) }
-            ? question.answer : nil
     }
 }

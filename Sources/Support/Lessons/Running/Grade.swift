@@ -9,11 +9,14 @@ package struct Grade: Hashable, Sendable {
     package struct Finding: Hashable, Sendable {
         package let condition: Condition
         package let readings: Readings
+        /// The index of that run, and its name.
+        fileprivate let run: Int
+        fileprivate let runName: String
 
         package var isMet: Bool { condition.holds(in: readings) }
 
         /// A number from 0 to 1 that shows how near the quantity is to its limit; 1 if it is met.
-        package var progress: Double {
+        package var closeness: Double {
             guard !isMet else { return 1 }
             guard let value = readings[condition.quantity],
                 let limit = condition.limit(in: readings), max(value, limit).isFinite
@@ -26,7 +29,8 @@ package struct Grade: Hashable, Sendable {
     package let findings: [Finding]
     /// The worst score of all runs; nil if the puzzle has none, or a run gives none.
     package let score: Double?
-    /// The run that fails most conditions, or else the slowest. Its name describes it.
+    /// The run to show: the worst for the first condition that a run misses, or else the slowest.
+    /// Its name describes it.
     package let scene: Chapter.Scene
     /// The values and the end of that run.
     package let readings: Readings
@@ -35,13 +39,14 @@ package struct Grade: Hashable, Sendable {
 
     package var isSolved: Bool { findings.allSatisfy(\.isMet) }
 
-    /// The conditions that are not met, and the run that shows it: `max never, needs <= 1 s (n3
-    /// crashes)`.
+    /// The conditions that are not met, each with the run that shows it: `max never, needs <= 1 s
+    /// (n3 crashes)`.
     package var shortfall: String {
-        let failures = findings.filter { !$0.isMet }
-        let isOfRun = failures.contains { $0.condition.quantities.contains(where: \.dependsOnRun) }
-        return failures.map { $0.condition.shortfall(in: $0.readings) }.joined(separator: "; ")
-            + (isOfRun && !scene.name.isEmpty ? " (\(scene.name))" : "")
+        findings.filter { !$0.isMet }.map { finding in
+            let hasRun = finding.condition.dependsOnRun && !finding.runName.isEmpty
+            return finding.condition.shortfall(in: finding.readings)
+                + (hasRun ? " (\(finding.runName))" : "")
+        }.joined(separator: "; ")
     }
 
     /// Grades `attempt` at the puzzle of `chapter`; nil if it has none.
@@ -55,6 +60,7 @@ package struct Grade: Hashable, Sendable {
     init(_ attempt: Attempt, at puzzle: Puzzle, until end: Instant, measuring others: [Quantity])
         throws
     {
+        // The latency decides which run is shown if none fails.
         let latency = try Quantity("max", scenes: [""])
         let quantities =
             puzzle.goal.flatMap(\.quantities) + others + [latency]
@@ -72,18 +78,21 @@ package struct Grade: Hashable, Sendable {
         }
         let all = runs.map(\.readings)
         findings = puzzle.goal.map { condition in
-            let worst = all.max { condition.excess(in: $0) < condition.excess(in: $1) }
-            return Finding(condition: condition, readings: worst ?? [:])
+            let ranks: [(Int, Double)] = all.map {
+                (condition.holds(in: $0) ? 0 : 1, condition.excess(in: $0))
+            }
+            let worst = ranks.indices.max { ranks[$0] < ranks[$1] } ?? 0
+            return Finding(
+                condition: condition, readings: all[worst], run: worst,
+                runName: runs[worst].scene.name)
         }
         score = puzzle.score.flatMap { score in
             let values = all.compactMap { $0[score.quantity] }
             return values.count < all.count ? nil : score.isMinimized ? values.max() : values.min()
         }
-        let ranks: [(Int, Double)] = all.map { readings in
-            (puzzle.goal.count { !$0.holds(in: readings) }, readings[latency] ?? 0)
-        }
-        let worst = runs[ranks.indices.max { ranks[$0] < ranks[$1] } ?? 0]
-        (scene, readings, self.end) = worst
+        let failure = findings.first { !$0.isMet && $0.condition.dependsOnRun }
+        let slowest = all.indices.max { all[$0][latency] ?? 0 < all[$1][latency] ?? 0 } ?? 0
+        (scene, readings, self.end) = runs[failure?.run ?? slowest]
         (self.attempt, runCount) = (attempt, runs.count)
     }
 
@@ -98,4 +107,8 @@ package struct Grade: Hashable, Sendable {
 
 extension Quantity {
     fileprivate var dependsOnRun: Bool { measure.subject == .run || measure.subject == .detector }
+}
+
+extension Condition {
+    fileprivate var dependsOnRun: Bool { quantities.contains(where: \.dependsOnRun) }
 }

@@ -10,7 +10,6 @@ extension Puzzle {
     private struct Fault {
         var words: String?
         var cues: [Chapter.Cue] = []
-        var crashes: [NodeID] = []
     }
 
     /// Returns the runs in which `attempt` must meet the goal: each seed with each fault and each
@@ -22,9 +21,11 @@ extension Puzzle {
         for offset in 0..<seedCount {
             let scenario = attempt.scenario.seeded(attempt.scenario.seed &+ UInt64(offset))
             for fault in try faults(in: scenario) {
-                let live = nodes.filter { !(fault.crashes + attempt.crashes).contains($0) }
+                let commands = moves.merging(fault.cues).merging(start.cues)
+                let down = Self.nodesDown(beforeBroadcastIn: commands)
+                let live = nodes.filter { !down.contains($0) }
                 for origin in hasAnyOrigin ? live.map(Optional.some) : [nil] {
-                    let cues = start.cues.map { cue in
+                    let cues = commands.map { cue in
                         guard let origin, case .broadcast = cue.command else { return cue }
                         return Chapter.Cue(time: cue.time, command: .broadcast(at: origin))
                     }
@@ -35,13 +36,27 @@ extension Puzzle {
                     scenes.append(
                         Chapter.Scene(
                             name: scenario.naming(words.compactMap(\.self).joined(separator: ", ")),
-                            scenario: scenario, cues: moves.merging(fault.cues).merging(cues)))
+                            scenario: scenario, cues: cues))
                     try Self.check(runCount: scenes.count)
                 }
             }
         }
         guard !scenes.isEmpty else { throw ValidationError("leave a node to get the value") }
         return scenes
+    }
+
+    /// Returns the nodes that are down at the first broadcast, which they could not accept.
+    private static func nodesDown(beforeBroadcastIn cues: [Chapter.Cue]) -> [NodeID] {
+        var down: [NodeID] = []
+        for cue in cues {
+            switch cue.command {
+            case .broadcast: return down
+            case .strike(.kill(.nodes(.nodes(let nodes)))): down += nodes
+            case .restart(let node): down.removeAll { $0 == node }
+            default: break
+            }
+        }
+        return down
     }
 
     private static func check(runCount: Int) throws {
@@ -61,9 +76,10 @@ extension Puzzle {
                 let nodes = (0..<scenario.nodeCount).map(NodeID.init).filter {
                     !origins.contains($0)
                 }
+                try Self.check(
+                    runCount: count == 1 ? nodes.count : nodes.count * (nodes.count - 1) / 2)
                 var choices: [[NodeID]] = [[]]
                 for _ in 0..<count {
-                    try Self.check(runCount: choices.count)
                     choices = choices.flatMap { chosen in
                         nodes.filter { node in chosen.allSatisfy { $0 < node } }.map {
                             chosen + [$0]
@@ -74,17 +90,17 @@ extension Puzzle {
                     Fault(
                         words: chosen.map { "\($0)" }.joined(separator: " and ")
                             + (count == 1 ? " crashes" : " crash"),
-                        cues: chosen.map { Chapter.Cue(time: .zero, command: .kill($0)) },
-                        crashes: chosen)
+                        cues: chosen.map { Chapter.Cue(time: .zero, command: .kill($0)) })
                 }
-            case .cutLink: faults += Self.cuts(in: scenario)
+            case .cutLink: faults += try Self.cuts(in: scenario)
             }
         }
         return faults
     }
 
-    private static func cuts(in scenario: Scenario) -> [Fault] {
+    private static func cuts(in scenario: Scenario) throws -> [Fault] {
         let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
+        try check(runCount: neighbors.reduce(0) { $0 + $1.count } / 2)
         return neighbors.indices.map(NodeID.init).flatMap { one in
             neighbors[one.index].filter { one < $0 || !neighbors[$0.index].contains(one) }.map {
                 let link = LinkGroup(

@@ -15,8 +15,10 @@ extension GivenSettings {
                 let text = setting.isFlag ? (isNegated ? "off" : "on") : rest.popFirst(),
                 let given = try? setting.read(text)
             else {
-                guard !arguments.contains(where: ["-h", "--help", "--help-hidden"].contains) else {
-                    throw ValidationError("'--help' is not a setting: leave it out")
+                // The parser answers its own options with a whole text.
+                let own = ["-h", "--help", "--generate-completion", "--experimental"]
+                if let word = arguments.first(where: { own.contains(where: $0.hasPrefix) }) {
+                    throw ValidationError("'\(word)' is not a setting: leave it out")
                 }
                 self = try ScenarioOptions.parse(reading: arguments).given
                 return

@@ -83,16 +83,12 @@ extension Session {
     /// Throws a `ValidationError` if a command names the number of a message that has already
     /// arrived, or is never sent. Only a run can tell, so this runs up to the last such message.
     func checkMessageCommands() throws {
-        let numbers = entries.map { entry -> Int? in
-            if case .message(let command) = entry.liveCommand { command.number } else { nil }
-        }
-        guard let highest = numbers.compactMap(\.self).max() else { return }
+        let commands = entries.map(\.liveCommand)
+        guard let highest = commands.compactMap(\.messageNumber).max() else { return }
         var run = WatchedRun(scenario)
-        for (entry, number) in zip(entries, numbers) {
+        for entry in entries {
             run.run(until: entry.moment.instant)
-            if let number, number < run.messageCount, !run.isInFlight(message: number) {
-                throw ValidationError(Self.lateness(of: number, in: run))
-            }
+            try run.check(entry.liveCommand)
             run.apply(entry.liveCommand)
         }
         let limit = scenario.workload.timeLimit.map { Instant.zero + $0 + scenario.recovery }
@@ -100,19 +96,39 @@ extension Session {
         while run.messageCount <= highest, run.now < last, run.phase != .finished {
             run.run(until: min(last, run.now + .milliseconds(100)))
         }
-        guard run.messageCount <= highest else { return }
-        throw ValidationError(
-            "there is no message \(highest): by \(run.now.sinceStart.inSeconds.plain) s, the nodes "
-                + "have sent \(run.messageCount.of("message")), numbered from 0")
+        try run.checkHasSent(messagesOf: commands)
     }
+}
 
-    private static func lateness(of number: Int, in run: WatchedRun) -> String {
-        let now = run.now.sinceStart.inSeconds.plain
-        guard let record = run.message(number: number), let end = record.endedAt else {
-            return "message \(number) is no longer in flight at \(now) s: give an earlier time"
+extension WatchedRun {
+    /// Throws a `ValidationError` if `command` names a message that is no longer in flight.
+    package func check(_ command: LiveCommand) throws {
+        guard let number = command.messageNumber, number < messageCount,
+            !isInFlight(message: number)
+        else { return }
+        let time = now.sinceStart.inSeconds.plain
+        guard let record = message(number: number), let end = record.endedAt else {
+            throw ValidationError(
+                "message \(number) is no longer in flight at \(time) s: give an earlier time")
         }
         let fate = record.fate == .delivered ? "has already arrived" : "is already lost"
-        return "message \(number) \(fate) at \(now) s: give a time before "
-            + "\(end.sinceStart.inSeconds.plain) s"
+        throw ValidationError(
+            "message \(number) \(fate) at \(time) s: give a time before "
+                + "\(end.sinceStart.inSeconds.plain) s")
+    }
+
+    /// Throws a `ValidationError` if one of `commands` names a message that has not been sent.
+    package func checkHasSent(messagesOf commands: [LiveCommand]) throws {
+        guard let highest = commands.compactMap(\.messageNumber).max(), messageCount <= highest
+        else { return }
+        throw ValidationError(
+            "there is no message \(highest): by \(now.sinceStart.inSeconds.plain) s, the nodes "
+                + "have sent \(messageCount.of("message")), numbered from 0")
+    }
+}
+
+extension LiveCommand {
+    fileprivate var messageNumber: Int? {
+        if case .message(let command) = self { command.number } else { nil }
     }
 }

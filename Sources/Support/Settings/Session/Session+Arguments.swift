@@ -121,9 +121,7 @@ extension Session {
         let named = "engine=\(EngineVersion.current.number) \(text)"
         let session = try Session(doing: named, in: scenario)
         let entries = session.entries.dropFirst(session.scenario.firstBroadcast == nil ? 0 : 1)
-        let script = Session(scenario: session.scenario, entries: Array(entries), end: session.end)
-        try script.checkMessageCommands()
-        return script
+        return Session(scenario: session.scenario, entries: Array(entries), end: session.end)
     }
 }
 

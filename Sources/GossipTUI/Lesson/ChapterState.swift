@@ -2,7 +2,7 @@ import Engine
 import Lessons
 
 /// The chapter on the screen, and the user's progress in it.
-struct LessonProgress: Hashable {
+struct ChapterState: Hashable {
     /// The stage of a chapter.
     enum Stage: Hashable {
         /// The run has not reached the question yet, or the end if there is no question.
@@ -31,6 +31,8 @@ struct LessonProgress: Hashable {
     var hasEnded = false
     /// True if the further reading, a puzzle's hint, or at a question the introduction, is open.
     var showsMore = false
+    /// True if the list of keys is open.
+    var showsHelp = false
     /// The selection in the list of courses; nil while that is closed.
     var contents: ContentsSelection?
 
@@ -89,13 +91,22 @@ struct LessonProgress: Hashable {
         return max(.zero, reading - playing)
     }
 
-    /// About 270 words a minute.
-    private static let readingTimePerCharacter = Duration.milliseconds(40)
+    /// About 240 words a minute.
+    static let readingTimePerCharacter = Duration.milliseconds(45)
+
+    /// The proof that the best known score is optimal; nil if there is none, or if the user has
+    /// refuted it.
+    var proof: String? {
+        guard let puzzle, attempts?.best?.beats(result?.sample, in: puzzle) != true else {
+            return nil
+        }
+        return puzzle.proof
+    }
 
     /// True if the attempt solves the puzzle with the best known score, or a better one.
     var hasBestScore: Bool {
         guard let puzzle, let grade = attempts?.current, grade.isSolved else { return false }
-        return !(result?.best?.beats(grade, in: puzzle) ?? false)
+        return !(result?.sample?.beats(grade, in: puzzle) ?? false)
     }
 }
 

@@ -1,0 +1,57 @@
+import Drawing
+import Engine
+import Lessons
+import Text
+
+/// The keys of a chapter or a puzzle, in a box over the picture.
+struct LessonHelp {
+    let keys: KeyMap
+    let puzzle: Puzzle?
+
+    private var entries: [(keys: String, words: String)] {
+        let common = [
+            ("n p", "the next and the previous chapter"), ("c", "the list of courses"),
+            ("L", "leave the lesson, and keep its cluster"), ("Esc q", "leave the lesson; quit"),
+        ]
+        guard let puzzle else {
+            return [
+                ("→ space", "go to the question, the answer, the next chapter"),
+                ("1-5", "choose an answer"), ("m", "the text again; more about the answer"),
+                ("R ←", "start again; go back"),
+            ] + common
+        }
+        let moves: [(change: Puzzle.Change, action: Action, words: String)] = [
+            (.links, .toggleLink, "at two nodes, or a drag: add or remove a link"),
+            (
+                .drops, .message(.alter(.drop)),
+                puzzle.dragsDrop
+                    ? "at two nodes, or a drag: drop or restore a message"
+                    : "drop the message that \(keys.label(for: .message(.move(1)))) selects"
+            ),
+            (.crashes, .killOrRestart, "or a click: crash or restore a node"),
+        ]
+        let hasSettings = puzzle.changes.contains { if case .setting = $0 { true } else { false } }
+        return [("arrows", "select a node")]
+            + moves.filter { puzzle.changes.contains($0.change) }.map {
+                (keys.label(for: $0.action), $0.words)
+            }
+            + (hasSettings ? [(keys.label(for: .openMenu), "the menu of settings")] : []) + [
+                (keys.label(for: .type("")), "type moves, separated by commas"),
+                ("u R", "undo a move; take back all moves"), ("space", "play the run again"),
+                ("m", "a hint, or the proof of the optimum"), ("s", "show and copy your solution"),
+            ] + common
+    }
+
+    func draw(on canvas: inout Canvas) {
+        let lines = entries.map {
+            StyledText($0.keys.padded(to: 9), .key) + StyledText($0.words, .plain)
+        }
+        let columns = min(canvas.columns, (lines.map(\.columns).max() ?? 0) + 4)
+        let box = Rect(
+            column: (canvas.columns - columns) / 2, row: 1, columns: columns,
+            rows: min(canvas.rows - 2, lines.count + 2))
+        guard box.columns >= 8, box.rows >= 3 else { return }
+        canvas.drawFrame(box, title: "keys ── any key closes this")
+        canvas.write(lines, in: PaneFrame.inside(of: box))
+    }
+}
