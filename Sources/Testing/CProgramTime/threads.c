@@ -92,20 +92,26 @@ static work work_of(const thread *thread) {
     return work;
 }
 
-/// True if the thread's state is sleep or its end. Work on a disk is none of them.
-static bool is_asleep(const thread *thread) {
+/// Returns the letter of the thread's state, such as R or S; X if it has ended.
+static char state_of(const thread *thread) {
     char text[100];
-    if (!read_start(thread->state, text, sizeof text)) return true;
+    if (!read_start(thread->state, text, sizeof text)) return 'X';
     const char *name_end = strrchr(text, ')');
-    return name_end && strchr("SZX", name_end[2]);
+    return name_end ? name_end[2] : 'R';
 }
+
+/// True if the thread's state is sleep or its end. Work on a disk is none of them.
+static bool is_asleep(const thread *thread) { return strchr("SZX", state_of(thread)); }
 
 /// True if the thread neither works nor was woken.
 static bool is_blocked(program_time *time, thread *thread) {
+    // While a wake-up is on its way to another processor, only the state shows it, and the file of calls does not.
+    if (state_of(thread) == 'R') return false;
+    if (!thread->is_active) return true;
     char text[64];
     // Some programs hide their calls.
     if (!read_start(thread->position, text, sizeof text)) return is_asleep(thread);
-    return text[0] != 'r' && (!thread->is_active || sleeps_in_call(time, thread, text));
+    return text[0] != 'r' && sleeps_in_call(time, thread, text);
 }
 
 void note_pause(thread *thread) {
@@ -138,7 +144,8 @@ static bool have_all_slept(program_time *time) {
     bool have_slept = true;
     for (thread *one = time->threads; one; one = one->next) {
         if (one->has_ended || one->is_parked) continue;
-        if (work_of(one).count == one->latest_work.count && is_blocked(time, one)) continue;
+        // The count comes last: a thread that was woken may run and sleep again between the two readings.
+        if (is_blocked(time, one) && work_of(one).count == one->latest_work.count) continue;
         one->is_active = true;
         have_slept = false;
     }
