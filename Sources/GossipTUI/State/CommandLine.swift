@@ -45,8 +45,8 @@ struct CommandLine: Hashable {
         }
     }
 
-    /// Returns true for printable ASCII, and for the letters that names of nodes may have, as long as
-    /// they take one cell.
+    /// Returns true for printable ASCII, and for the letters that names of nodes may have, as long
+    /// as they take one cell.
     private static func accepts(_ character: Character) -> Bool {
         character.isASCII
             ? character >= " " && character != "\u{7f}"

@@ -39,7 +39,7 @@ import Testing
 
     @Test func aPastedTextIsOneLineWithoutRunning() {
         let text = "topology\ttree4\n\u{1b}é loss 0.1\r\n"
-        #expect(edited("x ", by: [.control("a"), .paste(text)]) == "topology tree4 loss 0.1|x ")
+        #expect(edited("x ", by: [.control("a"), .paste(text)]) == "topology tree4 é loss 0.1|x ")
     }
 
     @Test func linesBeforeComeBackAndTheNewOneIsNotLost() {

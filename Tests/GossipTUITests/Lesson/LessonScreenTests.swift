@@ -89,7 +89,8 @@ import Text
         #expect(try action(at: "flood the") == nil)
         room.press(.right)
         #expect(try action(at: "after 800 ms") == .answer(1))
-        #expect(try action(at: "R again") == .lesson(2))
+        #expect(try action(at: "back") == .lesson(1))
+        #expect(try action(at: "? keys") == .lessonHelp)
         #expect(try action(at: "Esc") == .popRun)
     }
 
