@@ -157,6 +157,39 @@ import Testing
         #expect(room.state.lesson?.index == 4)
     }
 
+    @Test(arguments: 0..<3)
+    func `No keys, clicks or sizes make a puzzle show another attempt than it grades`(seed: Int)
+        throws
+    {
+        var random = RandomStream(seed: UInt64(seed), purpose: .workload)
+        var room = try room(
+            "scenario: --node-count 9\ndo: broadcast n0@0.1\ngoal: unreached = 2\nsolution: kill n1, kill n5\n"
+                + "change: \(["links", "drops", "topology, batch-interval"][seed]), crashes")
+        let keys: [Key] =
+            [.up, .down, .left, .right, .enter, .backspace] + "aadxxtiouR ms?".map(Key.character)
+        for _ in 0..<300 {
+            let roll = Int.random(in: 0..<keys.count + 5, using: &random)
+            let (column, row) = (
+                Int.random(in: 1...130, using: &random), Int.random(in: 1...40, using: &random)
+            )
+            if roll < keys.count {
+                room.press(keys[roll])
+            } else if roll == keys.count {
+                (room.player.state.display.columns, room.player.state.display.rows) = (column, row)
+            } else if row < room.state.rows {
+                room.press(
+                    .mouse(
+                        Mouse(
+                            action: roll.isMultiple(of: 2) ? .press : .release, column: column,
+                            row: row - 1)))
+            }
+            room.play(.milliseconds(60))
+            #expect(render(room.state).rows == room.state.rows)
+            let attempt = try #require(room.state.lesson?.attempts?.current.attempt, "seed \(seed)")
+            #expect(room.player.clusters.first.scenario == attempt.scenario, "seed \(seed)")
+        }
+    }
+
     /// The checker and the screen must agree on what fits.
     @Test(arguments: Course.all.map(\.name))
     func `Every chapter shows its whole text at 80x24, and survives any size`(name: String) throws {
