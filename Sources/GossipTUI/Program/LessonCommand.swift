@@ -11,7 +11,7 @@ struct LessonCommand: FirstWordCommand {
     static func command(called name: String) -> CommandConfiguration {
         CommandConfiguration(
             commandName: name,
-            abstract: "Learn how gossip spreads, in short chapters and puzzles.",
+            abstract: "Learn how gossip spreads, in chapters and puzzles.",
             discussion: """
                 A chapter runs a cluster, asks a question, and answers it with numbers from the \
                 run. In a puzzle, you change the cluster until it meets a goal. The key c lists the \
