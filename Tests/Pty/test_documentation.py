@@ -110,8 +110,9 @@ def test_every_output_on_a_page_has_its_command():
 # Pictures.
 
 
-@pytest.mark.long
+@pytest.mark.alone
 def test_the_script_draws_the_pictures_anew(copy):
+    """One picture shows a failure being shrunk, which has the lowest priority and needs idle CPUs."""
     subprocess.run(
         ["scripts/pictures", "drawn"], capture_output=True, timeout=6 * PATIENCE, check=True)
     drawn, kept = pathlib.Path("drawn"), ROOT / "docs/pictures"
