@@ -8,6 +8,8 @@ import subprocess
 import sys
 import time
 
+import pytest
+
 from judge import command, run
 from programs import LABORATORY, PATIENCE
 
@@ -47,6 +49,7 @@ for line in sys.stdin:
 """
 
 
+@pytest.mark.alone
 def test_a_change_of_the_program_runs_its_failures_first(tmp_path):
     program = tmp_path / "node.py"
 
