@@ -8,6 +8,8 @@ python=python3
 [[ $(uname) == Linux && -x /usr/bin/python3 ]] && python=/usr/bin/python3
 # The virtual environment for Python packages that the system does not have.
 environment=$root/.build/python
+# The virtual environment for the tools that pack, check and install the wheel.
+wheel_environment=$root/.build/python-wheel
 
 # Arguments that every swift build needs on this machine.
 swift_flags=(--package-path "$root")
@@ -118,7 +120,17 @@ need_linters() {
 
 # need_environment: a virtual environment with the Python packages of requirements.txt.
 need_environment() {
-    local requirements=$root/scripts/requirements.txt
+    make_environment "$environment" "$root/scripts/requirements.txt"
+}
+
+# need_wheel_tools: a virtual environment with the Python packages of requirements-wheel.txt.
+need_wheel_tools() {
+    make_environment "$wheel_environment" "$root/scripts/requirements-wheel.txt"
+}
+
+# make_environment FOLDER REQUIREMENTS: creates a virtual environment, unless it is up to date.
+make_environment() {
+    local environment=$1 requirements=$2
     cmp -s "$requirements" "$environment/requirements.txt" &&
         "$environment/bin/python3" -c '' 2>/dev/null && return
     need_python
@@ -127,8 +139,8 @@ need_environment() {
     "$python" -m venv --clear "$environment" &&
         "$environment/bin/python3" -m pip install --quiet --disable-pip-version-check \
             --requirement "$requirements" >&2 ||
-        die "could not install the packages of scripts/requirements.txt"
-    cp "$requirements" "$environment"
+        die "could not install the packages of ${requirements#"$root/"}"
+    cp "$requirements" "$environment/requirements.txt"
 }
 
 # need_gdb: the debugger, which counts calls; tests for macOS do without.
