@@ -1,4 +1,4 @@
-# Builds the archives for a tag such as v1.2.3, and attaches them to a draft of the release.
+# Builds the archives and wheels for a tag such as v1.2.3, and attaches them to a draft release.
 name: Release
 
 on:
@@ -26,7 +26,7 @@ jobs:
     container: ${{ matrix.container }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - name: Trust the checkout, which belongs to a user outside the container
         if: runner.os == 'Linux'
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
@@ -38,10 +38,22 @@ jobs:
           folder=gossip-tui-${GITHUB_REF_NAME#v}-$FOLDER_SUFFIX
           tar -xzf "dist/$folder.tar.gz"
           "$folder/bin/gossip-lab" run
-      - uses: actions/upload-artifact@v4
+      - name: Check that the wheel installs and runs
+        run: |
+          tools=$PWD/.build/python-wheel/bin
+          wheel=$(echo "$PWD/dist/gossip_tui-${GITHUB_REF_NAME#v}"-*.whl)
+          cd "$RUNNER_TEMP"
+          "$tools/twine" check --strict "$wheel"
+          UV_TOOL_BIN_DIR=$PWD/bin "$tools/uv" tool install --python "$tools/python3" "$wheel"
+          bin/gossip-tui --print 120x40
+          bin/gossip-lab test --challenge 3b --bin bin/maelstrom-broadcast
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.name }}
-          path: dist/*.tar.gz
+          path: |
+            dist/*.tar.gz
+            dist/*.whl
+          if-no-files-found: error
 
   release:
     needs: archive
@@ -50,7 +62,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           merge-multiple: true
       - name: Draft the release
@@ -58,6 +70,6 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
         run: |
-          sha256sum -- *.tar.gz >SHA256SUMS
+          sha256sum -- *.tar.gz *.whl >SHA256SUMS
           gh release create "$GITHUB_REF_NAME" --draft --verify-tag --title "${GITHUB_REF_NAME#v}" \
-            --notes "See CHANGELOG.md." -- *.tar.gz SHA256SUMS
+            --notes "See CHANGELOG.md." -- *.tar.gz *.whl SHA256SUMS

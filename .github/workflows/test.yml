@@ -27,11 +27,14 @@ jobs:
     # Without an image, the job runs on the runner itself.
     container:
       image: ${{ matrix.image }}
-      # Virtual time needs ptrace, and orphaned processes need an init that reaps them.
-      options: --init --cap-add SYS_PTRACE --security-opt seccomp=unconfined
-    timeout-minutes: 90
+      # Virtual time needs ptrace, and orphaned processes need an init that reaps them. The tests of
+      # the archive mount /dev and /proc in an empty root.
+      options: >-
+        --init --cap-add SYS_PTRACE --cap-add SYS_ADMIN
+        --security-opt seccomp=unconfined --security-opt apparmor=unconfined
+    timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - name: Trust the checkout, which belongs to a user outside the container
         if: runner.os == 'Linux'
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
@@ -41,7 +44,7 @@ jobs:
         if: runner.os == 'macOS'
         run: brew install asciinema parallel python3 shellcheck
       - name: Run all checks, which include the README's examples in a terminal
-        run: scripts/test
+        run: scripts/test --long
       - name: Install the programs
         run: |
           scripts/install
