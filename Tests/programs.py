@@ -6,6 +6,8 @@ import pathlib
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 # The time limit for waiting in seconds. Only a failing test waits that long.
 PATIENCE = 300
+# The time limit for a change on a screen, in seconds of an idle machine.
+SCREEN_PATIENCE = 30
 
 
 def program(variable, name):
@@ -16,3 +18,5 @@ def program(variable, name):
 DASHBOARD = program("GOSSIP_TUI", "gossip-tui")
 LABORATORY = program("GOSSIP_LAB", "gossip-lab")
 NODE = program("MAELSTROM_BROADCAST", "maelstrom-broadcast")
+# Only the build of `scripts/test` has this one.
+DRIVER = os.path.abspath(os.environ.get("GOSSIP_DRIVER", ROOT / ".build/checks/debug/DashboardDriver"))

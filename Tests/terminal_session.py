@@ -12,11 +12,11 @@ import subprocess
 import sys
 import tempfile
 import termios
-import time
 
 import pyte
 
-from programs import PATIENCE
+from programs import SCREEN_PATIENCE
+from time_limit import Countdown
 
 # Modes of a terminal (CSI ? n h).
 AUTOWRAP, CURSOR, ALTERNATE_SCREEN = 7, 25, 1049
@@ -160,22 +160,25 @@ class TerminalSession:
     def row(self, number):
         return self.emulator.display[number].rstrip()
 
-    def wait_until(self, condition, what):
-        """Lets the program run until the condition holds; fails if it does not in time."""
-        deadline = time.monotonic() + PATIENCE
+    def wait_until(self, condition, what, limit=SCREEN_PATIENCE):
+        """Lets the program run until the condition holds; fails if it does not in time.
+
+        The limit is in seconds, and stretches with the load of the machine.
+        """
+        countdown = Countdown(limit)
         while not condition():
-            if time.monotonic() > deadline:
-                raise AssertionError(f"{what}: not within {PATIENCE:g} s; screen:\n{self.text}")
+            if countdown.has_expired():
+                raise AssertionError(f"{what}: not within {limit:g} s; screen:\n{self.text}")
             if not self._read(0.1) and self.process.poll() is not None and not self._read(0):
                 if condition():
                     return
                 raise AssertionError(f"{what}: not before the program ended; screen:\n{self.text}")
 
-    def wait_for(self, text):
-        self.wait_until(lambda: text in self.text, f"{text!r} on the screen")
+    def wait_for(self, text, limit=SCREEN_PATIENCE):
+        self.wait_until(lambda: text in self.text, f"{text!r} on the screen", limit)
 
-    def wait_for_absence(self, text):
-        self.wait_until(lambda: text not in self.text, f"no {text!r} on the screen")
+    def wait_for_absence(self, text, limit=SCREEN_PATIENCE):
+        self.wait_until(lambda: text not in self.text, f"no {text!r} on the screen", limit)
 
     def wait_for_silence(self, seconds):
         """Lets the program run until it has written nothing for this time."""
@@ -183,10 +186,11 @@ class TerminalSession:
 
     def wait_for_end(self):
         """Returns the exit status; minus the number of the signal if one ended the program."""
-        deadline = time.monotonic() + PATIENCE
+        countdown = Countdown(SCREEN_PATIENCE)
         while self.process.poll() is None:
-            if time.monotonic() > deadline:
-                raise AssertionError(f"still running after {PATIENCE:g} s; screen:\n{self.text}")
+            if countdown.has_expired():
+                raise AssertionError(
+                    f"still running after {SCREEN_PATIENCE:g} s; screen:\n{self.text}")
             self._read(0.05)
         while self._read(0):
             pass

@@ -11,6 +11,8 @@ import time
 
 import pytest
 
+from programs import PATIENCE
+
 PTRACE_DETACH, PTRACE_GETREGSET, PTRACE_SETREGSET = 17, 0x4204, 0x4205
 PTRACE_SEIZE, PTRACE_INTERRUPT = 0x4206, 0x4207
 NT_PRSTATUS, WAIT_FOR_THREADS = 1, 0x40000000
@@ -22,7 +24,7 @@ def computing(dashboard, *options):
     """Returns a dashboard whose simulation has two billion timers to handle in one turn."""
     session = dashboard("--batch-interval", "1us", "--node-count", "20000", *options)
     session.press(":speed x1000\r")
-    session.wait_for("x1000 actual")
+    session.wait_for("x1000 actual", limit=PATIENCE)
     # Time has left zero. At this speed, a command first runs to the next multiple of 100 ms.
     session.press("b")
     session.wait_for("still computing")

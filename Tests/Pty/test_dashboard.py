@@ -217,7 +217,7 @@ def test_a_search_is_about_the_cluster_on_the_screen(dashboard):
     session.press("F")
     session.wait_for("best for 60 nodes")
     # Early in the search, the best settings may be the present ones.
-    session.wait_for_absence("▱")
+    session.wait_for_absence("▱", limit=PATIENCE)
     session.press(ENTER)
     session.wait_for("the cluster is now")
     session.press("u")

@@ -2,7 +2,7 @@
 
 import pytest
 
-from programs import DASHBOARD, ROOT
+from programs import DASHBOARD, PATIENCE, ROOT
 
 ESCAPE, RIGHT, LEFT = "\x1b", "\x1b[C", "\x1b[D"
 CHAPTER_COUNT = 11
@@ -48,7 +48,7 @@ def test_it_plays_itself_and_leaves_time_to_read(lesson):
     session = lesson("flood", "--auto", "--speed", "100")
     session.wait_for("1-3 choose")
     session.wait_for("✓ more than 500")
-    session.wait_for(f"3 of {CHAPTER_COUNT}  ")
+    session.wait_for(f"3 of {CHAPTER_COUNT}  ", limit=PATIENCE)
 
 
 def test_escape_returns_to_the_cluster_before_the_lesson(start_in_terminal):

@@ -115,7 +115,7 @@ def test_the_nodes_run_at_the_speed_of_the_screen(watch):
     """Five minutes in seconds, then from one message to the next, and then no further."""
     start = time.monotonic()
     session = watch(*LONG, "--speed", "x1000")
-    session.wait_for("5:0")
+    session.wait_for("5:0", limit=PATIENCE)
     assert time.monotonic() - start < 290
     session.press(" ")
     session.wait_for("‖ x1000")
@@ -200,7 +200,8 @@ def test_the_shortest_run_that_fails_is_found_and_shown(watch):
     session = watch(*FAILING, program=MISTAKEN, mistake="alone")
     session.wait_for("S minimal run")
     session.press("S")
-    session.wait_for("minimal run ── fails in 10 of 10 runs")
+    # The search has the lowest priority.
+    session.wait_for("minimal run ── fails in 10 of 10 runs", limit=PATIENCE)
     session.wait_for("a client gives ")
     session.press("u")
     session.wait_for_absence("minimal run ──")
@@ -229,7 +230,7 @@ def test_a_new_run_and_the_end_stop_the_search_for_the_shortest_one(watch, folde
     session.wait_for("S minimal run")
     searched = runs("store/shrink")
     session.press("S")
-    session.wait_until(lambda: runs("store/shrink") > searched, "a shorter run")
+    session.wait_until(lambda: runs("store/shrink") > searched, "a shorter run", limit=PATIENCE)
     session.assert_quits()
     found = subprocess.run(["pgrep", "-f", str(program)], capture_output=True, check=False)
     assert found.stdout == b""

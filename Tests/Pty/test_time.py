@@ -4,6 +4,8 @@ import time
 
 import pytest
 
+from programs import PATIENCE
+
 ESCAPE, ENTER, CTRL_C = "\x1b", "\r", "\x03"
 
 
@@ -44,7 +46,7 @@ def test_keys_do_not_wait_for_a_large_cluster(dashboard):
     session.wait_for("/ searches")
     answered = time.monotonic()
     session.press(ESCAPE)
-    session.wait_for("0:03.00")
+    session.wait_for("0:03.00", limit=PATIENCE)
     assert answered - start < (time.monotonic() - start) / 3
     session.press(":seek 9s" + ENTER)
     session.assert_quits()
