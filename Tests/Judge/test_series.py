@@ -114,8 +114,8 @@ def test_a_series_that_is_ended_keeps_its_results():
     with series:
         latest = "store/latest/results.json"
         deadline = time.monotonic() + PATIENCE
-        while not os.path.exists(latest) and time.monotonic() < deadline:
-            pass
+        while not os.path.exists(latest):
+            assert time.monotonic() < deadline
         series.terminate()
         assert "(1000 were asked for)" in series.stdout.readline()
         assert series.wait(PATIENCE) == 130

@@ -50,12 +50,18 @@ def test_a_series_shows_its_progress_and_ctrl_c_ends_it_with_the_runs_so_far(run
     assert f"seeds        {count}, from 42 to {41 + count}" in session.text
 
 
+@pytest.mark.alone
 def test_a_run_of_less_than_half_a_second_shows_no_progress(run):
-    beginning = time.monotonic()
     session = run("--time-limit", "1")
     session.assert_ends(0)
-    # On a busy machine it may take longer.
-    assert b"million events" not in session.output or time.monotonic() - beginning > 0.5
+    assert b"million events" not in session.output
+
+
+@pytest.mark.alone
+def test_a_long_run_shows_no_progress_in_its_first_half_second(run):
+    beginning = time.monotonic()
+    run(*LONG_RUN).wait_for("million events")
+    assert time.monotonic() - beginning >= 0.5
 
 
 def test_escape_sequences_in_a_name_are_shown_and_not_sent():

@@ -142,18 +142,20 @@ def test_without_a_terminal_there_is_no_progress(start):
     # A terminal shows it after half a second.
     with pytest.raises(subprocess.TimeoutExpired):
         process.wait(1)
+    wait_for_lines(read("runs.ndjson").count("\n") + 3, process, "runs.ndjson")
     interrupt(process)
 
 
 def test_an_interrupted_sweep_leaves_the_picture_that_was_there(start):
-    pathlib.Path("picture.svg").write_text("<svg old")
+    output("sweep", "--seeds", "1", "--time-limit", "1", "--svg", "picture.svg")
+    picture = read("picture.svg")
     process = start("sweep", *MANY_RUNS, "--output", "runs.ndjson", "--svg", "picture.svg")
     wait_for_lines(1, process, "runs.ndjson")
     process.send_signal(signal.SIGINT)
     printed, _ = process.communicate(timeout=PATIENCE)
     assert process.returncode == 130
     assert "picture.svg is drawn only for a complete sweep" in printed
-    assert read("picture.svg") == "<svg old"
+    assert read("picture.svg") == picture
     assert sorted(contents()) == ["picture.svg", "runs.ndjson"]
 
 
@@ -246,20 +248,21 @@ def test_a_narrow_terminal_without_utf_8_has_a_short_bar_in_ascii(start_in_termi
     assert session.row(1) == ""
 
 
+@pytest.mark.alone
 def test_a_short_sweep_shows_a_summary_and_neither_a_bar_nor_lines(start_in_terminal):
-    beginning = time.monotonic()
     session = start_in_terminal(LABORATORY, "sweep", "--time-limit", "1", "--seeds", "2")
     session.assert_ends(0)
     assert "msgs/op" in session.text
-    # On a busy machine it may take longer than half a second.
-    assert b"of 2 runs, " not in session.output or time.monotonic() - beginning > 0.5
+    assert b"of 2 runs, " not in session.output
     assert b'{"version"' not in session.output
 
 
 def test_lines_on_a_terminal_are_not_disturbed_by_a_bar(start_in_terminal):
     session = start_in_terminal(LABORATORY, "sweep", *MANY_RUNS, "--format", "ndjson", columns=100)
+    session.wait_until(lambda: b"\n" in session.output, "the first line")
     # The bar would come after half a second.
     end = time.monotonic() + 1
-    session.wait_until(
-        lambda: session.output.count(b"\n") > 3 and time.monotonic() > end, "lines for a second")
+    session.wait_until(lambda: time.monotonic() > end, "a second")
+    count = session.output.count(b"\n")
+    session.wait_until(lambda: session.output.count(b"\n") > count + 3, "lines after that second")
     assert b"of 200000 runs, " not in session.output
