@@ -155,5 +155,6 @@ import Testing
     @Test func `Names of any kind are well-formed XML`() {
         let name = "a<b> & \"c\"\u{1}\u{7}\n'd'"
         #expect(name.escapedForXML == "a&lt;b&gt; &amp; &quot;c&quot; 'd'")
+        #expect("<\u{338}\u{9B}".escapedForXML == "&lt;\u{338}\\u{9b}")
     }
 }

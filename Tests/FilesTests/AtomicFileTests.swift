@@ -4,6 +4,8 @@ import Testing
 @testable import Files
 
 @Suite struct AtomicFileTests {
+    private let kinds = [FileKind(start: "old")]
+
     /// A temporary directory, removed together with the object.
     private final class Directory {
         let path: String
@@ -24,7 +26,7 @@ import Testing
     @Test func aFileIsThereOnlyWhenItIsWhole() throws {
         let directory = try Directory()
         let path = directory.path + "/a.svg"
-        var file = try AtomicFile(path: path, inPlaceOf: ["old"])
+        var file = try AtomicFile(path: path, inPlaceOf: kinds)
         try file.write("one ")
         try file.write("two\n")
         #expect(!FileManager.default.fileExists(atPath: path))
@@ -40,7 +42,7 @@ import Testing
         try abandon(path)
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "old")
         #expect(try directory.names == ["a.svg"])
-        var file = try AtomicFile(path: path, inPlaceOf: ["old"])
+        var file = try AtomicFile(path: path, inPlaceOf: kinds)
         try file.write("new")
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "old")
         try file.finish()
@@ -48,7 +50,7 @@ import Testing
     }
 
     private func abandon(_ path: String) throws {
-        var file = try AtomicFile(path: path, inPlaceOf: ["old"])
+        var file = try AtomicFile(path: path, inPlaceOf: kinds)
         try file.write("half")
     }
 
@@ -69,7 +71,7 @@ import Testing
         #expect(try directory.names.isEmpty)
     }
 
-    @Test(arguments: ["other words", "ol"])
+    @Test(arguments: ["other words", "ol", "\u{FEFF}old"])
     func whatIsOfAnotherKindStays(text: String) throws {
         let directory = try Directory()
         let path = directory.path + "/a.svg"
@@ -87,7 +89,7 @@ import Testing
         let path = directory.path + "/a.svg"
         for rest in ["old, and much longer than the new one", ""] {
             try rest.write(toFile: path + ".part", atomically: false, encoding: .utf8)
-            var file = try AtomicFile(path: path, inPlaceOf: ["old"])
+            var file = try AtomicFile(path: path, inPlaceOf: kinds)
             try file.write("old")
             try file.finish()
             #expect(try String(contentsOfFile: path, encoding: .utf8) == "old")
@@ -108,7 +110,7 @@ import Testing
     @Test func oneAtATimeMakesAFile() throws {
         let directory = try Directory()
         let path = directory.path + "/a.svg"
-        var file = try AtomicFile(path: path, inPlaceOf: ["old"])
+        var file = try AtomicFile(path: path, inPlaceOf: kinds)
         try file.write("old ")
         let error = #expect(throws: SystemFailure.self) { try begin(path) }
         #expect(error?.description.contains("a program is using it") == true)
@@ -120,7 +122,7 @@ import Testing
     @Test func aFileOfAnotherKindThatAppearsMeanwhileStaysAndSoDoesTheNewOne() throws {
         let directory = try Directory()
         let path = directory.path + "/a.svg"
-        var file = try AtomicFile(path: path, inPlaceOf: ["old"])
+        var file = try AtomicFile(path: path, inPlaceOf: kinds)
         try file.write("old")
         try "mine".write(toFile: path, atomically: false, encoding: .utf8)
         do {
@@ -136,7 +138,7 @@ import Testing
     @Test func anUnfinishedFileThatAnotherProgramTookAwayIsAnError() throws {
         let directory = try Directory()
         let path = directory.path + "/a.svg"
-        var file = try AtomicFile(path: path, inPlaceOf: ["old"])
+        var file = try AtomicFile(path: path, inPlaceOf: kinds)
         try file.write("old")
         try "other".write(toFile: path + ".part", atomically: true, encoding: .utf8)
         do {
@@ -160,12 +162,42 @@ import Testing
         let link = directory.path + "/a.svg"
         try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: "b.svg")
         for text in ["old", "old too"] {
-            var file = try AtomicFile(path: link, inPlaceOf: ["old"])
+            var file = try AtomicFile(path: link, inPlaceOf: kinds)
             try file.write(text)
             try file.finish()
             #expect(try FileManager.default.destinationOfSymbolicLink(atPath: link) == "b.svg")
             #expect(try String(contentsOfFile: directory.path + "/b.svg", encoding: .utf8) == text)
         }
+    }
+
+    @Test func aFileOfOurOwnIsReplacedUntilItChanges() throws {
+        let directory = try Directory()
+        let path = directory.path + "/a.svg"
+        try "ours".write(toFile: path, atomically: false, encoding: .utf8)
+        let own: Set = [try #require(FileVersion(path: path))]
+        _ = try AtomicFile(path: path, inPlaceOf: [], or: own)
+        try "ours, edited".write(toFile: path, atomically: false, encoding: .utf8)
+        #expect(throws: SystemFailure.self) {
+            _ = try AtomicFile(path: path, inPlaceOf: [], or: own)
+        }
+    }
+
+    @Test func aReadOnlyFileStays() throws {
+        let directory = try Directory()
+        let path = directory.path + "/a.svg"
+        try "old".write(toFile: path, atomically: false, encoding: .utf8)
+        try FileManager.default.setAttributes([.posixPermissions: 0o444], ofItemAtPath: path)
+        let error = #expect(throws: SystemFailure.self) { try begin(path) }
+        #expect(error?.description.contains("read-only") == true)
+    }
+
+    @Test func aStartHasAnyNumberForAPercentSign() {
+        let kind = FileKind(start: "v%,")
+        let texts = ["v0.7.0, more", "v1,", "v,", "vx,", "v1", "v1;"].map { Array($0.utf8) }
+        let whole = texts.map { kind.isStart($0) }
+        let unfinished = texts.map { kind.isStart($0, isUnfinished: true) }
+        #expect(whole == [true, true, false, false, false, false])
+        #expect(unfinished == [true, true, false, false, true, false])
     }
 
     @Test func anEmptyFileIsOfNoKind() throws {
@@ -175,5 +207,5 @@ import Testing
         try begin(path)
     }
 
-    private func begin(_ path: String) throws { _ = try AtomicFile(path: path, inPlaceOf: ["old"]) }
+    private func begin(_ path: String) throws { _ = try AtomicFile(path: path, inPlaceOf: kinds) }
 }

@@ -1,4 +1,5 @@
 import Charts
+import Files
 import Foundation
 import Testing
 
@@ -39,7 +40,7 @@ import Testing
     @Test func aPictureOfNothingIsStillAPicture() {
         let svg = TradeOffChart(SweepReport([])).svg
         #expect(XMLParser(data: Data(svg.utf8)).parse())
-        #expect(svg.hasPrefix(TradeOffChart.svgStart))
+        #expect(FileKind(start: TradeOffChart.svgStart).isStart(Array(svg.utf8)))
     }
 
     /// Collects the texts of all `title` elements.

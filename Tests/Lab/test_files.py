@@ -9,7 +9,7 @@ import time
 import pytest
 
 from laboratory import LONG_RUN, MANY_RUNS, contents, output, refusal, run, wait_for_lines
-from programs import PATIENCE
+from programs import NODE, PATIENCE
 
 SHORT_TRACE = ["--node-count", "5", "--time-limit", "1"]
 
@@ -154,3 +154,37 @@ def test_a_sweep_that_is_ended_at_random_moments_gives_the_same_bytes_in_the_end
         assert process.returncode != 130 or there.endswith(b"\n")
     output("sweep", *options)
     assert contents() == expected
+
+
+# The user's own files, which may begin like ours.
+
+SHIVIZ_START = r"(?<host>\S+) (?<clock>{.*})\n(?<event>.*)" + "\n\n"
+SHORT_SWEEP = ["sweep", "--seeds", "1", *SHORT_TRACE]
+
+
+@pytest.mark.parametrize("words, name, text", [
+    (["trace", "--output", "mine"], "mine", '{"trace":"of my own program"}\n'),
+    (["trace", "--output", "mine"], "mine", SHIVIZ_START + 'a {"a":1}\nInitialization Complete\n'),
+    ([*SHORT_SWEEP, "--svg", "mine.svg"], "mine.svg", '<svg xmlns="http://www.w3.org/2000/svg"/>'),
+    ([*SHORT_SWEEP, "--svg", "mine.svg"], "mine.svg.part", '<svg viewBox="0 0 1 1">'),
+    ([*SHORT_SWEEP, "--output", "mine.ndjson"], "mine.ndjson", '{"version":"1.0","name":"mine"}'),
+], ids=["trace", "shiviz", "svg", "part", "sweep"])
+def test_a_file_that_only_begins_like_ours_stays(words, name, text):
+    pathlib.Path(name).write_text(text)
+    refusal(*words, says=[name])
+
+
+def test_a_log_for_shiviz_replaces_an_earlier_one():
+    words = ["trace", *SHORT_TRACE, "--format", "shiviz"]
+    output(*words, "--output", "run.log")
+    output(*words, "--seed", "7", "--output", "run.log")
+    assert pathlib.Path("run.log").read_text() == output(*words, "--seed", "7")
+
+
+def test_a_store_replaces_only_its_own_links():
+    pathlib.Path("latest").write_text("mine\n")
+    pathlib.Path("current").symlink_to("latest")
+    for _ in range(2):
+        run("test", "-w", "broadcast", "--bin", NODE, "--store", ".", *SHORT_TRACE)
+    assert pathlib.Path("current").read_text() == "mine\n"
+    assert os.readlink("broadcast/latest") == max(path.name for path in pathlib.Path().glob("*/2*"))

@@ -17,7 +17,7 @@ from programs import LABORATORY, PATIENCE, ROOT
 CTRL_C = "\x03"
 SMALL = ["--node-count", "5", "--time-limit", "1", "--recovery", "2s"]
 # The first line of a trace from an older version.
-OLD = '{"trace":1,"version":"0.0.1"}\n'
+OLD = '{"trace":1,"version":"0.0.1","scenario":{}}\n'
 ALL_FAULTS = [
     "--nemesis", "partition,kill,pause,loss,duplicate,clog", "--nemesis-interval", "0.2"]
 # Different protocols and networks, and every kind of fault.

@@ -1,6 +1,7 @@
 import Checkers
 import Files
 import Harness
+import Text
 
 /// A file with one history, or with a history on each line.
 struct HistoryFile: ~Copyable {
@@ -33,9 +34,9 @@ struct HistoryFile: ~Copyable {
 
     /// Returns the path of the log of `gossip-lab test` beside a history; nil if there is none.
     private static func log(beside path: String) -> String? {
-        let folders = path.split(separator: "/", omittingEmptySubsequences: false)
-        guard folders.last?.hasPrefix("history.edn") == true else { return nil }
-        let log = (folders.dropLast() + ["log.ndjson"]).joined(separator: "/")
+        let (folder, name) = path.pathParts
+        guard name.hasPrefix("history.edn") else { return nil }
+        let log = folder + "log.ndjson"
         return LineFile.exists(at: log) ? log : nil
     }
 

@@ -135,7 +135,7 @@ struct JudgeCommand: ParsableCommand {
                 let judged = HistoryCheck(workload: workload, options: options)
                 judged.add(history.operations)
                 let line = judged.line(id: history.id)
-                try StandardOutput.writeData(line.json.description)
+                try StandardOutput.writeJSON(line.json.description)
                 worst = min(worst, line.validity)
             }
         } else {

@@ -1,5 +1,6 @@
 import Files
 import Settings
+import Text
 
 /// The command line of a Maelstrom run, from the log beside its history.
 struct RecordedCommand {
@@ -14,9 +15,9 @@ struct RecordedCommand {
     /// Reads the log beside the history at `path`; returns nil if there is none, or if it does not
     /// begin with a command line.
     init?(besideHistoryAt path: String) {
-        var folders = path.split(separator: "/", omittingEmptySubsequences: false)
-        guard folders.popLast()?.hasPrefix("history.") == true else { return nil }
-        let log = (folders + [Self.file[...]]).joined(separator: "/")
+        let (folder, name) = path.pathParts
+        guard name.hasPrefix("history.") else { return nil }
+        let log = folder + Self.file
         // An unreadable log is treated as missing.
         guard LineFile.exists(at: log), var lines = try? LineReader(path: log) else { return nil }
         // A line about the version may come first.

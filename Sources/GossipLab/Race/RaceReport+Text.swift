@@ -57,7 +57,7 @@ extension RaceReport {
             return self[side].name == letter ? letter : "\(letter): \(self[side].name)"
         }
         return ([[""] + heads] + rows).flatMap { row in
-            let columns = row.dropFirst().map { $0.wrapped(to: 28) }
+            let columns = row.dropFirst().map { $0.onOneLine.wrapped(to: 28) }
             return (0..<(columns.map(\.count).max() ?? 0)).map { line in
                 let cells = columns.map { line < $0.count ? $0[line] : "" }
                 return

@@ -57,7 +57,7 @@ struct SweepNames {
                 guard !varied.contains(option.name), option.value != .absent,
                     always.contains(option.name) || option.value != standard.value
                 else { return nil }
-                return (option.name, option.value.text)
+                return (option.name, option.value.text.onOneLine)
             }
     }
 
@@ -105,7 +105,7 @@ struct SweepNames {
     /// Returns the value of `lineOption` for `combination`, such as `50ms`; empty if there are no
     /// lines.
     func pointLabel(of combination: SweepReport.Combination) -> String {
-        lineOption.map { combination.scenario.value(of: $0)?.text ?? "-" } ?? ""
+        lineOption.map { combination.scenario.value(of: $0)?.text.onOneLine ?? "-" } ?? ""
     }
 
     /// Returns the value of `option` for `combination`, `-` if it is inactive there.
@@ -124,7 +124,7 @@ struct SweepNames {
                 // Without its name, a number could belong to any of several options.
                 let needsName =
                     value.quantity != nil && (numericCount > 1 || !value.isDuration)
-                return needsName ? "\(name) \(value.text)" : value.text
+                return (needsName ? "\(name) \(value.text)" : value.text).onOneLine
             }
         }
         .joined(separator: ", ")

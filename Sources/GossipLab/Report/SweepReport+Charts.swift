@@ -16,7 +16,8 @@ extension SweepReport {
 
     private static func write(_ svg: String?, to path: String) throws {
         do {
-            var file = try AtomicFile(path: path, inPlaceOf: [TradeOffChart.svgStart])
+            let kind = FileKind(start: TradeOffChart.svgStart)
+            var file = try AtomicFile(path: path, inPlaceOf: [kind])
             guard let svg else { return }
             try file.write(svg)
             try file.finish()

@@ -132,10 +132,10 @@ struct RunCommand: ParsableCommand {
         let repeated = Session(
             scenario: session.scenario, entries: history.entries, end: history.end,
             digest: report.digest)
-        let command = (["gossip-lab"] + CommandLine.arguments.dropFirst()).map(\.shellWord)
+        let command = (["gossip-lab"] + CommandLine.arguments.dropFirst()).shellCommand
         // A session often ends while values are still in flight.
         try end(
-            report.text(repeatedBy: command.joined(separator: " ")), repeated.json(with: report),
+            report.text(repeatedBy: command), repeated.json(with: report),
             isPartial: ProgressLine.isInterrupted, isValid: report.isPartial || report.isValid)
     }
 

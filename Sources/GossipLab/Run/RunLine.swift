@@ -1,4 +1,5 @@
 import Engine
+import Files
 import Maelstrom
 import Settings
 import Synchronization
@@ -52,20 +53,22 @@ struct RunLine {
         (hasGroups, hasMembership) = (false, false)
     }
 
+    /// The starts of a stored run with and without an engine, with `%` for each number.
+    static let starts = [#""engine":%,"#, ""].map { #"{"version":"%",\#($0)"scenario":{"# }
+
     /// Returns true if `text` is the start of the line for a run of `scenario`, by any version. It
     /// may end anywhere.
     static func isStart(_ text: String, ofRunOf scenario: Scenario) -> Bool {
         let name = "\"scenario\":"
-        guard let index = text.firstRange(of: name)?.lowerBound else {
-            let start = "{\"version\":\""
-            return start.hasPrefix(text) || text.hasPrefix(start)
-        }
+        let bytes = Array(text.utf8)
+        guard starts.contains(where: { FileKind(start: $0).isStart(bytes, isUnfinished: true) })
+        else { return false }
+        guard let index = text.firstRange(of: name)?.lowerBound else { return true }
         let rest = "\(name)\(scenario.json),"
         // Lines from before probes existed have no `probes` member.
-        return text.hasPrefix("{")
-            && [rest, rest.replacing("\"probes\":false,", with: "")].contains {
-                zip(text[index...].utf8, $0.utf8).allSatisfy(==)
-            }
+        return [rest, rest.replacing("\"probes\":false,", with: "")].contains {
+            zip(text[index...].utf8, $0.utf8).allSatisfy(==)
+        }
     }
 
     /// Creates the run from a line that any version of the program has written.

@@ -150,6 +150,6 @@ extension Scenario {
     /// Returns the shell command `gossip-lab name` with `options`, followed by those of the
     /// scenario.
     func command(_ name: String = "run", beside options: [String]) -> String {
-        (["gossip-lab", name] + options + arguments).map(\.shellWord).joined(separator: " ")
+        (["gossip-lab", name] + options + arguments).shellCommand
     }
 }

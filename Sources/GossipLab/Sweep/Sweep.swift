@@ -90,7 +90,7 @@ extension SweepCommand {
             if let file {
                 try file.append(report)
             } else if printsRuns {
-                try StandardOutput.writeData(RunLine(report).text)
+                try StandardOutput.writeJSON(RunLine(report).text)
             }
         }
     }

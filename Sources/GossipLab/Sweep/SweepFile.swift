@@ -183,10 +183,12 @@ extension SweepPlan {
 /// Runs as rows of a CSV file (RFC 4180, but with plain line feeds); a row is always one line.
 enum RunRow {
     /// The names of the columns.
-    static let header = row(
+    static let header = columns.csvRow
+
+    private static let columns: [String] =
         ["version"] + Scenario().columns.first.map(\.name)
-            + ["latency-map-text", "digest", "valid"] + RunFigure.all.map(\.name) + ["engine"]
-            + withRounds(Scenario().columns.later.map(\.name), roundsColumns))
+        + ["latency-map-text", "digest", "valid"] + RunFigure.all.map(\.name) + ["engine"]
+        + withRounds(Scenario().columns.later.map(\.name), roundsColumns)
 
     private static let roundsColumns = ["propagation.reached-share", "propagation.rounds"]
 
@@ -204,14 +206,12 @@ enum RunRow {
         let options = scenario.columns
         let rounds = [report.epidemic.reachedShare, report.epidemic.rounds].map { $0?.plain ?? "" }
         let later = withRounds(options.later.map(\.value.text), rounds)
-        return row(
-            [Release.version] + options.first.map(\.value.text)
-                + [scenario.network.latencyMap.map { "\($0)" } ?? ""]
-                + [report.digest.digestText, "\(report.isValid)"] + metrics
-                + ["\(EngineVersion.current.number)"] + later)
-    }
-
-    private static func row(_ cells: [String]) -> String {
-        cells.map(\.csvCell).joined(separator: ",")
+        let cells: [[String]] = [
+            [Release.version], options.first.map(\.value.text),
+            [scenario.network.latencyMap.map { "\($0)" } ?? ""],
+            [report.digest.digestText, "\(report.isValid)"], metrics,
+            ["\(EngineVersion.current.number)"], later,
+        ]
+        return Array(cells.joined()).csvRow
     }
 }

@@ -167,7 +167,8 @@ struct TestCommand: ParsableCommand {
         let unpassed = outcomes.quickestFirst.first { $0.objection != nil }
         if let failed = failures.first ?? unpassed {
             // Point `latest` at the interesting run, not at the run that happened to start last.
-            Folder.link("\(store)/latest", to: String(failed.path.dropFirst(store.count + 1)))
+            let folder = failed.path.unicodeScalars.dropFirst(store.unicodeScalars.count + 1)
+            RunStore.link("\(store)/latest", toRunAt: String(folder))
         }
         let text = TestSeriesText(
             outcomes: outcomes, requestedCount: requested ?? outcomes.count, load: series.load,

@@ -43,11 +43,11 @@ private struct ResultText {
             \.self)
         facts += notes.map { Fact("note", $0) }
         if let value = verdict.findings.firstLost {
-            let command = "gossip-lab explain \(value) --trace \(path)"
+            let command = "gossip-lab explain \(value) --trace \(path.shellWord)"
             facts.append(Fact("explain", "\(command) shows where it got stuck"))
         }
         if let key = firstKey {
-            let command = "gossip-lab explain \(key) --trace \(path)"
+            let command = "gossip-lab explain \("\(key)".shellWord) --trace \(path.shellWord)"
             facts.append(Fact("explain", "\(command) shows that key's history"))
         }
         if judgement.isValid == false && run.isJudged {

@@ -151,7 +151,7 @@ struct TestSeriesText {
         // The options must precede the program's own arguments.
         let options = ["--seed", "\(seed)"] + (count > 1 ? ["--test-count", "\(count)"] : [])
         words.insert(contentsOf: options, at: min(1, words.count))
-        return (["gossip-lab"] + words).map(\.shellWord).joined(separator: " ")
+        return (["gossip-lab"] + words).shellCommand
     }
 
     var json: JSONValue {

@@ -20,8 +20,8 @@ struct Fact {
     /// Returns the fact with `names` in place of `n0`, `n1` ….
     func naming(_ names: NodeNames) -> Fact { Fact(names.naming(name), names.naming(text)) }
 
-    /// The fact in one line of any length.
-    var line: String { name.padded(to: Self.nameWidth) + " " + text }
+    /// The fact in one line of any length, so that a file's name cannot pose as another fact.
+    var line: String { (name.padded(to: Self.nameWidth) + " " + text).onOneLine }
 
     /// Returns the fact in lines of at most `columns` characters; only a longer word exceeds them.
     func lines(columns: Int = 80) -> [String] {

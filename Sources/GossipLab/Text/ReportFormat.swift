@@ -16,8 +16,8 @@ enum ReportFormat: String, CaseIterable, ExpressibleByArgument {
     func write(_ text: @autoclosure () -> String, _ json: @autoclosure () -> JSONValue) throws {
         switch self {
         case .text: try StandardOutput.writeLine(text())
-        case .json: try StandardOutput.writeData(json().prettyDescription)
-        case .ndjson: try StandardOutput.writeData(json().description)
+        case .json: try StandardOutput.writeJSON(json().prettyDescription)
+        case .ndjson: try StandardOutput.writeJSON(json().description)
         }
     }
 }

@@ -1,4 +1,5 @@
 import Engine
+import Files
 import Maelstrom
 import Settings
 import TraceFormat
@@ -20,8 +21,8 @@ protocol TraceEncoder {
 struct NDJSONTrace: TraceEncoder {
     /// The number of the format, which increases when a member changes its meaning.
     static let format = 1
-    /// The first bytes of every trace.
-    static let start = "{\"trace\":"
+    /// The traces of all versions. The log of real nodes, which cannot be made again, is none.
+    static let kinds = RunLine.starts.map { FileKind(start: #"{"trace":%,"# + $0.dropFirst()) }
 
     private let scenario: Scenario
 

@@ -1,4 +1,5 @@
 import Engine
+import Files
 import Settings
 import Text
 
@@ -21,7 +22,10 @@ struct ShiVizLog: TraceEncoder {
     init(_ scenario: Scenario) {
         let names = scenario.overlay.nodeNames
         let words = (0..<scenario.nodeCount).map { index in
-            String(names[NodeID(index)].map { $0.isWhitespace || "\"\\{}".contains($0) ? "_" : $0 })
+            names[NodeID(index)].escaping {
+                let isSyntax = $0.properties.isWhitespace || "\"\\{}".unicodeScalars.contains($0)
+                return isSyntax || $0.isTerminalControl ? "_" : nil
+            }
         }
         self.names = names
         hosts = Set(words).count == words.count ? words : words.indices.map { "n\($0)" }
@@ -34,12 +38,19 @@ struct ShiVizLog: TraceEncoder {
     /// The first two lines, which tell ShiViz how to read the others.
     static let start = #"(?<host>\S+) (?<clock>{.*})\n(?<event>.*)"# + "\n\n"
 
+    /// Other programs, such as GoVector, write the same start, but not our time before each event.
+    static let kind = FileKind(start: start) { text in
+        let events = Substring(text.utf8.dropFirst(start.utf8.count))
+        let first = #/\S+ \{.*\}\n[0-9]+\.[0-9]{3} s  /#.matchingSemantics(.unicodeScalar)
+        return events.isEmpty || events.prefixMatch(of: first) != nil
+    }
+
     mutating func append(_ entry: TimedEvent, to bytes: inout [UInt8]) {
         let time = entry.instant.sinceStart.inSeconds.fixed(3)
         for (node, text) in take(entry.event) {
             bytes += "\(hosts[node.index]) ".utf8
             clocks.write(node, hosts: hosts, into: &bytes)
-            bytes += "\n\(time) s  \(names.naming(text))\n".utf8
+            bytes += "\n\(time) s  \(names.naming(text).onOneLine.visible)\n".utf8
         }
     }
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import Engine
 import Files
 import Settings
+import Text
 
 /// `gossip-lab trace`: runs one scenario and writes every event.
 struct TraceCommand: ParsableCommand {
@@ -72,7 +73,7 @@ struct TraceCommand: ParsableCommand {
         do {
             if let output {
                 file = try AtomicFile(
-                    path: output, inPlaceOf: [NDJSONTrace.start, ShiVizLog.start])
+                    path: output, inPlaceOf: NDJSONTrace.kinds + [ShiVizLog.kind])
             }
         } catch {
             throw InputFailure("'--output \(output ?? "")' cannot be made: \(error).")
@@ -98,7 +99,9 @@ struct TraceCommand: ParsableCommand {
         var (encoder, run) = (encoder, TracedRun(scenario))
         let line = ProgressLine(isVisible: output != nil || !StandardOutput.isTerminal)
         defer { line.clear() }
-        var block = Array(encoder.start.utf8)
+        // Only for a terminal, because `replay` compares the bytes of a file.
+        let isShown = output == nil && StandardOutput.isTerminal
+        var block = Array((isShown ? encoder.start.withUnicodeEscapes : encoder.start).utf8)
         while let entries = run.nextPiece() {
             for entry in entries {
                 encoder.append(entry, to: &block)

@@ -47,7 +47,7 @@ struct TraceFile: ~Copyable {
         guard !TestRecord.Reader.canRead(head) else {
             throw lines.failure(
                 "it is the log of real nodes, which never run twice in the same way",
-                advice: "'gossip-lab report \(lines.path)' shows its results")
+                advice: "'gossip-lab report \(lines.path.shellWord)' shows its results")
         }
         let format = head.value(at: "trace")
         guard format == JSONValue(NDJSONTrace.format) else {

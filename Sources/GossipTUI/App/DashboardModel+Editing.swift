@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Files
 
 /// The effects of edits of the topology that need the model.
 extension DashboardModel {
@@ -24,7 +25,7 @@ extension DashboardModel {
     /// Writes the topology to `path`, or to a new file if it is nil.
     mutating func saveTopology(to path: String?) {
         let receipt = TopologyExport(snapshot: state.snapshot, ownFiles: savedFiles).write(to: path)
-        savedFiles.formUnion(receipt.files)
+        savedFiles.formUnion(receipt.versions)
         showNotice(receipt.notice, for: Self.longNoticeDuration / 2)
     }
 

@@ -1,5 +1,6 @@
 import Charts
 import Engine
+import Files
 import Settings
 import Text
 
@@ -141,7 +142,7 @@ extension DashboardModel {
                 + "\(bottom.sentAt.timestamp) s, without \(missing.joined(separator: " and ")) ones."
         }
         let receipt = DiagramExport(diagram: diagram, ownFiles: exportedFiles).write(to: path)
-        exportedFiles.formUnion(receipt.files)
+        exportedFiles.formUnion(receipt.versions)
         state.notice = receipt.notice
     }
 }

@@ -1,12 +1,12 @@
 import Drawing
-import Maelstrom
+import Files
+import JSON
 import Settings
 
 /// A recording in asciicast format, version 2: a line of JSON with the size of the screen, then one
 /// line for each change, with its time and the output for the terminal.
 struct Asciicast {
-    /// The start of such a file.
-    static let start = "{\"version\":2,"
+    static let kind = FileKind(start: #"{"version":2,"width":%,"height":%,"title":"GossipTUI"}"#)
 
     /// The current picture of the player; nil before the first one.
     private var shown: (canvas: Canvas, theme: Theme)?

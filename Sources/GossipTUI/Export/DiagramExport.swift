@@ -5,11 +5,18 @@ import Text
 /// The sequence diagram as files.
 struct DiagramExport {
     let diagram: SequenceDiagram
-    /// Files written earlier, which may be overwritten with any content.
-    var ownFiles: Set<String> = []
+    /// The files that this session wrote, which may be replaced unless they have changed since.
+    var ownFiles: Set<FileVersion> = []
 
     /// The extension of a Mermaid file.
     static let mermaidSuffix = ".mmd"
+
+    static let picture = FileKind(start: SequenceDiagram.svgStart)
+    /// Exported Mermaid files. One to which the user has added a line is none.
+    static let mermaid = FileKind(start: "sequenceDiagram\n    title Messages#58; ") {
+        let line = /\ {4}(participant p\d+ as |Note over p0(,p\d+)?: \d|p\d+\S+p\d+: [\d:.]+ s )/
+        return $0.split(separator: "\n").dropFirst(2).allSatisfy { $0.prefixMatch(of: line) != nil }
+    }
 
     /// Writes the file at `path`, whose name decides its kind, or both kinds to the first free
     /// names if it is nil.
@@ -25,10 +32,9 @@ struct DiagramExport {
         }
         for path in paths {
             let isSVG = path.hasSuffix(".svg")
-            let start = isSVG ? SequenceDiagram.svgStart : SequenceDiagram.mermaidStart
             do throws(SystemFailure) {
                 var file = try AtomicFile(
-                    path: path, inPlaceOf: [ownFiles.contains(path) ? "" : start])
+                    path: path, inPlaceOf: [isSVG ? Self.picture : Self.mermaid], or: ownFiles)
                 try file.write((isSVG ? diagram.svg : diagram.mermaid) + "\n")
                 try file.finish()
             } catch {

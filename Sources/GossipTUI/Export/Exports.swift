@@ -18,13 +18,15 @@ struct Exports {
     let theme: Theme
     /// The recording of the last minute; nil without one.
     let cast: String?
-    /// Files written earlier, which may be overwritten with any content.
-    var ownFiles: Set<String> = []
+    /// The files that this session wrote, which may be replaced unless they have changed since.
+    var ownFiles: Set<FileVersion> = []
 
     /// The notice for the user, and the written files.
     struct Receipt: Equatable {
         let notice: String
         var files: [String] = []
+
+        var versions: [FileVersion] { files.compactMap(FileVersion.init(path:)) }
     }
 
     /// The kinds of files, by their extension.
@@ -39,22 +41,35 @@ struct Exports {
         /// The last minute of the screen.
         case cast
 
-        /// The prefixes that identify files of this kind. Other files are not overwritten.
-        var starts: [String] {
+        /// The files that an export of this kind replaces.
+        var replaced: [FileKind] {
             switch self {
-            case .json: ["{\n  \"version\""]
-            case .csv: MetricsTable.starts
-            case .txt: [" GossipTUI"]
-            case .svg: [ScreenSVG.start]
-            case .cast: [Asciicast.start]
+            case .json: Self.sessions
+            case .csv: MetricsTable.kinds
+            case .txt: [Self.screen]
+            case .svg: [ScreenSVG.kind]
+            case .cast: [Asciicast.kind]
             }
         }
 
+        /// Sessions with and without an engine. A report begins alike, but has no commands.
+        private static let sessions = ["  \"engine\": %,\n", ""].map { engine in
+            FileKind(start: "{\n  \"version\": \"%\",\n\(engine)  \"scenario\": {\n") {
+                $0.contains("\n  \"commands\": [")
+            }
+        }
+
+        /// Screens, whose header ends with the clock or with the value of a race.
+        private static let screen = FileKind(start: " GossipTUI  ") {
+            $0.prefixMatch(of: /.*  ([0-9:]+\.[0-9]{2}|value [0-9]+) *\n/) != nil
+        }
+
         /// Writes `text` and a line break to `path`. An existing file is replaced only if it is of
-        /// this kind, or if `replacesAny` is true.
-        func write(_ text: String, to path: String, replacesAny: Bool = false) throws(SystemFailure)
-        {
-            var file = try AtomicFile(path: path, inPlaceOf: replacesAny ? [""] : starts)
+        /// this kind, or one of `ownFiles`.
+        func write(
+            _ text: String, to path: String, ownFiles: Set<FileVersion> = []
+        ) throws(SystemFailure) {
+            var file = try AtomicFile(path: path, inPlaceOf: replaced, or: ownFiles)
             try file.write(text + "\n")
             try file.finish()
         }
@@ -98,13 +113,13 @@ struct Exports {
         let endings = kinds.map { ".\($0.rawValue)" }.joined(separator: " ")
         let use =
             if let contender { "the session has \(contender) only" } else if let store {
-                "--replay \(store) shows the run again"
+                "--replay \(store.shellWord) shows the run again"
             } else { "--scenario gossip-\(number).json opens it again" }
         return Receipt(notice: "wrote gossip-\(number) \(endings); \(use)", files: files)
     }
 
     private func write(_ kind: Kind, to path: String) throws(SystemFailure) {
-        try kind.write(text(of: kind), to: path, replacesAny: ownFiles.contains(path))
+        try kind.write(text(of: kind), to: path, ownFiles: ownFiles)
     }
 
     /// Returns the content of a file, without its last line break.

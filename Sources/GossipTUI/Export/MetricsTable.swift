@@ -1,4 +1,5 @@
 import Engine
+import Files
 import Settings
 import Text
 
@@ -16,8 +17,14 @@ struct MetricsTable {
         $0 != .lostCount && $0 != .messagesPerSecond
     }
 
-    /// The possible starts of such a file.
-    static let starts = [times, [contender] + times].map { $0.joined(separator: ",") + "," }
+    /// The tables of all versions. A table to which the user has added a column is none.
+    static let kinds = [times, [contender] + times].map { first in
+        FileKind(start: (first + ["node-count", "topology", "rate", ""]).csvRow) { text in
+            let line = String(text.unicodeScalars.prefix { $0 != "\n" })
+            return Set(line.split(separator: ",").map { String($0) })
+                .isSubset(of: [contender] + header)
+        }
+    }
 
     /// The file without its last line break.
     let text: String
@@ -48,6 +55,6 @@ struct MetricsTable {
     }
 
     private static func lines(_ rows: [[String]]) -> String {
-        rows.map { $0.map(\.csvCell).joined(separator: ",") }.joined(separator: "\n")
+        rows.map(\.csvRow).joined(separator: "\n")
     }
 }

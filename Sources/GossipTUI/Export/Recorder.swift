@@ -21,7 +21,7 @@ struct Recorder: ~Copyable {
             throw SystemFailure("its name must end in .svg or .cast")
         }
         file = try AtomicFile(
-            path: path, inPlaceOf: [isPicture ? ScreenSVG.start : Asciicast.start])
+            path: path, inPlaceOf: [isPicture ? ScreenSVG.kind : Asciicast.kind])
     }
 
     /// Records a screen. `time` is in seconds since the start.

@@ -1,5 +1,6 @@
 import Charts
 import Drawing
+import Files
 import Text
 
 /// Screens as an SVG document on a dark background: a single picture, or a looping animation that
@@ -8,8 +9,11 @@ import Text
 /// Each character is visible for a range of frames. Characters with the same style and range share
 /// one text element, with explicit positions, so that any font keeps the grid.
 struct ScreenSVG {
-    /// The start of such a file.
-    static let start = "<svg "
+    static let kind = FileKind(
+        start: """
+            <svg xmlns="http://www.w3.org/2000/svg" viewBox="-10 -10 % %" width="%" height="%" \
+            fill="#d8dade" stroke-width="17" shape-rendering="crispEdges"
+            """)
 
     /// The sizes of a cell, the margin and the font, in pixels.
     private static let cell = (width: 9, height: 17)
@@ -183,7 +187,7 @@ struct ScreenSVG {
         let width = size.columns * Self.cell.width + 2 * Self.margin
         let height = size.rows * Self.cell.height + 2 * Self.margin
         return """
-            \(Self.start)xmlns="http://www.w3.org/2000/svg" \
+            <svg xmlns="http://www.w3.org/2000/svg" \
             viewBox="\(-Self.margin) \(-Self.margin) \(width) \(height)" width="\(width)" \
             height="\(height)" fill="\(Self.ink)" stroke-width="\(Self.cell.height)" \
             shape-rendering="crispEdges" \

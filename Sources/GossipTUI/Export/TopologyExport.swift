@@ -6,8 +6,8 @@ import Settings
 /// The topology as a file that `--topology` reads, with the positions of the map.
 struct TopologyExport {
     let snapshot: ClusterSnapshot
-    /// Files that were saved earlier in this session. No others are overwritten.
-    let ownFiles: Set<String>
+    /// The files that this session saved. Only they are replaced, unless they have changed since.
+    let ownFiles: Set<FileVersion>
 
     /// Returns true if the name ends like that of a DOT file.
     private static func isDOT(_ path: String) -> Bool {
@@ -24,8 +24,7 @@ struct TopologyExport {
         guard Self.isDOT(path) || path.hasSuffix(".json") else {
             return Exports.Receipt(notice: "'\(path)' must end in .dot, .gv or .json")
         }
-        let isOwn = ownFiles.contains(path)
-        guard isOwn || !LineFile.exists(at: path) else {
+        guard FileVersion(path: path).map(ownFiles.contains) ?? true else {
             return Exports.Receipt(
                 notice: "'\(path)' exists already: delete it, or choose another name")
         }
@@ -33,13 +32,13 @@ struct TopologyExport {
         // Real nodes may have names of their own.
         if graph.names.isEmpty { graph.names = snapshot.names.list }
         do throws(SystemFailure) {
-            var file = try AtomicFile(path: path, inPlaceOf: isOwn ? [""] : [])
+            var file = try AtomicFile(path: path, inPlaceOf: [], or: ownFiles)
             try file.write(Self.isDOT(path) ? graph.dotText : graph.jsonText)
             try file.finish()
         } catch {
             return Exports.Receipt(notice: "'\(path)' cannot be written: \(error)")
         }
         return Exports.Receipt(
-            notice: "wrote \(path); --topology \(path) opens it again", files: [path])
+            notice: "wrote \(path); --topology \(path.shellWord) opens it again", files: [path])
     }
 }

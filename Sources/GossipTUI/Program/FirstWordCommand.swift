@@ -1,4 +1,5 @@
 import ArgumentParser
+import Settings
 
 /// A command that must be the first argument. As an ordinary subcommand, it would lose the options
 /// that it shares with `gossip-tui`, because the parent parses them first.
@@ -19,8 +20,11 @@ extension FirstWordCommand {
 
 /// The list of `FirstWordCommand` types.
 enum LeadingCommands {
+    /// The tester that the program is built with.
+    @TaskLocal static var tester: any NodeTester.Type = MissingTester.self
+
     static let commands: [any FirstWordCommand.Type] = [
-        WaveCommand.self, WatchTestCommand.self, WatchRaceCommand.self, LessonCommand.self,
+        WaveCommand.self, tester.command, WatchRaceCommand.self, LessonCommand.self,
     ]
 
     /// Their entries in the list of subcommands.
@@ -50,6 +54,6 @@ struct MisplacedCommand<Command: FirstWordCommand>: ParsableCommand {
     func validate() throws {
         throw ValidationError(
             "'\(Command.word)' comes before its options: gossip-tui \(Command.word) "
-                + "\(arguments.joined(separator: " ")) ...")
+                + "\(arguments.shellCommand) ...")
     }
 }

@@ -5,8 +5,11 @@ extension TradeOffChart {
     /// The chart as an SVG document.
     package var svg: String { SVGChart(self).text }
 
-    /// The first characters of every such document.
-    package static let svgStart = "<svg "
+    /// The start of every chart of any version, with `%` for each number.
+    package static let svgStart = """
+        <svg xmlns="http://www.w3.org/2000/svg" width="960.0" height="%" viewBox="0 0 960.0 %" \
+        fill="#787878" role="img" aria-label="
+        """
 }
 
 /// A trade-off chart drawn as an SVG document.

@@ -39,9 +39,9 @@ struct SVGDocument {
     /// Returns the whole document.
     func text(height: Double) -> String {
         """
-        \(TradeOffChart.svgStart)xmlns="http://www.w3.org/2000/svg" width="\(Self.width)" \
+        <svg xmlns="http://www.w3.org/2000/svg" width="\(Self.width)" \
         height="\(height)" viewBox="0 0 \(Self.width) \(height)" fill="\(Self.ink)" role="img" \
-        aria-label="\(title)">
+        aria-label="\(title.escapedForXML)">
         <style>
         text { font: 13px system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif }
         .title { font-size: 19px } .note { font-size: 12px } .strong { font-weight: 600 }
@@ -110,20 +110,19 @@ struct SVGDocument {
 }
 
 extension String {
-    /// The text escaped for XML content or attributes, without characters that XML forbids.
+    /// The text escaped for XML content or attributes, without characters that XML forbids. Other
+    /// control characters are `visible`.
     package var escapedForXML: String {
-        var escaped = ""
-        for scalar in unicodeScalars {
+        escaping { scalar in
             switch scalar {
-            case "&": escaped += "&amp;"
-            case "<": escaped += "&lt;"
-            case ">": escaped += "&gt;"
-            case "\"": escaped += "&quot;"
-            case "\t", "\n": escaped += " "
-            case "\u{0}"..."\u{1F}", "\u{FFFE}", "\u{FFFF}": break
-            default: escaped.unicodeScalars.append(scalar)
+            case "&": "&amp;"
+            case "<": "&lt;"
+            case ">": "&gt;"
+            case "\"": "&quot;"
+            case "\t", "\n": " "
+            case "\u{0}"..."\u{1F}", "\u{FFFE}", "\u{FFFF}": ""
+            default: scalar.isTerminalControl ? String(scalar).visible : nil
             }
         }
-        return escaped
     }
 }

@@ -4,8 +4,11 @@ import Text
 /// The diagram as a picture. Every sending and every arrival has a row of its own, in order of
 /// time, so that arrows slope downward, and cross where messages overtake each other.
 extension SequenceDiagram {
-    /// The start of `svg`, which tells it from other pictures.
-    package static let svgStart = #"<svg class="messages" "#
+    /// The start of `svg` in any version, with `%` for each number.
+    package static let svgStart = """
+        <svg class="messages" xmlns="http://www.w3.org/2000/svg" width="%" height="%" \
+        viewBox="0 0 % %" role="img" aria-label="
+        """
 
     private static let (top, rowHeight, margin) = (132.0, 15.0, 230.0)
     /// The number of rows after which the names are repeated.
@@ -45,8 +48,9 @@ extension SequenceDiagram {
         }
         let height = bottom + 34
         return """
-            \(Self.svgStart)xmlns="http://www.w3.org/2000/svg" width="\(width)" height="\(height)" \
-            viewBox="0 0 \(width) \(height)" role="img" aria-label="\(title.escapedForXML)">
+            <svg class="messages" xmlns="http://www.w3.org/2000/svg" width="\(width)" \
+            height="\(height)" viewBox="0 0 \(width) \(height)" role="img" \
+            aria-label="\(title.escapedForXML)">
             \(Self.definitions)
             <rect width="100%" height="100%" fill="#fff"/>
             \((elements + labels).joined(separator: "\n"))

@@ -41,9 +41,6 @@ package struct SequenceDiagram: Sendable {
 
     // MARK: Mermaid
 
-    /// The first line of `mermaid`.
-    package static let mermaidStart = "sequenceDiagram"
-
     /// The most messages that Mermaid draws with its default limit of 50,000 characters.
     package static let maxMermaidMessages = 400
 
@@ -69,7 +66,7 @@ package struct SequenceDiagram: Sendable {
             let text = "\(record.sentAt.timestamp) s \(record.caption(within: 40))"
             lines.append("p\(from)\(arrow)p\(to): \(text.escapedForMermaid)")
         }
-        return ([Self.mermaidStart] + lines.map { "    \($0)" }).joined(separator: "\n")
+        return (["sequenceDiagram"] + lines.map { "    \($0)" }).joined(separator: "\n")
     }
 }
 
@@ -82,12 +79,12 @@ extension SequenceDiagram.Participant {
 extension String {
     /// The text with entity codes for all characters that could be Mermaid's syntax, or HTML.
     fileprivate var escapedForMermaid: String {
-        unicodeScalars.map { scalar -> String in
+        escaping { scalar in
             if scalar.value < 0x20 { return " " }
             let isPlain =
                 scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
                 || " .,_-(){}…".unicodeScalars.contains(scalar)
-            return isPlain ? String(scalar) : "#\(scalar.value);"
-        }.joined()
+            return isPlain ? nil : "#\(scalar.value);"
+        }
     }
 }

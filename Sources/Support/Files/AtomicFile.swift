@@ -3,12 +3,13 @@ import SystemPackage
 
 /// A file that appears under its name only when it is complete.
 ///
-/// It replaces only an empty file or a file of the same kind, recognized by its first bytes. Until
-/// `finish` renames it, the text is in a `.part` file in the same directory. If the program is
-/// killed, that file remains, and the next write of the same path overwrites it.
+/// It replaces only an empty file or a file of the same kind. Until `finish` renames it, the text
+/// is in a `.part` file in the same directory. If the program is killed, that file remains, and the
+/// next write of the same path overwrites it.
 package struct AtomicFile: ~Copyable {
     private let path: String
-    private let starts: [String]
+    private let kinds: [FileKind]
+    private let ownFiles: Set<FileVersion>
     private var file: LockedFile
     /// True if the `.part` file must be deleted on deinitialization.
     private var isTemporary = true
@@ -16,13 +17,15 @@ package struct AtomicFile: ~Copyable {
     /// Creates a file that will be at `path`, or at the target of a symbolic link there.
     ///
     /// Throws if that is impossible, if another program is writing the same file, or if the present
-    /// file begins with none of `starts`.
-    package init(path: String, inPlaceOf starts: [String]) throws(SystemFailure) {
-        try Self.checkReplaceable(path, for: starts)
+    /// file is neither of one of the `kinds` nor one of `ownFiles`, which the caller has written.
+    package init(
+        path: String, inPlaceOf kinds: [FileKind], or ownFiles: Set<FileVersion> = []
+    ) throws(SystemFailure) {
+        try Self.checkReplaceable(path, for: kinds, or: ownFiles)
         let path = FileIdentity.resolved(path)
         let temporaryPath = path + ".part"
         do {
-            try Self.checkReplaceable(temporaryPath, for: starts, isUnfinished: true)
+            try Self.checkReplaceable(temporaryPath, for: kinds, isUnfinished: true)
         } catch {
             throw SystemFailure("'\(temporaryPath)' is in the way: \(error)")
         }
@@ -30,24 +33,28 @@ package struct AtomicFile: ~Copyable {
             path: temporaryPath, .writeOnly, options: [.create, .append, .noFollow])
         try file.truncate(to: 0)
         self.path = path
-        self.starts = starts
+        self.kinds = kinds
+        self.ownFiles = ownFiles
         self.file = file
     }
 
-    /// Throws unless `path` is free, or has a file that is empty or begins with one of `starts`. If
-    /// `isUnfinished` is true, that file may also end within such a start.
+    /// Throws unless `path` is free, or has a file that may be replaced.
     private static func checkReplaceable(
-        _ path: String, for starts: [String], isUnfinished: Bool = false
+        _ path: String, for kinds: [FileKind], or ownFiles: Set<FileVersion> = [],
+        isUnfinished: Bool = false
     ) throws(SystemFailure) {
         guard let status = Stat(path: path) else { return }
         try status.checkIsRegular()
         if status.size == 0 { return }
-        guard let file = try? TextFile(path: path, isCut: true),
-            starts.contains(where: {
-                file.text.hasPrefix($0) || isUnfinished && $0.hasPrefix(file.text)
-            })
+        guard
+            FileVersion(path: path).map(ownFiles.contains) == true
+                || kinds.contains(where: { $0.includes(fileAt: path, isUnfinished: isUnfinished) })
         else {
             throw SystemFailure("a file of another kind exists: delete it, or choose another name")
+        }
+        // Renaming ignores the permissions of the file that it replaces.
+        guard status.permissions.rawValue & 0o222 != 0 else {
+            throw SystemFailure("the file is read-only: delete it, or choose another name")
         }
     }
 
@@ -68,7 +75,7 @@ package struct AtomicFile: ~Copyable {
     package consuming func finish() throws(SystemFailure) {
         try file.synchronize()
         do {
-            try Self.checkReplaceable(path, for: starts)
+            try Self.checkReplaceable(path, for: kinds, or: ownFiles)
         } catch {
             isTemporary = false
             throw SystemFailure("\(error); what was written is in '\(file.path)'")

@@ -1,5 +1,6 @@
 import Platform
 import SystemPackage
+import Text
 
 /// The identity of a file, which is equal for all paths that lead to it.
 package enum FileIdentity: Hashable, Sendable {
@@ -27,15 +28,14 @@ package enum FileIdentity: Hashable, Sendable {
 
     private static func resolved(_ path: String, linkCount: Int) -> String {
         if let whole = realPath(path) { return whole }
-        let nameStart = path.lastIndex(of: "/").map(path.index(after:)) ?? path.startIndex
-        let folder = nameStart == path.startIndex ? "./" : String(path[..<nameStart])
+        let (folder, name) = path.pathParts
         // Links may form a cycle.
         if linkCount < maxSymbolicLinks, let target = linkTarget(path) {
             return resolved(
-                target.hasPrefix("/") ? target : folder + target, linkCount: linkCount + 1)
+                target.isAbsolutePath ? target : folder + target, linkCount: linkCount + 1)
         }
-        guard let realFolder = realPath(folder) else { return path }
-        return (realFolder == "/" ? "" : realFolder) + "/" + path[nameStart...]
+        guard let realFolder = realPath(folder + ".") else { return path }
+        return (realFolder == "/" ? "" : realFolder) + "/" + name
     }
 
     private static func realPath(_ path: String) -> String? {
@@ -45,7 +45,7 @@ package enum FileIdentity: Hashable, Sendable {
     }
 
     /// Returns the target of the symbolic link at `path`; nil if there is no link.
-    private static func linkTarget(_ path: String) -> String? {
+    static func linkTarget(_ path: String) -> String? {
         var characters = [CChar](repeating: 0, count: maxPathLength)
         let count = unsafe readlink(path, &characters, characters.count)
         guard count >= 0 else { return nil }
@@ -72,22 +72,23 @@ package enum ProgramFile: Hashable, Sendable {
             self = status.type == .directory ? .directory : .notExecutable
             return
         }
-        let nameStart = path.lastIndex(of: "/").map(path.index(after:)) ?? path.startIndex
-        let folder = nameStart == path.startIndex ? "." : String(path[..<nameStart])
-        self = .executable(path: FileIdentity.resolved(folder) + "/" + path[nameStart...])
+        let (folder, name) = path.pathParts
+        self = .executable(path: FileIdentity.resolved(folder + ".") + "/" + name)
     }
 }
 
-/// A file's identity and modification time, which differ after the file is changed or replaced.
+/// A file's identity, size and modification time, which tell that it was changed or replaced.
 package struct FileVersion: Hashable, Sendable {
     private let identity: FileIdentity
+    /// The size in bytes.
+    package let size: Int64
     private let seconds: Int
     private let nanoseconds: Int
 
     /// Creates the version of the file at `path`; nil if there is none.
     package init?(path: String) {
         guard let status = Stat(path: path) else { return nil }
-        identity = status.identity
+        (identity, size) = (status.identity, status.size)
         (seconds, nanoseconds) = (status.st_mtim.tv_sec, status.st_mtim.tv_nsec)
     }
 }

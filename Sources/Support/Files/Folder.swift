@@ -1,14 +1,14 @@
 import Platform
 import SystemPackage
+import Text
 
 /// Operations on folders and symbolic links.
 package enum Folder {
     /// Creates the folder at `path` and any missing parents.
     package static func create(_ path: String) throws(SystemFailure) {
         if Stat(path: path)?.type == .directory { return }
-        if let slash = path.lastIndex(of: "/"), slash > path.startIndex {
-            try create(String(path[..<slash]))
-        }
+        let parent = String(path.pathParts.folder.unicodeScalars.dropLast())
+        if !parent.isEmpty { try create(parent) }
         // Another program may just have created it.
         guard try createNew(path) || Stat(path: path)?.type == .directory else {
             throw SystemFailure("a file with that name exists")
@@ -31,10 +31,14 @@ package enum Folder {
         return false
     }
 
-    /// Points the symbolic link at `path` to `target`, atomically replacing an earlier link. Does
-    /// nothing if that is impossible.
-    package static func link(_ path: String, to target: String) {
+    /// Points the symbolic link at `path` to `target`, atomically replacing an earlier link whose
+    /// target `isOwn`. Does nothing if anything else is there, or if that is impossible.
+    package static func link(_ path: String, to target: String, replacing isOwn: (String) -> Bool) {
         let new = "\(path).new"
+        let isFree = [path, new].allSatisfy {
+            FileIdentity.linkTarget($0).map(isOwn) ?? (Stat(path: $0) == nil)
+        }
+        guard isFree else { return }
         unsafe unlink(new)
         guard unsafe symlink(target, new) == 0 else { return }
         if unsafe rename(new, path) != 0 { unsafe unlink(new) }

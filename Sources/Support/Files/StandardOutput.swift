@@ -9,7 +9,12 @@ package enum StandardOutput {
         try write(Array("\(text.visible)\n".utf8))
     }
 
-    /// Writes `line`, which is machine-readable, and a line break.
+    /// Writes the text of a JSON value, and a line break.
+    package static func writeJSON(_ text: String) throws(InputFailure) {
+        try writeData(text.withUnicodeEscapes)
+    }
+
+    /// Writes `line`, which its own format has escaped, and a line break.
     package static func writeData(_ line: String) throws(InputFailure) {
         try write(Array("\(line)\n".utf8))
     }

@@ -17,9 +17,9 @@ package struct StatusLine: Sendable {
     package mutating func show(_ text: () -> String) {
         guard isVisible, case let now = ContinuousClock.now, now >= next else { return }
         next = now + .milliseconds(200)
-        let text = text()
+        let text = text().onOneLine.visible
         StandardError.write("\r" + text.padded(to: width))
-        width = text.count
+        width = text.columns
     }
 
     /// Removes the line from the screen.

@@ -5,14 +5,17 @@ extension String {
     ///
     /// All untrusted text, such as the names and the output of nodes, passes through here.
     package var visible: String {
+        escapingControls { "\\u{\(String($0.value, radix: 16))}" }
+    }
+
+    /// The same as `visible` for the text of JSON or EDN, whose meaning stays the same.
+    package var withUnicodeEscapes: String { escapingControls(\.unicodeEscape) }
+
+    private func escapingControls(_ escape: (Unicode.Scalar) -> String) -> String {
         guard !isPrintableASCII && unicodeScalars.contains(where: \.isTerminalControl) else {
             return self
         }
-        return unicodeScalars.reduce(into: "") { text, scalar in
-            text +=
-                scalar.isTerminalControl
-                ? "\\u{\(String(scalar.value, radix: 16))}" : String(scalar)
-        }
+        return escaping { $0.isTerminalControl ? escape($0) : nil }
     }
 
     /// The width in cells of a terminal, after `visible`.
@@ -25,8 +28,14 @@ extension String {
 }
 
 extension Unicode.Scalar {
-    /// True if terminals interpret the character instead of showing it.
-    fileprivate var isTerminalControl: Bool {
+    /// The escape of JSON and EDN, such as `\u009b`.
+    package var unicodeEscape: String {
+        utf16.map { "\\u\(String(0x1_0000 + Int($0), radix: 16).dropFirst())" }.joined()
+    }
+
+    /// True if terminals interpret the character instead of showing it. Tabs and line feeds do not
+    /// count.
+    package var isTerminalControl: Bool {
         // A fast path for ASCII and symbols, which make up most of the screen.
         if (0x20..<0x7F).contains(value) || (0x2190..<0xFE00).contains(value) { return false }
         return switch properties.generalCategory {

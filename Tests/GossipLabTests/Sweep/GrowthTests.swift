@@ -1,4 +1,5 @@
 import Engine
+import Files
 import Settings
 import Testing
 
@@ -38,7 +39,7 @@ struct GrowthTests {
         #expect(SweepNames(report).varied == ["node-count"])
         let chart = try #require(GrowthChart(report, SweepNames(report)))
         #expect(chart.series.map(\.points.count) == [2])
-        #expect(chart.svg.hasPrefix(TradeOffChart.svgStart))
+        #expect(FileKind(start: TradeOffChart.svgStart).isStart(Array(chart.svg.utf8)))
         #expect(chart.svg.contains(">max latency, ms</text>"))
     }
 }

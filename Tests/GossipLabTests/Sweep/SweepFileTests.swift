@@ -194,7 +194,7 @@ import Testing
             "eu n0-n11\nus n12-n24\neu eu 1\nus us 2\neu us 80\n", called: "a \"b\", c.map")
         let row = RunRow.text(of: Experiment(try options.scenario()).run())
         #expect(row.contains(",\"a \"\"b\"\", c.map\","))
-        #expect(row.contains(",eu n0-n11; us n12-n24; eu eu 1; eu us 80; us eu 80; us us 2,"))
+        #expect(row.contains(",\"eu n0-n11; us n12-n24; eu eu 1; eu us 80; us eu 80; us us 2\","))
         #expect(!row.contains("\n"))
     }
 }

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Files
 import Foundation
 import Maelstrom
 import Testing
@@ -183,7 +184,7 @@ import Testing
         #expect(exports.write(to: path).notice.contains("another kind exists"))
         #expect(exports.write(to: path).files.isEmpty)
         var later = exports
-        later.ownFiles = [path]
+        later.ownFiles = [try #require(FileVersion(path: path))]
         #expect(later.write(to: path).files == [path])
         #expect(
             exports.write(to: "screen.png").notice.contains(

@@ -1,4 +1,5 @@
 import Engine
+import Files
 import Settings
 import Testing
 import Text
@@ -100,7 +101,7 @@ struct MetricsTableTests {
         let stretches = Self.run([]).run.stretches
         let race = MetricsTable([stretches, stretches], names: ["one", "other"])
         for text in [MetricsTable(stretches).text, race.text] {
-            #expect(MetricsTable.starts.filter(text.hasPrefix).count == 1)
+            #expect(MetricsTable.kinds.filter { $0.isStart(Array(text.utf8)) }.count == 1)
         }
     }
 }

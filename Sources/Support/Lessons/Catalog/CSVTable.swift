@@ -13,7 +13,7 @@ struct CSVTable {
     /// Creates the table; nil unless most rows have as many cells as the first, and at least two.
     init?(_ lines: [String]) {
         let start = lines.firstIndex { !$0.trimmed.isEmpty && !$0.hasPrefix("sep=") } ?? lines.count
-        for separator: Character in ["\t", ";", ","] {
+        for separator: Unicode.Scalar in ["\t", ";", ","] {
             let all = Self.rows(in: lines, from: start, separator: separator)
             guard let first = all.first, first.cells.count > 1,
                 2 * all.dropFirst().count(where: { $0.cells.count == first.cells.count })
@@ -25,22 +25,25 @@ struct CSVTable {
         return nil
     }
 
-    private static func rows(in lines: [String], from start: Int, separator: Character) -> [Row] {
+    private static func rows(
+        in lines: [String], from start: Int, separator: Unicode.Scalar
+    ) -> [Row] {
         var (rows, isQuoted) = ([Row](), false)
         for index in start..<lines.count {
             var row = isQuoted ? rows.removeLast() : Row(line: index + 1, cells: [""])
-            var cell = row.cells.removeLast() + (isQuoted ? "\n" : "")
-            var rest = lines[index][...]
+            var cell = row.cells.removeLast()
+            if isQuoted { cell += "\n" }
+            var rest = lines[index].unicodeScalars[...]
             while let character = rest.popFirst() {
                 if character == "\"", isQuoted, rest.first == "\"" {
-                    cell.append(rest.removeFirst())
+                    cell.unicodeScalars.append(rest.removeFirst())
                 } else if character == "\"", isQuoted || cell.isEmpty {
                     isQuoted.toggle()
                 } else if character == separator, !isQuoted {
                     row.cells.append(cell.trimmed)
                     cell = ""
                 } else {
-                    cell.append(character)
+                    cell.unicodeScalars.append(character)
                 }
             }
             row.cells.append(isQuoted ? cell : cell.trimmed)

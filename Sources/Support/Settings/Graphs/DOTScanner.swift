@@ -1,3 +1,5 @@
+import Text
+
 /// Splits Graphviz's DOT language into tokens.
 ///
 /// Unlike Graphviz, it takes `host-1` and `10.0.0.1` for one name each, and accepts typographic
@@ -164,7 +166,8 @@ struct DOTScanner {
 extension DOTScanner.Token {
     /// The text as the name of a node.
     var name: String {
-        kind == .quoted && text.utf8.contains(0x5C) ? text.replacing("\\\\", with: "\\") : text
+        kind == .quoted
+            ? text.replacingBytes(of: "\\\\", with: "\\").decodingCharacterReferences : text
     }
 
     /// Returns the text as the label of the node called `name`: in one line, without markup.
@@ -194,6 +197,21 @@ extension DOTScanner.Token {
         let label = String(decoding: result, as: UTF8.self)
         guard result.contains(0x26) else { return label }
         let entities = [("lt", "<"), ("gt", ">"), ("quot", "\""), ("nbsp", " "), ("amp", "&")]
-        return entities.reduce(label) { $0.replacing("&\($1.0);", with: $1.1) }
+        return entities.reduce(label.decodingCharacterReferences) {
+            $0.replacingBytes(of: "&\($1.0);", with: $1.1)
+        }
+    }
+}
+
+extension String {
+    /// The text without the references that `dotText` writes: those to control characters, such as
+    /// `&#155;`, and the one for an ampersand before a number sign.
+    fileprivate var decodingCharacterReferences: String {
+        guard utf8.contains(0x26) else { return self }
+        return replacing(/&#([0-9]{1,7});/.matchingSemantics(.unicodeScalar)) { match in
+            let scalar = UInt32(match.output.1).flatMap { Unicode.Scalar($0) } ?? " "
+            return scalar.isTerminalControl || scalar == "\n"
+                ? String(scalar) : String(match.output.0)
+        }.replacingBytes(of: "&#38;#", with: "&#")
     }
 }

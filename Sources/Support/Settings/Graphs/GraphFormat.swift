@@ -71,7 +71,7 @@ enum GraphFormat {
                 advice: "delete the lines with '%' and the line with the sizes, which leaves an "
                     + "edge list if the matrix is in coordinate format")
         }
-        let lines = head.split(separator: "\n")
+        let lines = head.split(whereSeparator: \.isNewline)
         if lines.contains(where: { $0.hasPrefix("*vertices") }) {
             return refusal("Pajek", reader: "read_pajek")
         }

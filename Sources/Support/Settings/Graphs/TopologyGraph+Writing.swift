@@ -13,7 +13,8 @@ extension TopologyGraph {
         for node in neighbors.indices {
             var attributes: [String] = []
             if !labels.isEmpty, let label = labels[node] {
-                attributes.append("label=" + Self.quoted(label.replacing("&", with: "&amp;")))
+                attributes.append(
+                    "label=" + Self.quoted(label.replacingBytes(of: "&", with: "&amp;")))
             }
             if !positions.isEmpty, let position = positions[node] {
                 attributes.append("pos=\"\(position.x.plain),\(position.y.plain)\"")
@@ -55,7 +56,7 @@ extension TopologyGraph {
               ]
             }
 
-            """
+            """.withUnicodeEscapes
     }
 
     /// True if some link goes one way, or is a self-loop, which an undirected file would lose.
@@ -72,12 +73,13 @@ extension TopologyGraph {
         }
     }
 
+    /// Returns the text as a quoted string. DOT has no escapes for control characters, so they
+    /// become character references, which Graphviz reads in labels.
     private static func quoted(_ text: String) -> String {
-        var bytes: [UInt8] = []
-        for byte in text.utf8 {
-            if byte.ascii == "\"" || byte.ascii == "\\" { bytes.append(0x5C) }
-            bytes.append(byte)
+        let escaped = text.replacingBytes(of: "&#", with: "&#38;#").escaping {
+            if $0 == "\"" || $0 == "\\" { return "\\\($0)" }
+            return $0.isTerminalControl || $0 == "\n" ? "&#\($0.value);" : nil
         }
-        return "\"\(String(decoding: bytes, as: UTF8.self))\""
+        return "\"\(escaped)\""
     }
 }

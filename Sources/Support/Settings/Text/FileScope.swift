@@ -1,5 +1,6 @@
 import ArgumentParser
 import Files
+import Text
 
 /// The files that settings may read: topologies and latency maps.
 ///
@@ -25,10 +26,10 @@ package enum FileScope: Hashable, Sendable {
         case .anywhere: return name
         case .nowhere: throw ValidationError("'\(name)' would be a file, and none is read here")
         case .folder(let folder):
-            let file = name.trimmingPrefix("./")
+            let (subfolder, file) = name.pathParts
             let path = FileIdentity.resolved("\(folder)/\(file)")
-            guard !file.contains("/"), !TextFile.mayBlock(path: path),
-                path == FileIdentity.resolved(folder).replacing(/\/$/, with: "") + "/\(file)"
+            guard ["", "./"].contains(subfolder), !TextFile.mayBlock(path: path),
+                path == FileIdentity.resolved(folder).replacing(/^\/$/, with: "") + "/\(file)"
             else {
                 throw ValidationError(
                     "a lesson reads only regular files in its own folder: copy '\(name)' there, and "

@@ -26,7 +26,7 @@ enum LatencyJSON {
         let cells = rows.map { row in
             keys.map { key in row.first { $0.key == key }?.text ?? "" }
         }
-        return ([keys] + cells).map { $0.map(\.csvCell).joined(separator: ",") }
+        return ([keys] + cells).map(\.csvRow)
     }
 
     private static func rows(in value: JSONValue) -> [Row] {

@@ -29,18 +29,19 @@ extension String {
     /// The text with each quotation, such as `"New York"`, replaced by one literal word. A quote
     /// inside a word, as in `O'Hare`, is an ordinary character.
     var withQuotationsAsWords: String {
-        let closers: [Character: Character] = ["\"": "\"", "'": "'", "“": "”", "‘": "’"]
-        guard contains(where: closers.keys.contains) else { return self }
-        var (result, rest) = ("", self[...])
+        let closers: [Unicode.Scalar: Unicode.Scalar] = ["\"": "\"", "'": "'", "“": "”", "‘": "’"]
+        guard unicodeScalars.contains(where: closers.keys.contains) else { return self }
+        var (result, rest) = ("", unicodeScalars[...])
         while let character = rest.popFirst() {
-            let beginsWord = result.last.map { $0.isWhitespace || "|>,-".contains($0) } ?? true
+            let last = result.unicodeScalars.last ?? " "
+            let beginsWord = last.properties.isWhitespace || "|>,-".unicodeScalars.contains(last)
             if beginsWord, let closer = closers[character], let end = rest.firstIndex(of: closer),
                 end > rest.startIndex
             {
                 result += String(rest[..<end]).asLiteralWord
                 rest = rest[end...].dropFirst()
             } else {
-                result.append(character)
+                result.unicodeScalars.append(character)
             }
         }
         return result

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Text
 
 extension String {
     /// Splits the text into words as a shell does: at whitespace, except in quotes or after a
@@ -8,8 +9,8 @@ extension String {
     package func shellWords() throws -> [String] {
         var words: [String] = []
         var word: String?
-        var quote: Character?
-        var rest = self[...]
+        var quote: Unicode.Scalar?
+        var rest = unicodeScalars[...]
         while let character = rest.popFirst() {
             switch (character, quote) {
             case ("\\", let quote) where quote != "'":
@@ -24,7 +25,7 @@ extension String {
             case ("'", nil), ("\"", nil):
                 quote = character
                 word = word ?? ""
-            case (_, nil) where character.isWhitespace:
+            case (_, nil) where character.properties.isWhitespace:
                 if let word { words.append(word) }
                 word = nil
             default:
@@ -36,29 +37,68 @@ extension String {
         return words
     }
 
-    /// The text as one word for a shell: in quotes if it needs them, as some faults and file names
-    /// do.
+    /// The text as one word for a POSIX shell: in quotes if it needs them, as some faults and file
+    /// names do. The word is on one line, and has nothing that a terminal would interpret.
     package var shellWord: String {
-        let isPlain = allSatisfy {
-            $0.isASCII && ($0.isLetter || $0.isNumber) || "-_./,:+=@%".contains($0)
+        // zsh expands a word that begins with an equals sign.
+        if !isEmpty && utf8.first?.ascii != "=" && utf8.allSatisfy(\.isPlainForShell) {
+            return self
         }
-        if isPlain && !isEmpty { return self }
-        return "'" + replacing("'", with: "'\\''") + "'"
+        let isPrintable = !unicodeScalars.contains {
+            $0.isTerminalControl || $0 != " " && $0.properties.isWhitespace
+        }
+        if isPrintable { return "'" + replacingBytes(of: "'", with: "'\\''") + "'" }
+        // dash lacks $'…', so that is only for the final line feeds, which $(…) would drop.
+        let lineFeedCount = utf8.reversed().prefix { $0.ascii == "\n" }.count
+        let format = utf8.dropLast(lineFeedCount).map { byte in
+            byte.isPlainForShell && byte.ascii != "%" && byte.ascii != "-"
+                ? String(byte.ascii) : "\\\(String(0o1000 + Int(byte), radix: 8).dropFirst())"
+        }
+        let end = String(repeating: #"$'\n'"#, count: lineFeedCount)
+        return "\"$(printf '\(format.joined())')\"" + end
     }
 
     /// The text as a cell of a CSV file (RFC 4180), with quotes if it needs them. Semicolons
-    /// replace line breaks.
+    /// replace line breaks, and control characters are `visible`.
     ///
     /// To prevent CSV injection, text that a spreadsheet would evaluate as a formula is prefixed
-    /// with an apostrophe. Numbers are unchanged.
+    /// with an apostrophe, also after a semicolon or a tab, at which some spreadsheets split a row
+    /// in spite of the quotes. Numbers are unchanged.
     package var csvCell: String {
-        var line = split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-            .joined(separator: "; ")
-        if let first = line.first, "=+-@\t".contains(first), Double(line) == nil {
-            line = "'" + line
-        }
-        guard line.utf8.contains(where: { $0 == UInt8(ascii: ",") || $0 == UInt8(ascii: "\"") })
-        else { return line }
-        return "\"" + line.replacing("\"", with: "\"\"") + "\""
+        let line = split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+            .joined(separator: "; ").visible
+        let cell = line.unicodeScalars.split(separator: ";", omittingEmptySubsequences: false)
+            .map { piece in
+                piece.split(separator: "\t", omittingEmptySubsequences: false)
+                    .map { String($0).withoutFormula }.joined(separator: "\t")
+            }.joined(separator: ";")
+        guard cell.utf8.contains(where: ",;\t\"".utf8.contains) else { return cell }
+        return "\"" + cell.replacingBytes(of: "\"", with: "\"\"") + "\""
+    }
+
+    /// The text with an apostrophe before it if a spreadsheet would evaluate it.
+    private var withoutFormula: String {
+        let text = unicodeScalars.drop { $0.properties.isWhitespace || $0 == "\"" }
+        guard let first = text.first, "=+-@＝＋－＠".unicodeScalars.contains(first) else { return self }
+        // `Double` also reads "-inf", and "-nan(…)" with any text.
+        let isNumber =
+            text.allSatisfy("0123456789.eE+-".unicodeScalars.contains)
+            && Double(String(text)) != nil
+        return isNumber ? self : "'" + self
+    }
+}
+
+extension [String] {
+    /// The words as a command line for a shell.
+    package var shellCommand: String { map(\.shellWord).joined(separator: " ") }
+
+    /// The cells as a row of a CSV file, without a line break.
+    package var csvRow: String { map(\.csvCell).joined(separator: ",") }
+}
+
+extension UInt8 {
+    /// True if the byte has no special meaning inside a word of a shell.
+    fileprivate var isPlainForShell: Bool {
+        isASCIIDigit || (0x61...0x7A).contains(self | 0x20) || "-_./,:+=@%".utf8.contains(self)
     }
 }

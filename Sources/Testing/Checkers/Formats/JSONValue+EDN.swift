@@ -1,4 +1,5 @@
 package import JSON
+import Text
 
 /// Values in EDN, the notation of Jepsen's files.
 extension JSONValue {
@@ -9,7 +10,8 @@ extension JSONValue {
         switch self {
         case .null: "nil"
         case .string(let text): "\"\(Self.escaped(text))\""
-        case .bool, .number, .array, .object: description
+        case .bool, .number: description
+        case .array, .object: description.withUnicodeEscapes
         }
     }
 
@@ -29,26 +31,19 @@ extension JSONValue {
     }
 
     private static func escaped(_ text: String) -> String {
-        var escaped = ""
-        for scalar in text.unicodeScalars {
+        text.escaping { scalar in
             switch scalar {
-            case "\"": escaped += "\\\""
-            case "\\": escaped += "\\\\"
-            case "\n": escaped += "\\n"
-            case "\r": escaped += "\\r"
-            case "\t": escaped += "\\t"
-            case " "..."~": escaped.unicodeScalars.append(scalar)
+            case "\"": "\\\""
+            case "\\": "\\\\"
+            case "\n": "\\n"
+            case "\r": "\\r"
+            case "\t": "\\t"
+            case " "..."~": nil
             default:
-                switch scalar.properties.generalCategory {
-                case .control, .format, .lineSeparator, .paragraphSeparator:
-                    for unit in scalar.utf16 {
-                        escaped += "\\u" + String(0x1_0000 + Int(unit), radix: 16).dropFirst()
-                    }
-                default: escaped.unicodeScalars.append(scalar)
-                }
+                scalar.isTerminalControl || scalar.properties.generalCategory == .format
+                    ? scalar.unicodeEscape : nil
             }
         }
-        return escaped
     }
 }
 

@@ -1,4 +1,5 @@
 package import Engine
+import Text
 
 /// A mistake of a node, with the line that shows it and the advice.
 package struct Mistake: Hashable, Sendable {
@@ -206,7 +207,7 @@ extension Mistake: CustomStringConvertible {
 
     /// The evidence and the advice, each in a single line.
     package var evidenceLine: String { shownEvidence.joined(separator: " ") }
-    package var adviceLine: String { advice.replacing("\n", with: " ") }
+    package var adviceLine: String { advice.onOneLine }
 
     /// The mistake in at most five lines: the finding, the evidence, and the advice.
     package var description: String {

@@ -4,6 +4,7 @@ package import Files
 import Maelstrom
 import Platform
 import SystemPackage
+import Text
 
 /// The folder of one run, with its log, history, results and the nodes' standard error.
 ///
@@ -95,7 +96,15 @@ package final class RunStore {
 
     /// Points `latest` and `current` at this folder.
     func linkAsLatest() {
-        for (path, target) in links { Folder.link(path, to: target) }
+        for (path, target) in links { Self.link(path, toRunAt: target) }
+    }
+
+    /// Points the symbolic link at `path` to the folder of a run. Anything at `path` other than a
+    /// link to a run is the user's, and stays.
+    package static func link(_ path: String, toRunAt target: String) {
+        Folder.link(path, to: target) { earlier in
+            FileKind(start: "%T%").isStart(Array(earlier.pathParts.name.utf8))
+        }
     }
 
     deinit {

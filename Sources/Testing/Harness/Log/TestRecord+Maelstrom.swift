@@ -16,10 +16,9 @@ extension TestRecord {
 
     /// The contents of `jepsen.log`: the command, the mistakes, and Maelstrom's last lines.
     var logText: String {
-        let command = (["gossip-lab", "test"] + plan.commandLine).map(\.shellWord)
-            .joined(separator: " ")
+        let command = (["gossip-lab", "test"] + plan.commandLine).shellCommand
         let lines = mistakes.map { mistake in
-            "\(mistake.at.sinceStart.inSeconds) s\tWARN\t\(mistake.brief.visible)"
+            "\(mistake.at.sinceStart.inSeconds) s\tWARN\t\(mistake.brief.onOneLine.visible)"
         }
         return (["0.0 s\tINFO\tCommand line:", command] + lines + [lastLines])
             .joined(separator: "\n")

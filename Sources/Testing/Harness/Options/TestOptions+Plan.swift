@@ -2,6 +2,7 @@ import ArgumentParser
 import Engine
 import Files
 import Settings
+import Text
 import Workloads
 
 extension TestOptions {
@@ -114,7 +115,8 @@ extension TestOptions {
         get throws {
             guard let bin else {
                 let suggestion = arguments.first.flatMap { word in
-                    ProgramFile(path: word) == .missing ? nil : ". Did you mean '--bin \(word)'?"
+                    ProgramFile(path: word) == .missing
+                        ? nil : ". Did you mean '--bin \(word.shellWord)'?"
                 }
                 throw ValidationError("name the program with '--bin'\(suggestion ?? ".")")
             }
@@ -124,14 +126,14 @@ extension TestOptions {
             case .executable(let path): return path
             // The build may still create the file, or make it executable.
             case .missing where build != nil, .notExecutable where build != nil:
-                let folder = bin.hasPrefix("/") ? "" : FileIdentity.resolved(".") + "/"
+                let folder = bin.isAbsolutePath ? "" : FileIdentity.resolved(".") + "/"
                 return folder + bin.trimmingPrefix("./")
             case .missing:
                 throw ValidationError("'--bin \(bin)' does not exist\(missingProgramAdvice(bin)).")
             case .directory: throw ValidationError("'--bin \(bin)' is a folder: name a program.")
             case .notExecutable:
                 throw ValidationError(
-                    "'--bin \(bin)' may not be run: type 'chmod +x \(bin)' first.")
+                    "'--bin \(bin)' may not be run: type 'chmod +x \(bin.shellWord)' first.")
             }
         }
     }
@@ -160,7 +162,8 @@ extension TestOptions {
         let words = bin.split(separator: " ").map { String($0) }
         guard words.count > 1 else {
             return bin.contains("/")
-                ? "" : ": give the path of a program, such as the one that 'which \(bin)' prints"
+                ? ""
+                : ": give the path of a program, such as the one that 'which \(bin.shellWord)' prints"
         }
         let rule = ": it must be one file, without arguments"
         guard let script = words.dropFirst().first(where: { FileVersion(path: $0) != nil }) else {
@@ -168,7 +171,7 @@ extension TestOptions {
         }
         let path = script.contains("/") ? script : "./\(script)"
         return "\(rule). Put '#!/usr/bin/env \(words[0])' into the first line of \(script), type "
-            + "'chmod +x \(script)', and give '--bin \(path)'"
+            + "'chmod +x \(script.shellWord)', and give '--bin \(path.shellWord)'"
     }
 
     private func nodeNames(_ challenge: Challenge?) throws -> [String] {
@@ -185,7 +188,7 @@ extension TestOptions {
             throw ValidationError("the list of nodes has no names: give some, such as n1,n2,n3.")
         }
         let isTaken = { (name: String) in
-            name.isEmpty || name.contains("/") || Services.names.contains(name)
+            name.isEmpty || name.unicodeScalars.contains("/") || Services.names.contains(name)
                 || name.hasPrefix("c") && Int(digits: name.dropFirst()) != nil
         }
         if let name = names.first(where: isTaken) {

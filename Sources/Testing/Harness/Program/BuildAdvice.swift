@@ -34,7 +34,7 @@ struct BuildAdvice: CustomStringConvertible {
             case ("cargo", "run"):
                 Self.cargo(in: ".", binary: words.drop { $0 != "--bin" }.dropFirst().first)
             case ("swift", "run"):
-                BuildAdvice("swift build", ".build/debug/\(operands.first ?? "NAME")")
+                BuildAdvice("swift build", ".build/debug/\(operands.first ?? "NAME")".shellWord)
             case ("dotnet", "run"): Self.dotnet
             case ("zig", "run"), ("nim", "r"), ("crystal", "run"), ("dart", "run"):
                 operands.first.flatMap(Self.ofFile)
@@ -109,7 +109,7 @@ struct BuildAdvice: CustomStringConvertible {
         let files = operands.prefix { $0.hasSuffix(".go") }
         let sources = files.isEmpty ? [operands.first ?? "."] : Array(files)
         let words = ["go", "build"] + Array(flags) + ["-o", output] + sources
-        return BuildAdvice(words.map(\.shellWord).joined(separator: " "))
+        return BuildAdvice(words.shellCommand)
     }
 
     private static func cargo(in folder: String, binary: String? = nil) -> BuildAdvice {
