@@ -12,8 +12,8 @@ from laboratory import output, refusal, run
 from programs import ROOT
 
 STORED = ROOT / "Tests/PromisesTests/Stored"
-LATEST = STORED / "0.6.0"
-EXPECTED = json.loads((LATEST / "expected.json").read_text())
+V6, V7 = STORED / "0.6.0", STORED / "0.7.0"
+EXPECTED = {release: json.loads((release / "expected.json").read_text()) for release in (V6, V7)}
 OLD_SWEEP = [
     "sweep", "--preset", "memberlist-lan", "--node-count", "10,20",
     "--batch-interval", "100ms,200ms", "--time-limit", "3", "--seeds", "2"]
@@ -27,80 +27,113 @@ def without(members, *names):
     return {name: value for name, value in members.items() if name not in names}
 
 
-def as_released(value):
-    """Returns a report without the members that are newer than the stored files."""
-    if not isinstance(value, dict):
+def as_released(value, stored):
+    """Returns a report without the members that are newer than the stored report."""
+    if not isinstance(value, dict) or not isinstance(stored, dict):
         return value
-    newer = ("reached-share", "propagation.reached-share")
-    return {name: as_released(member) for name, member in without(value, *newer).items()}
+    return {name: as_released(value[name], stored[name]) for name in stored if name in value}
+
+
+def for_each(part):
+    """Runs a test with the path and the expected value of each file in a part of expected.json."""
+    return pytest.mark.parametrize("path, expected", [
+        pytest.param(release / name, value, id=f"{release.name}/{name}")
+        for release, parts in EXPECTED.items() for name, value in parts.get(part, {}).items()])
+
+
+def assert_keeps_cells(stored, text):
+    """Checks that a table begins with the columns of a stored table, and has the same cells."""
+    rows = [csv.DictReader(table.splitlines()) for table in (stored.read_text(), text)]
+    for old, new in zip(*rows, strict=True):
+        cells = [list(without(row, "version", "engine").items()) for row in (old, new)]
+        assert list(new)[:len(old)] == list(old) and cells[1][:len(cells[0])] == cells[0]
 
 
 def lines_of(path):
     return [json.loads(line) for line in pathlib.Path(path).read_text().splitlines()]
 
 
-@pytest.mark.parametrize("name", [
-    "report-chords.json", "report-cloudping.json", "report-markdown.json", "report-membership.json",
-    "report-tcp.json", "session.json", "session-membership.json", "session-shared.json",
-    "session-short.json", "session-switch.json", "sweep.ndjson", "trace.ndjson",
-    "trace-membership.ndjson"])
+@pytest.mark.parametrize("name", sorted(
+    f"{release.name}/{path.name}" for release in EXPECTED
+    for pattern in ("report-*.json", "session*.json", "sweep.ndjson", "trace*.ndjson")
+    for path in release.glob(pattern) if path.name != "report-seeds.json"))
 def test_a_stored_run_is_the_same_again(name):
-    text = output("replay", LATEST / name)
+    text = output("replay", STORED / name)
     assert "as in the file" in text and "not compared" not in text
 
 
 def test_a_report_on_many_seeds_is_the_same_again():
-    path = LATEST / "report-seeds.json"
+    path = V6 / "report-seeds.json"
     stored = json.loads(path.read_text())
-    again = as_released(report("--scenario", path, "--seeds", "3"))
-    assert {name: again[name] for name in stored} == stored | {"engine": again["engine"]}
+    again = as_released(report("--scenario", path, "--seeds", "3"), stored)
+    assert without(again, "version", "engine") == without(stored, "version", "engine")
 
 
-@pytest.mark.parametrize("name", EXPECTED["do"])
-def test_a_command_of_the_dashboard_gives_its_figures(name):
-    again = as_released(report(*shlex.split((LATEST / name).read_text())[1:]))
-    assert {part: again[part] for part in EXPECTED["do"][name]} == EXPECTED["do"][name]
+@for_each("do")
+def test_a_command_of_the_dashboard_gives_its_figures(path, expected):
+    assert as_released(report(*shlex.split(path.read_text())[1:]), expected) == expected
 
 
-@pytest.mark.parametrize("name", EXPECTED["maps"])
-def test_a_latency_map_has_its_latencies(name):
-    again = report("--latency-map", LATEST / name, "--node-count", "6", "--time-limit", "1")
-    assert again["scenario"]["latency-map-text"] == EXPECTED["maps"][name]
+@for_each("maps")
+def test_a_latency_map_has_its_latencies(path, expected):
+    again = report("--latency-map", path, "--node-count", "6", "--time-limit", "1")
+    assert again["scenario"]["latency-map-text"] == expected
 
 
-@pytest.mark.parametrize("name", EXPECTED["stores"])
-def test_a_store_has_its_verdict(name):
-    expected = EXPECTED["stores"][name]
-    verdict = json.loads((LATEST / name / "results.json").read_text())["valid?"]
-    assert run("report", LATEST / name).stdout.startswith("VALID") == (verdict is True)
-    assert run("judge", LATEST / name).returncode == expected["exit"]
-    shutil.copy(LATEST / name / "history.edn", ".")
+@for_each("graphs")
+def test_a_graph_has_its_figures(path, expected):
+    ended = run("topology", path.name, "--format", "json", cwd=path.parent)
+    assert as_released(json.loads(ended.stdout), expected) == expected
+
+
+@pytest.mark.parametrize("options", EXPECTED[V7]["generators"])
+def test_a_seed_gives_the_same_graph(options):
+    expected = EXPECTED[V7]["generators"][options]
+    assert as_released(report(*options.split()), expected) == expected
+
+
+@for_each("stores")
+def test_a_store_has_its_verdict(path, expected):
+    verdict = json.loads((path / "results.json").read_text())["valid?"]
+    assert run("report", path).stdout.startswith("VALID") == (verdict is True)
+    assert run("judge", path).returncode == expected["exit"]
+    shutil.copy(path / "history.edn", ".")
     alone = run("judge", "-w", expected["workload"], "history.edn")
     assert alone.returncode == expected["exit of history.edn alone"]
 
 
-def test_a_sweep_is_continued_and_its_columns_keep_their_places():
-    words = shlex.split((LATEST / "sweep.txt").read_text())[1:]
-    stored = (LATEST / "sweep.ndjson").read_text().splitlines(keepends=True)
-    pathlib.Path("sweep.ndjson").write_text(stored[0])
-    refusal(*words, "--no-legacy-memberlist", says=["line 1"])
-    for count in (1, 4):
+def test_a_lesson_has_its_chapters_answers_and_scores():
+    assert output("lesson", V7 / "lesson.md") == (V7 / "lesson-check.txt").read_text()
+
+
+@for_each("grades")
+def test_solutions_have_their_grades(path, expected):
+    text = output("lesson", expected["lesson"], "--grade", path, "--format", "csv", cwd=path.parent)
+    assert_keeps_cells(path.parent / expected["grades"], text)
+
+
+@pytest.mark.parametrize("release, options", [(V6, ["--legacy-memberlist"]), (V7, [])])
+def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options):
+    shutil.copy(V7 / "towns.txt", ".")
+    words = shlex.split((release / "sweep.txt").read_text())[1:]
+    stored = lines_of(release / "sweep.ndjson")
+    first = (release / "sweep.ndjson").read_text().splitlines(keepends=True)[0]
+    pathlib.Path("sweep.ndjson").write_text(first)
+    if options:
+        refusal(*words, "--no-legacy-memberlist", says=["line 1"])
+    for count in (1, len(stored)):
         ended = run(*words)
-        assert f"{count} of 4 runs were in" in ended.stdout
-        assert "--legacy-memberlist" in ended.stderr
-    continued = map(as_released, lines_of("sweep.ndjson"))
-    assert [without(line, "version", "engine") for line in continued] == [
-        without(json.loads(line), "version", "engine") for line in stored]
-    output(*words[:-1], "sweep.csv", "--legacy-memberlist")
-    paths = (LATEST / "sweep.csv", pathlib.Path("sweep.csv"))
-    rows = [csv.DictReader(path.read_text().splitlines()) for path in paths]
-    for old, new in zip(*rows, strict=True):
-        cells = [list(without(row, "version", "engine").items()) for row in (old, new)]
-        assert list(new)[:len(old)] == list(old) and cells[1][:len(cells[0])] == cells[0]
+        assert f"{count} of {len(stored)} runs were in" in ended.stdout
+        assert ("--legacy-memberlist" in ended.stderr) == bool(options)
+    for old, new in zip(stored, lines_of("sweep.ndjson"), strict=True):
+        expected = without(old, "version", "engine")
+        assert as_released(new, expected) == expected
+    output(*words[:-1], "sweep.csv", *options)
+    assert_keeps_cells(release / "sweep.csv", pathlib.Path("sweep.csv").read_text())
 
 
 def test_advice_keeps_its_members():
-    stored = json.loads((LATEST / "advice.json").read_text())
+    stored = json.loads((V6 / "advice.json").read_text())
     again = json.loads(output(
         "advise", "--node-count", "12", "--latency", "20", "--seed", "7", "--seeds", "3",
         "--goal", "p99 <= 400ms", "--format", "json"))

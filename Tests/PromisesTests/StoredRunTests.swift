@@ -9,6 +9,7 @@ import Testing
 
 @testable import GossipLab
 @testable import GossipTUI
+@testable import HarnessUI
 
 /// The reports, traces, sweeps and logs that released versions wrote.
 @Suite struct StoredRunTests {
@@ -185,20 +186,22 @@ import Testing
     // MARK: Real nodes
 
     @Test(arguments: [
-        ("broadcast", "VALID", "11.66 msgs/op", "0", "value 0"),
-        ("kafka", "INVALID", "key 9, offset 0", "9", "sent 2, and got offset 0"),
-        ("registers", "INVALID", "lost-update", "8", "read null, then wrote 2"),
+        ("0.5.0/store-broadcast", "VALID", "11.66 msgs/op", "0", "value 0"),
+        ("0.5.0/store-kafka", "INVALID", "key 9, offset 0", "9", "sent 2, and got offset 0"),
+        ("0.5.0/store-registers", "INVALID", "lost-update", "8", "read null, then wrote 2"),
+        ("0.7.0/store-graph", "VALID", "1.67 msgs/op", "0", "value 0"),
+        ("0.7.0/store-stress", "VALID", "0.59 msgs/op", "0", "value 0"),
     ])
     func aRunOfAnyWorkloadHasItsVerdict(
-        workload: String, verdict: String, words: String, subject: String, story: String
+        name: String, verdict: String, words: String, subject: String, story: String
     ) throws {
-        let store = try StoredFile.path("0.5.0/store-\(workload)")
+        let store = try StoredFile.path(name)
         let text = try #require(try ReportCommand.parse([store]).textsOfTests).joined()
         #expect(text.hasPrefix(verdict) && text.contains(words))
         let explanation = try ExplainCommand.parse([subject, "--trace", store])
             .answer(showing: ProgressLine())
         #expect(explanation.text.contains(story))
-        var run = ClusterRun(try RealRun(recordedIn: store))
+        var run = ClusterRun(try WatchedTest(recordedIn: store))
         run.seek(to: .distantFuture)
         var state = DashboardState(snapshot: run.snapshot(columns: 120), columns: 120, rows: 40)
         state.timeline = run.timeline
@@ -214,7 +217,7 @@ import Testing
         let explanation = try ExplainCommand.parse(["3", "--trace", store])
             .answer(showing: ProgressLine())
         #expect(explanation.text.contains("value 3"))
-        var run = ClusterRun(try RealRun(recordedIn: store))
+        var run = ClusterRun(try WatchedTest(recordedIn: store))
         run.seek(to: .distantFuture)
         var state = DashboardState(snapshot: run.snapshot(columns: 120), columns: 120, rows: 40)
         state.timeline = run.timeline

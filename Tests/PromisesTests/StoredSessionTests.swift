@@ -128,9 +128,13 @@ import Testing
         }
     }
 
-    @Test(arguments: ["", "-short", "-membership", "-switch", "-shared"])
-    func aSessionOfEngine3OpensWithItsDigest(suffix: String) throws {
-        let session = try StoredFile.session(at: StoredFile.path("0.6.0/session\(suffix).json"))
+    @Test(arguments: [
+        "0.6.0/session", "0.6.0/session-short", "0.6.0/session-membership", "0.6.0/session-switch",
+        "0.6.0/session-shared", "0.7.0/session", "0.7.0/session-graph", "0.7.0/session-membership",
+        "0.7.0/session-epidemic",
+    ])
+    func aSessionSinceEngine3OpensWithItsDigest(name: String) throws {
+        let session = try StoredFile.session(at: StoredFile.path("\(name).json"))
         let run = ClusterRun(session)
         #expect(session.remark == nil && run.session.digest == session.digest)
         #expect(run.session.entries == session.entries && run.session.end == session.end)
@@ -148,6 +152,17 @@ import Testing
         #expect(configuration.speed == .real && configuration.framesPerSecond == 20)
         let scenario = try configuration.scenario?.scenario(with: .parse([]))
         #expect(scenario?.overlay.name == "chords" && scenario?.seed == 7)
+    }
+
+    @Test func aConfigurationWithAGeneratorAndKeysForEditsIsRead() throws {
+        let configuration = try Configuration(path: StoredFile.path("0.7.0/config.toml"))
+        let scenario = try configuration.scenario?.scenario(with: .parse([]))
+        #expect(scenario?.overlay.name == "small-world:4:0.1" && scenario?.nodeCount == 16)
+        let actions: [Action] = [
+            .toggleLink, .message(.alter(.drop)), .histogram(nil), .saveTopology(nil),
+        ]
+        let labels = actions.map(configuration.keys.label)
+        #expect(labels == ["Ctrl-A", "Delete", "Ctrl-G", "Ctrl-W"])
     }
 
     @Test func theConfigurationIsRead() throws {

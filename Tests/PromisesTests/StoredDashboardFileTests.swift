@@ -1,0 +1,87 @@
+import Charts
+import Engine
+import Files
+import Foundation
+import Lessons
+import Settings
+import Testing
+
+@testable import GossipLab
+@testable import GossipTUI
+
+/// The exports, the progress and the courses of released versions.
+@Suite struct StoredDashboardFileTests {
+    private static func run() throws -> ClusterRun {
+        ClusterRun(try StoredFile.session(at: StoredFile.path("0.7.0/session.json")))
+    }
+
+    @Test func `The table of a session keeps its columns and cells`() throws {
+        let stored = try StoredFile.text("0.7.0/session.csv").split(separator: "\n")
+        let lines = MetricsTable(try Self.run().stretches).text.split(separator: "\n")
+        let starts = zip(lines, stored).map { $0.prefix($1.count) }
+        #expect(starts == stored)
+    }
+
+    @Test func `The diagram of a session keeps its messages`() throws {
+        let records = try Self.run().history.run.messages(400, near: nil, .value(ValueID(12)))
+        let diagram = SequenceDiagram(title: "Messages: value 12", records, names: NodeNames())
+        let stored = try StoredFile.text("0.7.0/messages.mmd")
+        #expect(diagram.mermaid + "\n" == stored)
+    }
+
+    @Test func `The progress has its chapters and solutions`() throws {
+        let lesson = try Lesson(path: StoredFile.path("0.7.0/lesson.md"))
+        let text = try StoredFile.text("0.7.0/progress.ndjson")
+            .replacing("/home/user/lesson.md", with: lesson.id)
+        let progress = try StoredFile.withFile(text) { LearnerProgress(path: $0) }
+        let done = [lesson, try #require(try Lesson.named("puzzles"))].flatMap { lesson in
+            lesson.chapters.map { progress[$0, of: lesson] }.filter(\.isDone)
+        }
+        let expected = [
+            "flood: ", "bridge: link \"Bad Ems\" Gera", "lose: kill n4, drop n0>n1",
+            "lose: drop n1>n0, drop n5>n0", "two-links: link n0 n24, link n4 n20",
+            "challenge-3e: dissemination hub, batch-interval 1s",
+        ]
+        let solutions = done.map { "\($0.chapter): \($0.best ?? "")" }
+        #expect(solutions == expected)
+        #expect(done.dropFirst(2).first?.attempt == "batch-interval 50ms, kill n4, drop n0>n1")
+    }
+
+    @Test func `The chapters of the courses keep their names`() throws {
+        struct Expected: Decodable { let courses: [String: [String]] }
+        let text = try StoredFile.text("0.7.0/expected.json")
+        for (course, names) in try JSONDecoder().decode(Expected.self, from: Data(text.utf8))
+            .courses
+        {
+            let chapters = try Lesson.named(course)?.chapters.map(\.name) ?? []
+            #expect(Set(names).subtracting(chapters) == [], "\(course)")
+        }
+    }
+
+    @Test func `A stored file is replaced by its own kind only`() throws {
+        let kinds: [String: [FileKind]] = [
+            "session": Exports.Kind.json.replaced, "table": Exports.Kind.csv.replaced,
+            "screen": Exports.Kind.svg.replaced, "trace": NDJSONTrace.kinds,
+            "mermaid": [DiagramExport.mermaid], "diagram": [DiagramExport.picture],
+        ]
+        let files: [String: [String]] = [
+            "0.4.0/session.json": ["session"], "0.5.0/session.json": ["session"],
+            "0.6.0/session.json": ["session"], "0.7.0/session-graph.json": ["session"],
+            "0.6.0/session.csv": ["table"], "0.7.0/session.csv": ["table"],
+            "0.4.0/trace.ndjson": ["trace"], "0.7.0/trace.ndjson": ["trace"],
+            "0.7.0/messages.mmd": ["mermaid"], "0.7.0/store-graph/messages.svg": ["diagram"],
+            "0.7.0/store-stress/messages.svg": ["diagram"], "0.7.0/store-graph/log.ndjson": [],
+            "0.6.0/report-seeds.json": [], "0.7.0/report-graph.json": [], "0.7.0/saved.json": [],
+            "0.7.0/sweep.csv": [], "0.7.0/sweep.ndjson": [],
+        ]
+        for (name, expected) in files {
+            let replacing = try StoredFile.withFile(StoredFile.text(name)) { path in
+                kinds.filter { _, kinds in
+                    do { _ = try AtomicFile(path: path, inPlaceOf: kinds) } catch { return false }
+                    return true
+                }
+            }
+            #expect(Array(replacing.keys) == expected, "\(name)")
+        }
+    }
+}
