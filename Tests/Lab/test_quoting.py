@@ -13,8 +13,8 @@ CONTROLS = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202e]")
 
 
 @pytest.mark.parametrize("name", [
-    "a'\u0301;echo MARK;'\u0301.txt", "\u0d4e';echo MARK;\u0d4e'.txt", "a\nrepeat echo MARK\r\n.txt",
-    "a\x1b[2J\x9b\t\u00a0%s\\'\"!$(echo MARK).txt",
+    "a'\u0301;echo MARK;'\u0301.txt", "\u0d4e';echo MARK;\u0d4e'.txt",
+    "a\nrepeat echo MARK\r\n.txt", "a\x1b[2J\x9b\t\u00a0%s\\'\"!$(echo MARK).txt",
 ], ids=["combining", "prepending", "lines", "controls"])
 def test_the_printed_command_repeats_a_run_on_a_file_of_any_name(shell, name):
     pathlib.Path(name).write_text("a b\n")
