@@ -1,21 +1,18 @@
 package import ArgumentParser
+import CCourses
 import Files
 import Settings
 import Synchronization
 import Text
 
-/// A built-in lesson: a file of the folder `Courses`, which the build embeds in the program.
+/// A built-in lesson: a file of the folder `Courses`, which `CCourses` embeds in the program.
 package struct Course: Sendable {
     package let name: String
-    private let bytes: [UInt8]
+    private let index: Int32
 
-    package static let all = [
-        Course(name: "basics", bytes: PackageResources.basics_md),
-        Course(name: "article", bytes: PackageResources.article_md),
-        Course(name: "epidemics", bytes: PackageResources.epidemics_md),
-        Course(name: "failure-detection", bytes: PackageResources.failure_detection_md),
-        Course(name: "puzzles", bytes: PackageResources.puzzles_md),
-    ]
+    package static let all = (0..<course_count()).map { index in
+        Course(name: unsafe String(cString: course_name(index)), index: index)
+    }
 
     private static let parsed = Mutex<[String: Lesson]>([:])
 
@@ -23,7 +20,8 @@ package struct Course: Sendable {
     package var lesson: Lesson {
         if let lesson = Self.parsed.withLock({ $0[name] }) { return lesson }
         do {
-            let lesson = try Lesson(String(decoding: bytes, as: UTF8.self), name: name)
+            let text = unsafe String(cString: course_text(index))
+            let lesson = try Lesson(text, name: name)
             Self.parsed.withLock { $0[name] = lesson }
             return lesson
         } catch {
