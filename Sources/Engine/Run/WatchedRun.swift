@@ -53,6 +53,9 @@ public struct WatchedRun: Sendable {
         cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
     }
 
+    /// Creates the run of an observed cluster.
+    init(_ cluster: SimulatedCluster) { self.cluster = cluster }
+
     /// Creates the run of `recording`, at its start.
     init(_ recording: Recording) { cluster = RecordedCluster(recording) }
 

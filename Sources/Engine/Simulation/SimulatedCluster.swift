@@ -27,17 +27,28 @@ struct SimulatedCluster: Sendable {
             + simulation.outages.waiting.bufferBytes
     }
 
+    /// A number that grows with the work, and is cheap enough to read after each event. The getter
+    /// is mutating, because an unoptimized build would otherwise copy the simulation.
+    var activity: Int {
+        mutating get {
+            let sweepCount = simulation.effort.faultCount + simulation.effort.roundCount
+            return simulation.eventCount + simulation.messageCount + simulation.effort.listedCount
+                + 256 * sweepCount
+        }
+    }
+
     /// The time of the next event; nil if there will be none.
     var nextInstant: Instant? { phase == .finished ? nil : simulation.nextInstant }
 
     /// Handles the next event if it is due at `limit` or before. Returns false if there is none.
     mutating func step(until limit: Instant) -> Bool {
-        phase != .finished && simulation.step(until: limit, &nodes)
+        simulation.phase != .finished && simulation.step(until: limit, &nodes)
     }
 
     /// Handles all events that are due at `instant` or before, and moves the clock there.
     mutating func run(until instant: Instant) {
-        while phase != .finished, simulation.step(until: instant, floods: true, &nodes) {}
+        while simulation.phase != .finished, simulation.step(until: instant, floods: true, &nodes) {
+        }
         moveClock(to: instant)
     }
 
@@ -50,7 +61,7 @@ struct SimulatedCluster: Sendable {
 
     /// Moves the clock to a later `instant`, unless the run is finished.
     mutating func moveClock(to instant: Instant) {
-        if phase != .finished && instant < .distantFuture {
+        if simulation.phase != .finished && instant < .distantFuture {
             simulation.now = max(simulation.now, instant)
         }
     }

@@ -27,6 +27,7 @@ extension Simulation {
             number: messageCount, sentAt: now, source: source, destination: destination,
             content: messages.insert(content))
         messageCount += 1
+        effort.count(content)
         recordSending(of: message, content)
         return message
     }

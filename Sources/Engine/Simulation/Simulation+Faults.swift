@@ -68,6 +68,7 @@ extension Simulation {
     /// Updates links and nodes to the combined effect of the active faults, after those in
     /// `changed` have begun or ended.
     private mutating func applyFaults(_ changed: [ActiveFault], _ nodes: inout some ClusterNodes) {
+        effort.faultCount += 1
         if changed.contains(where: { $0.cut != nil }) { applyCuts() }
         if changed.contains(where: { $0.impairment != nil }) { applyImpairments() }
         if changed.contains(where: { $0.killed != nil || $0.paused != nil }) {
@@ -119,6 +120,7 @@ extension Simulation {
 
     /// Crashes nodes. Their timers and everything that waits for them are lost.
     private mutating func kill(_ killed: NodeSet, of nodes: inout some ClusterNodes) {
+        effort.crashCount += 1
         recordCrash(of: killed)
         holdings.clear(killed)
         nodes.carryOut(.killed, of: killed, in: current)

@@ -92,6 +92,7 @@ extension Simulation {
             deadline <= now
         else { return }
         timers[timer, of: node] = nil
+        effort.timerCount += 1
         prepare(node, of: &nodes)
         nodes.fire(timer, of: node, at: now, on: &self)
     }
@@ -159,6 +160,7 @@ extension Simulation: NodeHost {
     }
 
     mutating func note(_ status: MemberStatus, of node: NodeID) {
+        effort.verdictCount += 1
         record(.believed(actingNode, status, of: node))
     }
 }

@@ -41,6 +41,7 @@ extension Simulation {
 
     mutating func endRound(_ nodes: inout some ClusterNodes) {
         convergence.isScheduled = false
+        effort.roundCount += 1
         let ending = computesMean ? testEstimates(of: nodes) : testSpread(among: nodes)
         guard scenario.endsAtConvergence, phase == .operating, let ending else {
             return scheduleEndOfRound()

@@ -106,6 +106,10 @@ struct Simulation: Sendable {
     /// The number of timelines that belong to earlier nemeses.
     var retiredTimelineCount = 0
 
+    // MARK: Work
+
+    var effort = Effort()
+
     /// Creates a simulation at time zero, which measures the trace or buffers its events. Call
     /// `start` next.
     ///

@@ -14,7 +14,7 @@ struct GradeTable {
     }
 
     private struct Row {
-        let submission: Submission
+        var submission: Submission
         var puzzle = ""
         var verdict = Verdict.invalid
         /// The measure of the score, with the values of this solution and of the sample solution.
@@ -29,6 +29,9 @@ struct GradeTable {
     /// Grades all submissions. Throws if the sample solution of a puzzle among them is wrong.
     init(_ submissions: [Submission], in lesson: Lesson) throws(LessonError) {
         var samples: [Int: Grade] = [:]
+        // Each solution has a budget of its own, so that no student's grade depends on another's.
+        let budget = WorkBudget()
+        var graded: [Submission.Solution: Row] = [:]
         for submission in submissions {
             var row = Row(submission: submission)
             defer { rows.append(row) }
@@ -36,6 +39,12 @@ struct GradeTable {
                 row.verdict = .absent
                 continue
             }
+            if let same = graded[solution] {
+                row = same
+                row.submission = submission
+                continue
+            }
+            defer { graded[solution] = row }
             guard let index = try? lesson.index(of: solution.puzzle),
                 lesson.chapters[index].puzzle != nil
             else {
@@ -48,7 +57,7 @@ struct GradeTable {
             }
             let chapter = lesson.chapters[index]
             if samples[index] == nil {
-                let result = try ChapterResult(chapter)
+                let result = try ChapterResult(chapter, within: budget)
                 if let mistake = chapter.puzzleMistakes(in: result).first { throw mistake }
                 samples[index] = result.sample
             }
@@ -56,7 +65,7 @@ struct GradeTable {
             do {
                 try Self.grade(solution, at: chapter, beside: samples[index], into: &row)
             } catch {
-                row.remark = "\(error)".replacing("\n", with: " ")
+                row.remark = "\(error)".onOneLine
             }
         }
     }
@@ -100,7 +109,9 @@ struct GradeTable {
                 ]
                 return start + (scores ?? ["", ""]) + [row.remark.visible]
             }
-        let widths = cells[0].indices.map { column in cells.map { $0[column].columns }.max() ?? 0 }
+        // The remark is last, and needs no padding however long another one is.
+        var widths = cells[0].indices.map { column in cells.map { $0[column].columns }.max() ?? 0 }
+        widths[widths.count - 1] = 0
         let lines = cells.map {
             zip($0, widths).map { $0.padded(to: $1 + 2) }.joined().trimmingTrailingBlanks
         }
@@ -123,7 +134,7 @@ struct GradeTable {
                 row.scores?.measure.name ?? "", number(row.scores?.own), number(row.scores?.best),
                 row.remark, row.submission.solution?.moves ?? "",
             ]
-            return cells.map(\.visible.csvCell).joined(separator: ",")
+            return cells.csvRow
         }
         return ([header] + lines).joined(separator: "\n")
     }

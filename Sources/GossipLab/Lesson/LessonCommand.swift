@@ -85,23 +85,29 @@ struct LessonCommand: ParsableCommand {
     /// Prints a line for each chapter, and then the mistakes.
     private func check(_ lesson: Lesson) throws {
         try StandardOutput.writeLine(lesson.title)
-        let width = lesson.chapters.map(\.name.columns).max() ?? 0
+        let width = min(80, lesson.chapters.map(\.name.columns).max() ?? 0)
         var mistakes: [LessonError] = []
+        let budget = WorkBudget()
         for (index, chapter) in lesson.chapters.enumerated() {
-            let (own, words) = Self.check(chapter)
+            let isRefused = budget.isExhausted
+            let (own, words) = Self.check(chapter, within: budget)
             mistakes += own
             let line = "\("\(index + 1)".rightAligned(to: 3))  \(chapter.name.padded(to: width))  "
             try StandardOutput.writeLine(
                 (line + (own.isEmpty ? "ok     " : "WRONG  ") + words).trimmingTrailingBlanks)
+            // All further chapters would have the same mistake.
+            if isRefused { break }
         }
         guard mistakes.isEmpty else { throw failure(mistakes) }
         try StandardOutput.writeLine("No mistakes in \(lesson.chapters.count.of("chapter")).")
     }
 
     /// Returns the mistakes of a chapter, and its answer or its best known score.
-    private static func check(_ chapter: Chapter) -> (mistakes: [LessonError], words: String) {
+    private static func check(_ chapter: Chapter, within budget: WorkBudget)
+        -> (mistakes: [LessonError], words: String)
+    {
         do {
-            let result = try ChapterResult(chapter)
+            let result = try ChapterResult(chapter, within: budget)
             let mistakes = chapter.mistakes(in: result)
             if let question = chapter.question, result.confirms(question) {
                 return (

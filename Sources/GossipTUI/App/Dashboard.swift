@@ -27,6 +27,7 @@ struct Dashboard: ~Copyable {
     private let start: ContinuousClock.Instant
     private var replayBuffer = ReplayBuffer()
     private var painter = ScreenPainter()
+    private var crashReport: CrashReport
     /// Records the whole session; nil if not wanted.
     var recorder: Recorder?
 
@@ -35,35 +36,45 @@ struct Dashboard: ~Copyable {
         self.terminal = terminal
         state = model.state
         self.model = ModelThread(model)
+        crashReport = CrashReport(
+            command: ClusterRun.command(Array(Swift.CommandLine.arguments.dropFirst())),
+            columns: state.columns, rows: state.rows)
+        Terminal.printAfterCrash(crashReport.text)
     }
 
     /// Runs until the user quits (nil) or a signal asks the program to end (its number).
     mutating func runUntilQuit() -> Int32? {
         var last = clock.now
-        // Do not wait for a model whose last turn was slow.
-        var isSlow = false
+        // A lesson has nothing to show until the first turn has run its chapter.
+        var patience = state.lesson == nil ? Self.timeout : .seconds(1)
         while true {
             let hasNews = !input.isEmpty
             model.begin(input)
             input = DashboardInput()
             let begin = clock.now
-            var remarkTime: ContinuousClock.Instant? = begin + Self.interval.remark
-            var report = model.report(waitingAtMost: isSlow ? .zero : Self.timeout)
+            // A puzzle answers every move within a second, if only with the remark.
+            let delay = state.lesson?.puzzle == nil ? Self.interval.remark : .milliseconds(700)
+            var remarkTime: ContinuousClock.Instant? = begin + delay
+            var report = model.report(waitingAtMost: patience)
             while report == nil {
                 // Leave the user time to read the response to a key.
-                if !pendingKeys.isEmpty { remarkTime = clock.now + Self.interval.remark }
+                if !pendingKeys.isEmpty { remarkTime = clock.now + delay }
                 if ClusterLayout.$avoidsWaiting.withValue(true, operation: { applyPendingKeys() }) {
                     return nil
                 }
                 if let time = remarkTime, clock.now > time {
-                    (state.notice, isShown, remarkTime) = ("still computing", false, nil)
+                    let words = ["still computing", UnoptimizedBuild.advice].compactMap(\.self)
+                    (state.notice, isShown, remarkTime) = (
+                        words.joined(separator: "; "), false, nil
+                    )
                 }
                 if !isShown { ClusterLayout.$avoidsWaiting.withValue(true) { show() } }
                 if let signal = takeEvents(waitingAtMost: Self.interval.look) { return signal }
                 report = model.report(waitingAtMost: .zero)
             }
             guard let report else { continue }
-            isSlow = clock.now - begin > Self.timeout
+            // Do not wait for a model whose last turn was slow.
+            patience = clock.now - begin > Self.timeout ? .zero : Self.timeout
             (state, pendingKeys, isShown) = (report.state, input.keys, false)
             if hasNews { painter.invalidate() }
             if let text = report.copiedText { terminal.copy(text) }
@@ -86,6 +97,8 @@ struct Dashboard: ~Copyable {
         for event in terminal.events(waitingAtMost: limit) {
             isShown = false
             painter.invalidate()
+            crashReport.record(event, at: state.now)
+            Terminal.printAfterCrash(crashReport.text)
             switch event {
             case .key(let key):
                 if state.action(for: key) == .redraw { terminal.invalidate() }
@@ -107,10 +120,8 @@ struct Dashboard: ~Copyable {
     private mutating func applyPendingKeys() -> Bool {
         defer { pendingKeys = [] }
         for key in pendingKeys {
-            guard let action = state.action(for: key) else { continue }
-            // Reading a latency map may be slow.
-            if action == .runLine, state.commandLine.text.contains("latency-map") { continue }
-            if state.apply(action) == .quit { return true }
+            if state.leavesChapter(by: key) { model.interrupt() }
+            if state.preview(key) { return true }
         }
         return false
     }

@@ -5,15 +5,21 @@ import Lessons
 /// Opening chapters, reloading a lesson's file, and remembering progress.
 extension DashboardModel {
     /// Starts with a lesson, which advances automatically if `playsItself` is true. A puzzle begins
-    /// with `attempt` if it is given.
+    /// with `attempt` if it is given. If `isDeferred` is true, the chapter is run in the first
+    /// turn, during which the user can quit.
     mutating func teach(
         _ lesson: Lesson, chapter index: Int?, attempt: Attempt? = nil, playsItself: Bool = false,
-        speed: Speed? = nil
+        speed: Speed? = nil, isDeferred: Bool = false
     ) {
         state.preferences.lessonSpeed = speed
         if playsItself {
             // A talk is nobody's progress.
             (autoplay, progressPath, state.preferences.catalog) = (Autoplay(), nil, LessonCatalog())
+        }
+        guard !isDeferred else {
+            let index = index ?? state.preferences.catalog.progress.resumption(of: lesson)
+            (isOpeningDeferred, firstAttempt) = (true, attempt)
+            return state.show(ChapterState(lesson: lesson, index: index))
         }
         open(lesson, chapter: index, attempt: attempt)
         updateState()
@@ -27,39 +33,66 @@ extension DashboardModel {
 
     /// Runs a chapter for its numbers, and shows it from the start. Without an `index`, it is the
     /// chapter at which the user left off.
-    mutating func open(
-        _ lesson: Lesson, chapter index: Int?, attempt: Attempt? = nil, isReloading: Bool = false
-    ) {
+    mutating func open(_ lesson: Lesson, chapter index: Int?, attempt: Attempt? = nil) {
         let index = index ?? state.preferences.catalog.progress.resumption(of: lesson)
         var shown = ChapterState(lesson: lesson, index: index)
-        let chapter = shown.chapter
+        do {
+            try run(&shown, from: attempt)
+        } catch {
+            shown.mistake = Self.words(for: error, in: lesson.name)
+        }
+        begin(shown)
+        // Whoever sets the speed knows the text.
+        if state.preferences.lessonSpeed == nil { readingEnd = clock.now + shown.readingPause }
+    }
+
+    /// Gives a chapter its results, and a puzzle its first attempt.
+    private mutating func run(_ shown: inout ChapterState, from attempt: Attempt?) throws {
         // This makes the chapter the most recent one, and reads what other dashboards have saved.
         updateRecord(of: shown) { _ in }
-        do {
-            let result = try ChapterResult(chapter)
-            let record = state.preferences.catalog.progress[chapter, of: lesson]
-            shown.result = result
-            shown.mistake = chapter.mistakes(in: result).first?.text(in: lesson.name)
-            shown.attempts = Self.attempts(at: chapter, result, from: attempt, record)
-        } catch {
-            shown.mistake = error.text(in: lesson.name)
+        let (chapter, name) = (shown.chapter, shown.lesson.name)
+        let record = state.preferences.catalog.progress[chapter, of: shown.lesson]
+        let previous = state.lesson?.chapter == chapter ? state.lesson : nil
+        (shown.result, shown.mistake, shown.attempts) = try compute(for: shown.lesson) {
+            budget -> (ChapterResult?, String?, PuzzleAttempts?) in
+            let result = try previous?.result ?? ChapterResult(chapter, within: budget)
+            let known = previous?.knownGrades ?? []
+            let attempts = PuzzleAttempts(
+                at: chapter, result, from: attempt, record, known: known, within: budget)
+            return (result, chapter.mistakes(in: result).first?.text(in: name), attempts)
         }
-        state.preferences.catalog.noteOpening(of: lesson, at: index)
+    }
+
+    /// Returns the result of `work` for `lesson`. Throws `Interruption.Abandoned` if it takes long,
+    /// and meanwhile the user leaves or saves the file.
+    func compute<Value: Sendable>(
+        for lesson: Lesson, _ work: @escaping @Sendable (WorkBudget) throws -> Value
+    ) throws -> Value {
+        guard let interruption else { return try work(WorkBudget()) }
+        let first = lesson.version.flatMap { _ in FileVersion(path: lesson.name) }
+        let isSaved = { first != nil && FileVersion(path: lesson.name) != first }
+        return try interruption.run(unless: isSaved, work)
+    }
+
+    private static func words(for error: any Error, in file: String) -> String {
+        (error as? LessonError)?.text(in: file) ?? String("\(error)".prefix { !$0.isNewline })
+    }
+
+    private mutating func begin(_ shown: ChapterState) {
+        state.preferences.catalog.noteOpening(of: shown.lesson, at: shown.index)
         (state.mode, state.marksSelection, rejectedVersion) = (.watching, false, nil)
         // A text may describe the view of the selected node.
-        state.selectedNode = NodeID(chapter.scenes[0].scenario.nodeCount / 2)
+        state.selectedNode = NodeID(shown.chapter.scenes[0].scenario.nodeCount / 2)
+        readingEnd = nil
         show(shown)
-        // Whoever sets the speed, or saves the file again, knows the text.
-        let isNew = state.preferences.lessonSpeed == nil && !isReloading
-        readingEnd = isNew ? clock.now + shown.readingPause : nil
     }
 
     /// Shows the runs of a chapter from their start.
     mutating func show(_ chapter: ChapterState) {
         state.show(chapter)
         clusters = Clusters(chapter.scenes)
-        // Commands at time 0 are part of the first picture.
-        clusters.settle()
+        // Commands at time 0 are part of the first picture, unless they may exceed the budget.
+        if chapter.result != nil { clusters.settle() }
     }
 
     /// Marks the chapter as done once its answer is on the screen.
@@ -97,23 +130,31 @@ extension DashboardModel {
     var watchesLessonFile: Bool { state.lesson?.lesson.version != nil }
 
     /// Reads the lesson again if its file has changed. While it has a mistake, the last good
-    /// version stays on the screen.
+    /// version stays on the screen. It also runs a chapter whose opening was deferred.
     mutating func reloadLesson() {
+        if isOpeningDeferred, let shown = state.lesson {
+            isOpeningDeferred = false
+            open(shown.lesson, chapter: shown.index, attempt: firstAttempt.take())
+        }
         // Do not interrupt the user in a menu or on the command line.
         guard watchesLessonFile, state.mode == .watching, let shown = state.lesson,
             let version = FileVersion(path: shown.lesson.name), version != shown.lesson.version,
             version != rejectedVersion, !TextFile.mayBlock(path: shown.lesson.name)
         else { return }
         do {
-            let lesson = try Lesson(path: shown.lesson.name)
+            let path = shown.lesson.name
+            let lesson = try compute(for: shown.lesson) { try Lesson(path: path, within: $0) }
             let index = lesson.chapters.firstIndex { $0.name == shown.chapter.name }
-            open(
-                lesson, chapter: index ?? min(shown.index, lesson.chapters.count - 1),
-                isReloading: true)
+            var next = ChapterState(
+                lesson: lesson, index: index ?? min(shown.index, lesson.chapters.count - 1))
+            try run(&next, from: nil)
+            begin(next)
             showNotice("reloaded \(lesson.name)")
+        } catch is Interruption.Abandoned {
+            // The next turn tries again, unless the user has left.
         } catch {
             rejectedVersion = version
-            state.lesson?.mistake = String("\(error)".prefix { !$0.isNewline })
+            state.lesson?.mistake = Self.words(for: error, in: shown.lesson.name)
         }
     }
 }

@@ -4,24 +4,6 @@ import Lessons
 
 /// Playing a puzzle. Every move starts the run again, and is graded at once.
 extension DashboardModel {
-    /// Returns the first attempt at the puzzle of `chapter`: the given one, or else the stored one
-    /// if the puzzle still allows it. Nil if the chapter is no puzzle.
-    static func attempts(
-        at chapter: Chapter, _ result: ChapterResult, from given: Attempt?,
-        _ record: LearnerProgress.Record
-    )
-        -> PuzzleAttempts?
-    {
-        guard let puzzle = chapter.puzzle, let start = result.start else { return nil }
-        let grade = { (line: String?) in
-            line.flatMap { try? Grade(puzzle.attempt($0), in: chapter) }
-        }
-        let best = grade(record.best).flatMap { $0.isSolved ? $0 : nil }
-        let line = given?.line ?? record.attempt
-        return PuzzleAttempts(
-            (line == record.best ? best : nil) ?? grade(line) ?? start, best: best)
-    }
-
     /// Handles `rest`, the follow-up of `action`, if it is a move in the puzzle that `previous`
     /// shows. Returns false if it is not.
     mutating func playPuzzle(_ rest: Action, of action: Action, from previous: DashboardState)
@@ -45,12 +27,15 @@ extension DashboardModel {
             default:
                 // Leaving the lesson restarts the cluster, too.
                 if case .restart = rest, action == .play { return false }
-                guard let next = try attempt(after: current, at: puzzle, doing: rest) else {
-                    return false
+                guard let move = try self.move(for: rest) else { return false }
+                let (chapter, known) = (shown.chapter, shown.knownGrades)
+                let grade = try compute(for: shown.lesson) { budget -> Grade? in
+                    let next = try move(puzzle, current)
+                    guard next != current else { return nil }
+                    return try known.first { $0.attempt == next }
+                        ?? Grade(next, in: chapter, within: budget)
                 }
-                guard next != current, let grade = try Grade(next, in: shown.chapter) else {
-                    break
-                }
+                guard let grade else { break }
                 shown.attempts?.add(grade, at: puzzle)
                 showAttempt(of: shown)
             }
@@ -64,32 +49,36 @@ extension DashboardModel {
         return true
     }
 
-    /// Returns the attempt that `action` makes of `current`; nil if the action is no move.
-    private func attempt(after current: Attempt, at puzzle: Puzzle, doing action: Action) throws
-        -> Attempt?
-    {
+    /// Turns the current attempt at a puzzle into the next one.
+    private typealias Move = @Sendable (Puzzle, Attempt) throws -> Attempt
+
+    /// Returns the move that `action` stands for; nil if it is no move.
+    private func move(for action: Action) throws -> Move? {
         switch action {
-        case .puzzle(.reset): return puzzle.untouched
-        case .puzzle(.add(let moves)): return try puzzle.attempt(current.line + "," + moves)
+        case .puzzle(.reset): return { puzzle, _ in puzzle.untouched }
+        case .puzzle(.add(let moves)): return { try $0.attempt($1.line + "," + moves) }
         case .restart(let scenario):
-            return try puzzle.attempt(current, changedTo: scenario.seeded(current.scenario.seed))
+            return { try $0.attempt($1, changedTo: scenario.seeded($1.scenario.seed)) }
         case .commands(let commands):
-            return try commands.reduce(current) { try puzzle.attempt($0, applying: $1) }
+            return { puzzle, current in
+                try commands.reduce(current) { try puzzle.attempt($0, applying: $1) }
+            }
         case .message(.alter(let effect, .number(let number)?)):
             guard let record = clusters.first.history.run.message(number: number) else {
                 throw ValidationError("there is no message \(number)")
             }
             let target = MessageCommand.Target.next(from: record.source, to: record.destination)
-            return try puzzle.attempt(current, applying: .message(MessageCommand(effect, target)))
+            return { try $0.attempt($1, applying: .message(MessageCommand(effect, target))) }
         case .message(.alter(let effect, let target?)):
-            return try puzzle.attempt(current, applying: .message(MessageCommand(effect, target)))
-        case .puzzle(.refuse): throw ValidationError(puzzle.restriction)
+            return { try $0.attempt($1, applying: .message(MessageCommand(effect, target))) }
+        case .puzzle(.refuse): return { puzzle, _ in throw ValidationError(puzzle.restriction) }
         default: return nil
         }
     }
 
     /// Shows the current attempt of a chapter, and remembers it.
     private mutating func showAttempt(of chapter: ChapterState) {
+        let known = state.lesson?.knownGrades ?? []
         var shown = chapter
         shown.showsMore = false
         show(shown)
@@ -101,7 +90,7 @@ extension DashboardModel {
                 best.attempt.line != record.best
             else { return }
             // Another dashboard may have saved a better solution.
-            let stored = record.best.flatMap { try? Grade(puzzle.attempt($0), in: chapter.chapter) }
+            let stored = Grade.of(record.best, in: chapter.chapter, known: known)
             if best.beats(stored, in: puzzle) {
                 (record.isDone, record.best) = (true, best.attempt.line)
             }

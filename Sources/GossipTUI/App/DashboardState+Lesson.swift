@@ -36,6 +36,15 @@ extension DashboardState {
         }
     }
 
+    /// Returns true if `key` leaves the chapter on the screen, or starts it again.
+    func leavesChapter(by key: Key) -> Bool {
+        guard lesson != nil else { return false }
+        return switch action(for: key) {
+        case .popRun?, .lesson?, .openLesson?: true
+        default: false
+        }
+    }
+
     /// Returns the action of a mouse event in the lesson; nil if there is none.
     func action(for mouse: Mouse, in lesson: ChapterState) -> Action? {
         if lesson.showsHelp { return mouse.action == .press ? .lessonHelp : nil }

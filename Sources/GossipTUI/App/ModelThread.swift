@@ -8,11 +8,20 @@ final class ModelThread: Sendable {
     private let report = Mutex<DashboardModel.Report?>(nil)
     private let queue = DispatchQueue(label: "clusters", qos: .userInteractive)
     private let reports = DispatchSemaphore(value: 0)
+    private let interruption = Interruption()
 
-    init(_ model: DashboardModel) { self.model = Mutex(model) }
+    init(_ model: DashboardModel) {
+        var model = model
+        model.interruption = interruption
+        self.model = Mutex(model)
+    }
+
+    /// Makes the turn end soon if it waits for the runs of a lesson.
+    func interrupt() { interruption.request() }
 
     /// Begins a turn. The report on the previous turn must have been taken.
     func begin(_ input: DashboardInput) {
+        interruption.request(false)
         queue.submit { [self] in
             let news = model.withLock { $0.update(input) }
             report.withLock { $0 = news }
@@ -31,6 +40,7 @@ final class ModelThread: Sendable {
 
     /// Returns the result of `body` when the turn is over.
     func finish(_ body: (inout DashboardModel) throws -> [String]) throws -> [String] {
-        try queue.sync { try model.withLock { try body(&$0) } }
+        interrupt()
+        return try queue.sync { try model.withLock { try body(&$0) } }
     }
 }

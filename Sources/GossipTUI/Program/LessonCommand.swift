@@ -54,7 +54,8 @@ struct LessonCommand: FirstWordCommand {
         let run = ClusterRun(lesson.chapters[index ?? 0].scenes[0])
         try screen.openDashboard(on: run, speed: .opening, configuration) {
             $0.teach(
-                lesson, chapter: index, attempt: attempt, playsItself: auto, speed: screen.speed)
+                lesson, chapter: index, attempt: attempt, playsItself: auto, speed: screen.speed,
+                isDeferred: true)
         }
     }
 

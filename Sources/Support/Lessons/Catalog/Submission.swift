@@ -100,7 +100,8 @@ package struct Submission: Hashable, Sendable {
         while let option = rest.firstRange(of: option) {
             let head = rest[..<option.lowerBound].trimmed[...]
             let puzzle = head.reversed().prefix { $0.isLetter || $0.isNumber || $0 == "-" }
-            let command = head.firstRange(
+            // The search takes quadratic time in a long word.
+            let command = head.suffix(400).firstRange(
                 of: #/[^\s,;"]*(gossip-tui|scripts/run)\S*\s+lesson |lesson /#)
             rest = rest[option.upperBound...].drop { $0 == " " || $0 == "=" }
             // CSV doubles a double quote.

@@ -5,7 +5,7 @@ package struct LessonError: Error, Hashable, Sendable {
     /// The mistake, and what would be right.
     package let message: String
 
-    init(line: Int, _ message: String) { (self.line, self.message) = (line, message) }
+    init(line: Int, _ message: String) { (self.line, self.message) = (line, message.clipped) }
 
     /// Returns the result of `body`. Any error becomes a mistake in `line`, unless it has a line.
     static func at<Value>(_ line: Int, _ body: () throws -> Value) throws(LessonError) -> Value {

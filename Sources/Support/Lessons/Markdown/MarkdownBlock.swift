@@ -45,18 +45,7 @@ struct MarkdownBlock {
                 (index, isContinued) = (end + 1, false)
                 continue
             }
-            while let start = line.firstRange(of: "<!--"),
-                line[..<start.lowerBound].count(where: { $0 == "`" }).isMultiple(of: 2)
-            {
-                var rest = line[start.upperBound...]
-                while !rest.contains("-->"), index < lines.count {
-                    (rest, index) = (lines[index][...], index + 1)
-                }
-                guard let end = rest.firstRange(of: "-->") else {
-                    throw LessonError(line: number, "the comment has no end: add -->")
-                }
-                line = (line[..<start.lowerBound] + rest[end.upperBound...]).trimmed
-            }
+            line = try removingComments(from: line, continuingIn: lines, at: &index)
             // Answers may be folded away on GitHub.
             let isHTML = ["<details", "</details", "<summary"].contains(where: line.hasPrefix)
             guard !line.hasPrefix("##") || line.drop(while: { $0 == "#" }).first?.isLetter != true
@@ -77,6 +66,31 @@ struct MarkdownBlock {
             }
         }
         return blocks
+    }
+
+    /// Returns `line` without its comments. `index` is that of the next line in `lines`, and moves
+    /// past the lines that a comment takes.
+    private static func removingComments(
+        from line: String, continuingIn lines: [String], at index: inout Int
+    ) throws(LessonError) -> String {
+        guard line.utf8.contains(UInt8(ascii: "<")) else { return line }
+        let number = index
+        var (kept, rest) = ("", line[...])
+        while let start = rest.firstRange(of: "<!--"),
+            rest[..<start.lowerBound].count(where: { $0 == "`" }).isMultiple(of: 2)
+        {
+            kept += rest[..<start.lowerBound]
+            rest = rest[start.upperBound...]
+            while rest.firstRange(of: "-->") == nil, index < lines.count {
+                (rest, index) = (lines[index][...], index + 1)
+            }
+            guard let end = rest.firstRange(of: "-->") else {
+                throw LessonError(line: number, "the comment has no end: add -->")
+            }
+            rest = rest[end.upperBound...]
+        }
+        kept += rest
+        return kept.trimmed
     }
 }
 

@@ -91,7 +91,8 @@ package struct Measure: Hashable, Sendable {
 extension Measure {
     /// Returns the measure called `name`, or throws a `ValidationError` that lists all.
     static func named(_ name: String) throws -> Measure {
-        if let measure = all.first(where: { $0.name == name.lowercased() }) { return measure }
+        let word = name.lowercased()
+        if let measure = all.first(where: { $0.name == word }) { return measure }
         let names = all.map(\.name)
         let similar = names.first { name.hasPrefix($0) || $0.hasPrefix(name + "-") }
         let advice =
@@ -108,7 +109,7 @@ extension Measure {
     private static let ofGoals: [Measure] =
         GoalText.metrics.filter { !$0.metric.isAboutFailureDetection }.map { name, metric in
             let unit: Unit = metric.isTime ? .milliseconds : metric == .residue ? .share : .number
-            return Measure(name, unit) { metric.value(in: RunOutcome($0.report)) }
+            return Measure(name, unit) { metric.value(in: $0.outcome) }
         }
 
     private static let ofRun: [Measure] = [
@@ -122,16 +123,15 @@ extension Measure {
         Measure("messages") { $0.report.traffic.serverSendCount },
         Measure("redundant") { $0.report.traffic.deliveredCopies - $0.report.traffic.usefulCopies },
         Measure("operations") { $0.report.traffic.operationCount },
-        Measure("values") { $0.spreads.count },
-        Measure("reached") { $0.spreads.last?.holderCount },
+        Measure("values") { $0.holders.count },
+        Measure("reached") { $0.holders.last?.count },
         Measure("unreached") { sample in
-            let spreads = sample.spreads
-            return sample.liveNodes.count { node in spreads.contains { !$0.holders.contains(node) }
-            }
+            let holders = sample.holders
+            return sample.run.liveNodes.count { node in holders.contains { !$0.contains(node) } }
         },
         Measure("missing") { sample in
-            let live = sample.liveNodes
-            return sample.spreads.count { !live.allSatisfy($0.holders.contains) }
+            let live = sample.run.liveNodes
+            return sample.holders.count { !live.allSatisfy($0.contains) }
         },
         Measure("mean", .estimate) { $0.report.epidemic.averaging?.mean },
         Measure("estimate", .estimate) { $0.report.epidemic.averaging?.limit },
@@ -139,9 +139,9 @@ extension Measure {
     ]
 
     private static let ofDetector: [Measure] = [
-        Measure("suspected", of: .detector) { $0.run.membership?.doubts.suspects.count },
-        Measure("dead", of: .detector) { $0.run.membership?.doubts.dead.count },
-        Measure("sides", of: .detector) { $0.run.membership.map { max(1, $0.sides.count) } },
+        Measure("suspected", of: .detector) { $0.membership?.doubts.suspects.count },
+        Measure("dead", of: .detector) { $0.membership?.doubts.dead.count },
+        Measure("sides", of: .detector) { $0.membership.map { max(1, $0.sides.count) } },
         Measure("suspicions", of: .detector) { $0.detector?.suspects.count },
         Measure("false-deaths", of: .detector) { $0.detector?.falseDeaths.count },
         Measure("first-suspicion", .milliseconds, of: .detector) { $0.detector?.firstSuspicion },
@@ -151,17 +151,17 @@ extension Measure {
 
     private static let ofGraph: [Measure] = [
         Measure("nodes", of: .graph) { $0.graph.nodeCount },
-        Measure("links", of: .graph) { $0.graph.statistics.linkCount },
+        Measure("links", of: .graph) { $0.graph.linkCount },
         Measure("diameter", .count, of: .graph) {
-            $0.graph.hopStatistics().map { Double($0.diameter) } ?? .infinity
+            $0.hops.map { Double($0.diameter) } ?? .infinity
         },
         Measure("mean-hops", .number, of: .graph) {
-            $0.graph.hopStatistics()?.meanHops ?? .infinity
+            $0.hops?.meanHops ?? .infinity
         },
-        Measure("min-degree", of: .graph) { $0.graph.statistics.degrees.min() },
-        Measure("max-degree", of: .graph) { $0.graph.statistics.degrees.max() },
-        Measure("cut-vertices", of: .graph) { $0.graph.statistics.cutVertices.count },
-        Measure("bridges", of: .graph) { $0.graph.statistics.bridges.count },
+        Measure("min-degree", of: .graph) { $0.graph.degrees.min() },
+        Measure("max-degree", of: .graph) { $0.graph.degrees.max() },
+        Measure("cut-vertices", of: .graph) { $0.graph.cutVertices.count },
+        Measure("bridges", of: .graph) { $0.graph.bridges.count },
     ]
 
     private static let ofMoves: [Measure] = [

@@ -8,25 +8,36 @@ struct MoveCounts: Hashable, Sendable {
     var crashes = 0
 }
 
-/// A run at one moment, from which measures take their values.
-struct Sample {
-    let run: WatchedRun
-    let report: RunReport
+/// A run at one moment, from which measures take their values. Each part is computed on first use,
+/// and adds to the work of `run`.
+final class Sample {
+    private(set) var run: MeteredRun
     /// The failure detector's verdicts so far; nil if there is none.
     let detector: DetectorLog?
     let moves: MoveCounts
 
-    var graph: TopologyGraph {
-        let scenario = run.currentScenario
-        return scenario.overlay.graph(nodeCount: scenario.nodeCount)
+    lazy var report: RunReport = run.report()
+    lazy var outcome: RunOutcome = RunOutcome(report)
+    /// The nodes that hold each value, oldest value first.
+    lazy var holders: [NodeSet] = run.holders()
+    lazy var membership: MembershipMatrix? = run.membership()
+    lazy var graph: GraphStatistics = run.graphStatistics()
+    /// The lengths of the shortest paths; nil if the graph is not connected.
+    lazy var hops: HopStatistics? = run.hopStatistics()
+    private var values: [Measure: Double?] = [:]
+
+    init(run: MeteredRun, detector: DetectorLog?, moves: MoveCounts) {
+        self.run = run
+        self.detector = detector
+        self.moves = moves
     }
 
-    /// The spread of all values, oldest first.
-    var spreads: [ValueSpread] { run.spreads(of: 0..<Int.max) }
-
-    var liveNodes: [NodeID] {
-        let states = run.snapshot(newest: 0).nodeStates
-        return states.indices.filter { states[$0] != .down }.map(NodeID.init)
+    /// The value of `measure`; nil if there is nothing to measure.
+    subscript(measure: Measure) -> Double? {
+        if let known = values[measure] { return known }
+        let value = measure.value(self)
+        values.updateValue(value, forKey: measure)
+        return value
     }
 }
 

@@ -32,35 +32,85 @@ package struct Prose: Hashable, Sendable {
         }
     }
 
-    /// Returns the lines on a screen. Paragraphs are wrapped to `width`; tables are not.
+    /// Returns all lines. Paragraphs are wrapped to `width`; tables are not.
     package func lines(width: Int, _ readings: Readings) -> [String] {
-        layout(width: width, readings).map(\.text)
+        Self.layout(blocks, width: width, readings).map(\.text)
     }
 
-    /// Like `lines`, with a mark on the first row of each table that has several columns.
+    /// Returns at least the lines that a screen has room for, with a mark on the first row of each
+    /// table that has several columns. The time does not grow with the rest of the text.
     package func layout(width: Int, _ readings: Readings) -> [(text: String, isHeader: Bool)] {
+        Self.layout(opening, width: width, readings)
+    }
+
+    /// Returns the text in one line, as far as a screen has room for it.
+    package func text(_ readings: Readings) -> String {
+        layout(width: .max, readings).map(\.text).joined(separator: " ")
+    }
+
+    /// The start of the text: more rows and characters than any screen shows.
+    private var opening: [Block] {
+        var (result, rowsLeft, bytesLeft) = ([Block](), 20, 8_000)
+        func shortened(_ parts: [Part]) -> [Part] {
+            var kept: [Part] = []
+            for part in parts {
+                guard bytesLeft > 0 else { break }
+                bytesLeft -= 4
+                if case .text(let text) = part {
+                    kept.append(.text(text.clipped))
+                    bytesLeft -= text.utf8.count
+                } else {
+                    kept.append(part)
+                }
+            }
+            return kept
+        }
+        for block in blocks.prefix(rowsLeft) {
+            switch block {
+            case .paragraph(let parts): result.append(.paragraph(shortened(parts)))
+            case .table(let rows):
+                let shown = rows.prefix(rowsLeft)
+                rowsLeft -= shown.count
+                let cells = shown.map { row in row.prefix(Self.widestTable).map { shortened($0) } }
+                result.append(.table(cells))
+            }
+        }
+        return result
+    }
+
+    /// The column beyond which no screen shows a table, so that cells are not aligned.
+    private static let widestTable = 200
+
+    private static func layout(_ blocks: [Block], width: Int, _ readings: Readings)
+        -> [(text: String, isHeader: Bool)]
+    {
         blocks.flatMap { block -> [(text: String, isHeader: Bool)] in
             switch block {
             case .paragraph(let parts):
                 // A number and its unit stay in one line.
-                return Self.text(of: parts, readings, space: "\u{A0}").wrapped(to: width)
+                return text(of: parts, readings, space: "\u{A0}").wrapped(to: width)
                     .map { ($0.replacing("\u{A0}", with: " "), false) }
             case .table(let rows):
-                let cells = rows.map { $0.map { Self.text(of: $0, readings) } }
-                let widths = (0..<(cells.map(\.count).max() ?? 0)).map { column in
-                    cells.map { column < $0.count ? $0[column].columns : 0 }.max() ?? 0
-                }
-                return cells.enumerated().map { index, row in
-                    let line = zip(row, widths).map { $0.padded(to: $1 + 3) }.joined()
-                    return (line.trimmingTrailingBlanks, index == 0 && widths.count > 1)
-                }
+                return layout(table: rows.map { $0.map { text(of: $0, readings) } })
             }
         }
     }
 
-    /// Returns the text in one line.
-    package func text(_ readings: Readings) -> String {
-        lines(width: .max, readings).joined(separator: " ")
+    private static func layout(table rows: [[String]]) -> [(text: String, isHeader: Bool)] {
+        var widths = [Int](repeating: 0, count: rows.map(\.count).max() ?? 0)
+        for row in rows {
+            for (column, cell) in row.enumerated() {
+                widths[column] = max(widths[column], cell.columns)
+            }
+        }
+        return rows.enumerated().map { index, row -> (text: String, isHeader: Bool) in
+            var (line, room) = ("", widestTable)
+            for (cell, width) in zip(row, widths) {
+                line += cell.padded(to: min(width + 3, room))
+                room -= width + 3
+            }
+            return (line.trimmingTrailingBlanks, index == 0 && widths.count > 1)
+        }
     }
 
     private static func text(of parts: [Part], _ readings: Readings, space: String = " ") -> String
@@ -90,11 +140,14 @@ extension Prose {
                     try cells.map { try Self.parts(of: $0.trimmed, scenes) }
                 }
                 // One line may lie between two rows: the rule below the header.
-                if case .table(let rows)? = blocks.last, block.line <= lastRow + 2 {
-                    blocks[blocks.count - 1] = .table(rows + [row])
-                } else {
-                    blocks.append(.table([row]))
+                var rows: [[[Part]]] = []
+                if block.line <= lastRow + 2, case .table(let previous)? = blocks.last {
+                    // The rows must have one owner, or each further row would copy them.
+                    rows = previous
+                    blocks.removeLast()
                 }
+                rows.append(row)
+                blocks.append(.table(rows))
                 lastRow = block.line
             case .heading, .paragraph, .task:
                 let parts = try LessonError.at(block.line) {
@@ -107,6 +160,7 @@ extension Prose {
 
     /// Splits `text` at its placeholders: braces around a word, outside of code and escapes.
     private static func parts(of text: String, _ scenes: [String]) throws -> [Part] {
+        guard text.utf8.contains(UInt8(ascii: "{")) else { return [.text(text)] }
         var (parts, plain, isCode) = ([Part](), "", false)
         var rest = text[...]
         while let character = rest.popFirst() {

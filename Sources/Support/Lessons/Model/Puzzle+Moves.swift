@@ -13,7 +13,13 @@ extension Puzzle {
     /// Returns the attempt in `line`: commands as after `:`, separated by commas.
     ///
     /// Throws a `ValidationError` if a move is malformed, or if the puzzle does not allow it.
-    package func attempt(_ line: String) throws -> Attempt {
+    package func attempt(_ line: String, within budget: WorkBudget = WorkBudget()) throws -> Attempt
+    {
+        try budget.withChapterBudget { try attempt(line, chapterBudget: $0) }
+    }
+
+    private func attempt(_ line: String, chapterBudget budget: WorkBudget) throws -> Attempt {
+        try budget.spend(WorkBudget.work(ofReading: line))
         let moves = Self.moves(in: line)
         try Self.check(moveCount: moves.count)
         let isSetting = { (move: [String]) in
@@ -22,7 +28,12 @@ extension Puzzle {
         return try FileScope.$current.withValue(.nowhere) {
             var scenario = try scenario(with: Array(moves.filter(isSetting).joined()))
             var (crashes, drops) = (NodeSet(), [MessageCommand]())
-            for move in moves where !isSetting(move) {
+            let others = moves.filter { !isSetting($0) }
+            // Each of these moves builds the links, to see which there are.
+            if case let count = others.count(where: { $0[0] != "kill" }), count > 0 {
+                try budget.spend(count * scenario.overlay.work(nodeCount: scenario.nodeCount))
+            }
+            for move in others {
                 for command in try commands(of: move, over: scenario) {
                     switch command {
                     case .change(let change): change.apply(to: &scenario)
@@ -226,9 +237,10 @@ extension Puzzle {
         let (old, new) = (original.neighbors(nodeCount: count), overlay.neighbors(nodeCount: count))
         let isUndirected = original.isUndirected && overlay.isUndirected
         func links(in one: [[NodeID]], butNot other: [[NodeID]]) -> [String] {
-            one.indices.flatMap { index in
-                one[index].filter {
-                    !other[index].contains($0) && (!isUndirected || index < $0.index)
+            one.indices.filter { one[$0] != other[$0] }.flatMap { index -> [String] in
+                let known = NodeSet(other[index])
+                return one[index].filter {
+                    !known.contains($0) && (!isUndirected || index < $0.index)
                 }
                 .map { "n\(index)\(isUndirected ? " " : ">")\($0)" }
             }

@@ -5,7 +5,8 @@ import Text
 
 extension Chapter {
     /// Creates the chapter from its heading and the blocks up to the next chapter.
-    init(heading: MarkdownBlock, _ blocks: [MarkdownBlock]) throws(LessonError) {
+    init(heading: MarkdownBlock, _ blocks: [MarkdownBlock], budget: WorkBudget) throws(LessonError)
+    {
         var blocks = blocks
         let code = blocks.indices.filter { if case .code = blocks[$0].kind { true } else { false } }
         let start = code.first { blocks[$0].text == "gossip" } ?? code.first
@@ -16,10 +17,10 @@ extension Chapter {
                 "a chapter needs a code block, between lines of ```, with a line such as "
                     + "'do: broadcast n0@0.3'")
         }
-        let fields = try ChapterFields(lines, start: block.line)
+        let fields = try ChapterFields(lines, start: block.line, budget: budget)
         let scenes = try fields.scenes()
         let puzzle = try Puzzle(fields, scenes: scenes)
-        let title = heading.text.withoutMarkup.visible
+        let title = heading.text.withoutMarkup.clipped.visible
         self.init(
             names: try Self.names(in: fields, title: title, line: heading.line), title: title,
             line: heading.line, scenes: scenes,
@@ -156,7 +157,8 @@ extension Chapter {
             }
             var conditions: [Condition] = []
             if block.text.hasSuffix("`.") { block.text.removeLast() }
-            if block.text.last == "`", let start = block.text.dropLast().lastIndex(of: "`"),
+            if block.text.last == "`",
+                let start = block.text.unicodeScalars.dropLast().lastIndex(of: "`"),
                 case let code = block.text[start...].dropFirst().dropLast(),
                 code.contains(where: Condition.isSign)
             {

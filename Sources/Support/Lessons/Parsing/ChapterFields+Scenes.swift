@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import Files
 import Settings
 import Text
 
@@ -48,9 +49,11 @@ extension ChapterFields {
                 throw rival.error("compared clusters need the same number of nodes")
             }
             var scene = Chapter.Scene(name: rival?.label.visible ?? "", scenario: scenario)
+            var commands: [Chapter.Cue] = []
             for field in all("do") where field.label.isEmpty || field.label == rival?.label {
-                scene.cues = scene.cues.merging(try cues(in: field, over: scenario))
+                commands += try cues(in: field, over: scenario)
             }
+            scene.cues = commands.merging([])
             scenes.append(scene)
         }
         return scenes
@@ -58,10 +61,12 @@ extension ChapterFields {
 
     private func scenario(from fields: [Field]) throws(LessonError) -> Scenario {
         var given = GivenSettings()
-        for field in fields {
+        for (index, field) in fields.enumerated() {
             given = given.adding(
                 try field.parse { text in
                     let words = try text.shellWords()
+                    // Adding settings copies the faults so far.
+                    try budget.spend(Self.optionsWork + index + Self.work(ofFilesIn: words))
                     guard !words.contains("--do") else {
                         throw ValidationError("put the commands into a line of their own, 'do: …'")
                     }
@@ -90,6 +95,7 @@ extension ChapterFields {
             }
             let commands = words.joined(separator: " ")
                 .replacing(Self.anyOrigin, with: scenario.unambiguous("broadcast n0"))
+            try spendWork(ofCommands: commands, over: scenario)
             let script = try Session.script(commands, in: scenario)
             guard script.end == nil else {
                 throw ValidationError("write the end in a line of its own, 'until: …'")
@@ -104,6 +110,43 @@ extension ChapterFields {
             }
         }
     }
+
+    // MARK: Work
+
+    /// The work of parsing a list of options.
+    private static let optionsWork = 2_000
+
+    /// Counts the work of parsing `commands`. An edit of the topology builds all links.
+    private func spendWork(ofCommands commands: String, over scenario: Scenario) throws {
+        let words = commands.split { $0 == " " || $0 == "@" }.map(String.init)
+        let changes = words.filter { word in
+            Overlay.isName(word) || Setting(option: "--\(word)") != nil
+        }
+        let count = scenario.nodeCount
+        let editCount = words.count(where: { Scenario.editVerbs.contains($0) })
+        try budget.spend(1_000 + words.count * (20 + count / 20))
+        try budget.spend(changes.count * Self.optionsWork)
+        guard !changes.isEmpty || editCount > 0 else { return }
+        let quoted = commands.replacing("@", with: " ")
+        try budget.spend(Self.work(ofFilesIn: (try? quoted.shellWords()) ?? words))
+        guard editCount > 0 else { return }
+        let isSwitched = changes.contains { $0 == "topology" || Overlay.isName($0) }
+        let linkWork = isSwitched ? count * count / 10 : scenario.overlay.work(nodeCount: count)
+        try budget.spend(editCount * (2 * linkWork + editCount))
+    }
+
+    /// Returns the work of reading the files that `words` name, with or without edits.
+    private static func work(ofFilesIn words: [String]) -> Int {
+        guard case .folder(let folder) = FileScope.current else { return 0 }
+        let names = words.filter { !$0.hasPrefix("--") || $0.contains("=") }.flatMap {
+            word -> Set<Substring> in
+            let name = word.hasPrefix("--") ? word.drop { $0 != "=" }.dropFirst() : word[...]
+            return [name, name.prefix { $0 != "+" && $0 != "~" }]
+        }
+        return names.reduce(0) { $0 + Int(FileVersion(path: "\(folder)/\($1)")?.size ?? 0) / 4 }
+    }
+
+    // MARK: Times
 
     private static func limited(_ instant: Instant) throws -> Instant {
         guard instant > latestEnd else { return instant }

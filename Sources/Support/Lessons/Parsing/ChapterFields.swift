@@ -29,16 +29,20 @@ struct ChapterFields {
     ]
 
     private(set) var fields: [Field] = []
+    /// The budget for reading the lesson.
+    let budget: WorkBudget
 
     /// Parses the `lines` of a code block whose fence is in line `start`. A line that ends with a
     /// backslash continues in the next line, and `#` begins a comment.
-    init(_ lines: [String], start: Int) throws(LessonError) {
+    init(_ lines: [String], start: Int, budget: WorkBudget) throws(LessonError) {
+        self.budget = budget
         for (offset, source) in lines.enumerated() {
             let (text, line) = (
                 source.withoutTypography.replacing("\t", with: " ").trimmed, start + offset + 1
             )
-            if let last = fields.last, last.value.hasSuffix("\\") {
-                fields[fields.count - 1].value = last.value.dropLast() + " " + text
+            if fields.last?.value.hasSuffix("\\") == true {
+                fields[fields.count - 1].value.removeLast()
+                fields[fields.count - 1].value += " " + text
                 continue
             }
             guard !text.isEmpty, !text.hasPrefix("#") else { continue }
@@ -48,7 +52,7 @@ struct ChapterFields {
                 key: key, label: head.dropFirst(key.count).trimmed,
                 value: (text.dropFirst(head.count + 1).split(separator: " # ").first ?? "").trimmed,
                 line: line)
-            if Setting.named(key) != nil, !Self.keys.contains(key) {
+            if !Self.keys.contains(key), Setting.named(key) != nil {
                 throw field.error(
                     "options go after 'scenario', as in 'scenario: --\(key) \(field.value)'")
             }
@@ -64,10 +68,13 @@ struct ChapterFields {
             guard !field.value.isEmpty || key == "compare" else {
                 throw field.error("'\(key)' has no value: add one, or remove the line")
             }
-            if let first = self[key], !Self.repeatedKeys.contains(key) {
+            if !Self.repeatedKeys.contains(key), let first = self[key] {
                 throw field.error("'\(key)' is in line \(first.line) already: keep one of them")
             }
             fields.append(field)
+        }
+        for field in fields {
+            try field.parse { try budget.spend(100 + WorkBudget.work(ofReading: $0)) }
         }
     }
 

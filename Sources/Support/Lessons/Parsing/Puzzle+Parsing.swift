@@ -31,7 +31,11 @@ extension Puzzle {
             throw first.error("a puzzle needs a sample solution, such as 'solution: link n0 n24'")
         }
         var changes: [Change] = []
-        for field in fields.all("change") { changes += try field.parse(Self.changes) }
+        for field in fields.all("change") {
+            for change in try field.parse(Self.changes) where !changes.contains(change) {
+                changes.append(change)
+            }
+        }
         self.init(
             start: scenes[0], hasAnyOrigin: try Self.hasAnyOrigin(fields), changes: changes,
             goal: try fields.conditions("goal", scenes: [""]))
@@ -45,7 +49,7 @@ extension Puzzle {
         for field in fields.all("survive") { adversities.append(try adversity(field, in: fields)) }
         seedCount = try fields["seeds"]?.parse { try OptionText.wholeNumber($0, in: 1...100) } ?? 1
         score = try Self.score(in: fields)
-        proof = fields["optimal"]?.value.visible
+        proof = fields["optimal"]?.value.clipped.visible
         if let field = fields["optimal"], score == nil {
             throw field.error("'optimal' needs a score: add a line such as 'minimize: links'")
         }
@@ -103,7 +107,7 @@ extension Puzzle {
         default:
             let cues = try fields.cues(in: field, over: start.scenario)
             try check(cues, in: field)
-            return .commands(field.value.visible, cues)
+            return .commands(field.value.clipped.visible, cues)
         }
     }
 

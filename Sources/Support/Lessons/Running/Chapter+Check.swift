@@ -17,8 +17,9 @@ extension Chapter {
     }
 
     private func placeholderMistakes(in result: ChapterResult) -> [LessonError] {
-        texts.flatMap { text in
-            text.quantities.filter { readings(for: text, in: result)[$0] == nil }.map {
+        texts.flatMap { text -> [LessonError] in
+            let values = readings(for: text, in: result)
+            return text.quantities.filter { values[$0] == nil }.map {
                 LessonError(line: text.line, absence(of: $0))
             }
         }

@@ -14,7 +14,9 @@ extension Puzzle {
 
     /// Returns the runs in which `attempt` must meet the goal: each seed with each fault and each
     /// origin. There is at least one.
-    func scenes(for attempt: Attempt) throws -> [Chapter.Scene] {
+    ///
+    /// Throws a `ValidationError` if `budget` does not even suffice for building their links.
+    func scenes(for attempt: Attempt, within budget: WorkBudget) throws -> [Chapter.Scene] {
         let moves = attempt.commands.map { Chapter.Cue(time: .zero, command: $0) }
         let nodes = (0..<attempt.scenario.nodeCount).map(NodeID.init)
         var scenes: [Chapter.Scene] = []
@@ -22,9 +24,12 @@ extension Puzzle {
             let scenario = attempt.scenario.seeded(attempt.scenario.seed &+ UInt64(offset))
             for fault in try faults(in: scenario) {
                 let commands = moves.merging(fault.cues).merging(start.cues)
+                try budget.spend(commands.count + nodes.count / 10)
                 let down = Self.nodesDown(beforeBroadcastIn: commands)
-                let live = nodes.filter { !down.contains($0) }
-                for origin in hasAnyOrigin ? live.map(Optional.some) : [nil] {
+                let live = nodes.lazy.filter { !down.contains($0) }
+                let origins: [NodeID?] = hasAnyOrigin ? live.map { $0 } : [nil]
+                for origin in origins {
+                    try budget.spend(2 * commands.count)
                     let cues = commands.map { cue in
                         guard let origin, case .broadcast = cue.command else { return cue }
                         return Chapter.Cue(time: cue.time, command: .broadcast(at: origin))
@@ -42,17 +47,20 @@ extension Puzzle {
             }
         }
         guard !scenes.isEmpty else { throw ValidationError("leave a node to get the value") }
+        if scenes.count > 1 {
+            try budget.expect(scenes.count * attempt.scenario.overlay.work(nodeCount: nodes.count))
+        }
         return scenes
     }
 
     /// Returns the nodes that are down at the first broadcast, which they could not accept.
-    private static func nodesDown(beforeBroadcastIn cues: [Chapter.Cue]) -> [NodeID] {
-        var down: [NodeID] = []
+    private static func nodesDown(beforeBroadcastIn cues: [Chapter.Cue]) -> NodeSet {
+        var down = NodeSet()
         for cue in cues {
             switch cue.command {
             case .broadcast: return down
-            case .strike(.kill(.nodes(.nodes(let nodes)))): down += nodes
-            case .restart(let node): down.removeAll { $0 == node }
+            case .strike(.kill(.nodes(.nodes(let nodes)))): down = down.union(nodes)
+            case .restart(let node): down.remove(node)
             default: break
             }
         }
@@ -69,7 +77,9 @@ extension Puzzle {
     /// Returns the faults to survive, after the absence of any.
     private func faults(in scenario: Scenario) throws -> [Fault] {
         var faults = [Fault()]
+        let origins = NodeSet(origins)
         for adversity in adversities {
+            try Self.check(runCount: faults.count)
             switch adversity {
             case .commands(let text, let cues): faults.append(Fault(words: text, cues: cues))
             case .crashes(let count):

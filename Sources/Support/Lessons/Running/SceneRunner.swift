@@ -1,80 +1,123 @@
 import ArgumentParser
 import Engine
+import Search
 import Settings
 import Text
 
-/// Runs scenes without a screen, within a limit on their work.
+/// Runs a scene without a screen, within a budget.
 struct SceneRunner {
-    /// The events of all runs together: a few seconds of work.
-    static let maxEventCount = 5_000_000
-    /// The interval between samples of the member lists, and between checks of the limit.
-    private static let step = TimeSpan.milliseconds(10)
+    /// The values of quantities, and the time at which the run ended.
+    typealias Outcome = (readings: Readings, end: Instant)
 
-    private var eventCount = 0
+    /// The longest time between two samples of the member lists.
+    private static let longestSamplingInterval = TimeSpan.milliseconds(10)
+    /// The work between two looks at the budget.
+    private static let slice = 2_000
 
-    /// Runs `scene` to `end`, and returns the values of `quantities` and the time at which the run
-    /// ended, which may be earlier.
+    private let budget: WorkBudget
+    private var run: MeteredRun
+    private var cues: ArraySlice<Chapter.Cue>
+    private var detector: DetectorLog?
+    /// The version of the member lists at the latest sample; nil after a command.
+    private var sampledVersion: Int?
+    /// The work of the run that the budget has counted.
+    private var counted = 0
+
+    /// Runs `scenes` to `end` on all cores. `quantities` returns those to measure in the scene with
+    /// an index.
     ///
-    /// Throws a `ValidationError` if the limit is exceeded, or if a command cannot take effect.
-    mutating func run(
-        _ scene: Chapter.Scene, until end: Instant, measuring quantities: [Quantity],
-        moves: MoveCounts = MoveCounts()
-    ) throws -> (readings: Readings, end: Instant) {
-        var run = WatchedRun(scene.scenario)
-        var cues = scene.cues[...]
-        let needsDetector = quantities.contains { $0.measure.subject == .detector }
-        var detector =
-            needsDetector && run.membership != nil
-            ? DetectorLog(start: cues.first?.instant ?? .zero) : nil
-        let longest = min(Self.longestStep(of: scene), detector == nil ? .seconds(2) : Self.step)
-        var (readings, step) = (Readings(), min(Self.step, longest))
-        for stop in Set(quantities.compactMap(\.instant) + [end]).sorted() where stop <= end {
-            repeat {
-                let before = run.moment.eventCount
-                run.run(until: min(stop, run.now + step, cues.first?.instant ?? stop))
-                while let cue = cues.first, cue.instant <= run.now {
-                    try run.check(cue.command)
-                    run.apply(cue.command)
-                    run.run(until: run.now)
-                    cues.removeFirst()
-                }
-                if detector != nil, let matrix = run.membership {
-                    detector?.record(matrix, at: run.now)
-                }
-                try checkLimit(in: run)
-                // The steps grow while nothing happens.
-                step = min(longest, run.moment.eventCount == before ? step * 2 : Self.step)
-            } while run.now < stop && run.phase != .finished
-            let sample = Sample(run: run, report: run.report, detector: detector, moves: moves)
-            for quantity in quantities where quantity.instant ?? end == stop {
-                readings[quantity] = quantity.measure.value(sample)
+    /// Throws a `ValidationError` if the budget is exceeded, or if a command cannot take effect.
+    static func run(
+        _ scenes: [Chapter.Scene], until end: Instant, moves: MoveCounts = MoveCounts(),
+        within budget: WorkBudget, measuring quantities: @Sendable (Int) -> [Quantity]
+    ) throws -> [Outcome] {
+        let results = Array(scenes.indices).concurrentMap(chunkSize: 1) { index in
+            Result<Outcome, any Error> {
+                try budget.spend(0)
+                var runner = SceneRunner(scenes[index], budget: budget)
+                return try runner.outcome(
+                    of: scenes[index], until: end, measuring: quantities(index), moves: moves)
             }
+        }
+        // This comes first, because it depends on timing which runs have noticed it.
+        try budget.spend(0)
+        return try results.map { try $0.get() }
+    }
+
+    private init(_ scene: Chapter.Scene, budget: WorkBudget) {
+        let namesMessages = scene.cues.contains {
+            if case .message(let command) = $0.command { command.number != nil } else { false }
+        }
+        run = MeteredRun(scene.scenario, recordsMessages: namesMessages)
+        (self.budget, cues) = (budget, scene.cues[...])
+    }
+
+    private mutating func outcome(
+        of scene: Chapter.Scene, until end: Instant, measuring quantities: [Quantity],
+        moves: MoveCounts
+    ) throws -> Outcome {
+        try budget.spend(quantities.count)
+        if quantities.contains(where: { $0.measure.subject == .detector }),
+            scene.scenario.detectsFailures
+        {
+            detector = DetectorLog(start: cues.first?.instant ?? .zero)
+        }
+        let step = detector == nil ? nil : Self.samplingInterval(of: scene)
+        let stops = Dictionary(grouping: quantities) { $0.instant ?? end }
+        var readings = Readings()
+        for stop in Set(Array(stops.keys) + [end]).sorted() where stop <= end {
+            repeat {
+                let next = step.map { run.now + $0 } ?? stop
+                try advance(to: min(stop, next, cues.first?.instant ?? stop))
+                try applyCues()
+                sampleMembers()
+            } while run.now < stop && !run.isFinished
+            let sample = Sample(run: run, detector: detector, moves: moves)
+            for quantity in stops[stop] ?? [] { readings[quantity] = sample[quantity.measure] }
+            run = sample.run
+            try pay()
         }
         if let cue = cues.first {
             throw ValidationError(
                 "the run is over at \(run.now.sinceStart.inSeconds.plain) s, before the command at "
                     + "\(cue.time.inSeconds.plain) s: give it an earlier time")
         }
-        try run.checkHasSent(messagesOf: scene.cues.map(\.command))
-        eventCount += run.moment.eventCount
+        try run.watched?.checkHasSent(messagesOf: scene.cues.map(\.command))
         return (readings, run.now)
     }
 
-    /// Returns the time of two client operations. A longer step could exceed the limit by far.
-    private static func longestStep(of scene: Chapter.Scene) -> TimeSpan {
+    private mutating func advance(to instant: Instant) throws {
+        repeat { try pay() } while !run.run(until: instant, workLimit: counted + Self.slice)
+    }
+
+    private mutating func applyCues() throws {
+        while let cue = cues.first, cue.instant <= run.now {
+            try run.watched?.check(cue.command)
+            run.apply(cue.command)
+            try advance(to: run.now)
+            cues.removeFirst()
+            sampledVersion = nil
+        }
+    }
+
+    private mutating func sampleMembers() {
+        guard detector != nil, sampledVersion != run.membershipVersion else { return }
+        sampledVersion = run.membershipVersion
+        if let matrix = run.membership() { detector?.record(matrix, at: run.now) }
+    }
+
+    private mutating func pay() throws {
+        let work = run.work
+        try budget.spend(work - counted)
+        counted = work
+    }
+
+    /// Returns the time between two samples, which is at most that of two client operations.
+    private static func samplingInterval(of scene: Chapter.Scene) -> TimeSpan {
         let rates: [Double] = scene.cues.map {
             if case .change(.rate(let rate)) = $0.command { rate } else { 0 }
         }
         let rate = rates.reduce(max(1, scene.scenario.workload.rate), max)
-        return .microseconds(max(1, Int64(2e6 / rate)))
-    }
-
-    private func checkLimit(in run: WatchedRun) throws {
-        guard eventCount + max(run.moment.eventCount, run.messageCount) > Self.maxEventCount else {
-            return
-        }
-        throw ValidationError(
-            "this takes more than \(Self.maxEventCount.grouped) events: use fewer nodes, fewer "
-                + "messages or less time")
+        return min(longestSamplingInterval, .microseconds(max(1, Int64(2e6 / rate))))
     }
 }

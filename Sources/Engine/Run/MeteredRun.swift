@@ -1,0 +1,229 @@
+/// A simulated cluster that counts its work, so that a limit has the same effect on every machine.
+///
+/// Events alone say little about time and memory: a message may carry many values, and building the
+/// links may take longer than the run. Such costs are estimated in steps. A step stands for a few
+/// nanoseconds of an optimized build, or for a byte of memory.
+package struct MeteredRun: Sendable {
+    /// The steps that take about as long as an event.
+    package static let stepsPerEvent = 100
+
+    /// The counts from which the steps follow.
+    private struct Counts {
+        var effort = Effort()
+        var messageCount = 0
+        var learnedCount = 0
+        var valueCount = 0
+    }
+
+    private var cluster: SimulatedCluster
+    private let nodeCount: Int
+    private var steps = 0
+    /// The counts that `steps` includes.
+    private var counted = Counts()
+    private var peakInFlightCount = 0
+    /// The mean length of the lists that a protocol searches, and the activity at the next survey.
+    private var backlog = 0
+    private var nextSurvey = 0
+    /// The steps for the peers that a node's timer visits.
+    private var peerSteps = 0
+    private var usesVectors = false
+
+    /// Creates a cluster at the start of `scenario`. Recording single messages makes it slower.
+    package init(_ scenario: Scenario, recordsMessages: Bool = false) {
+        cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: recordsMessages)
+        nodeCount = scenario.nodeCount
+        steps = 5_000 + 200 * nodeCount + linkSteps
+        inspectProtocol()
+    }
+
+    /// The work so far, in events. Each event includes `stepsPerEvent` steps.
+    package var work: Int {
+        max(cluster.simulation.eventCount, counted.messageCount, steps / Self.stepsPerEvent)
+    }
+
+    package var now: Instant { cluster.simulation.now }
+    package var isFinished: Bool { cluster.simulation.phase == .finished }
+
+    /// The run with its messages; nil unless they are recorded.
+    package var watched: WatchedRun? { cluster.simulation.isObserved ? WatchedRun(cluster) : nil }
+
+    // MARK: Running
+
+    /// Runs the events up to `instant`, and moves the clock there. Returns false if it has stopped
+    /// earlier, because the work has reached `limit`.
+    package mutating func run(until instant: Instant, workLimit limit: Int) -> Bool {
+        var next = cluster.activity + Self.countingInterval
+        let before = cluster.simulation.eventCount
+        while cluster.step(until: instant) {
+            guard cluster.activity >= next else { continue }
+            count()
+            if work >= limit { return false }
+            next = cluster.activity + Self.countingInterval
+        }
+        cluster.moveClock(to: instant)
+        if cluster.simulation.eventCount > before { count() }
+        steps += 10
+        return true
+    }
+
+    /// Carries out a command at once; does nothing if the run is over.
+    package mutating func apply(_ command: LiveCommand) {
+        cluster.apply(command)
+        switch command {
+        case .broadcast: break
+        case .message: steps += 5_000 + 50 * inFlightCount
+        case .change:
+            steps += 200 * nodeCount + linkSteps
+            inspectProtocol()
+        default: steps += 10 * nodeCount * (1 + cluster.simulation.faults.count) + inFlightCount
+        }
+        count()
+    }
+
+    // MARK: Results
+
+    /// Returns the report on the run so far.
+    package mutating func report() -> RunReport {
+        steps += 2_000 + 50 * nodeCount + 4 * inFlightCount + valueSteps
+        return cluster.report
+    }
+
+    /// Returns the nodes that hold each accepted value, oldest value first.
+    package mutating func holders() -> [NodeSet] {
+        steps += nodeCount + 2 * valueSteps
+        let ledger = cluster.simulation.measurements.ledger
+        let holdings = cluster.simulation.holdings
+        return (0..<ledger.valueCount).map(ValueID.init).filter(ledger.isAccepted)
+            .map(holdings.holders)
+    }
+
+    /// The nodes that are not down.
+    package var liveNodes: [NodeID] {
+        let states = cluster.simulation.outages.states
+        return states.indices.filter { states[$0] != .down }.map(NodeID.init)
+    }
+
+    /// A number that grows whenever an event changes a membership list.
+    package var membershipVersion: Int {
+        cluster.simulation.effort.verdictCount + cluster.simulation.effort.faultCount
+    }
+
+    /// Returns the membership lists of all nodes; nil if they run no failure detector.
+    package mutating func membership() -> MembershipMatrix? {
+        guard let matrix = cluster.membership else { return nil }
+        let doubtedCount = matrix.doubts.suspects.count + matrix.doubts.dead.count
+        steps += nodeCount * (40 + 2 * max(backlog, doubtedCount))
+        return matrix
+    }
+
+    /// Returns the statistics of the present topology.
+    package mutating func graphStatistics() -> GraphStatistics {
+        steps += 50 * nodeCount + 10 * linkCount
+        return graph.statistics
+    }
+
+    /// Returns the path lengths of the present topology; nil if it is not connected.
+    package mutating func hopStatistics() -> HopStatistics? {
+        steps += min(nodeCount * (nodeCount + linkCount), TopologyGraph.defaultStepLimit) / 4
+        return graph.hopStatistics()
+    }
+
+    private var graph: TopologyGraph {
+        let links = cluster.simulation.links
+        let neighbors = (0..<nodeCount).map { [NodeID](links.neighbors(of: NodeID($0))) }
+        return TopologyGraph(neighbors: neighbors)
+    }
+
+    // MARK: Counting
+
+    private static let countingInterval = 256
+
+    private var linkCount: Int {
+        cluster.simulation.links.indices(of: NodeID(nodeCount - 1)).upperBound
+    }
+
+    private var linkSteps: Int { cluster.simulation.current.overlay.steps(forLinks: linkCount) }
+
+    /// The steps for visiting every value at every node.
+    private var valueSteps: Int { counted.valueCount * (100 + nodeCount / 2) }
+
+    private var inFlightCount: Int {
+        let traffic = cluster.simulation.measurements.traffic
+        return traffic.serverSendCount + traffic.duplicateCount - traffic.serverReceiveCount
+            - traffic.cutCount - traffic.lostCount - traffic.downCount
+    }
+
+    private mutating func inspectProtocol() {
+        let spreading = cluster.simulation.current.broadcastProtocol
+        usesVectors = spreading.usesVectors
+        let batches = spreading.batchTick != nil && !cluster.simulation.current.detectsFailures
+        let draws = spreading.gossipsWithNeighbors && spreading.antiEntropy?.fanout ?? 1 > 1
+        let reachesAll = batches && spreading.rule.receivers == .all
+        peerSteps = reachesAll ? 4 * nodeCount : batches || draws ? linkCount / nodeCount : 0
+    }
+
+    /// Adds the steps for everything that has happened since the last call.
+    private mutating func count() {
+        let (old, inFlightCount) = (counted, inFlightCount)
+        let new = Counts(
+            effort: cluster.simulation.effort, messageCount: cluster.simulation.messageCount,
+            learnedCount: cluster.simulation.measurements.traffic.usefulCopies,
+            valueCount: cluster.simulation.measurements.traffic.broadcastCount)
+        counted = new
+        if cluster.activity >= nextSurvey { survey() }
+        let wordCount = new.valueCount / 64
+        let faultCount = cluster.simulation.faults.count
+        let checkCount = faultCount + cluster.simulation.pendingCommands.count
+        steps += (new.messageCount - old.messageCount) * checkCount
+        steps += (new.learnedCount - old.learnedCount) * 16
+        // A version vector has an entry for each origin, which the first values allocate.
+        let originCount = usesVectors ? min(new.valueCount, nodeCount) : 0
+        if new.learnedCount <= originCount * nodeCount {
+            steps += (new.learnedCount - old.learnedCount) * 400
+        }
+        steps += (new.valueCount - old.valueCount) * (300 + nodeCount / 2)
+        steps += (new.effort.listedCount - old.effort.listedCount) * (4 + backlog / 8)
+        steps += (new.effort.setCount - old.effort.setCount) * wordCount * 8
+        let timerSteps = peerSteps + 2 * (backlog + 2 * originCount) + wordCount / 4
+        steps += (new.effort.timerCount - old.effort.timerCount) * timerSteps
+        let roundSteps = 500 + 20 * nodeCount + 4 * inFlightCount
+        steps += (new.effort.roundCount - old.effort.roundCount) * roundSteps
+        let faultSteps = nodeCount * (nodeCount + 20 * (1 + faultCount)) + inFlightCount
+        steps += (new.effort.faultCount - old.effort.faultCount) * faultSteps
+        if case let crashCount = new.effort.crashCount - old.effort.crashCount, crashCount > 0 {
+            steps += crashCount * valueSteps
+        }
+        if inFlightCount > peakInFlightCount {
+            steps += (inFlightCount - peakInFlightCount) * 200
+            peakInFlightCount = inFlightCount
+        }
+    }
+
+    /// Measures the backlog: the values that nodes have yet to send, and their membership lists.
+    private mutating func survey() {
+        nextSurvey = cluster.activity + max(2_000, 10 * nodeCount)
+        let current = cluster.simulation.current
+        var total = 0
+        if current.broadcastProtocol.strategyType != nil {
+            for node in cluster.nodes.all {
+                total += node.waitingCount
+                if current.detectsFailures { total += node.member?.list.changed.count ?? 0 }
+            }
+        }
+        steps += total
+        backlog = total / nodeCount
+    }
+}
+
+extension Overlay {
+    /// Returns the work of building the links between `nodeCount` nodes, in the events of
+    /// `MeteredRun`. It builds them once.
+    package func work(nodeCount: Int) -> Int {
+        let linkCount = neighbors(nodeCount: nodeCount).reduce(0) { $0 + $1.count }
+        return steps(forLinks: linkCount) / MeteredRun.stepsPerEvent + 1
+    }
+
+    fileprivate func steps(forLinks count: Int) -> Int {
+        count * (isRandom ? 40 : 10) + 200 * edits.count
+    }
+}

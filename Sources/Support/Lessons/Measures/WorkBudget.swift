@@ -1,0 +1,69 @@
+import ArgumentParser
+import Synchronization
+import Text
+
+/// A limit on the work for a lesson, in the events of `MeteredRun`. It reads no clock, so a lesson
+/// passes or fails alike on every machine.
+///
+/// Parallel runs share a budget. The outcome does not depend on their order, because only the sum
+/// of their work counts.
+package final class WorkBudget: Sendable {
+    /// The limit for a chapter, or for an attempt at a puzzle: seconds of an optimized build.
+    package static let chapterLimit = 5_000_000
+    /// The number of such chapters that a whole lesson may have.
+    private static let chaptersPerLesson = 3
+
+    private let limit: Int
+    /// The budget of the lesson; nil if this is one.
+    private let lesson: WorkBudget?
+    private let spentWork = Atomic(0)
+    private let isCancelled = Atomic(false)
+
+    /// Creates the budget of a lesson.
+    package init(chapterLimit: Int = WorkBudget.chapterLimit) {
+        limit = chapterLimit * Self.chaptersPerLesson
+        lesson = nil
+    }
+
+    private init(partOf lesson: WorkBudget) {
+        limit = lesson.limit / Self.chaptersPerLesson
+        self.lesson = lesson
+    }
+
+    /// Returns the work of parsing options or commands. Some parsers take quadratic time.
+    static func work(ofReading text: String) -> Int {
+        let length = text.utf8.count
+        return 10 * length + length * length / 2_000
+    }
+
+    /// The work so far. It is one more than the limit once that is exceeded.
+    package var spent: Int { min(spentWork.load(ordering: .relaxed), limit + 1) }
+
+    package var isExhausted: Bool { spent > limit }
+
+    /// Makes all work on this budget end soon, with an error.
+    package func cancel() { isCancelled.store(true, ordering: .relaxed) }
+
+    /// Counts `work`, and throws a `ValidationError` if the limit is exceeded.
+    func spend(_ work: Int) throws {
+        spentWork.add(work, ordering: .relaxed)
+        if (lesson ?? self).isCancelled.load(ordering: .relaxed) { throw CancellationError() }
+        guard isExhausted else { return }
+        throw ValidationError(
+            lesson == nil
+                ? "the lesson takes more than \(limit.grouped) events, or as much work: make its "
+                    + "chapters smaller, or divide it into several files"
+                : "this takes more than \(limit.grouped) events, or as much work: use fewer nodes, "
+                    + "fewer messages or less time")
+    }
+
+    /// Throws like `spend` if `work`, which is yet to come, would exceed the limit.
+    func expect(_ work: Int) throws { try spend(spent + work > limit ? work : 0) }
+
+    /// Calls `body` with the budget of a chapter, and adds its work to that of the lesson.
+    func withChapterBudget<Value>(_ body: (WorkBudget) throws -> Value) rethrows -> Value {
+        let part = WorkBudget(partOf: self)
+        defer { spentWork.add(part.spent, ordering: .relaxed) }
+        return try body(part)
+    }
+}
