@@ -1,11 +1,12 @@
 import Engine
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Harness
 
 /// Real programs, each of which does one thing. Nothing here waits for time to pass.
-@Suite struct LocalMachineTests {
+@Suite(.enabled(if: LongTests.areWanted)) struct LocalMachineTests {
     private let machine: LocalMachine
 
     init() throws { machine = try LocalMachine(programCount: 1, name: "test-\(UUID())") }

@@ -1,11 +1,14 @@
 import Engine
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Harness
 
 /// Real programs that are asked where they are stuck. Only Linux can tell.
-@Suite(.enabled(if: FileManager.default.fileExists(atPath: "/proc/thread-self/children")))
+@Suite(
+    .enabled(if: LongTests.areWanted),
+    .enabled(if: FileManager.default.fileExists(atPath: "/proc/thread-self/children")))
 final class StackRequestTests {
     private let folder = NSTemporaryDirectory() + "stacks-\(UUID())"
     private var logPath: String { "\(folder)/n0.log" }

@@ -1,9 +1,17 @@
 import Foundation
+import Synchronization
 
 /// A text file of the repository, with its path from the root.
-struct SourceFile {
+final class SourceFile: Sendable {
     let path: String
     let text: String
+    /// The results of searches in the text, which many tests ask for.
+    private let found = Mutex<[String: [String]]>([:])
+
+    /// The files that `all` has returned, by its arguments.
+    private static let listings = Mutex<[[String]: [SourceFile]]>([:])
+
+    init(path: String, text: String) { (self.path, self.text) = (path, text) }
 
     /// The repository's root, two folders above this file's.
     static let root = URL(filePath: #filePath, directoryHint: .notDirectory)
@@ -17,10 +25,15 @@ struct SourceFile {
 
     /// Returns the files below `folder` whose name ends in `suffix`, in a fixed order.
     static func all(in folder: String, suffix: String = ".swift") throws -> [SourceFile] {
-        let paths = try FileManager.default.subpathsOfDirectory(
-            atPath: root.appending(path: folder).path(percentEncoded: false))
-        return try paths.filter { $0.hasSuffix(suffix) }.sorted().map {
-            try read("\(folder)/\($0)")
+        try listings.withLock { listings in
+            if let files = listings[[folder, suffix]] { return files }
+            let paths = try FileManager.default.subpathsOfDirectory(
+                atPath: root.appending(path: folder).path(percentEncoded: false))
+            let files = try paths.filter { $0.hasSuffix(suffix) }.sorted().map {
+                try read("\(folder)/\($0)")
+            }
+            listings[[folder, suffix]] = files
+            return files
         }
     }
 
@@ -40,40 +53,56 @@ struct SourceFile {
 
     var lineCount: Int { text.split(separator: "\n", omittingEmptySubsequences: false).count - 1 }
 
-    /// The text without its comments, line for line.
-    var code: String {
-        text.split(separator: "\n", omittingEmptySubsequences: false)
-            .map { String(Self.withoutComment($0)) }
-            .joined(separator: "\n")
+    /// The lines without their comments.
+    private var codeLines: [String] {
+        remembered {
+            text.split(separator: "\n", omittingEmptySubsequences: false)
+                .map { String(Self.withoutComment($0)) }
+        }
     }
+
+    /// The text without its comments, line for line.
+    var code: String { codeLines.joined(separator: "\n") }
 
     /// The modules that the file imports, in any form of `import`.
     var imports: [String] {
-        code.matches(
-            of:
-                /^[ \t]*(?:@\w+ |public |package |internal |private )*import (?:struct |enum |func )?(\w+)/
-                .anchorsMatchLineEndings()
-        ).map { String($0.1) }
+        names(
+            matching:
+                /[ \t]*(?:@\w+ |public |package |internal |private )*import (?:struct |enum |func )?(\w+)/
+        )
     }
 
     /// The types that the file declares outside any other.
     var declaredTypes: [String] {
-        code.matches(
-            of: /^(?:@?\w+ )*(?:struct|enum|class|actor|protocol|typealias) (\w+)/
-                .anchorsMatchLineEndings()
-        ).map { String($0.1) }
+        names(matching: /(?:@?\w+ )*(?:struct|enum|class|actor|protocol|typealias) (\w+)/)
     }
 
     /// The types that the file extends.
-    var extendedTypes: [String] {
-        code.matches(of: /^(?:@?\w+ )*extension (\w+)/.anchorsMatchLineEndings())
-            .map { String($0.1) }
-    }
+    var extendedTypes: [String] { names(matching: /(?:@?\w+ )*extension (\w+)/) }
 
     /// All different words of the code, without those in plain strings.
     var words: Set<String> {
-        let unquoted = code.replacing(/"[^"\\\n]*"/, with: "\"\"")
-        return Set(unquoted.matches(of: /\w+/).map { String($0.0) })
+        Set(
+            remembered {
+                let unquoted = code.replacing(/"[^"\\\n]*"/, with: "\"\"")
+                return Array(Set(unquoted.matches(of: /\w+/).map { String($0.0) }))
+            })
+    }
+
+    /// Returns the captures of `pattern` at the starts of lines.
+    private func names(matching pattern: Regex<(Substring, Substring)>, key: String = #function)
+        -> [String]
+    {
+        remembered(key) {
+            codeLines.compactMap { $0.prefixMatch(of: pattern).map { String($0.1) } }
+        }
+    }
+
+    private func remembered(_ key: String = #function, _ search: () -> [String]) -> [String] {
+        if let result = found.withLock({ $0[key] }) { return result }
+        let result = search()
+        found.withLock { $0[key] = result }
+        return result
     }
 
     /// Returns the line up to a comment. Two slashes in a string do not start one.

@@ -7,7 +7,7 @@ import subprocess
 
 def test_a_silent_build_succeeds_with_the_bash_of_macos(project, stand_in, start_in_terminal):
     stand_in("uname", "echo Darwin")
-    stand_in("gossip-tui", "echo the dashboard runs")
+    stand_in("gossip-tui-quick", "echo the dashboard runs")
     # It is silent until `read` has timed out.
     os.mkfifo("timed-out")
     stand_in("swift", f"""case "$*" in

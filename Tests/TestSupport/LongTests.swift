@@ -1,8 +1,9 @@
 import Foundation
 
-/// The setting for long statistical tests, with more seeds and narrower bounds.
+/// The setting for the long tier: more seeds, narrower bounds, and the tests that are slow or that
+/// depend on real processes.
 public enum LongTests {
-    /// True if GOSSIP_LONG_TESTS is set. `scripts/test --long` sets it, in a release build.
+    /// True if GOSSIP_LONG_TESTS is set. `scripts/test --long` sets it.
     public static var areWanted: Bool {
         ProcessInfo.processInfo.environment["GOSSIP_LONG_TESTS"] != nil
     }

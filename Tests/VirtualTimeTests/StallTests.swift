@@ -1,7 +1,11 @@
+import TestSupport
 import Testing
 
 /// Threads that are stalled around their writes.
-@Suite(.enabled(if: TimedProgram.hasVirtualTime, TimedProgram.obstacle)) struct StallTests {
+@Suite(
+    .enabled(if: LongTests.areWanted),
+    .enabled(if: TimedProgram.hasVirtualTime, TimedProgram.obstacle))
+struct StallTests {
     /// About 250 of the writes are reported, and a third of those may be stalled for up to 0.2 s.
     @Test func otherThreadsOvertakeAStalledOneWhoseWriteSucceeds() throws {
         let program = try TimedProgram("writes", isStalled: true)

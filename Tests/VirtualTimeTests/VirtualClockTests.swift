@@ -1,8 +1,12 @@
+import TestSupport
 import Testing
 
 /// Programs that sleep for minutes, and must see them pass. On a busy machine, a wait may last a
 /// little longer.
-@Suite(.enabled(if: TimedProgram.hasVirtualTime, TimedProgram.obstacle)) struct VirtualClockTests {
+@Suite(
+    .enabled(if: LongTests.areWanted),
+    .enabled(if: TimedProgram.hasVirtualTime, TimedProgram.obstacle))
+struct VirtualClockTests {
     /// The calls that each part of the program `waits` makes, with the seconds that they take.
     private static let waits: [String: [String: Double]] = [
         "sleeps": [

@@ -23,6 +23,11 @@ public struct Recording: Sendable {
     public let hasKeys: Bool
     private(set) var events = ValueTable<RecordedEvent>()
     private var firstKeptEvent = 0
+    /// The approximate size of all events so far. Entry i of `sizes` is that of the first
+    /// `i * sizeInterval` events.
+    private var size = 0
+    private var sizes: [Int] = []
+    private static let sizeInterval = 512
     /// The time up to which all events are known.
     public private(set) var end = Instant.zero
     /// True if there will be no more events.
@@ -54,7 +59,11 @@ public struct Recording: Sendable {
     package mutating func add(
         _ next: [RecordedEvent], until end: Instant, faults: [Fault] = [], isHealable: Bool = false
     ) {
-        for event in next { events.append(event) }
+        for event in next {
+            if events.count.isMultiple(of: Self.sizeInterval) { sizes.append(size) }
+            size += event.estimatedBytes
+            events.append(event)
+        }
         self.end = max(self.end, end, next.last?.instant ?? .zero)
         self.faults = faults
         self.isHealable = isHealable
@@ -79,6 +88,13 @@ public struct Recording: Sendable {
         return body
     }
 
+    /// Returns the number of the newest events that take about `bytes` of memory; at least one if
+    /// there is any.
+    package func newestEventCount(within bytes: Int) -> Int {
+        let first = sizes.lastIndex { size - $0 >= bytes } ?? 0
+        return events.count - first * Self.sizeInterval
+    }
+
     /// Frees the memory of the events numbered below `eventCount`. They can no longer be shown.
     public mutating func forget(before eventCount: Int) {
         events.forget(before: eventCount)
@@ -91,22 +107,51 @@ public struct Recording: Sendable {
 
 /// An event of real nodes, with any new information from the reply that came with it.
 package struct RecordedEvent: Hashable, Sendable {
+    private struct Details: Hashable, Sendable {
+        var answer: Recording.Answer?
+        var keyedAnswer: KeyedAnswer?
+        var words: String?
+        var body: MessageBody?
+    }
+
+    private static let noDetails = Indirect(wrappedValue: Details())
+
     package let instant: Instant
     package let event: RunEvent
-    package let answer: Recording.Answer?
-    /// The new information from nodes that keep logs, registers or lists; nil for other nodes.
-    package let keyedAnswer: KeyedAnswer?
-    /// A short description of the message or request; nil if its values describe it fully.
-    package var words: String?
-    /// The body of the message that the event sends; nil for other events.
-    package var body: MessageBody?
+    /// Most events have none, and share one box.
+    private var details = Self.noDetails
 
     package init(
         _ event: RunEvent, at instant: Instant, answer: Recording.Answer? = nil,
         keyedAnswer: KeyedAnswer? = nil
     ) {
-        (self.instant, self.event, self.answer, self.keyedAnswer) = (
-            instant, event, answer, keyedAnswer
-        )
+        (self.instant, self.event) = (instant, event)
+        guard answer != nil || keyedAnswer != nil else { return }
+        details.wrappedValue = Details(answer: answer, keyedAnswer: keyedAnswer)
+    }
+
+    package var answer: Recording.Answer? { details.wrappedValue.answer }
+
+    /// The new information from nodes that keep logs, registers or lists; nil for other nodes.
+    package var keyedAnswer: KeyedAnswer? { details.wrappedValue.keyedAnswer }
+
+    /// A short description of the message or request; nil if its values describe it fully.
+    package var words: String? {
+        get { details.wrappedValue.words }
+        set { if newValue != words { details.wrappedValue.words = newValue } }
+    }
+
+    /// The body of the message that the event sends; nil for other events.
+    package var body: MessageBody? {
+        get { details.wrappedValue.body }
+        set { if newValue != body { details.wrappedValue.body = newValue } }
+    }
+
+    /// The approximate memory of the event, with the heap blocks that it owns.
+    fileprivate var estimatedBytes: Int {
+        var bytes = MemoryLayout<Self>.stride
+        if case .sent(let message) = event { bytes += 4 * message.content.values.count }
+        guard details != Self.noDetails else { return bytes }
+        return bytes + 200 + (body?.byteCount ?? 0) + (words?.utf8.count ?? 0)
     }
 }

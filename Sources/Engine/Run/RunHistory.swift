@@ -103,8 +103,18 @@ public struct RunHistory: Sendable {
     /// Discards the oldest events of real nodes if there are more than twice `count`. If the moment
     /// shown is discarded, the history moves to the earliest moment that remains.
     public mutating func forgetOldest(keeping count: Int = keptEventCount) {
+        forgetOldest(keeping: count, ifMoreThan: 2 * count)
+    }
+
+    /// Like `forgetOldest(keeping:)`, but keeps the events that take about `bytes` of memory.
+    package mutating func forgetOldest(keepingBytes bytes: Int) {
+        guard let count = recording?.newestEventCount(within: bytes) else { return }
+        forgetOldest(keeping: count, ifMoreThan: count + count / 8)
+    }
+
+    private mutating func forgetOldest(keeping count: Int, ifMoreThan limit: Int) {
         guard var recording, !recording.isClosed,
-            recording.events.count - beginning.eventCount > 2 * count
+            recording.events.count - beginning.eventCount > limit
         else { return }
         let first = recording.events.count - count
         let nearest = checkpoints.last { $0.run.moment.eventCount <= first } ?? checkpoints[0]

@@ -71,6 +71,8 @@ package struct MessageBody: Hashable, Sendable {
         self.words = words
     }
 
+    var byteCount: Int { bytes.count }
+
     package var text: String { String(decoding: bytes, as: UTF8.self) }
 
     /// The member `type`, with any escapes as they are written; nil if it is not a string.

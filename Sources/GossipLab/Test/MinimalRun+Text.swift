@@ -1,5 +1,5 @@
 import Engine
-import Harness
+import Search
 import Settings
 import Text
 

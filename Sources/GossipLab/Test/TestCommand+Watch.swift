@@ -2,6 +2,7 @@ import ArgumentParser
 import Engine
 import Files
 import Harness
+import Search
 import Settings
 
 /// Watch mode: tests the program again after each edit.

@@ -1,6 +1,5 @@
 import Dispatch
 import Engine
-import Harness
 import Platform
 import Search
 import Settings
@@ -20,8 +19,8 @@ final class BackgroundShrinker: Sendable {
     private final class SharedState: Sendable {
         struct Entries {
             var isWanted = true
-            /// The shrinker for real nodes, which counts its runs.
-            var nodes: TestShrinker?
+            /// The number of runs of real nodes so far; nil for simulated nodes.
+            var runCount: Int?
             var outcome: Outcome?
         }
 
@@ -41,9 +40,7 @@ final class BackgroundShrinker: Sendable {
     init(_ run: ClusterRun) {
         DispatchQueue(label: "minimal run").submit(group: work) { [shared] in
             let outcome =
-                run.store.map {
-                    Self.shortest(like: $0, storingIn: run.nodes?.shrinkStore ?? "", shared)
-                }
+                run.nodes.map { Self.shortest(like: $0, shared) }
                 ?? Self.shortest(like: run.scenario, shared)
             shared.entries.withLock { $0.outcome = outcome }
         }
@@ -56,7 +53,7 @@ final class BackgroundShrinker: Sendable {
 
     var progress: ShrinkState.Progress {
         ShrinkState.Progress(
-            runCount: shared.entries.withLock(\.nodes)?.runCount,
+            runCount: shared.entries.withLock(\.runCount),
             seconds: Int((ContinuousClock.now - start) / .seconds(1)))
     }
 
@@ -68,25 +65,18 @@ final class BackgroundShrinker: Sendable {
 
     // MARK: Real nodes
 
-    /// Shrinks the run whose log is in the folder `path`.
-    private static func shortest(
-        like path: String, storingIn store: String, _ shared: SharedState
-    ) -> Outcome {
+    private static func shortest(like nodes: any RealRun, _ shared: SharedState) -> Outcome {
         do {
-            guard
-                let search = try TestShrinker(
-                    likeRunIn: path, storingIn: store, while: { shared.isWanted })
-            else { return .nothing("the log in \(path) does not name its program") }
-            shared.entries.withLock { $0.nodes = search }
-            let shortest = try search.shortest { shared.isWanted }
-            if let obstacle = search.obstacle { return .nothing(obstacle) }
-            guard var shortest, let path = shortest.path else {
-                return .nothing("no new run failed in the same way, so there is none to show")
+            var found = try nodes.shrunk { count in
+                shared.entries.withLock {
+                    $0.runCount = count
+                    return $0.isWanted
+                }
             }
-            shortest.command = ClusterRun.command(["test"] + shortest.arguments)
-            return .found(ClusterRun(try RealRun(recordedIn: path)), shortest)
+            found.run.command = ClusterRun.command(["test"] + found.run.arguments)
+            return .found(ClusterRun(found.nodes), found.run)
         } catch {
-            return .nothing("the search failed: \(error)")
+            return .nothing(error.reason)
         }
     }
 

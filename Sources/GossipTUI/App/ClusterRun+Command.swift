@@ -60,6 +60,6 @@ extension ClusterRun {
     static func command(_ arguments: [String]) -> String {
         // A script that starts the program gives its own name, as the program may not be in PATH.
         let program = Environment.value(of: "GOSSIP_TUI_COMMAND") ?? "gossip-tui"
-        return ([program] + arguments).map(\.shellWord).joined(separator: " ")
+        return ([program] + arguments).shellCommand
     }
 }

@@ -9,7 +9,9 @@ struct ClusterRun: Sendable {
     @Indirect private var replaced: (run: WatchedRun, figures: RunFigures, fork: Instant)?
 
     /// The real nodes that are shown; nil for a simulated cluster.
-    @Indirect var nodes: RealRun?
+    @Indirect var nodes: (any RealRun)?
+    /// The target of their step in progress; nil if there is no step.
+    private var goal: Waypoint?
 
     /// The start and end times of the latest wave steps, for stepping back.
     private var steps: [(start: Instant, end: Instant)] = []
@@ -36,7 +38,7 @@ struct ClusterRun: Sendable {
     init(_ session: Session) { history = session.history }
 
     /// Shows real nodes; a recorded run from its start.
-    init(_ nodes: RealRun) {
+    init(_ nodes: any RealRun) {
         history = RunHistory(nodes.recording)
         self.nodes = nodes
     }
@@ -59,13 +61,26 @@ struct ClusterRun: Sendable {
     /// True if the screen shows the present of nodes that run at its speed.
     var isFollowingNodes: Bool { isPaced && history.isLive }
 
+    /// Sets the speed of real nodes, in thousandths of real time. 0 pauses them.
+    mutating func runNodes(atThousandths speed: Int, stopAtMistake: Bool) {
+        goal = nil
+        nodes?.run(atThousandths: speed, stopAtMistake: stopAtMistake)
+    }
+
     /// Runs real nodes to `waypoint`. Returns nil until they get there; then true, or false if the
     /// awaited event did not occur.
     mutating func runNodes(to waypoint: Waypoint) -> Bool? {
-        let rest = waveSpan
-        guard let isReached = nodes?.run(to: waypoint, rest: rest) else { return nil }
+        guard waypoint == goal else {
+            goal = waypoint
+            let (rest, hasValues) = (waveSpan, nodes?.recording.hasValues ?? false)
+            nodes?.beginStep(until: waypoint.limit, rest: rest) {
+                waypoint.milestone?.isReached(by: $0, hasValues: hasValues) ?? false
+            }
+            return nil
+        }
+        guard let isReached = nodes?.hasReachedStep else { return nil }
         if isReached && waypoint.milestone == .wave { recordStep(from: waypoint.start ?? now) }
-        return isReached
+        return isReached || waypoint.milestone == nil
     }
 
     /// True if the nodes are a program that the user can rebuild and restart.
@@ -80,7 +95,7 @@ struct ClusterRun: Sendable {
         let wasLatest = history.isLive
         history.learn(of: recording)
         if wasLatest && isFollowing { history.advance(to: recording.end) }
-        history.forgetOldest()
+        history.forgetOldest(keepingBytes: 24_000_000)
         let firstKept = history.beginning.eventCount
         nodes?.forget(before: firstKept)
         return mistakes

@@ -1,8 +1,9 @@
 import Drawing
 import Engine
 import Files
-import Harness
+import Search
 import Settings
+import Text
 
 /// The message that is printed on exit, and its screenshot.
 extension DashboardModel {
@@ -35,7 +36,7 @@ extension DashboardModel {
         let heading =
             solutions.isEmpty
             ? [] : ["# Your best \(solutions.count == 1 ? "solution" : "solutions"):"]
-        return try runMessage() + heading + solutions.map(\.command)
+        return try runMessage().map(\.onOneLine) + heading + solutions.map(\.command)
     }
 
     private mutating func runMessage() throws(SystemFailure) -> [String] {

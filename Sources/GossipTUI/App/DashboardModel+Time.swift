@@ -14,6 +14,9 @@ extension DashboardModel {
     private static let lessonPollInterval = Duration.milliseconds(500)
     /// The polling interval while shrinking. It is long, to leave the CPU to the search.
     private static let progressInterval = Duration.milliseconds(200)
+    /// The wait after which the advice on speed is shown, and after which it is repeated.
+    private static let adviceDelay = Duration.seconds(2)
+    private static let adviceInterval = Duration.seconds(120)
     /// The duration of the animation after a change of topology.
     private static let morphDuration = Duration.milliseconds(700)
 
@@ -47,6 +50,21 @@ extension DashboardModel {
         }
     }
 
+    /// Shows the advice on speed when the user has to wait for a simulation.
+    mutating func adviseOnSpeed() {
+        guard let speedAdvice else { return }
+        let isBehind = state.isMoving && (state.actualSpeed != nil || state.playback != .playing)
+        guard isBehind || search != nil || shrinking != nil || state.isMeasuringRace else {
+            speedAdviceTime = nil
+            return
+        }
+        let time = speedAdviceTime ?? clock.now + Self.adviceDelay
+        speedAdviceTime = time
+        guard clock.now >= time, state.notice == nil else { return }
+        showNotice(speedAdvice, for: Self.longNoticeDuration / 2)
+        speedAdviceTime = clock.now + Self.adviceInterval
+    }
+
     /// Advances an autoplaying lesson when its reading time is over.
     mutating func turnPage(at now: ContinuousClock.Instant) {
         // The next page needs a deadline too, and after the end of the run no frame would set it.
@@ -62,7 +80,7 @@ extension DashboardModel {
         let isLatest = !state.isPast
         let isPaced = clusters.first.isPaced
         if isPaced, let speed = state.speedOfNodes {
-            clusters.first.nodes?.run(atThousandths: speed, stopAtMistake: state.stopsAtMistake)
+            clusters.first.runNodes(atThousandths: speed, stopAtMistake: state.stopsAtMistake)
         }
         let mistakes = clusters.first.refresh(
             isFollowing: isPaced || state.playback == .playing && state.speed.isReal)

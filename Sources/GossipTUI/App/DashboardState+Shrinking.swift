@@ -1,6 +1,6 @@
 import Drawing
 import Engine
-import Harness
+import Search
 
 /// Shrinking a failure, and playing back the minimal run.
 extension DashboardState {

@@ -3,8 +3,11 @@ import Engine
 import Files
 import Settings
 
-/// Runs the program `gossip-tui`.
-package func runGossipTUI() { GossipTUI.main() }
+/// Runs the program `gossip-tui`. Without a `tester`, it refuses `test` and `--replay`.
+package func runGossipTUI(tester: (any NodeTester.Type)? = nil) {
+    UnoptimizedBuild.adviseIfSlowToStart()
+    LeadingCommands.$tester.withValue(tester ?? MissingTester.self) { GossipTUI.main() }
+}
 
 /// The dashboard's command line.
 struct GossipTUI: ParsableCommand {
@@ -74,12 +77,13 @@ struct GossipTUI: ParsableCommand {
         let configuration = try screen.configuration(readsDefaultFile: output.print == nil)
         if let session { return try open(session, configuration) }
         if let replay {
-            let run = ClusterRun(try RealRun(recordedIn: replay))
+            let run = ClusterRun(try LeadingCommands.tester.replay(replay))
             if try output.write(run, at: .distantFuture, speed: .real, configuration) { return }
             return try screen.openDashboard(on: run, speed: .real, configuration)
         }
         let opening = configuration.scenario ?? .standard
         let scenario = try opening.scenario(with: options)
+        UnoptimizedBuild.handOver(ifLarge: [scenario])
         let defersAntiEntropy = opening.defersAntiEntropy(in: scenario, with: options)
         let run = ClusterRun(defersAntiEntropy ? scenario.withoutAntiEntropy : scenario)
         let warnings = scenario.topologyWarnings
@@ -107,6 +111,7 @@ struct GossipTUI: ParsableCommand {
 
     /// Opens an exported session at its end. Other sessions play from the start.
     private func open(_ session: Session, _ configuration: Configuration) throws {
+        UnoptimizedBuild.handOver(ifLarge: [session.scenario])
         let isExported = session.digest != nil
         // Other sessions are simulated to their end only as they play.
         let known =
@@ -131,10 +136,17 @@ struct GossipTUI: ParsableCommand {
         }
     }
 
+    /// Advice for users who have not written a node yet.
+    private static let testIntroduction = """
+        A node is a program that reads a JSON message per line from standard input, and prints its replies.
+        This one of 30 lines works; change it, or write your own in any language:
+          gossip-tui test --challenge 3b --bin docs/examples/node.py
+        """
+
     static func main() {
         let words = Swift.CommandLine.arguments.dropFirst()
-        if words.first == WatchTestCommand.word && words.count == 1 {
-            StandardError.writeLine(WatchTestCommand.introduction)
+        if words == [LeadingCommands.tester.command.word] {
+            StandardError.writeLine(testIntroduction)
             exit(withError: ExitCode.usageError)
         }
         if let command = LeadingCommands.commands.first(where: { $0.word == words.first }) {

@@ -117,6 +117,7 @@ struct ScreenOptions: ParsableArguments {
                 try Recorder(path: record)
             }
         }
+        UnoptimizedBuild.noteStart()
         let terminal = try orExit {
             try Terminal(
                 glyphs: configuration.glyphs, theme: configuration.theme ?? .terminal,
@@ -130,6 +131,7 @@ struct ScreenOptions: ParsableArguments {
         if let folder = UserFolder.state.path() {
             model.keepProgress(at: "\(folder)/progress.ndjson")
         }
+        model.speedAdvice = UnoptimizedBuild.advice
         prepare(&model)
         var dashboard = Dashboard(terminal: terminal, model)
         dashboard.recorder = recorder.take()

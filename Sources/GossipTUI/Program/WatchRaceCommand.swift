@@ -52,6 +52,7 @@ struct WatchRaceCommand: FirstWordCommand {
         guard let contenders else { throw ExitCode.internalError }
         let configuration = try screen.configuration(readsDefaultFile: output.print == nil)
         let scenarios = contenders.scenarios
+        UnoptimizedBuild.handOver(ifLarge: scenarios)
         let names = Race.names(of: scenarios, given: contenders.names)
         let unused = unusedTopologyRemark(about: contenders)
         if try output.write(race: scenarios, names: names, configuration) {

@@ -1,11 +1,10 @@
 import ArgumentParser
 import Engine
-import Harness
 import Settings
 
 /// `gossip-tui test`: real nodes on the screen while they run.
-struct WatchTestCommand: FirstWordCommand {
-    static let word = "test"
+struct WatchTestCommand<Tester: NodeTester>: FirstWordCommand {
+    static var word: String { "test" }
 
     static func command(called name: String) -> CommandConfiguration {
         CommandConfiguration(
@@ -24,7 +23,7 @@ struct WatchTestCommand: FirstWordCommand {
 
     @OptionGroup(title: "Screen") var screen: ScreenOptions
 
-    @OptionGroup(title: "Test") var options: TestOptions
+    @OptionGroup(title: "Test") var options: Tester
 
     @Option(help: ArgumentHelp("The folder for the results of all runs.", valueName: "folder"))
     var store = "store"
@@ -35,20 +34,11 @@ struct WatchTestCommand: FirstWordCommand {
     @Flag(help: "Run the nodes in real time, whatever the playback speed.")
     var realTime = false
 
-    /// Advice for users who have not written a node yet.
-    static let introduction = """
-        A node is a program that reads a JSON message per line from standard input, and prints its replies.
-        This one of 30 lines works; change it, or write your own in any language:
-          gossip-tui test --challenge 3b --bin docs/examples/node.py
-        """
-
-    func validate() throws { _ = try options.plan() }
+    func validate() throws { try options.check() }
 
     func run() throws {
         let configuration = try screen.configuration(readsDefaultFile: true)
-        var plan = try options.plan()
-        (plan.usesVirtualTime, plan.isPaced) = (!realTime, !realTime)
-        let nodes = RealRun(plan, storingIn: store)
+        let nodes = try options.start(storingIn: store, inRealTime: realTime)
         try screen.openDashboard(
             on: ClusterRun(nodes), speed: .real, configuration
         ) {

@@ -1,24 +1,24 @@
 import Drawing
-import Engine
+package import Engine
 import Text
 
 /// The result of a run in a few words, the largest on the screen: `3d NOT PASSED  77.6 of 30
 /// messages`.
-struct Outcome: Hashable {
+package struct Outcome: Hashable, Sendable {
     /// In capitals, after the name of the challenge if there is one.
-    let word: String
+    package let word: String
     /// Empty if the word says everything.
     let reason: String
     let status: LimitStatus
 
-    init(_ word: String, _ reason: String = "", _ status: LimitStatus) {
+    package init(_ word: String, _ reason: String = "", _ status: LimitStatus) {
         self.word = word
         self.reason = reason
         self.status = status
     }
 
     /// Creates the result for a challenge. `excess` is the first limit that the run exceeds.
-    init(in challenge: String, isPassed: Bool, _ excess: ChallengeLimits.Excess? = nil) {
+    package init(in challenge: String, isPassed: Bool, _ excess: ChallengeLimits.Excess? = nil) {
         self.init(
             "\(challenge) \(isPassed ? "PASSED" : "NOT PASSED")", excess?.text ?? "",
             isPassed ? .kept : .broken)
@@ -37,7 +37,7 @@ extension ChallengeLimits.Excess {
 }
 
 /// The result of comparing a measurement with a limit.
-enum LimitStatus: Hashable {
+package enum LimitStatus: Hashable, Sendable {
     case unmeasured
     case kept
     case broken

@@ -1,5 +1,5 @@
 import Engine
-import Harness
+import Search
 import Text
 
 /// The minimal run on the screen.

@@ -110,6 +110,11 @@ final class Terminal {
         terminal_signals_close()
     }
 
+    /// Sets the text that is printed after a crash, below the line that names the signal.
+    static func printAfterCrash(_ text: String) {
+        unsafe terminal_guard_set_crash_note(text, text.utf8.count)
+    }
+
     /// Ends the process by a signal, so that the parent process sees the signal.
     static func die(of signal: Int32) -> Never { terminal_signals_die_of(signal) }
 

@@ -1,3 +1,3 @@
-import GossipTUI
+import HarnessUI
 
-runGossipTUI()
+runGossipTUIWithTester()

@@ -1,4 +1,5 @@
 #include "CTerminalGuard.h"
+#include "crash_note.h"
 #include "held_stderr.h"
 #include "screen_output.h"
 
@@ -72,6 +73,7 @@ void terminal_guard_restore(void) {
 static void handle_crash(int number, siginfo_t *cause, void *context) {
     (void)context;
     terminal_guard_restore();
+    crash_note_write(number);
     // A faulty instruction fails again on return, this time with its address for a debugger or a
     // core dump. Signals from kill() or abort() do not repeat, and neither does a breakpoint, so
     // they are raised again below.

@@ -52,6 +52,25 @@ struct RecordedClusterTests {
         }
     }
 
+    @Test(arguments: [0, 2_000])
+    func theEventsThatStayInMemoryAreLimitedByTheirSize(bodyLength: Int) {
+        var recording = Recording(
+            scenario: Self.scenario, names: NodeNames(), hasTopology: true, hasValues: true)
+        var history = RunHistory(recording)
+        var keptCounts: [Int] = []
+        for second in 1...Int64(100) {
+            var event = RecordedEvent(.entered(.operating), at: .zero + .seconds(second))
+            if bodyLength > 0 { event.body = MessageBody(Array(repeating: 32, count: bodyLength)) }
+            recording.add(Array(repeating: event, count: 600), until: event.instant)
+            history.learn(of: recording)
+            history.forgetOldest(keepingBytes: 2_000_000)
+            keptCounts.append(recording.events.count - history.beginning.eventCount)
+        }
+        let fitting = 2_000_000 / (MemoryLayout<RecordedEvent>.stride + bodyLength)
+        #expect(
+            keptCounts.suffix(20).allSatisfy { (fitting / 2...fitting * 9 / 8 + 600).contains($0) })
+    }
+
     @Test func aLongRunForgetsItsOldestEvents() {
         var recording = Recording(
             scenario: Self.scenario, names: NodeNames(), hasTopology: true, hasValues: true)

@@ -1,5 +1,6 @@
 import Engine
 import Settings
+import TestSupport
 import Testing
 
 @testable import Drawing
@@ -21,7 +22,7 @@ struct AnswerTests {
     }
 
     /// Ten presses of each key in a random order, after random times.
-    @Test(arguments: UInt64(0)..<100)
+    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 100 : 20))
     func theMapIsAboutWhatTheUserHasJustDone(seed: UInt64) {
         var random = RandomStream(seed: seed, purpose: .workload)
         var keys: [Key] =

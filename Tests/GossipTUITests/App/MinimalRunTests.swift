@@ -1,11 +1,11 @@
 import ArgumentParser
 import Drawing
 import Engine
+import Search
 import Settings
 import Testing
 
 @testable import GossipTUI
-@testable import Harness
 
 /// The search for the minimal failing run, without the runs.
 @Suite struct MinimalRunTests {
@@ -17,8 +17,8 @@ import Testing
         state.realNodes = RealNodes(
             words: ["broadcast", "node.py"], briefPhrases: ["broadcast"], isRecording: false)
         state.realNodes?.hasFailed = hasFailed
-        state.realNodes?.verdict = Judgement(
-            word: hasFailed ? "INVALID" : "VALID", reason: "lost values", isValid: !hasFailed)
+        state.realNodes?.verdict = Outcome(
+            hasFailed ? "INVALID" : "VALID", "lost values.", hasFailed ? .broken : .kept)
         return state
     }
 

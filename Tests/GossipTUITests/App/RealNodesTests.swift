@@ -4,11 +4,12 @@ import Testing
 
 @testable import GossipTUI
 @testable import Harness
+@testable import HarnessUI
 
 struct RealNodesTests {
-    private static let mistake = Mistake(
-        .notAMessage, of: "n1", at: .zero, "printed an empty line",
-        advice: "Print one newline after each message, not two.")
+    private static let mistake = RealNodes.Mistake(
+        node: "n1", brief: "n1 printed an empty line.", evidenceLine: "",
+        adviceLine: "Print one newline after each message, not two.")
 
     private func state(
         _ change: (inout RealNodes) -> Void = { _ in }, isRecording: Bool = false
@@ -110,7 +111,7 @@ struct RealNodesTests {
         let verdict = Judgement(
             word: "VALID", reason: "every value is there", isValid: true,
             costs: [Judgement.Costs(limits: limits, excesses: excesses)])
-        var state = state { $0.verdict = verdict }
+        var state = state { ($0.verdict, $0.challenges) = (verdict.outcome, verdict.challenges) }
         #expect(render(state).text.contains("VALID every value is there."))
         for (view, rows) in [(ViewKind.statistics, 40), (.log, 40), (.map, 24)] {
             (state.view, state.display.rows) = (view, rows)

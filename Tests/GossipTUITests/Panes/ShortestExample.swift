@@ -1,11 +1,21 @@
 import Engine
+import Search
 
 @testable import GossipTUI
-@testable import Harness
 
 extension MinimalRun {
     /// Two clients add to a counter at the same time.
-    static let example = MinimalRun(
+    static var example: MinimalRun {
+        var run = exampleEvents
+        (run.word, run.path, run.runCount, run.failureCount) = ("INVALID", "store/shrink", 10, 9)
+        run.evidence = [
+            "n1 wrote over \"n\" in seq-kv, which n0 had changed since it was read: that change is "
+                + "lost. Change shared values with cas, and read them again if it fails."
+        ]
+        return run
+    }
+
+    private static let exampleEvents = MinimalRun(
         scenario: Scenario(), length: .milliseconds(500),
         lines: [
             TimelineEntry(.zero + .microseconds(161000), "a client asks n0: add 4 → ok"),
@@ -23,14 +33,9 @@ extension MinimalRun {
             TimelineEntry(.zero + .microseconds(10509000), "n1 asks seq-kv: read \"n\" → 4"),
 
         ],
-        word: "INVALID", result: "final reads gave 4, 4, and the sum is 8.",
-        evidence: [
-            "n1 wrote over \"n\" in seq-kv, which n0 had changed since it was read: that change is "
-                + "lost. Change shared values with cas, and read them again if it fails."
-        ],
+        result: "final reads gave 4, 4, and the sum is 8.",
         command: "gossip-tui test -w g-counter --node-count 2 --rate 10 --time-limit 0.5 --seed 7 "
-            + "--bin ./counter.py",
-        path: "store/shrink", runCount: 10, failureCount: 9)
+            + "--bin ./counter.py")
 }
 
 extension Scene {

@@ -1,6 +1,7 @@
 import Checkers
 import Engine
 import Maelstrom
+import Search
 import Testing
 import Workloads
 

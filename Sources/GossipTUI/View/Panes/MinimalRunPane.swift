@@ -1,6 +1,6 @@
 import Drawing
 import Engine
-import Harness
+import Search
 import Text
 
 /// The events of the minimal failing run, its result, the advice, and the command that reproduces

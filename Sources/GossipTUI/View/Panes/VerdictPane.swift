@@ -1,6 +1,5 @@
 import Drawing
 import Engine
-import Harness
 import Text
 
 /// The mistakes of real nodes while they run, and then the verdict on them.
@@ -27,7 +26,7 @@ struct VerdictPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         var (finding, evidence, advice) = ([StyledText](), [StyledText](), [StyledText]())
-        if let verdict = nodes.verdict?.outcome {
+        if let verdict = nodes.verdict {
             finding = wrapped(verdict.reason, after: verdict.word, verdict.status.style, in: area)
         }
         if let flaw = nodes.flaw { evidence += wrapped(flaw, .warning, in: area) }

@@ -1,6 +1,5 @@
 import Drawing
 import Engine
-import Harness
 
 /// The outcome below the header, in every view: in large letters if there is room, and
 /// otherwise in one line.
@@ -107,14 +106,7 @@ extension ChallengeVerdict {
 extension RealNodes {
     /// The verdict or, before the end, the first mistake.
     var outcomes: [Outcome] {
-        if let verdict {
-            if verdict.challenges.isEmpty { return [verdict.outcome] }
-            // A run can pass by Maelstrom's rules without solving the task; show that caveat.
-            let start = verdict.reason.firstRange(of: "as in Maelstrom, ")?.upperBound
-            guard let start else { return verdict.challenges }
-            let remark = "\(verdict.reason[start...])."
-            return verdict.challenges.map { Outcome($0.word, remark, .unmeasured) }
-        }
+        if let verdict { return challenges.isEmpty ? [verdict] : challenges }
         if let story { return [Outcome("MISTAKE", story.summary, .broken)] }
         if let mistake = mistakes.first { return [Outcome("MISTAKE", mistake.brief, .broken)] }
         return isStarting

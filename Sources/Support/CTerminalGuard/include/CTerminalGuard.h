@@ -12,6 +12,10 @@
 // `descriptor` is not a terminal or `count` is too large.
 int terminal_guard_arm(int descriptor, const void *undo, size_t count);
 
+// Sets the text that is written to standard error after a crash, below a line that names the
+// signal. It is copied, and cut off after 32 kB. Call from one thread only.
+void terminal_guard_set_crash_note(const char *text, size_t count);
+
 // Returns a second descriptor for `terminal`, on which the screen is drawn, or -1 on failure. When
 // a signal asks the program to end, this descriptor is redirected to /dev/null, so that nothing
 // waits for a terminal that accepts no output. `terminal_guard_leave` then restores the terminal in

@@ -2,11 +2,24 @@ import ArgumentParser
 package import Engine
 
 extension GivenSettings {
-    /// Creates the settings from options such as `--rate 5`.
-    ///
-    /// The argument parser takes milliseconds for each call, so it only words the errors. Throws a
-    /// `ValidationError`.
+    /// Creates the settings from options such as `--rate 5`. Throws a `ValidationError`.
     package init(arguments: [String]) throws {
+        // The parser answers its own options with a whole text.
+        let own = ["-h", "--help", "--generate-completion", "--experimental"]
+        if let plain = GivenSettings(plainArguments: arguments) {
+            self = plain
+        } else if let word = arguments.first(where: { own.contains(where: $0.hasPrefix) }) {
+            throw ValidationError("'\(word)' is not a setting: leave it out")
+        } else {
+            self = try ScenarioOptions.parse(reading: arguments).given
+        }
+    }
+
+    /// Creates the settings from valid options of the form `--rate 5`; nil for anything else.
+    ///
+    /// The argument parser takes milliseconds for each call, and a tenth of a second without
+    /// optimization, so it reads only the other forms, and words the errors.
+    init?(plainArguments arguments: [String]) {
         var settings: [GivenSetting] = []
         var rest = arguments[...]
         while let option = rest.popFirst() {
@@ -14,15 +27,7 @@ extension GivenSettings {
             guard let setting = Setting(option: option), setting.isFlag || !isNegated,
                 let text = setting.isFlag ? (isNegated ? "off" : "on") : rest.popFirst(),
                 let given = try? setting.read(text)
-            else {
-                // The parser answers its own options with a whole text.
-                let own = ["-h", "--help", "--generate-completion", "--experimental"]
-                if let word = arguments.first(where: { own.contains(where: $0.hasPrefix) }) {
-                    throw ValidationError("'\(word)' is not a setting: leave it out")
-                }
-                self = try ScenarioOptions.parse(reading: arguments).given
-                return
-            }
+            else { return nil }
             settings.append(given)
         }
         self.init(settings)

@@ -16,12 +16,12 @@ enum OptionSynonyms {
 
     /// Returns `message` with a better suggestion if it is about an unknown option that has a
     /// synonym in `help`, the command's help text.
-    static func improve(_ message: String, help: String) -> String {
+    static func improve(_ message: String, help: @autoclosure () -> String) -> String {
         let pattern =
             /Unknown option '(--?([A-Za-z_.-]+))(=[^']*)?'(\. Did you mean '--[a-z-]+'\?)?/
         guard let match = message.firstMatch(of: pattern),
             let name = names[String(match.2)] ?? MemberlistNames.setting(of: match.2),
-            help.contains("--\(name) ")
+            help().contains("--\(name) ")
         else { return message }
         return message.replacing(
             pattern, with: "Unknown option '\(match.1)'. Did you mean '--\(name)'?")

@@ -50,8 +50,13 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
 
     /// A synthesized mirror that declares the options, instead of a property for each.
     package var customMirror: Mirror {
-        Mirror(self, children: Self.listed.map { (label: $0.name, value: $0.declaration) })
+        Mirror(self, children: Self.declarations.map { (label: $0.name, value: $0.wrapper as Any) })
     }
+
+    private static let declarations: [(name: String, wrapper: any Sendable)] = listed.map {
+        ($0.name, $0.declaration)
+    }
+    private static let fullHelp = helpMessage(includeHidden: true)
 
     /// Uses the latency map in `text`, the contents of the file called `name`.
     ///
@@ -77,18 +82,22 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// Parses `arguments` like `parse`, but throws a `ValidationError`, so that the help and usage
     /// of these options alone are not shown.
     package static func parse(reading arguments: [String]) throws -> ScenarioOptions {
+        if let given = GivenSettings(plainArguments: arguments) {
+            var options = ScenarioOptions()
+            options.given = given
+            return options
+        }
         do {
             return try parse(arguments)
         } catch {
-            throw ValidationError(
-                OptionSynonyms.improve(message(for: error), help: helpMessage(includeHidden: true)))
+            throw ValidationError(OptionSynonyms.improve(message(for: error), help: fullHelp))
         }
     }
 }
 
 extension Setting {
     /// The `Flag` or `Option` property wrapper for this setting.
-    fileprivate var declaration: Any {
+    fileprivate var declaration: any Sendable {
         let help = ArgumentHelp("\(help)", discussion: discussion, valueName: placeholder)
         if isFlag {
             return Flag<Bool?>(name: .customLong(name), inversion: .prefixedNo, help: help)

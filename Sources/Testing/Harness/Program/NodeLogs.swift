@@ -15,7 +15,11 @@ package enum NodeLogs {
     /// Truncates the file at `path` to half of `limit` if it exceeds `limit`, and returns true if
     /// it did. The node's later output is appended.
     static func cut(_ path: String, limit: Int64 = limit) -> Bool {
-        guard let file = try? FileDescriptor.open(FilePath(path), .readWrite, options: .append)
+        // This runs for each node many times a second, and making a `FilePath` is slow.
+        guard
+            let file = try? unsafe path.withCString({
+                try unsafe FileDescriptor.open($0, .readWrite, options: .append)
+            })
         else { return false }
         defer { try? file.close() }
         guard let length = try? file.seek(offset: 0, from: .end), length > limit,

@@ -2,7 +2,7 @@ import Checkers
 import Engine
 package import Files
 import Maelstrom
-import Search
+package import Search
 import Settings
 import Workloads
 
@@ -95,7 +95,7 @@ package struct TestShrinker: Sendable {
         guard var run = try MinimalRun(outcomes.filter(isSame), of: outcomes.count) else {
             return nil
         }
-        run.hypotheses = plan.hypotheses
+        run.hypotheses = plan.hypotheses.map { Set($0.map(\.rawValue)) }
         run.isShorter = run.scenario.isShorter(than: plan.scenario)
         return run
     }

@@ -1,19 +1,37 @@
-import Checkers
-import Engine
-import Maelstrom
+package import Engine
 import Settings
-import Workloads
 
 /// The timeline of a short run, one event per line.
 ///
 /// Given a value, it shows how that value spread. Otherwise it shows the requests and their
 /// replies.
-struct RunTimeline: Sendable {
+package struct RunTimeline: Sendable {
     /// An event of the run.
-    struct Step: Sendable {
-        let entry: TimedEvent
+    package struct Step: Sendable {
+        package let entry: TimedEvent
         /// The message of the client or the node; nil in simulated runs, and for most events.
-        var body: JSONObject?
+        let body: Body?
+
+        package init(entry: TimedEvent, body: Body? = nil) {
+            (self.entry, self.body) = (entry, body)
+        }
+    }
+
+    /// A message of a real node or of its client.
+    package struct Body: Sendable {
+        let type: String?
+        /// The message's own number, and that of the request that it answers.
+        let numbers: (own: Int?, request: Int?)
+        /// The message in words, as a request and as a reply.
+        let words: String
+        let replySummary: String
+
+        package init(
+            type: String?, numbers: (own: Int?, request: Int?), words: String, replySummary: String
+        ) {
+            (self.type, self.numbers) = (type, numbers)
+            (self.words, self.replySummary) = (words, replySummary)
+        }
     }
 
     /// The maximum number of lines in an abridged timeline.
@@ -23,12 +41,14 @@ struct RunTimeline: Sendable {
     private let steps: [Step]
     private let value: ValueID?
     private let names: [String]
+    /// The number of nodes; the other names are those of services.
+    private let nodeCount: Int
     /// The lines about exited programs and forwarded requests.
     private let ends: [TimelineEntry]
     /// The reasons for dropped messages, by message number.
     private var losses: [Int: DropReason] = [:]
     /// The replies between nodes, by the number of the request.
-    private var answers: [Int: JSONObject] = [:]
+    private var answers: [Int: Body] = [:]
     /// The numbers of the messages that are replies.
     private var answering: Set<Int> = []
     /// The outcomes of requests by the numbers of their operations.
@@ -37,23 +57,23 @@ struct RunTimeline: Sendable {
     /// unknown.
     private var focus: (start: Instant, end: Instant)?
 
-    /// Creates the timeline of a run. `names` lists all nodes and services, and `mistake` explains
-    /// the result.
-    private init(
-        _ steps: [Step], about value: ValueID?, names: [String], ends: [TimelineEntry] = [],
-        mistake: Mistake? = nil
+    /// Creates the timeline of a run. `mistake` explains the result.
+    package init(
+        _ steps: [Step], about value: ValueID?, names: (nodes: [String], services: [String]),
+        ends: [TimelineEntry] = [], mistake: (node: String, at: Instant)? = nil
     ) {
-        (self.steps, self.value, self.names, self.ends) = (steps, value, names, ends)
+        (self.steps, self.value, self.ends) = (steps, value, ends)
+        (self.names, nodeCount) = (names.nodes + names.services, names.nodes.count)
         /// The numbers of requests between nodes, by sender and `msg_id`.
         var requests: [[Int]: Int] = [:]
         for step in steps {
             switch step.entry.event {
             case .dropped(let message, let reason): losses[message.number] = reason
             case .sent(let message):
-                if let id = step.body?["msg_id"]?.integer {
+                if let id = step.body?.numbers.own {
                     requests[[message.source.index, id]] = message.number
                 }
-                if let id = step.body?["in_reply_to"]?.integer, let body = step.body,
+                if let id = step.body?.numbers.request, let body = step.body,
                     let request = requests[[message.destination.index, id]]
                 {
                     answers[request] = body
@@ -78,69 +98,18 @@ struct RunTimeline: Sendable {
     init(of scenario: Scenario, about value: ValueID?) {
         var (run, steps) = (TracedRun(scenario), [Step]())
         while let next = run.nextPiece() { steps += next.map { Step(entry: $0) } }
-        self.init(steps, about: value, names: (0..<scenario.nodeCount).map { "n\($0)" })
-    }
-
-    /// Reads the record and the timeline of a run of real nodes from the lines of its log.
-    static func read(_ lines: [JSONValue]) throws -> (record: TestRecord, story: RunTimeline) {
-        var reader = try TestRecord.Reader(lines.first ?? .null)
-        var (steps, ends, forwards) = ([Step](), [TimelineEntry](), [TimelineEntry]())
-        for line in lines.dropFirst() {
-            switch try reader.read(line) {
-            case .event(let entry, _, let message)?:
-                steps.append(
-                    Step(entry: entry, body: message?.reply ?? line.value(at: "body")?.object))
-            case .mistake(let mistake)? where mistake.kind == .ended:
-                ends.append(TimelineEntry(mistake.at, mistake.clause))
-            case .forwarded(let message)? where message.body.type != "read":
-                let words =
-                    "\(message.node) passes it on to \(message.receiver): \(message.body.words)"
-                forwards.append(TimelineEntry(message.at, words))
-            default: break
-            }
-        }
-        let record = reader.record
-        let lost = record.verdict.findings.firstLost.flatMap { $0 >= 0 ? ValueID($0) : nil }
-        let story = RunTimeline(
-            record.plan.workload.hasRepeatableReads ? withoutEarlyReads(steps) : steps, about: lost,
-            names: record.plan.addresses, ends: lost == nil ? forwards + ends : ends,
-            mistake: record.likelyCause)
-        return (record, story)
-    }
-
-    /// Returns the steps without non-final reads, and without the messages of nodes that are
-    /// serving only such reads.
-    private static func withoutEarlyReads(_ steps: [Step]) -> [Step] {
-        var isEarly = true
-        /// The open requests of each node; true for reads.
-        var open: [NodeID: [Int: Bool]] = [:]
-        return steps.filter { step in
-            switch step.entry.event {
-            case .entered(.recovering): isEarly = false
-            case .invoked(let operation):
-                let isRead = isEarly && operation.action == .read
-                open[operation.node, default: [:]][operation.number] = isRead
-                return !isRead
-            case .completed(let operation), .failed(let operation, _), .timedOut(let operation):
-                return open[operation.node]?.removeValue(forKey: operation.number) != true
-            case .sent(let message):
-                let requests = open[message.source] ?? open[message.destination] ?? [:]
-                return requests.isEmpty || requests.values.contains(false)
-            default: break
-            }
-            return true
-        }
+        self.init(steps, about: value, names: ((0..<scenario.nodeCount).map { "n\($0)" }, []))
     }
 
     /// The number of requests before the final reads.
-    var requestCount: Int {
+    package var requestCount: Int {
         steps.prefix { $0.entry.event != .entered(.recovering) }.count {
             if case .invoked = $0.entry.event { true } else { false }
         }
     }
 
     /// The full timeline.
-    var lines: [TimelineEntry] { allLines + end }
+    package var lines: [TimelineEntry] { allLines + end }
 
     private var allLines: [TimelineEntry] {
         var lines: [TimelineEntry] = []
@@ -165,7 +134,7 @@ struct RunTimeline: Sendable {
 
     /// The abridged timeline. It omits the final reads first, and then events far from the mistake
     /// or, if there is no known mistake, the middle.
-    var briefLines: [TimelineEntry] {
+    package var briefLines: [TimelineEntry] {
         if isBrief { return lines }
         let all = allLines
         let stop = all.firstIndex { $0.words == Self.stop } ?? all.count - 1
@@ -184,7 +153,7 @@ struct RunTimeline: Sendable {
     }
 
     /// True if `briefLines` is the full timeline.
-    var isBrief: Bool { lines.count <= Self.maxLines }
+    package var isBrief: Bool { lines.count <= Self.maxLines }
 
     /// The nodes that lack the value at the end, in a line; empty if there is none.
     private var end: [TimelineEntry] {
@@ -215,12 +184,12 @@ struct RunTimeline: Sendable {
                 return TimelineEntry(instant, "a client gives \(value) to \(node)")
             }
             // Kafka clients crash and restart from time to time.
-            if step.body?["type"] == "crash" {
+            if step.body?.type == "crash" {
                 return TimelineEntry(instant, "another client comes to \(node)")
             }
             let outcome = outcomes[operation.number].map { " → \($0)" } ?? ""
             // The reply to a transaction repeats the request.
-            let isRepeated = step.body?["type"] == "txn" && outcome.contains(" ")
+            let isRepeated = step.body?.type == "txn" && outcome.contains(" ")
             let request = isRepeated ? "txn" : step.body?.words ?? "a request"
             return TimelineEntry(instant, "a client asks \(node): \(request)\(outcome)")
         case .sent(let message): return line(about: message, step.body, at: instant)
@@ -234,7 +203,7 @@ struct RunTimeline: Sendable {
         }
     }
 
-    private func line(about message: Message, _ body: JSONObject?, at time: Instant)
+    private func line(about message: Message, _ body: Body?, at time: Instant)
         -> TimelineEntry?
     {
         let (source, destination) = (name(message.source), name(message.destination))
@@ -262,8 +231,6 @@ struct RunTimeline: Sendable {
         return pairs.count <= 4
             ? "the links \(pairs.joined(separator: " ")) are cut" : "\(pairs.count) links are cut"
     }
-
-    private var nodeCount: Int { names.count { !Services.names.contains($0) } }
 
     private func name(_ node: NodeID) -> String {
         names.indices.contains(node.index) ? names[node.index] : "\(node)"

@@ -1,0 +1,55 @@
+import Drawing
+import Engine
+import Settings
+
+/// The lines that tell how to repeat a crash: the command, and the input since then.
+struct CrashReport {
+    /// The number of inputs that are kept. Their text must fit into the crash handler's buffer.
+    private static let maxInputCount = 300
+    /// The simulated time after which an input gets a time of its own.
+    private static let timeResolution = TimeSpan.milliseconds(500)
+
+    private let heading: String
+    private var inputs: [String] = []
+    private var omittedCount = 0
+    private var lastTime: Instant?
+
+    init(command: String, columns: Int, rows: Int) {
+        heading = """
+            This is a bug in version \(Release.description); please report it with these lines.
+            To repeat it, run this in a terminal of \(columns)x\(rows):
+              \(command.prefix(3_000))
+
+            """
+    }
+
+    /// Adds an event that arrived when the screen showed the simulated time `now`.
+    mutating func record(_ event: TerminalEvent, at now: Instant) {
+        guard let words = Self.words(for: event) else { return }
+        let isNear = lastTime.map { $0 <= now && now - $0 < Self.timeResolution } ?? false
+        if !isNear { lastTime = now }
+        inputs.append(isNear ? words : "[\(now.fineClock)] \(words)")
+        guard inputs.count > Self.maxInputCount else { return }
+        inputs.removeFirst()
+        omittedCount += 1
+    }
+
+    var text: String {
+        guard !inputs.isEmpty else { return heading }
+        let gap = omittedCount > 0 ? ["(\(omittedCount) earlier keys)"] : []
+        return heading + "Then press these keys, at [the time on the clock]:\n  "
+            + (gap + inputs).joined(separator: " ") + "\n"
+    }
+
+    private static func words(for event: TerminalEvent) -> String? {
+        switch event {
+        case .key(.mouse(let mouse)):
+            // The start and the end of a drag determine its effect.
+            mouse.action == .drag ? nil : "\(mouse.action)(\(mouse.column + 1),\(mouse.row + 1))"
+        case .key(.paste(let text)): "paste(\(String(text.prefix(100)).debugDescription))"
+        case .key(let key): key.name
+        case .resized(let columns, let rows): "resize(\(columns)x\(rows))"
+        case .resumed, .terminated: nil
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package import ArgumentParser
+
+/// The options of `gossip-tui test`, and the tester that carries them out.
+package protocol NodeTester: ParsableArguments {
+    /// Remarks on options that have no effect.
+    var notes: [String] { get }
+
+    /// Throws a `ValidationError` if the options describe no test.
+    func check() throws
+    /// Starts the nodes. Their results go to a folder inside `store`.
+    func start(storingIn store: String, inRealTime: Bool) throws -> any RealRun
+    /// Reads the recorded run in the folder or the log at `path`.
+    static func replay(_ path: String) throws -> any RealRun
+}
+
+extension NodeTester {
+    /// The command `gossip-tui test` with these options.
+    static var command: any FirstWordCommand.Type { WatchTestCommand<Self>.self }
+}
+
+/// The tester of a program that is built without one.
+struct MissingTester: NodeTester {
+    @Argument(parsing: .allUnrecognized, help: .hidden) var arguments: [String] = []
+
+    private static var refusal: ValidationError {
+        ValidationError("this build has no tester: use 'scripts/run' or 'swift run gossip-tui'.")
+    }
+
+    var notes: [String] { [] }
+
+    func check() throws { throw Self.refusal }
+
+    func start(storingIn store: String, inRealTime: Bool) throws -> any RealRun {
+        throw Self.refusal
+    }
+
+    static func replay(_ path: String) throws -> any RealRun { throw refusal }
+}

@@ -1,0 +1,3 @@
+import GossipTUI
+
+runGossipTUI()

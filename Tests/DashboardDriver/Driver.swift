@@ -1,0 +1,133 @@
+import Drawing
+import Engine
+import Files
+import Platform
+import Settings
+import Synchronization
+
+@testable import GossipTUI
+@testable import HarnessUI
+
+/// The dashboard's main loop without a terminal, threads or the wall clock, for `Tests/Fuzz`.
+///
+/// It is a program of its own because a failure is a crash. It renders the screen after each line.
+///
+/// | line | effect |
+/// |---|---|
+/// | `key NAME`, `paste TEXT`, `command TEXT` | a key, pasted text, or a line after `:` |
+/// | `press`, `drag`, `release`, `up`, `down` | the mouse or its wheel, at `nN` or at `X Y` in % |
+/// | `resize COLUMNS ROWS` | another size of the screen |
+/// | `wait MILLISECONDS` | a frame after that time |
+/// | `busy` | until the next `wait`, the model takes no turn and lays out no graph |
+/// | `search KEY` | a key that starts a background search, which then runs to its end |
+/// | `intro`, `replay FOLDER` | the start of the program, without arguments or with `--replay` |
+struct Driver {
+    /// A clock that advances by a millisecond whenever it is read, so that time budgets run out.
+    private final class TickingClock: Sendable {
+        private let now = Mutex(ContinuousClock.now)
+
+        @discardableResult
+        func advance(by span: Duration) -> ContinuousClock.Instant {
+            now.withLock {
+                $0 += span
+                return $0
+            }
+        }
+    }
+
+    private static let gestures: [Substring: Mouse.Gesture] = [
+        "press": .press, "drag": .drag, "release": .release, "up": .wheelUp, "down": .wheelDown,
+    ]
+
+    private let clock = TickingClock()
+    private var model: DashboardModel
+    /// The state on the screen, which differs from the model's while that is busy.
+    private var shown: DashboardState
+    private var input = DashboardInput()
+    private var isBusy = false
+
+    /// Each command of the dashboard, alone and with each of its choices and examples.
+    static var commands: [String] {
+        TypedCommand.all.flatMap { command in
+            let examples = (command.example ?? "").split(separator: ", ").map(String.init)
+            return [command.name] + (command.choices + examples).map { "\(command.name) \($0)" }
+        }
+    }
+
+    init(_ run: ClusterRun = ClusterRun(.playground)) {
+        shown = DashboardState(snapshot: run.snapshot(columns: 100), columns: 100, rows: 30)
+        model = DashboardModel(run, shown)
+        model.clock = WallClock { [clock] in clock.advance(by: .milliseconds(1)) }
+    }
+
+    /// The activity, the view and the mode on the screen.
+    var situation: String {
+        let activities: [(String, Bool)] = [
+            ("intro", shown.isIntro), ("puzzle", shown.lesson?.puzzle != nil),
+            ("lesson", shown.lesson != nil), ("race", shown.race != nil),
+            ("minimal-run", shown.shortest.shownRun != nil), ("real-nodes", shown.realNodes != nil),
+        ]
+        return "\(activities.first(where: \.1)?.0 ?? "playground") \(shown.view) \(shown.mode)"
+    }
+
+    mutating func play(_ line: String) throws {
+        let words = line.split(separator: " ")
+        let (verb, numbers) = (words.first ?? "", words.compactMap { Int($0) })
+        let text = String(line.dropFirst(verb.count + 1))
+        switch verb {
+        case "key", "search": press(Key(name: text).map { [$0] } ?? [])
+        case "paste": press([.paste(text)])
+        case "command": press([":", .paste(text), .enter])
+        case "resize":
+            input.size = (numbers[0], numbers[1])
+            (shown.display.columns, shown.display.rows) = (numbers[0], numbers[1])
+        case "wait":
+            (isBusy, input.elapsed) = (false, .milliseconds(numbers[0]))
+            clock.advance(by: input.elapsed)
+        case "busy": isBusy = true
+        case "intro":
+            model.begin(with: .start([Intro.scene]), speed: .real)
+            model.state.isIntro = true
+        case "replay": self = Driver(ClusterRun(try WatchedTest(recordedIn: text)))
+        default:
+            guard let gesture = Self.gestures[verb] else { throw InputFailure("no verb: \(line)") }
+            let point = cell(at: words[1], numbers)
+            press([.mouse(Mouse(action: gesture, column: point.column, row: point.row))])
+        }
+        if !isBusy { takeTurn(finishingSearch: verb == "search") }
+        let canvas = ClusterLayout.$avoidsWaiting.withValue(isBusy) { render(shown) }
+        precondition(canvas.columns == shown.columns && canvas.rows == shown.rows)
+    }
+
+    private mutating func press(_ keys: [Key]) {
+        input.keys += keys
+        guard isBusy else { return }
+        ClusterLayout.$avoidsWaiting.withValue(true) { for key in keys { _ = shown.preview(key) } }
+    }
+
+    /// Returns the cell of a node, or the cell at a share of the screen's width and height.
+    private func cell(at word: Substring, _ percents: [Int]) -> Point {
+        guard word.first == "n", let number = Int(word.dropFirst()) else {
+            return Point(
+                column: shown.columns * percents[0] / 100, row: shown.rows * percents[1] / 100)
+        }
+        let picture = ClusterLayout.$avoidsWaiting.withValue(isBusy) { shown.pictures.last }
+        guard let (area, layout) = picture else { return Point(column: 0, row: 0) }
+        let point = layout.positions[number % layout.positions.count]
+        return Point(column: area.column + point.column, row: area.row + point.row)
+    }
+
+    private mutating func takeTurn(finishingSearch: Bool) {
+        shown = model.update(input).state
+        (input, model.hasQuit) = (DashboardInput(), false)
+        // The pace of a search depends on the machine, so it ends before the next line.
+        while finishingSearch, model.search != nil || model.shrinking != nil {
+            sched_yield()
+            model.updateState()
+            shown = model.state
+        }
+        if model.search != nil { _ = model.state.apply(.searchFront) }
+        if model.shrinking != nil { _ = model.state.apply(.shrinkRun) }
+        (model.search, model.shrinking) = (nil, nil)
+    }
+}
