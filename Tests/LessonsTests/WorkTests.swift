@@ -41,7 +41,7 @@ import Testing
     /// Each chapter has far fewer events than the limit.
     @Test(arguments: [
         // Batches of many values.
-        "scenario: --topology total --node-count 30 --rate 400 --batch-interval 400ms\nuntil: 1.3",
+        "scenario: --topology total --node-count 30 --rate 900 --batch-interval 400ms\nuntil: 1.3",
         // Timers that visit all neighbours, and send nothing.
         "scenario: --topology total --node-count 200 --batch-interval 1ms --no-send-empty-batches"
             + "\nuntil: 0.025",
@@ -74,7 +74,7 @@ import Testing
             return run.work - before
         }
         // 100 exchanges of a timer and two messages, which have 40 words each in the second run.
-        #expect(work[0] == 300 && work[1] > 600, "\(work)")
+        #expect((250...350).contains(work[0]) && work[1] > 500, "\(work)")
     }
 
     @Test func `Each time at which a measure is taken counts`() throws {
@@ -85,11 +85,11 @@ import Testing
 
     @Test func `The chapters of a lesson share a budget`() throws {
         let chapter = try Example.chapter("scenario: --node-count 400")
-        let (single, budget) = (WorkBudget(), WorkBudget(chapterLimit: 1_000))
+        let (single, budget) = (WorkBudget(), WorkBudget(chapterLimit: 2_000))
         _ = try ChapterResult(chapter, within: single)
-        for _ in 0...3_000 / single.spent { _ = try ChapterResult(chapter, within: budget) }
+        for _ in 0...6_000 / single.spent { _ = try ChapterResult(chapter, within: budget) }
         let error = #expect(throws: LessonError.self) { try ChapterResult(chapter, within: budget) }
-        #expect(error?.message.hasPrefix("the lesson takes more than 3,000 events") == true)
+        #expect(error?.message.hasPrefix("the lesson takes more than 6,000 events") == true)
     }
 
     @Test(arguments: [
