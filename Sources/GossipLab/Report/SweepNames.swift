@@ -110,7 +110,7 @@ struct SweepNames {
 
     /// Returns the value of `option` for `combination`, `-` if it is inactive there.
     func value(of option: String, in combination: SweepReport.Combination) -> String {
-        combination.scenario.value(of: option)?.words ?? "-"
+        combination.scenario.value(of: option)?.words.onOneLine ?? "-"
     }
 
     private func text(of combination: SweepReport.Combination, for names: [String]) -> String {
