@@ -86,6 +86,7 @@ struct Driver {
             clock.advance(by: input.elapsed)
         case "busy": isBusy = true
         case "intro":
+            self = Driver()
             model.begin(with: .start([Intro.scene]), speed: .real)
             model.state.isIntro = true
         case "replay": self = Driver(ClusterRun(try WatchedTest(recordedIn: text)))

@@ -80,7 +80,7 @@ import Testing
         #expect(
             error?.description == "a file of another kind exists: delete it, or choose another name"
         )
-        #expect(try String(contentsOfFile: path, encoding: .utf8) == text)
+        #expect(FileManager.default.contents(atPath: path) == Data(text.utf8))
         #expect(try directory.names == ["a.svg"])
     }
 

@@ -18,7 +18,7 @@ VIEWS = {"map", "statistics", "messages", "nodes", "log"}
 
 # The lines that lead to each kind of screen, and the activity that they must reach.
 OPENINGS = {
-    "intro": ("intro", ["intro", "wait 150"]),
+    "intro": ("intro", ["intro"]),
     "grid": ("playground", []),
     "one node": ("playground", ["command node-count 1"]),
     "heap": ("playground", ["command preset blog-heap-batched"]),
@@ -76,7 +76,7 @@ def random_input(chance, commands):
     """Returns the lines of one input."""
     columns, rows = chance.choice([*SIZES, (chance.randint(1, 130), chance.randint(1, 45))])
     keys = {"any": string.ascii_letters + string.digits + string.punctuation, "named": NAMED_KEYS,
-            "arrow": ARROWS, "risky": RISKY_KEYS, "view": ["Tab", *"123456f"]}
+            "arrow": ARROWS, "risky": RISKY_KEYS, "view": ["Tab", *"123456fP"]}
     kinds = {
         "any": 22, "named": 8, "arrow": 10, "risky": 16, "view": 6, "mouse": 7, "command": 8,
         "resize": 3, "wait": 14, "busy": 5, "paste": 1}
@@ -126,14 +126,20 @@ def situations(lines):
 
 
 def session(name, seed):
-    """Returns an opening and a hundred random inputs."""
+    """Returns an opening and 150 random inputs."""
     commands = subprocess.check_output([DRIVER, "commands"], text=True).splitlines()
     chance = random.Random(f"{name} {seed}")
-    inputs = [random_input(chance, commands) for _ in range(100)]
-    return OPENINGS[name][1] + [line for lines in inputs for line in lines]
+    opening = OPENINGS[name][1]
+    lines = list(opening)
+    for count in range(1, 151):
+        lines += random_input(chance, commands)
+        # Random keys soon leave an activity, and its last line leads back.
+        if count % 25 == 0 and OPENINGS[name][0] != "playground":
+            lines += ["key Esc", *opening[-1:]]
+    return lines
 
 
-@pytest.mark.parametrize("seed", [pytest.param(0, marks=pytest.mark.smoke), *range(1, 4)])
+@pytest.mark.parametrize("seed", [pytest.param(0, marks=pytest.mark.smoke), *range(1, 6)])
 @pytest.mark.parametrize("name", OPENINGS)
 def test_random_input_does_not_crash_it(name, seed):
     activity, opening = OPENINGS[name]

@@ -84,7 +84,7 @@ final class SourceFile: Sendable {
     var words: Set<String> {
         Set(
             remembered {
-                let unquoted = code.replacing(/"[^"\\\n]*"/, with: "\"\"")
+                let unquoted = code.replacing(/#"[^\n]*"#|"[^"\\\n]*"/, with: "\"\"")
                 return Array(Set(unquoted.matches(of: /\w+/).map { String($0.0) }))
             })
     }
