@@ -4,6 +4,7 @@ import json
 import os
 import pathlib
 import select
+import re
 import signal
 import termios
 import time
@@ -72,6 +73,18 @@ def test_a_crash_ends_it_at_once_without_any_dialogue(dashboard):
     session.send_signal(signal.SIGSEGV)
     session.assert_ends(-signal.SIGSEGV)
     assert "Press" not in session.text
+
+
+@pytest.mark.smoke
+def test_a_crash_says_what_happened_and_how_to_repeat_it(dashboard):
+    session = dashboard("--node-count", "9")
+    session.press(" A")
+    session.wait_for("10 nodes")
+    session.send_signal(signal.SIGILL)
+    session.assert_ends(-signal.SIGILL)
+    assert "gossip-tui crashed: an internal check failed (SIGILL)." in session.text
+    assert re.search(r"a terminal of \d+x\d+:\s+gossip-tui .*--node-count 9", session.text)
+    assert re.search(r"\[0:\d\d\.\d\d\] Space (\[.*\] )?A", session.text)
 
 
 def test_a_lost_terminal_ends_it(dashboard):

@@ -2,7 +2,10 @@
 
 import os
 import pathlib
+import re
 import subprocess
+
+import pytest
 
 
 def test_a_silent_build_succeeds_with_the_bash_of_macos(project, stand_in, start_in_terminal):
@@ -24,6 +27,48 @@ def test_a_silent_build_succeeds_with_the_bash_of_macos(project, stand_in, start
     }""")
     session = start_in_terminal("scripts/run", environment={"BASH_ENV": f"{project}/old-read"})
     session.wait_for("the dashboard runs")
+
+
+def build_with(project, stand_in):
+    """Puts a Swift into PATH whose programs print their names and arguments."""
+    stand_in("uname", "echo Darwin")
+    for name in ("gossip-tui", "gossip-tui-quick"):
+        stand_in(name, f'echo {name} "$@"')
+    stand_in("swift", f"""case "$*" in
+        --version) echo 'Apple Swift version 6.2' ;;
+        *--show-bin-path) echo {project}/bin ;;
+        esac""")
+
+
+def run(*arguments):
+    return subprocess.check_output(["scripts/run", *arguments], text=True).strip()
+
+
+@pytest.mark.parametrize("arguments, passed", [
+    (["--optimized", "wave"], "wave"), (["test", "-w", "echo"], "test -w echo"),
+    (["--replay=store"], "--replay=store")])
+def test_the_quick_build_serves_until_an_optimized_one_is_needed(
+        project, stand_in, arguments, passed):
+    build_with(project, stand_in)
+    assert run("lesson") == "gossip-tui-quick lesson"
+    assert run(*arguments) == f"gossip-tui {passed}"
+    assert run("lesson") == "gossip-tui lesson"
+    os.utime(".build/programs/gossip-tui.built", (0, 0))
+    assert run("lesson") == "gossip-tui-quick lesson"
+
+
+def test_the_countdown_follows_the_pace_of_the_build(project):
+    # Each step takes a second on a clock that `read` moves.
+    script = r"""source scripts/build.sh
+        unset SECONDS; SECONDS=0
+        read() { SECONDS=$((SECONDS + 1)); builtin read "$@" || { SECONDS=0; false; }; }
+        { echo 'Building for debugging...'; echo '[0/50] Write sources'
+          for step in {2..300}; do echo "[$step/$((step + 20))] Compiling Engine File.swift"; done
+        } | show_progress 600"""
+    shown = subprocess.run(["bash", "-c", script], capture_output=True, text=True, check=True)
+    left = [int(number) for number in re.findall(r"about (\d+) s left", shown.stderr)]
+    assert "99 s so far" in shown.stderr
+    assert left == list(range(500, 299, -1))
 
 
 def install(page):

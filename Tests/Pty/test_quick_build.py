@@ -1,0 +1,55 @@
+"""The unoptimized dashboard without the tester, with which scripts/run starts."""
+
+import pathlib
+import subprocess
+
+import pytest
+
+from programs import DRIVER
+
+pytestmark = pytest.mark.smoke
+
+QUICK = str(pathlib.Path(DRIVER).with_name("gossip-tui-quick"))
+
+
+def run(*arguments, text=None):
+    """Runs the program as if a script had started it that prints its own arguments."""
+    script = pathlib.Path("run")
+    script.write_text('#!/bin/sh\necho "script: $*"\n')
+    script.chmod(0o755)
+    return subprocess.run(
+        [QUICK, *arguments], env={"GOSSIP_TUI_COMMAND": "./run"}, input=text, text=True,
+        capture_output=True, check=False)
+
+
+@pytest.mark.parametrize("line", [
+    "--node-count 5000", "--node-count=5000 --do end@1", "race grid heap --node-count 5000"])
+def test_a_large_cluster_goes_back_to_the_script_for_an_optimized_build(line):
+    result = run(*line.split())
+    assert result.stdout == f"script: --optimized {line}\n"
+    assert result.stderr == "a cluster of 5000 nodes needs an optimized build\n"
+
+
+def test_a_small_cluster_runs_at_once():
+    assert "25 nodes, 40 links" in run("--no-intro", "--print", "120x40", "--at", "0").stdout
+
+
+def test_a_graph_from_a_pipe_is_not_lost_to_the_script():
+    star = "".join(f"hub leaf{number}\n" for number in range(1500))
+    result = run("--topology", "/dev/stdin", "--print", "120x40", "--at", "0", text=star)
+    assert "1,501 nodes" in result.stdout
+
+
+@pytest.mark.parametrize("line", ["test --challenge 3b --bin node.py", "--replay store/latest"])
+def test_it_says_where_the_tester_is(line):
+    result = run(*line.split())
+    assert result.returncode == 2
+    assert "this build has no tester: use 'scripts/run'" in result.stderr
+
+
+def test_it_says_how_to_get_a_faster_program_when_the_user_waits(start_in_terminal):
+    # No machine handles a timer for each microsecond at this speed.
+    session = start_in_terminal(
+        QUICK, "--batch-interval", "1us", "--speed", "1000", columns=160,
+        environment={"GOSSIP_TUI_COMMAND": "scripts/run"})
+    session.wait_for("this build is not optimized: 'scripts/run --optimized' is much faster")
