@@ -35,9 +35,9 @@ def test_a_small_cluster_runs_at_once():
 
 
 def test_a_graph_from_a_pipe_is_not_lost_to_the_script():
-    star = "".join(f"hub leaf{number}\n" for number in range(1500))
+    star = "".join(f"hub leaf{number}\n" for number in range(2500))
     result = run("--topology", "/dev/stdin", "--print", "120x40", "--at", "0", text=star)
-    assert "1,501 nodes" in result.stdout
+    assert "2,501 nodes" in result.stdout
 
 
 @pytest.mark.parametrize("line", ["test --challenge 3b --bin node.py", "--replay store/latest"])

@@ -90,7 +90,7 @@ def install(page):
 
 def test_the_program_is_installed_once_under_three_names(project):
     said = install("page.1")
-    assert [line.split()[0] for line in said] == ["building", "installed:", "to", "to"]
+    assert [line.split()[0] for line in said] == ["installed:", "to", "to"]
     assert os.path.islink("home/bin/gossip-lab")
     assert not os.path.islink("home/bin/maelstrom-broadcast")
     assert os.path.samefile("home/bin/maelstrom-broadcast", "home/bin/gossip-tui")

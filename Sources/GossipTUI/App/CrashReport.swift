@@ -4,13 +4,14 @@ import Settings
 
 /// The lines that tell how to repeat a crash: the command, and the input since then.
 struct CrashReport {
-    /// The number of inputs that are kept. Their text must fit into the crash handler's buffer.
-    private static let maxInputCount = 300
+    /// The bytes of input that are kept. The whole text must fit into the crash handler's buffer.
+    private static let maxInputLength = 8_000
     /// The simulated time after which an input gets a time of its own.
     private static let timeResolution = TimeSpan.milliseconds(500)
 
     private let heading: String
     private var inputs: [String] = []
+    private var inputLength = 0
     private var omittedCount = 0
     private var lastTime: Instant?
 
@@ -28,10 +29,13 @@ struct CrashReport {
         guard let words = Self.words(for: event) else { return }
         let isNear = lastTime.map { $0 <= now && now - $0 < Self.timeResolution } ?? false
         if !isNear { lastTime = now }
-        inputs.append(isNear ? words : "[\(now.fineClock)] \(words)")
-        guard inputs.count > Self.maxInputCount else { return }
-        inputs.removeFirst()
-        omittedCount += 1
+        let input = isNear ? words : "[\(now.fineClock)] \(words)"
+        inputs.append(input)
+        inputLength += input.utf8.count + 1
+        while inputLength > Self.maxInputLength {
+            inputLength -= inputs.removeFirst().utf8.count + 1
+            omittedCount += 1
+        }
     }
 
     var text: String {

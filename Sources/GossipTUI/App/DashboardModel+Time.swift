@@ -3,6 +3,8 @@ import Engine
 
 /// Updates that are driven by time, not by keys.
 extension DashboardModel {
+    /// The most time that one frame plays. After a slower frame, the clusters fall behind.
+    private static let maxFrameTime = Duration.milliseconds(150)
     /// The time between two frames while nothing but a clock changes.
     private static let idleFrameInterval = Duration.milliseconds(100)
     /// The time budgets per frame for the simulation and for a race's load test. The rest of the
@@ -16,7 +18,7 @@ extension DashboardModel {
     private static let progressInterval = Duration.milliseconds(200)
     /// The wait after which the advice on speed is shown, and after which it is repeated.
     private static let adviceDelay = Duration.seconds(2)
-    private static let adviceInterval = Duration.seconds(120)
+    private static let adviceInterval = Duration.seconds(60)
     /// The duration of the animation after a change of topology.
     private static let morphDuration = Duration.milliseconds(700)
 
@@ -50,19 +52,22 @@ extension DashboardModel {
         }
     }
 
-    /// Shows the advice on speed when the user has to wait for a simulation.
-    mutating func adviseOnSpeed() {
+    /// True while simulations run that are not on the map.
+    var isSearching: Bool { search != nil || shrinking != nil || state.isMeasuringRace }
+
+    /// Shows the advice on speed when the user has had to wait for a simulation.
+    mutating func adviseOnSpeed(after elapsed: Duration) {
         guard let speedAdvice else { return }
         let isBehind = state.isMoving && (state.actualSpeed != nil || state.playback != .playing)
-        guard isBehind || search != nil || shrinking != nil || state.isMeasuringRace else {
-            speedAdviceTime = nil
-            return
+        if isBehind || isSearching {
+            waitingTime += elapsed
+        } else if waitingTime > .zero {
+            // A simulation that keeps up only now and then is still too slow.
+            waitingTime -= min(waitingTime, elapsed / 4)
         }
-        let time = speedAdviceTime ?? clock.now + Self.adviceDelay
-        speedAdviceTime = time
-        guard clock.now >= time, state.notice == nil else { return }
+        guard waitingTime >= Self.adviceDelay, state.notice == nil else { return }
         showNotice(speedAdvice, for: Self.longNoticeDuration / 2)
-        speedAdviceTime = clock.now + Self.adviceInterval
+        waitingTime = .zero - Self.adviceInterval
     }
 
     /// Advances an autoplaying lesson when its reading time is over.
@@ -108,9 +113,10 @@ extension DashboardModel {
         if case .heading(let waypoint) = state.playback { return head(for: waypoint) }
         if let end = readingEnd, clock.now < end { return }
         if let waypoint = state.endOfQuiet { return head(for: waypoint) }
-        let span = state.speed.clusterTime(of: .microseconds(Int64(elapsed / .microseconds(1))))
+        let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
         if clusters.first.isFollowingNodes {
-            pace.note(wanted: span, got: max(.zero, clusters.now - before), in: elapsed)
+            let got = max(.zero, clusters.now - before)
+            pace.note(wanted: clusterTime(of: elapsed), got: got, in: elapsed)
             state.actualSpeed = clusters.now > .zero && state.speed.isReal ? pace.actualSpeed : nil
             return
         }
@@ -132,8 +138,12 @@ extension DashboardModel {
         }
         // Real nodes are never slower than their own time.
         guard !clusters.first.hasRunningNodes else { return }
-        pace.note(wanted: span, got: clusters.now - start, in: elapsed)
+        pace.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
         state.actualSpeed = pace.actualSpeed
+    }
+
+    private func clusterTime(of elapsed: Duration) -> TimeSpan {
+        state.speed.clusterTime(of: .microseconds(Int64(elapsed / .microseconds(1))))
     }
 
     /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.

@@ -7,7 +7,7 @@ import Platform
 /// build, but simulates many times more slowly, so the user is told whenever that matters.
 enum UnoptimizedBuild {
     /// The largest cluster that starts without optimization.
-    private static let maxNodeCount = 400
+    private static let maxNodeCount = 2_000
     /// Signalled when the screen opens.
     private static let start = DispatchSemaphore(value: 0)
 

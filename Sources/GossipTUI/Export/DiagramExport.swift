@@ -12,7 +12,7 @@ struct DiagramExport {
     static let mermaidSuffix = ".mmd"
 
     static let picture = FileKind(start: SequenceDiagram.svgStart)
-    /// Exported Mermaid files. One to which the user has added a line is none.
+    /// Exported Mermaid files: our title, followed only by lines of the forms that we write.
     static let mermaid = FileKind(start: "sequenceDiagram\n    title Messages#58; ") {
         let line = /\ {4}(participant p\d+ as |Note over p0(,p\d+)?: \d|p\d+\S+p\d+: [\d:.]+ s )/
         return $0.split(separator: "\n").dropFirst(2).allSatisfy { $0.prefixMatch(of: line) != nil }

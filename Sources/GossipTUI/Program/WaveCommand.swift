@@ -19,7 +19,6 @@ struct WaveCommand: FirstWordCommand {
 
     func run() throws {
         let configuration = try screen.configuration(readsDefaultFile: output.print == nil)
-        UnoptimizedBuild.handOver(ifLarge: [.wave])
         let run = ClusterRun(Intro.wave)
         if try output.write(run, speed: .real, configuration) { return }
         try screen.openDashboard(on: run, speed: .real, configuration) {

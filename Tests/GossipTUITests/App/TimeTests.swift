@@ -2,6 +2,7 @@ import Drawing
 import Engine
 import Settings
 import Testing
+import Text
 
 @testable import GossipTUI
 
@@ -167,5 +168,20 @@ import Testing
         #expect(hasFirst && hasSecond && run.snapshot(columns: 80) != first)
         _ = run.stepBack(unit)
         #expect(run.snapshot(columns: 80) == first)
+    }
+}
+
+/// The header and the advice, when frames take longer than the time that they play.
+struct SlowFrameTests {
+    @Test(arguments: [(30, false), (400, true)])
+    func `Slow frames lower the actual speed, and the user is told`(frame: Int, isSlow: Bool) {
+        var model = Player().model
+        let instant = ContinuousClock.now
+        (model.clock, model.speedAdvice) = (WallClock { instant }, "optimize it")
+        for _ in 0..<3_200 / frame {
+            _ = model.update(DashboardInput(elapsed: .milliseconds(frame)))
+        }
+        #expect(model.state.actualSpeed?.withTwoDecimals == (isSlow ? "0.09" : nil))
+        #expect(model.state.notice == (isSlow ? "optimize it" : nil))
     }
 }
