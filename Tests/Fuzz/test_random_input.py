@@ -129,12 +129,14 @@ def session(name, seed):
     """Returns an opening and 150 random inputs."""
     commands = subprocess.check_output([DRIVER, "commands"], text=True).splitlines()
     chance = random.Random(f"{name} {seed}")
-    opening = OPENINGS[name][1]
+    activity, opening = OPENINGS[name]
     lines = list(opening)
     for count in range(1, 151):
         lines += random_input(chance, commands)
-        # Random keys soon leave an activity, and its last line leads back.
-        if count % 25 == 0 and OPENINGS[name][0] != "playground":
+        # Random keys soon leave an activity. Most changes also discard the minimal run.
+        if count % 25 == 0 and activity == "minimal-run":
+            lines += ["intro", "key Esc", *opening]
+        elif count % 25 == 0 and activity != "playground":
             lines += ["key Esc", *opening[-1:]]
     return lines
 

@@ -46,7 +46,7 @@ struct Dashboard: ~Copyable {
     mutating func runUntilQuit() -> Int32? {
         var last = clock.now
         // A lesson has nothing to show until the first turn has run its chapter.
-        var patience = state.lesson == nil ? Self.timeout : .seconds(1)
+        var waitLimit = state.lesson == nil ? Self.timeout : .seconds(1)
         while true {
             let hasNews = !input.isEmpty
             model.begin(input)
@@ -55,7 +55,7 @@ struct Dashboard: ~Copyable {
             // A puzzle answers every move within a second, if only with the remark.
             let delay = state.lesson?.puzzle == nil ? Self.interval.remark : .milliseconds(700)
             var remarkTime: ContinuousClock.Instant? = begin + delay
-            var report = model.report(waitingAtMost: patience)
+            var report = model.report(waitingAtMost: waitLimit)
             while report == nil {
                 // Leave the user time to read the response to a key.
                 if !pendingKeys.isEmpty { remarkTime = clock.now + delay }
@@ -74,7 +74,7 @@ struct Dashboard: ~Copyable {
             }
             guard let report else { continue }
             // Do not wait for a model whose last turn was slow.
-            patience = clock.now - begin > Self.timeout ? .zero : Self.timeout
+            waitLimit = clock.now - begin > Self.timeout ? .zero : Self.timeout
             (state, pendingKeys, isShown) = (report.state, input.keys, false)
             if hasNews { painter.invalidate() }
             if let text = report.copiedText { terminal.copy(text) }
