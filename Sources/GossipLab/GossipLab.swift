@@ -1,5 +1,5 @@
 import ArgumentParser
-import Settings
+import Formats
 
 /// Runs the program `gossip-lab`.
 package func runGossipLab() { GossipLab.main() }

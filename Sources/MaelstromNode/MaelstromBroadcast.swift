@@ -1,8 +1,8 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Maelstrom
-import Settings
 
 /// Runs the program `maelstrom-broadcast`.
 package func runMaelstromBroadcast() { MaelstromBroadcast.main() }

@@ -1,8 +1,8 @@
 import Drawing
 import Engine
 import Files
+import Formats
 import Platform
-import Settings
 import Synchronization
 
 @testable import GossipTUI

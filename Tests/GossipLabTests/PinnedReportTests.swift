@@ -4,7 +4,7 @@ import Foundation
 import Maelstrom
 import Testing
 
-@testable import Settings
+@testable import Formats
 
 /// The reports of about twenty runs, which must be the same in all versions. Together the runs use
 /// every topology, network, protocol and fault, and changes of the running cluster.

@@ -3,7 +3,7 @@ import Maelstrom
 import Testing
 import Workloads
 
-@testable import TraceFormat
+@testable import Formats
 
 /// Replies to reads, shortened for the log and restored from it.
 @Suite struct ReadDeltaCodecTests {

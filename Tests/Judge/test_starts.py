@@ -13,7 +13,7 @@ from programs import LABORATORY, NODE, PATIENCE, ROOT
 
 @pytest.mark.long
 def test_thousands_of_starts_at_once_under_a_storm_of_signals(folder):
-    modules = [ROOT / "Sources/Testing/CProcesses", ROOT / "Sources/Testing/CProgramTime"]
+    modules = [ROOT / "Sources/Tester/CProcesses", ROOT / "Sources/Tester/CProgramTime"]
     sources = [path for module in modules for path in module.glob("*.[cS]")]
     subprocess.run(
         ["cc", "-w", "-pthread", "-D_GNU_SOURCE=", *(f"-I{module}/include" for module in modules),

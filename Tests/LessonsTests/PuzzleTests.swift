@@ -1,6 +1,6 @@
 import ArgumentParser
 import Engine
-import Settings
+import Formats
 import TestSupport
 import Testing
 

@@ -1,6 +1,6 @@
 import Engine
+import Formats
 import Maelstrom
-import Settings
 import Testing
 
 /// Scenarios in files of other versions, which may have other options.

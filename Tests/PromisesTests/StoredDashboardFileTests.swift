@@ -1,9 +1,9 @@
 import Charts
 import Engine
 import Files
+import Formats
 import Foundation
 import Lessons
-import Settings
 import Testing
 
 @testable import GossipLab

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Engine
+import Formats
 import Foundation
-import Settings
 import TestSupport
 import Testing
 

@@ -1,10 +1,10 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Foundation
 import Harness
 import Maelstrom
-import Settings
 import Testing
 
 @testable import GossipLab

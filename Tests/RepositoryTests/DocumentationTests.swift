@@ -4,7 +4,7 @@ import Testing
 @Suite struct DocumentationTests {
     @Test func theChangelogKnowsTheVersion() throws {
         let release = try SourceFile.read(
-            "Sources/Support/Settings/Options/Release.swift"
+            "Sources/Formats/Options/Release.swift"
         ).text
         let version = try #require(release.firstMatch(of: /version = "(.*)"/)).1
         #expect(try SourceFile.read("CHANGELOG.md").text.contains("## \(version)"))

@@ -42,7 +42,10 @@ final class SourceFile: Sendable {
 
     /// The path's parts from the folder of the target on.
     private var partsInTarget: ArraySlice<String> {
-        parts.dropFirst().drop { ["Testing", "Support"].contains($0) }
+        let isNested =
+            ["Tester", "Support"].contains(parts[1])
+            || ["Charts", "GraphLayout"].contains(parts.dropFirst(2).first)
+        return parts.dropFirst(isNested ? 2 : 1)
     }
 
     /// The name of the file's target.

@@ -1,9 +1,9 @@
 import Charts
 import Engine
 import Files
+import Formats
 import Maelstrom
 import Search
-import Settings
 import Text
 
 /// The result of `advise`, as one screen of text or as JSON.

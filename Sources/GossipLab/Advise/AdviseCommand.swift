@@ -1,8 +1,8 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Search
-import Settings
 
 /// `gossip-lab advise`: finds the cheapest settings with which a cluster meets some goals.
 struct AdviseCommand: ParsableCommand {

@@ -1,6 +1,6 @@
 import Engine
+import Formats
 import Search
-import Settings
 
 /// A program built on memberlist: its defaults, the settings that its users can change, and the way
 /// to write them.

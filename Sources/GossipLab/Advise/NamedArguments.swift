@@ -1,6 +1,6 @@
 import ArgumentParser
 import Engine
-import Settings
+import Formats
 
 /// The arguments of `advise`, with memberlist's names of settings translated to ours.
 ///

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Engine
+import Formats
 import Search
-import Settings
 
 /// The input of `advise`: the cluster, the conditions under which the goals must be met, and the
 /// settings that may change.

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Engine
+import Formats
 import Maelstrom
-import Settings
 import Text
 
 /// `gossip-lab bench`: measures the engine's speed on this machine, and checks its counts.

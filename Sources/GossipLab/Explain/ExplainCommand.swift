@@ -2,9 +2,9 @@ import ArgumentParser
 import Checkers
 import Engine
 import Files
+import Formats
 import Harness
 import Maelstrom
-import Settings
 import Workloads
 
 /// `gossip-lab explain`: explains how one value of a run spread.

@@ -1,5 +1,5 @@
 import Engine
-import Settings
+import Formats
 import Text
 
 /// The explanation of how one value spread in a run, one fact per line.

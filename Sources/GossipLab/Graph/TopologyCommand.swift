@@ -1,8 +1,8 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import GraphLayout
-import Settings
 import Text
 
 /// `gossip-lab topology`: describes a graph, or writes it as DOT.

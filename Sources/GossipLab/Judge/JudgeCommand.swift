@@ -1,9 +1,9 @@
 import ArgumentParser
 import Checkers
 import Files
+import Formats
 import Harness
 import Maelstrom
-import Settings
 import Workloads
 
 /// `gossip-lab judge`: judges histories that were recorded elsewhere.

@@ -1,5 +1,5 @@
 import Files
-import Settings
+import Formats
 import Text
 
 /// The command line of a Maelstrom run, from the log beside its history.

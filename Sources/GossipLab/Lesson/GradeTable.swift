@@ -1,6 +1,6 @@
 import ArgumentParser
+import Formats
 import Lessons
-import Settings
 import Text
 
 /// The grades of a class: a row for each submission.

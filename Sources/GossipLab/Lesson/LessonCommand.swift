@@ -1,7 +1,7 @@
 import ArgumentParser
 import Files
+import Formats
 import Lessons
-import Settings
 import Text
 
 /// `gossip-lab lesson`: checks a lesson, or grades solutions of its puzzles.

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Search
-import Settings
 
 /// `gossip-lab race`: runs two scenarios with the same seeds, and says which is better.
 struct RaceCommand: ParsableCommand {

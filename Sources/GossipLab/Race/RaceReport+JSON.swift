@@ -1,6 +1,6 @@
 import Engine
+import Formats
 import Maelstrom
-import Settings
 
 extension RaceReport {
     /// The report as a JSON object. The contenders are always `a` and `b`, and latencies are in

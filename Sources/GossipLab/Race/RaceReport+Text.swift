@@ -1,6 +1,6 @@
 import Charts
 import Engine
-import Settings
+import Formats
 import Text
 
 extension RaceReport {

@@ -1,9 +1,9 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Harness
 import Maelstrom
-import Settings
 
 /// `gossip-lab report`: compares finished runs from files, as a sweep does with its own.
 struct ReportCommand: ParsableCommand {

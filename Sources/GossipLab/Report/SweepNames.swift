@@ -1,5 +1,5 @@
 import Engine
-import Settings
+import Formats
 import Text
 
 /// The names of a sweep's combinations, made of the options in which they differ.

@@ -1,5 +1,5 @@
 import Engine
-import Settings
+import Formats
 import Text
 
 /// The table of a sweep, with a row for each combination, and as many columns as fit.

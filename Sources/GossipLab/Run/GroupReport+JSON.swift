@@ -1,6 +1,6 @@
 import Engine
+import Formats
 import Maelstrom
-import Settings
 import Text
 
 extension GroupReport {

@@ -1,7 +1,7 @@
 import Engine
 import Files
+import Formats
 import Search
-import Settings
 
 /// A line in a file of runs that a sweep or a report cannot use.
 struct InvalidLine: Error, Equatable {

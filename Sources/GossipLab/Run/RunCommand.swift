@@ -1,8 +1,8 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Maelstrom
-import Settings
 
 /// `gossip-lab run`: runs one scenario, once or with many seeds, and reports on it.
 struct RunCommand: ParsableCommand {

@@ -1,7 +1,7 @@
 import Engine
 import Files
+import Formats
 import Maelstrom
-import Settings
 import Synchronization
 
 /// A finished run as one line of text: the object that `gossip-lab run --format ndjson` prints.

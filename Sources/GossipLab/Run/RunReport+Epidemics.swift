@@ -1,5 +1,5 @@
 import Engine
-import Settings
+import Formats
 import Text
 
 /// The lines of a report on gossip in rounds.

@@ -1,7 +1,7 @@
 import Engine
+import Formats
 import Maelstrom
 import Search
-import Settings
 import Text
 
 extension SeriesReport {

@@ -1,10 +1,10 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Harness
 import Maelstrom
 import Search
-import Settings
 
 /// `gossip-lab shrink`: reduces a failed run to a minimal run.
 struct ShrinkCommand: ParsableCommand {

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Search
-import Settings
 import Synchronization
 
 /// The runs of a plan, some of which may already be complete.

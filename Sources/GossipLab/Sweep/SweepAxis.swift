@@ -1,6 +1,6 @@
 import ArgumentParser
 import Engine
-import Settings
+import Formats
 import Text
 
 /// An option of a sweep, with all of its values.

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Engine
 import Files
-import Settings
+import Formats
 
 /// `gossip-lab sweep`: runs every combination of options with many seeds, and compares them.
 struct SweepCommand: ParsableCommand {

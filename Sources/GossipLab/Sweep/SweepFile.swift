@@ -1,7 +1,7 @@
 import ArgumentParser
 import Engine
 import Files
-import Settings
+import Formats
 import Synchronization
 import Text
 

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Engine
+import Formats
 import Search
-import Settings
 
 /// The runs of a sweep: every combination of the values of its options, each with every seed.
 struct SweepPlan {

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Engine
-import Settings
+import Formats
 
 /// Ranges of evenly spaced values, such as `0ms..500ms/50ms`, `10..100/10` or `0%..10%/2%`.
 ///

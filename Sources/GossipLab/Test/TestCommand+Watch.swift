@@ -1,9 +1,9 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Harness
 import Search
-import Settings
 
 /// Watch mode: tests the program again after each edit.
 extension TestCommand {

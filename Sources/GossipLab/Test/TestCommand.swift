@@ -1,9 +1,9 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Harness
 import Maelstrom
-import Settings
 import Workloads
 
 /// `gossip-lab test`: runs programs as the nodes of a cluster, and judges them.

@@ -1,8 +1,8 @@
 import Engine
 import Files
+import Formats
 import Harness
 import Maelstrom
-import Settings
 import Workloads
 
 /// A test's log file, from which the results can be recomputed.

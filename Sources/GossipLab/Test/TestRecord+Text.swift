@@ -1,8 +1,8 @@
 import Checkers
 import Engine
 import Files
+import Formats
 import Harness
-import Settings
 import Text
 import Workloads
 

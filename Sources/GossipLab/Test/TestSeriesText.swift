@@ -1,8 +1,8 @@
 import Engine
 import Files
+import Formats
 import Harness
 import Maelstrom
-import Settings
 import Text
 
 /// The report on many runs of one test: how often it fails, and in which ways.

@@ -1,5 +1,5 @@
 import Files
-import Settings
+import Formats
 
 /// The lines of a file that is replayed, and errors about them.
 struct NumberedLines: ~Copyable {

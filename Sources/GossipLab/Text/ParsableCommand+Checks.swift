@@ -1,6 +1,6 @@
 import ArgumentParser
 import Files
-import Settings
+import Formats
 
 extension ParsableCommand {
     /// Throws a `ValidationError` if the command would write to a file that the command line also

@@ -1,6 +1,6 @@
 import Engine
 import Files
-import Settings
+import Formats
 
 /// The warnings before a run whose cost is quadratic, or whose topology has no effect.
 extension Scenario {

@@ -1,8 +1,7 @@
 import Engine
 import Files
+import Formats
 import Maelstrom
-import Settings
-import TraceFormat
 
 /// A format in which the events of a run are written.
 protocol TraceEncoder {

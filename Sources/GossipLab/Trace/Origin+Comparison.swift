@@ -1,7 +1,7 @@
 import Engine
 import Files
+import Formats
 import Maelstrom
-import Settings
 
 /// Comparison of stored runs with new runs, across versions whose JSON members differ.
 extension Origin {

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Maelstrom
-import Settings
 import Text
 
 /// `gossip-lab replay`: runs the scenarios of a file again, and compares every line.

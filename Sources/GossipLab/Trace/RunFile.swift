@@ -1,8 +1,8 @@
 import Engine
 import Files
+import Formats
 import Maelstrom
 import Search
-import Settings
 import Synchronization
 
 /// The reports on runs in a file, compared with new runs of their scenarios. There is one report

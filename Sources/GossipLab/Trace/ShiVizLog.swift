@@ -1,6 +1,6 @@
 import Engine
 import Files
-import Settings
+import Formats
 import Text
 
 /// A trace as a log for ShiViz: the events of each node, with vector clocks.

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Engine
 import Files
-import Settings
+import Formats
 import Text
 
 /// `gossip-lab trace`: runs one scenario and writes every event.

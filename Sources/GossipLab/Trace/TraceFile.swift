@@ -1,9 +1,8 @@
 import Engine
 import Files
+import Formats
 import Harness
 import Maelstrom
-import Settings
-import TraceFormat
 
 /// A trace in a file, compared with a new run of its scenario.
 ///

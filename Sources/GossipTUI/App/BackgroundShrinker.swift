@@ -1,8 +1,8 @@
 import Dispatch
 import Engine
+import Formats
 import Platform
 import Search
-import Settings
 import Synchronization
 
 /// Shrinks a failing run to a minimal run in the background.

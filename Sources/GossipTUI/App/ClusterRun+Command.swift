@@ -1,7 +1,7 @@
 import Engine
 import Files
+import Formats
 import JSON
-import Settings
 
 /// The command that repeats a run, for a message.
 extension ClusterRun {

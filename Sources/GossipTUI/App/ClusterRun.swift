@@ -1,6 +1,6 @@
 import Engine
+import Formats
 import Lessons
-import Settings
 
 /// A simulated or real cluster, with its history.
 struct ClusterRun: Sendable {

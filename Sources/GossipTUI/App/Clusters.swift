@@ -1,7 +1,7 @@
 import Drawing
 import Engine
+import Formats
 import Lessons
-import Settings
 
 /// The cluster on the screen, or the clusters of a race, kept at the same simulated time.
 ///

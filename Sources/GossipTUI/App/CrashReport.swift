@@ -1,6 +1,6 @@
 import Drawing
 import Engine
-import Settings
+import Formats
 
 /// The lines that tell how to repeat a crash: the command, and the input since then.
 struct CrashReport {

@@ -1,8 +1,8 @@
 import Drawing
 import Engine
 import Files
+import Formats
 import Search
-import Settings
 import Text
 
 /// The message that is printed on exit, and its screenshot.

@@ -1,7 +1,7 @@
 import Charts
 import Engine
 import Files
-import Settings
+import Formats
 import Text
 
 /// Selecting, altering and exporting messages.

@@ -1,7 +1,7 @@
 import Drawing
 import Engine
+import Formats
 import Lessons
-import Settings
 import Text
 
 /// The meaning of keys, which depends on the part of the screen that receives them.

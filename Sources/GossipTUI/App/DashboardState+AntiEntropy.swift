@@ -1,5 +1,5 @@
 import Engine
-import Settings
+import Formats
 
 /// The first cluster has no anti-entropy until a fault gives it a reason. Random exchanges would
 /// otherwise take short cuts, and blur the differences between topologies.

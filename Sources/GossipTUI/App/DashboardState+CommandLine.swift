@@ -1,7 +1,7 @@
 import ArgumentParser
 import Engine
 import Files
-import Settings
+import Formats
 
 /// Running `:` commands. The menu makes its changes through the same commands.
 extension DashboardState {

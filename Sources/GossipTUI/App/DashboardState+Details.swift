@@ -1,5 +1,5 @@
 import Engine
-import Settings
+import Formats
 
 /// Zoom, the log, and the followed value.
 extension DashboardState {

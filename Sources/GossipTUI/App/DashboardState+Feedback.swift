@@ -1,6 +1,6 @@
 import Drawing
 import Engine
-import Settings
+import Formats
 
 /// Feedback for commands: after each command, the picture follows a value that shows its effect.
 ///

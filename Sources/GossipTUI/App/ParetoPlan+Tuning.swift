@@ -1,6 +1,6 @@
 import Engine
+import Formats
 import Search
-import Settings
 
 /// Plans for any cluster.
 extension ParetoPlan {

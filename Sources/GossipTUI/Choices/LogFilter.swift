@@ -1,6 +1,6 @@
 import ArgumentParser
 import Engine
-import Settings
+import Formats
 
 /// The events that the log shows.
 struct LogFilter: Hashable {

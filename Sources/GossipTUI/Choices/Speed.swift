@@ -1,5 +1,5 @@
 import Engine
-import Settings
+import Formats
 import Text
 
 /// The playback speed: simulated time as a multiple of wall-clock time.

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Engine
-import Settings
+import Formats
 
 /// The length of a step, or the event that ends it.
 enum StepUnit: Hashable {

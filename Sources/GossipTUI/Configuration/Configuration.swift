@@ -2,7 +2,7 @@ import ArgumentParser
 import Drawing
 import Engine
 import Files
-import Settings
+import Formats
 
 /// The user's defaults and keys from the configuration file; nil for settings that are not in it.
 struct Configuration: Hashable {

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Engine
-import Settings
+import Formats
 
 /// The scenario that runs if the command line names no preset. The options of the command line
 /// change it.

@@ -1,7 +1,7 @@
 import Drawing
 import Files
+import Formats
 import JSON
-import Settings
 
 /// A recording in asciicast format, version 2: a line of JSON with the size of the screen, then one
 /// line for each change, with its time and the output for the terminal.

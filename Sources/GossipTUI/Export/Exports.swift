@@ -1,8 +1,8 @@
 import Drawing
 import Engine
 import Files
+import Formats
 import JSON
-import Settings
 
 /// The files that the dashboard can export.
 struct Exports {

@@ -1,6 +1,6 @@
 import Engine
 import Files
-import Settings
+import Formats
 import Text
 
 /// The statistics of a run as a CSV file: a row for each stretch between two changes of topology,

@@ -1,7 +1,7 @@
 import Drawing
 import Engine
 import Files
-import Settings
+import Formats
 
 /// The topology as a file that `--topology` reads, with the positions of the map.
 struct TopologyExport {

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Settings
+import Formats
 
 /// A command that must be the first argument. As an ordinary subcommand, it would lose the options
 /// that it shares with `gossip-tui`, because the parent parses them first.

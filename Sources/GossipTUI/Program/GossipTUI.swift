@@ -1,7 +1,7 @@
 import ArgumentParser
 import Engine
 import Files
-import Settings
+import Formats
 
 /// Runs the program `gossip-tui`. Without a `tester`, it refuses `test` and `--replay`.
 package func runGossipTUI(tester: (any NodeTester.Type)? = nil) {

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Lessons
-import Settings
 
 /// `gossip-tui lesson`: plays a built-in course, or a lesson from a file.
 struct LessonCommand: FirstWordCommand {

@@ -2,7 +2,7 @@ import ArgumentParser
 import Drawing
 import Engine
 import Files
-import Settings
+import Formats
 
 /// Output without a terminal: the screen at one moment, or a recording up to it.
 struct PrintOptions: ParsableArguments {

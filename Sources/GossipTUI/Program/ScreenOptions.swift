@@ -2,7 +2,7 @@ import ArgumentParser
 import Drawing
 import Engine
 import Files
-import Settings
+import Formats
 
 /// Options for the look of the dashboard and for its configuration file.
 struct ScreenOptions: ParsableArguments {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Engine
 import Files
-import Settings
+import Formats
 
 /// `gossip-tui race`: two to four clusters side by side.
 struct WatchRaceCommand: FirstWordCommand {

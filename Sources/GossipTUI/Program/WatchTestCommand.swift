@@ -1,6 +1,6 @@
 import ArgumentParser
 import Engine
-import Settings
+import Formats
 
 /// `gossip-tui test`: real nodes on the screen while they run.
 struct WatchTestCommand<Tester: NodeTester>: FirstWordCommand {

@@ -1,7 +1,7 @@
 import Drawing
 import Engine
+import Formats
 import Lessons
-import Settings
 
 /// Editing the topology with keys and the mouse.
 extension DashboardState {

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Engine
-import Settings
+import Formats
 
 /// The user's choices about messages: the filter of the sequence diagram, and the selection.
 struct MessageBrowser: Hashable {

@@ -1,7 +1,7 @@
 import Drawing
 import Engine
+import Formats
 import Lessons
-import Settings
 import Text
 
 /// A row of the menu: a scenario setting or a screen setting. It has the same name as its `:`

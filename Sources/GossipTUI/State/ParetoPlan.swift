@@ -1,5 +1,5 @@
 import Engine
-import Settings
+import Formats
 import Text
 
 /// The combinations of settings that a Pareto search compares, all for the same cluster and load.

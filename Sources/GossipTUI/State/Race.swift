@@ -1,6 +1,6 @@
 import Drawing
 import Engine
-import Settings
+import Formats
 import Text
 
 /// A race: up to three clusters that run beside the first, for comparison.

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Drawing
 import Engine
+import Formats
 import Lessons
-import Settings
 
 /// A command of the `:` command line, with its arguments and its parser.
 ///

@@ -1,6 +1,6 @@
 import Engine
+import Formats
 import Search
-import Settings
 import TestSupport
 import Testing
 import Text

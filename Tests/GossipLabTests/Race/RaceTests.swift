@@ -6,8 +6,8 @@ import Synchronization
 import TestSupport
 import Testing
 
+@testable import Formats
 @testable import GossipLab
-@testable import Settings
 
 @Suite struct RaceTests {
     private static let short = ["--time-limit", "1", "--node-count", "9"]

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Engine
+import Formats
 import Foundation
 import JSON
-import Settings
 import TestSupport
 import Testing
 

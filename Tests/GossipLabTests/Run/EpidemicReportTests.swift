@@ -2,8 +2,8 @@ import ArgumentParser
 import Engine
 import Testing
 
+@testable import Formats
 @testable import GossipLab
-@testable import Settings
 
 /// The options and reports of gossip in rounds.
 struct EpidemicReportTests {

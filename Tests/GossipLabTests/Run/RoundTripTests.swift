@@ -5,8 +5,8 @@ import JSON
 import TestSupport
 import Testing
 
+@testable import Formats
 @testable import GossipLab
-@testable import Settings
 
 /// Tables of round trips, which clouds publish, as latencies one way.
 @Suite struct RoundTripTests {

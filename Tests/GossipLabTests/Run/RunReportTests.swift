@@ -1,7 +1,7 @@
 import Engine
+import Formats
 import Foundation
 import JSON
-import Settings
 import Testing
 import Text
 

@@ -2,8 +2,8 @@ import Engine
 import Foundation
 import Testing
 
+@testable import Formats
 @testable import GossipLab
-@testable import Settings
 
 @Suite struct ScenarioSummaryTests {
     @Test func theSummarySaysHowValuesSpread() {

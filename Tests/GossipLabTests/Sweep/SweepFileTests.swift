@@ -1,8 +1,8 @@
 import ArgumentParser
 import Engine
 import Files
+import Formats
 import Foundation
-import Settings
 import TestSupport
 import Testing
 

@@ -1,6 +1,6 @@
 import ArgumentParser
+import Formats
 import Maelstrom
-import Settings
 import Testing
 
 @testable import Engine

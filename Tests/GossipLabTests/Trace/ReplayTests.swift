@@ -1,7 +1,7 @@
 import Engine
 import Files
+import Formats
 import Maelstrom
-import Settings
 import TestSupport
 import Testing
 

@@ -1,7 +1,6 @@
 import ArgumentParser
-import Engine
 import Files
-import Settings
+import Formats
 import TestSupport
 import Testing
 

@@ -1,6 +1,6 @@
 import Drawing
 import Engine
-import Settings
+import Formats
 import Testing
 
 @testable import GossipTUI

@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Testing
 
+@testable import Formats
 @testable import GossipTUI
-@testable import Settings
 
 /// The sequence diagram, and the commands for single messages.
 struct MessageViewTests {

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Drawing
 import Engine
+import Formats
 import Search
-import Settings
 import Testing
 
 @testable import GossipTUI

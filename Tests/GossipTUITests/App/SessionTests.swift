@@ -5,8 +5,8 @@ import Foundation
 import Maelstrom
 import Testing
 
+@testable import Formats
 @testable import GossipTUI
-@testable import Settings
 
 /// Sessions that are saved and opened again.
 @Suite struct SessionTests {

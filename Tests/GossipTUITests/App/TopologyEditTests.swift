@@ -1,5 +1,5 @@
 import Engine
-import Settings
+import Formats
 import Testing
 
 @testable import GossipTUI

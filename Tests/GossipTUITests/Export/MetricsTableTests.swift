@@ -1,6 +1,6 @@
 import Engine
 import Files
-import Settings
+import Formats
 import Testing
 import Text
 

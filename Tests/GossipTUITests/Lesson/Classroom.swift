@@ -1,7 +1,7 @@
 import Drawing
 import Engine
+import Formats
 import Lessons
-import Settings
 import Testing
 
 @testable import GossipTUI

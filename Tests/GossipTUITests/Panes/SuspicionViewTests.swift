@@ -1,7 +1,7 @@
 import ArgumentParser
 import Drawing
 import Engine
-import Settings
+import Formats
 import Testing
 
 @testable import GossipTUI

@@ -1,6 +1,6 @@
 import Engine
+import Formats
 import Maelstrom
-import Settings
 import Testing
 
 /// The public interface offers the same protocols and topologies as the command line.

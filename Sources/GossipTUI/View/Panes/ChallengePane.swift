@@ -1,6 +1,6 @@
 import Drawing
 import Engine
-import Settings
+import Formats
 import Text
 
 /// The reasons why a run fails challenges 3d and 3e. `OutcomeBar` shows the result itself.

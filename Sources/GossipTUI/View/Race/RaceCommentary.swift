@@ -1,6 +1,6 @@
 import Drawing
 import Engine
-import Settings
+import Formats
 import Text
 
 /// The commentary on a race: which cluster is first, by how much, and why. All numbers come from

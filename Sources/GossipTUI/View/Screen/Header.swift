@@ -1,6 +1,6 @@
 import Drawing
 import Engine
-import Settings
+import Formats
 import Text
 
 /// The first line: the scenario, the speed and the cluster's clock.

@@ -1,0 +1,111 @@
+package import Engine
+import JSON
+
+extension TimedEvent {
+    /// Appends the event as a JSON object on one line.
+    ///
+    /// `names` are the names of all nodes, if they are not n0, n1 …. `client` is the number of the
+    /// client that begins an operation, and `body` JSON text that belongs to the event. Does not
+    /// create a `JSONValue`, which would take three times as long.
+    package func writeJSON(
+        into bytes: inout [UInt8], names: [String] = [], client: Int? = nil, body: [UInt8]? = nil
+    ) {
+        var line = MemberWriter(names: names)
+        swap(&line.bytes, &bytes)
+        line.bytes += "{\"at-us\":\(instant.microseconds)".utf8
+        line.write("event", event.name)
+        if case .changed(let change) = event {
+            line.write("settings", change)
+        } else {
+            event.writeMembers(to: &line)
+        }
+        if let client { line.write("client", client) }
+        if let body {
+            line.bytes += ",\"body\":".utf8
+            line.bytes += body
+        }
+        line.bytes.append(UInt8(ascii: "}"))
+        swap(&line.bytes, &bytes)
+    }
+}
+
+/// Appends members to a JSON object that already has its first member.
+private struct MemberWriter: TraceEventWriter {
+    /// The names of all nodes; empty if they are n0, n1 ….
+    let names: [String]
+    var bytes: [UInt8] = []
+
+    mutating func write(_ key: String, _ number: Int?) {
+        add(key)
+        bytes += (number?.description ?? "null").utf8
+    }
+
+    mutating func write(_ key: String, _ text: String) {
+        add(key)
+        JSONValue.string(text).write(into: &bytes)
+    }
+
+    mutating func write(_ key: String, _ node: NodeID?) {
+        add(key)
+        if let node { add(node) } else { bytes += "null".utf8 }
+    }
+
+    mutating func write(_ key: String, _ nodes: NodeSet) {
+        add(key)
+        addList(nodes) { $0.add($1) }
+    }
+
+    mutating func write(_ key: String, _ values: some Sequence<ValueID>) {
+        add(key)
+        addList(values) { $0.bytes += $1.description.utf8 }
+    }
+
+    mutating func write(_ key: String, _ links: BlockedLinks) {
+        add(key)
+        addList(links.pairs) { writer, pair in
+            writer.bytes += "{\"from\":".utf8
+            writer.addList(pair.sources) { $0.add($1) }
+            writer.write("to", pair.destinations)
+            writer.bytes.append(UInt8(ascii: "}"))
+        }
+    }
+
+    mutating func write(_ key: String, _ faults: [Fault]) {
+        add(key)
+        addList(faults) { JSONValue.string("\($1)").write(into: &$0.bytes) }
+    }
+
+    mutating func write(_ key: String, _ change: ScenarioChange) { write(key, LiveChange(change)) }
+
+    mutating func write(_ key: String, _ change: LiveChange) {
+        add(key)
+        change.json.write(into: &bytes)
+    }
+
+    /// Appends a JSON array; `addItem` appends each of `items`.
+    private mutating func addList<Item>(
+        _ items: some Sequence<Item>, _ addItem: (inout Self, Item) -> Void
+    ) {
+        bytes.append(UInt8(ascii: "["))
+        var isFirst = true
+        for item in items {
+            if !isFirst { bytes.append(UInt8(ascii: ",")) }
+            isFirst = false
+            addItem(&self, item)
+        }
+        bytes.append(UInt8(ascii: "]"))
+    }
+
+    /// Appends the name of a node, in quotes.
+    private mutating func add(_ node: NodeID) {
+        guard names.isEmpty else { return JSONValue.string(names[node.index]).write(into: &bytes) }
+        bytes += "\"\(node)\"".utf8
+    }
+
+    /// Appends a comma and the key of the next member. The key must not need escapes.
+    private mutating func add(_ key: String) {
+        bytes += ",\"".utf8
+        bytes += key.utf8
+        bytes += "\":".utf8
+    }
+}

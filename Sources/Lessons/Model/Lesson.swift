@@ -1,0 +1,45 @@
+import ArgumentParser
+package import Files
+import Formats
+import Text
+
+/// A lesson: the chapters of one Markdown file. A built-in lesson is called a course.
+package struct Lesson: Hashable, Sendable {
+    /// The name on a command line: that of a course, or the path of a file.
+    package let name: String
+    /// The path without symbolic links; nil for a course.
+    package internal(set) var path: String?
+    /// The version of the file that was read; nil for a course or a stream.
+    package internal(set) var version: FileVersion?
+    package let title: String
+    /// The first paragraph below the title.
+    package let summary: String
+    /// At least one chapter; the first one has number 1.
+    package let chapters: [Chapter]
+
+    /// The key under which progress is stored.
+    package var id: String { path ?? name }
+
+    /// Returns the index of the chapter with this name or number.
+    ///
+    /// Throws a `ValidationError` that lists all chapters.
+    package func index(of text: String) throws -> Int {
+        let word = text.lowercased()
+        let number = Int(text).flatMap { $0 > 0 && $0 <= chapters.count ? $0 - 1 : nil }
+        if let index = number ?? chapters.firstIndex(where: { $0.names.contains(word) }) {
+            return index
+        }
+        let names = chapters.map(\.name)
+        let suggestion = word.nearest(among: names).map { "; perhaps '\($0)'?" } ?? ":"
+        throw ValidationError(
+            "there is no chapter '\(text.shortened(to: 40))'\(suggestion) chapters are 1 to "
+                + "\(names.count), or \(names.joined(separator: ", "))")
+    }
+
+    /// Returns the arguments of `gossip-tui` that open a puzzle with a solution.
+    package func arguments(for attempt: Attempt, at chapter: Chapter) -> [String] {
+        // An absolute path means nothing to the receiver.
+        let file = name.hasPrefix("/") ? String(name.split(separator: "/").last ?? "") : name
+        return ["lesson", file, chapter.name, "--solution", attempt.line]
+    }
+}

@@ -1,0 +1,250 @@
+import ArgumentParser
+package import Engine
+import Formats
+import Text
+
+/// Attempts from text, and from changes on the screen.
+extension Puzzle {
+    private static let maxMoveCount = 300
+
+    /// The attempt without any move.
+    package var untouched: Attempt { canonical(start.scenario, crashes: [], drops: []) }
+
+    /// Returns the attempt in `line`: commands as after `:`, separated by commas.
+    ///
+    /// Throws a `ValidationError` if a move is malformed, or if the puzzle does not allow it.
+    package func attempt(_ line: String, within budget: WorkBudget = WorkBudget()) throws -> Attempt
+    {
+        try budget.withChapterBudget { try attempt(line, chapterBudget: $0) }
+    }
+
+    private func attempt(_ line: String, chapterBudget budget: WorkBudget) throws -> Attempt {
+        try budget.spend(WorkBudget.work(ofReading: line))
+        let moves = Self.moves(in: line)
+        try Self.check(moveCount: moves.count)
+        let isSetting = { (move: [String]) in
+            !LiveCommand.isFault(move) && Setting(option: "--\(move[0])") != nil
+        }
+        return try FileScope.$current.withValue(.nowhere) {
+            var scenario = try scenario(with: Array(moves.filter(isSetting).joined()))
+            var (crashes, drops) = (NodeSet(), [MessageCommand]())
+            let others = moves.filter { !isSetting($0) }
+            // Each of these moves builds the links, to see which there are.
+            if case let count = others.count(where: { $0[0] != "kill" }), count > 0 {
+                try budget.spend(count * scenario.overlay.work(nodeCount: scenario.nodeCount))
+            }
+            for move in others {
+                for command in try commands(of: move, over: scenario) {
+                    switch command {
+                    case .change(let change): change.apply(to: &scenario)
+                    case .strike(.kill(.nodes(.nodes(let nodes)))): crashes = crashes.union(nodes)
+                    case .message(let drop):
+                        try Self.check(drop, in: scenario)
+                        drops = drops.filter { $0 != drop } + [drop]
+                    default:
+                        throw ValidationError(
+                            "'\(move.joined(separator: " "))' must name nodes, as in 'kill n3'")
+                    }
+                }
+            }
+            if let origin = origins.first(where: crashes.contains) {
+                throw ValidationError(
+                    scenario.naming("\(origin) gets the value: crash other nodes"))
+            }
+            try Self.check(moveCount: crashes.count + moves.count { $0[0] != "kill" })
+            return canonical(scenario, crashes: Array(crashes), drops: drops)
+        }
+    }
+
+    /// Returns the words of each move. The time `@0`, as in `--do`, also ends a move.
+    private static func moves(in line: String) -> [[String]] {
+        let words = line.withoutTypography.replacing("--", with: "").split(
+            whereSeparator: \.isWhitespace)
+        let text = words.map { $0.hasSuffix("@0") ? $0.dropLast(2) + "," : $0 }.joined(
+            separator: " ")
+        return text.dropLast(text.last == "." ? 1 : 0).split { ",;".contains($0) }.map { move in
+            // Phones write the first letter as a capital.
+            let verb = move.trimmed.prefix { $0 != " " }
+            return LiveCommand.words(of: verb.lowercased() + move.trimmed.dropFirst(verb.count))
+        }.filter { !$0.isEmpty }
+    }
+
+    private static func check(moveCount: Int) throws {
+        guard moveCount > maxMoveCount else { return }
+        throw ValidationError("a solution has at most \(maxMoveCount) moves")
+    }
+
+    /// The nodes that the commands give a value.
+    var origins: [NodeID] {
+        hasAnyOrigin
+            ? []
+            : start.cues.compactMap {
+                if case .broadcast(let node) = $0.command { node } else { nil }
+            }
+    }
+
+    private func scenario(with words: [String]) throws -> Scenario {
+        guard !words.isEmpty else { return start.scenario }
+        let arguments = Setting.arguments(for: words)
+        for setting in Setting.all
+        where !changes.contains(.setting(setting.name))
+            && arguments.contains(where: { Setting(option: $0)?.name == setting.name })
+        {
+            throw ValidationError("\(restriction), not \(setting.name)")
+        }
+        let given = try GivenSettings(arguments: arguments)
+        let scenario = try given.scenario(base: start.scenario)
+        let overlay = scenario.overlay
+        guard
+            overlay == start.scenario.overlay || overlay.edits.isEmpty && overlay.givenGraph == nil
+        else { throw ValidationError("a topology must be a plain name here, such as heap") }
+        return scenario
+    }
+
+    private func commands(of move: [String], over scenario: Scenario) throws -> [LiveCommand] {
+        let text = move.joined(separator: " ")
+        let kinds: [String: Change] = [
+            "link": .links, "unlink": .links, "drop": .drops, "kill": .crashes,
+        ]
+        guard let kind = kinds[move[0]], changes.contains(kind) else {
+            throw ValidationError("'\(text.shortened(to: 40))' is not allowed: \(restriction)")
+        }
+        guard !text.contains("@") else {
+            throw ValidationError(
+                "every move takes effect at the start: leave out the time in '\(text)'")
+        }
+        guard !move.dropFirst().contains(where: kinds.keys.contains) else {
+            throw ValidationError("separate the moves in '\(text.shortened(to: 40))' with commas")
+        }
+        guard kind != .drops || text.contains(">") else {
+            throw ValidationError("'\(text)' must name nodes, as in 'drop n0>n1'")
+        }
+        guard kind != .links || !text.contains(">") || !scenario.overlay.isUndirected else {
+            throw ValidationError("links go both ways here: leave out the '>' in '\(text)'")
+        }
+        return try LiveCommand.commands(in: text, over: scenario)
+    }
+
+    /// Throws if the nodes only flood, and the message has no link to travel on.
+    private static func check(_ drop: MessageCommand, in scenario: Scenario) throws {
+        let spreading = scenario.broadcastProtocol
+        guard case .next(let source, let destination) = drop.target, spreading.rule == .flood,
+            spreading.antiEntropy == nil,
+            !scenario.overlay.neighbors(nodeCount: scenario.nodeCount)[source.index].contains(
+                destination)
+        else { return }
+        throw ValidationError(
+            scenario.naming("\(source) has no link to \(destination): choose a neighbour"))
+    }
+
+    // MARK: Changes on the screen
+
+    /// Returns the attempt with the settings and links of `scenario`.
+    ///
+    /// Throws a `ValidationError` if the puzzle does not allow the change.
+    package func attempt(_ current: Attempt, changedTo scenario: Scenario) throws -> Attempt {
+        let isSameBase = scenario.overlay.base == current.scenario.overlay.base
+        guard scenario.nodeCount == current.scenario.nodeCount,
+            isSameBase || changes.contains(.setting("topology"))
+        else {
+            throw ValidationError(restriction)
+        }
+        let wanted = canonical(scenario, crashes: current.crashes, drops: current.drops)
+        let next = try attempt(wanted.line)
+        guard next != current else { throw ValidationError(restriction) }
+        return next
+    }
+
+    /// Returns the attempt after a command. A crash or a drop that it has already is taken back,
+    /// and a link that is cut is removed.
+    ///
+    /// Throws a `ValidationError` if the puzzle does not allow the command.
+    package func attempt(_ current: Attempt, applying command: LiveCommand) throws -> Attempt {
+        var scenario = current.scenario
+        switch command {
+        case .change(let change):
+            change.apply(to: &scenario)
+            return try attempt(current, changedTo: scenario)
+        case .strike(.cut(let link)) where changes.contains(.links):
+            let edited = try scenario.edited(by: ["unlink", "\(link)"])
+            return try attempt(current, changedTo: edited)
+        case .restart(let node): return try attempt(current, applying: .kill(node))
+        default:
+            let move = Self.text(of: command, over: scenario)
+            let others = current.moves.filter { $0 != move }
+            let moves = others == current.moves ? others + [move] : others
+            return try attempt(moves.joined(separator: ","))
+        }
+    }
+
+    // MARK: The canonical form
+
+    private func canonical(_ scenario: Scenario, crashes: [NodeID], drops: [MessageCommand])
+        -> Attempt
+    {
+        let (added, removed) = linkChanges(to: scenario)
+        let links = added.map { "link \($0)" } + removed.map { "unlink \($0)" }
+        let commands = crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message)
+        let others =
+            links.map(scenario.unambiguous).map { Self.named($0, in: scenario) }
+            + commands.map { Self.text(of: $0, over: scenario) }
+        let counts = MoveCounts(
+            addedLinks: added.count, removedLinks: removed.count, drops: drops.count,
+            crashes: crashes.count)
+        return Attempt(
+            scenario: scenario, crashes: crashes, drops: drops,
+            moves: settingMoves(to: scenario) + others, counts: counts)
+    }
+
+    private static func text(of command: LiveCommand, over scenario: Scenario) -> String {
+        named(command.line(over: scenario).replacing("drop next ", with: "drop "), in: scenario)
+    }
+
+    /// Returns a move with the names that the map shows, if it can be read back that way.
+    private static func named(_ move: String, in scenario: Scenario) -> String {
+        let names = scenario.overlay.nodeNames
+        guard !names.list.isEmpty else { return move }
+        let named = move.replacing(#/\bn(\d+)\b/#) { match in
+            let name = Int(match.1).map { names[NodeID($0)] } ?? String(match.0)
+            return name.contains(" ") ? "\"\(name)\"" : name
+        }
+        let readBack = moves(in: named).map { try? scenario.numbering($0.joined(separator: " ")) }
+        return !named.contains("'") && readBack == [try? scenario.numbering(move)] ? named : move
+    }
+
+    /// Returns the allowed settings that differ from the start, or from the defaults that other
+    /// settings bring with them.
+    private func settingMoves(to scenario: Scenario) -> [String] {
+        var plain = scenario
+        let isSameBase = scenario.overlay.base == start.scenario.overlay.base
+        plain.overlay = isSameBase ? start.scenario.overlay : scenario.overlay.base
+        var (moves, reached) = ([[String]](), start.scenario)
+        for setting in Setting.all where changes.contains(.setting(setting.name)) {
+            let value = setting.value(plain)
+            guard value != setting.value(reached), value != .absent else { continue }
+            moves.append(value.arguments(of: setting.name).map { String($0.trimmingPrefix("--")) })
+            reached = (try? self.scenario(with: Array(moves.joined()))) ?? reached
+        }
+        return moves.map { $0.joined(separator: " ") }
+    }
+
+    /// Returns the ends of the links that were added and removed: `n0 n4`, or `n0>n4`.
+    private func linkChanges(to scenario: Scenario) -> (added: [String], removed: [String]) {
+        let (overlay, count) = (scenario.overlay, scenario.nodeCount)
+        let original =
+            overlay.base == start.scenario.overlay.base ? start.scenario.overlay : overlay.base
+        guard overlay != original else { return ([], []) }
+        let (old, new) = (original.neighbors(nodeCount: count), overlay.neighbors(nodeCount: count))
+        let isUndirected = original.isUndirected && overlay.isUndirected
+        func links(in one: [[NodeID]], butNot other: [[NodeID]]) -> [String] {
+            one.indices.filter { one[$0] != other[$0] }.flatMap { index -> [String] in
+                let known = NodeSet(other[index])
+                return one[index].filter {
+                    !known.contains($0) && (!isUndirected || index < $0.index)
+                }
+                .map { "n\(index)\(isUndirected ? " " : ">")\($0)" }
+            }
+        }
+        return (links(in: new, butNot: old), links(in: old, butNot: new))
+    }
+}

@@ -1,0 +1,123 @@
+import ArgumentParser
+import Engine
+import Formats
+import Search
+import Text
+
+/// Runs a scene without a screen, within a budget.
+struct SceneRunner {
+    /// The values of quantities, and the time at which the run ended.
+    typealias Outcome = (readings: Readings, end: Instant)
+
+    /// The longest time between two samples of the member lists.
+    private static let longestSamplingInterval = TimeSpan.milliseconds(10)
+    /// The work between two looks at the budget.
+    private static let slice = 2_000
+
+    private let budget: WorkBudget
+    private var run: MeteredRun
+    private var cues: ArraySlice<Chapter.Cue>
+    private var detector: DetectorLog?
+    /// The version of the member lists at the latest sample; nil after a command.
+    private var sampledVersion: Int?
+    /// The work of the run that the budget has counted.
+    private var counted = 0
+
+    /// Runs `scenes` to `end` on all cores. `quantities` returns those to measure in the scene with
+    /// an index.
+    ///
+    /// Throws a `ValidationError` if the budget is exceeded, or if a command cannot take effect.
+    static func run(
+        _ scenes: [Chapter.Scene], until end: Instant, moves: MoveCounts = MoveCounts(),
+        within budget: WorkBudget, measuring quantities: @Sendable (Int) -> [Quantity]
+    ) throws -> [Outcome] {
+        let results = Array(scenes.indices).concurrentMap(chunkSize: 1) { index in
+            Result<Outcome, any Error> {
+                try budget.spend(0)
+                var runner = SceneRunner(scenes[index], budget: budget)
+                return try runner.outcome(
+                    of: scenes[index], until: end, measuring: quantities(index), moves: moves)
+            }
+        }
+        // This comes first, because it depends on timing which runs have noticed it.
+        try budget.spend(0)
+        return try results.map { try $0.get() }
+    }
+
+    private init(_ scene: Chapter.Scene, budget: WorkBudget) {
+        let namesMessages = scene.cues.contains {
+            if case .message(let command) = $0.command { command.number != nil } else { false }
+        }
+        run = MeteredRun(scene.scenario, recordsMessages: namesMessages)
+        (self.budget, cues) = (budget, scene.cues[...])
+    }
+
+    private mutating func outcome(
+        of scene: Chapter.Scene, until end: Instant, measuring quantities: [Quantity],
+        moves: MoveCounts
+    ) throws -> Outcome {
+        try budget.spend(quantities.count)
+        if quantities.contains(where: { $0.measure.subject == .detector }),
+            scene.scenario.detectsFailures
+        {
+            detector = DetectorLog(start: cues.first?.instant ?? .zero)
+        }
+        let step = detector == nil ? nil : Self.samplingInterval(of: scene)
+        let stops = Dictionary(grouping: quantities) { $0.instant ?? end }
+        var readings = Readings()
+        for stop in Set(Array(stops.keys) + [end]).sorted() where stop <= end {
+            repeat {
+                let next = step.map { run.now + $0 } ?? stop
+                try advance(to: min(stop, next, cues.first?.instant ?? stop))
+                try applyCues()
+                sampleMembers()
+            } while run.now < stop && !run.isFinished
+            let sample = Sample(run: run, detector: detector, moves: moves)
+            for quantity in stops[stop] ?? [] { readings[quantity] = sample[quantity.measure] }
+            run = sample.run
+            try pay()
+        }
+        if let cue = cues.first {
+            throw ValidationError(
+                "the run is over at \(run.now.sinceStart.inSeconds.plain) s, before the command at "
+                    + "\(cue.time.inSeconds.plain) s: give it an earlier time")
+        }
+        try run.watched?.checkHasSent(messagesOf: scene.cues.map(\.command))
+        return (readings, run.now)
+    }
+
+    private mutating func advance(to instant: Instant) throws {
+        repeat { try pay() } while !run.run(until: instant, workLimit: counted + Self.slice)
+    }
+
+    private mutating func applyCues() throws {
+        while let cue = cues.first, cue.instant <= run.now {
+            try run.watched?.check(cue.command)
+            run.apply(cue.command)
+            try advance(to: run.now)
+            cues.removeFirst()
+            sampledVersion = nil
+        }
+    }
+
+    private mutating func sampleMembers() {
+        guard detector != nil, sampledVersion != run.membershipVersion else { return }
+        sampledVersion = run.membershipVersion
+        if let matrix = run.membership() { detector?.record(matrix, at: run.now) }
+    }
+
+    private mutating func pay() throws {
+        let work = run.work
+        try budget.spend(work - counted)
+        counted = work
+    }
+
+    /// Returns the time between two samples, which is at most that of two client operations.
+    private static func samplingInterval(of scene: Chapter.Scene) -> TimeSpan {
+        let rates: [Double] = scene.cues.map {
+            if case .change(.rate(let rate)) = $0.command { rate } else { 0 }
+        }
+        let rate = rates.reduce(max(1, scene.scenario.workload.rate), max)
+        return min(longestSamplingInterval, .microseconds(max(1, Int64(2e6 / rate))))
+    }
+}

@@ -1,0 +1,38 @@
+import Checkers
+import Engine
+import Formats
+import Maelstrom
+import Text
+import Workloads
+
+/// The output that scripts written for Maelstrom expect.
+extension TestRecord {
+    /// The contents of `results.edn`: Maelstrom's parts in its order and layout.
+    var resultsText: String {
+        let (results, parts) = (json, ["stats", "availability", "net", "workload", "valid?"])
+        return ResultsEDN(JSONValue(members: parts.map { ($0, results.value(at: $0) ?? .null) }))
+            .text()
+    }
+
+    /// The contents of `jepsen.log`: the command, the mistakes, and Maelstrom's last lines.
+    var logText: String {
+        let command = (["gossip-lab", "test"] + plan.commandLine).shellCommand
+        let lines = mistakes.map { mistake in
+            "\(mistake.at.sinceStart.inSeconds) s\tWARN\t\(mistake.brief.onOneLine.visible)"
+        }
+        return (["0.0 s\tINFO\tCommand line:", command] + lines + [lastLines])
+            .joined(separator: "\n")
+    }
+
+    /// The lines with which Maelstrom ends: the results, and the verdict in a sentence.
+    package var lastLines: String { "\(resultsText)\n\n\n\(closingSentence)" }
+
+    private var closingSentence: String {
+        guard isJudged else { return failure ?? ends.first ?? "The test was ended early." }
+        return switch verdict.validity {
+        case .valid: "Everything looks good! ヽ(‘ー`)ノ"
+        case .invalid: "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻"
+        case .unknown: "Errors occurred during analysis, but no anomalies found. ಠ~ಠ"
+        }
+    }
+}

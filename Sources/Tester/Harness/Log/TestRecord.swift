@@ -1,0 +1,161 @@
+package import Checkers
+package import Engine
+import Formats
+import Maelstrom
+package import Workloads
+
+/// The record of a run of real nodes: its plan, its events, and the verdict so far.
+///
+/// It is a fold of the run's log, so it is the same during the run and when the log is read back.
+package struct TestRecord: Sendable {
+    /// The plan of the run. Options that an old log lacks have their default values.
+    package let plan: TestPlan
+    private var judge: Judge
+    /// The verdict after the last event; nil before it.
+    private var finalVerdict: Verdict?
+    package private(set) var measurements: Measurements
+    /// The mistakes so far, each kind once for each node.
+    package private(set) var mistakes: [Mistake] = []
+    /// The observations made at the end of the run, in report order.
+    package internal(set) var observations: [Observation] = []
+    /// The nodes that exited on their own, each with its exit status. Any entry prevents a verdict.
+    package var ends: [String] = []
+    /// The reason why the run could not start or continue; nil if there is none.
+    package var failure: String?
+    /// The idle time that virtual time skipped.
+    package var skippedTime = TimeSpan.zero
+    /// The reason for falling back from virtual to real time; nil if there was no fallback.
+    package var virtualTimeObstacle: String?
+    package private(set) var eventCount = 0
+    package private(set) var end = Instant.zero
+    private var phase = RunPhase.operating
+    /// The number of messages that nodes have forwarded under a client's name.
+    package private(set) var forwardCount = 0
+    /// The counts of injected kills and pauses for each node.
+    package private(set) var outageCounts: [NodeChange: [NodeID: Int]] = [:]
+    /// True if the user changed options during the run, so that a challenge's limits do not apply.
+    private(set) var isChanged = false
+
+    /// True while a log is being read, until its last line, which alone says whether nodes exited.
+    var lacksEnd = false
+
+    init(_ plan: TestPlan) {
+        self.plan = plan
+        judge = plan.judge
+        measurements = Measurements(nodeCount: plan.names.count)
+    }
+
+    /// Adds an event with the message that belongs to it. Returns the operations that it begins or
+    /// ends, and a mistake if a reply shows one.
+    mutating func record(
+        _ entry: TimedEvent, _ message: ClientMessage?
+    ) -> (operations: [HistoryOperation], mistake: Mistake?) {
+        eventCount += 1
+        end = entry.instant
+        switch entry.event {
+        case .entered(let phase): self.phase = phase
+        case .changed: isChanged = true
+        case .nodes(let nodes, let change) where change == .killed || change == .paused:
+            for node in nodes { outageCounts[change, default: [:]][node, default: 0] += 1 }
+        default: break
+        }
+        measurements.fold(entry.event, at: entry.instant)
+        let (operations, remark) = judge.record(entry.event, at: entry.instant, message)
+        guard let remark, case .completed(let operation) = entry.event else {
+            return (operations, nil)
+        }
+        var node = plan.names[operation.node.index]
+        if case .reply(_, let other?)? = message { node = plan.names[other.index] }
+        let kind: Mistake.Kind = remark.isHarmful ? .wrongReply : .oddReply
+        let isNew = !mistakes.contains { $0.kind == kind && $0.node == node }
+        let mistake = Mistake(
+            kind, of: node, at: entry.instant, remark.finding, advice: remark.advice)
+        return (operations, isNew ? mistake : nil)
+    }
+
+    /// Records a mistake, a withdrawal or a forwarded message.
+    mutating func record(_ news: ProcessRun.Notification) {
+        switch news {
+        case .mistake(let mistake): mistakes.append(mistake)
+        case .withdrawn(let mistake): mistakes.removeAll { $0 == mistake }
+        case .forwarded: forwardCount += 1
+        case .event, .story, .clientMessage: break
+        }
+    }
+
+    /// The verdict from the workload's checker and the operation counts. It is recomputed on each
+    /// access until the run ends.
+    package var verdict: Verdict {
+        finalVerdict ?? verdict(isPartial: isCutShort)
+    }
+
+    /// Computes the verdict on everything so far.
+    func verdict(isPartial: Bool) -> Verdict {
+        let obstacle = mistakes.first { $0.kind == .longReply }.map {
+            "\($0.clause), which is too long to be read"
+        }
+        return judge.verdict(
+            availability: plan.availability, isPartial: isPartial, obstacle: obstacle)
+    }
+
+    /// Discards all findings about the nodes, because the run failed for another reason.
+    mutating func discard(because reason: String) {
+        (failure, ends, mistakes, observations) = (reason, [], [], [])
+        finalVerdict = judge.verdict(obstacle: reason)
+    }
+
+    /// Computes the verdict after the last event.
+    mutating func conclude() { finalVerdict = verdict(isPartial: isCutShort) }
+
+    /// Returns the history of a key in time order; nil if no client used the key, or if the
+    /// workload has no keys.
+    package func keyHistory(ofKey key: String) -> [Evidence]? {
+        judge.checker.keyHistory(ofKey: key)
+    }
+
+    /// True if lateness cannot explain a failure: no request timed out, or there is an anomaly that
+    /// a correct program never shows, however late it is.
+    var isProvenInvalid: Bool {
+        isJudged
+            && (measurements.traffic.timeOutCount == 0
+                || verdict.findings.anomalies.contains { $0.isForbidden && $0.isCertain })
+    }
+
+    /// True if the run was ended early, or its log is cut off.
+    package var isPartial: Bool { failure == nil && (phase != .finished || lacksEnd) }
+
+    /// True if the history has all operations of the run, or the run never started.
+    var isHistoryComplete: Bool { phase == .finished || eventCount == 0 && failure != nil }
+
+    /// True if operations were made, but not all of them, so that missing values prove nothing.
+    private var isCutShort: Bool { isPartial || failure != nil && eventCount > 0 }
+
+    /// True if Maelstrom would give a verdict.
+    package var isJudged: Bool { failure == nil && ends.isEmpty && !isPartial }
+
+    /// The exit status that Maelstrom would have.
+    package var exitStatus: Int32 { isJudged ? verdict.validity.exitStatus : 255 }
+
+    // MARK: Causes
+
+    /// The mistakes to report, one of each kind, with causes first. Likely consequences of a
+    /// decisive mistake are omitted.
+    package var causes: [Mistake] {
+        let kinds = Mistake.Kind.allCases.filter { kind in mistakes.contains { $0.kind == kind } }
+        let isClear = kinds.contains(where: \.isDecisive)
+        return kinds.filter { kind in
+            !(isClear && kind.isConsequence) && !(kind == .noReply && kinds.contains(.lateReply))
+        }.compactMap { kind in mistakes.first { $0.kind == kind } }
+    }
+
+    /// The mistake that explains why the run is not valid; nil if it is valid, or no mistake does.
+    package var likelyCause: Mistake? {
+        guard !isJudged || verdict.validity != .valid else { return nil }
+        let causes = causes
+        let findings = verdict.findings
+        let hasWrongResult = findings.validity == .invalid || findings.firstAnomaly != nil
+        // Any mistake may explain the verdict, unless a replicated workload has a wrong result.
+        return causes.first(where: \.kind.isDecisive)
+            ?? (hasWrongResult && plan.workload.needsReplication ? nil : causes.first)
+    }
+}

@@ -1,0 +1,24 @@
+package import ArgumentParser
+import Formats
+
+/// Optional options. `valueName` is the placeholder in the help.
+extension Option {
+    /// Creates an option with any text.
+    package init(text valueName: String, _ help: String, completion: CompletionKind? = nil)
+    where Value == String? {
+        self.init(help: ArgumentHelp(help, valueName: valueName), completion: completion)
+    }
+
+    /// Creates an option with a whole number.
+    package init(numberIn range: ClosedRange<Int>, _ help: String) where Value == Int? {
+        self.init(help: ArgumentHelp(help, valueName: "n")) {
+            try OptionText.wholeNumber($0, in: range)
+        }
+    }
+
+    /// Creates an option for the setting called `name`, with custom help.
+    init(setting name: String, _ valueName: String, _ help: String) where Value == GivenSetting? {
+        self.init(
+            help: ArgumentHelp(help, valueName: valueName), transform: Setting.reader(of: name))
+    }
+}

@@ -1,0 +1,183 @@
+import ArgumentParser
+import Engine
+import Files
+import Formats
+import Workloads
+
+/// The options of `maelstrom test`, with Maelstrom's names, units and defaults, and a few more.
+package struct TestOptions: ParsableArguments {
+    @Option(
+        name: [.customShort("w", allowingJoined: true), .long],
+        help: ArgumentHelp(
+            "The workload: \(Workloads.names.joined(separator: ", ")).", valueName: "name"))
+    var workload: String?
+
+    @Option(
+        text: "name",
+        "A challenge, with all its options: "
+            + Challenge.all.map(\.name).joined(separator: ", ") + ".",
+        completion: .list(Challenge.all.map(\.name)))
+    var challenge: String?
+
+    @Option(text: "file", "The program that each node runs.", completion: .file())
+    var bin: String?
+
+    @Option(
+        text: "command",
+        "A shell command that builds the program first, such as 'go build -o node .'.")
+    var build: String?
+
+    @Argument(
+        help: ArgumentHelp(
+            "Arguments of the program. Put -- before those that begin with a dash.",
+            valueName: "argument"))
+    var arguments: [String] = []
+
+    // MARK: Cluster
+
+    @Option(numberIn: 1...1_000, "The number of nodes: n0, n1 … (default: n1 to n5)")
+    var nodeCount: Int?
+
+    @Option(text: "names", "The names of the nodes, with commas or spaces between them.")
+    var nodes: String?
+
+    @Option(
+        name: [.customShort("n"), .customLong("node")],
+        help: ArgumentHelp("The name of one node; may be repeated.", valueName: "name"))
+    var node: [String] = []
+
+    @Option(
+        text: "file", "A file with the names of the nodes. Text after # is skipped.",
+        completion: .file())
+    var nodesFile: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "The topology that broadcast nodes receive: "
+                + Overlay.all.map(\.name).joined(separator: ", ")
+                + ", a generator such as random-regular:4, or a file with a graph, which sets the "
+                + "number of nodes. Maelstrom's tree is tree2. (default: grid)",
+            valueName: "name|file"),
+        completion: .list(Overlay.choices),
+        transform: Setting.reader(of: "topology"))
+    var topology: GivenSetting?
+
+    // MARK: Clients
+
+    @Option(setting: "rate", "number", "Client operations per second. (default: 5)")
+    var rate: GivenSetting?
+
+    @Option(setting: "time-limit", "seconds", "The time for which clients operate. (default: 60)")
+    var timeLimit: GivenSetting?
+
+    @Option(text: "n", "The number of clients, such as 10, or 4n for 4 per node. (default: 1n)")
+    var concurrency: String?
+
+    @Option(text: "share", "The share of operations that must succeed, 0 to 1, or total for all.")
+    var availability: String?
+
+    // MARK: Network and faults
+
+    @Option(
+        setting: "latency", "ms", "The mean latency between nodes, in milliseconds. (default: 0)")
+    var latency: GivenSetting?
+
+    @Option(
+        setting: "latency-dist", "name", "constant, uniform or exponential. (default: constant)")
+    var latencyDist: GivenSetting?
+
+    @Option(
+        setting: "latency-map", "file",
+        "A file with groups of nodes and the latencies between them.")
+    var latencyMap: GivenSetting?
+
+    @Flag(help: "The map has round-trip times, as clouds publish them; latency is half.")
+    var roundTrip = false
+
+    @Option(
+        help: ArgumentHelp(
+            "Random faults: partition, kill, pause, and ours: loss, duplicate, clog.",
+            valueName: "list"),
+        transform: { try Setting.reader(of: "nemesis")($0.listWords.joined(separator: ",")) })
+    var nemesis: GivenSetting?
+
+    @Option(
+        setting: "nemesis-interval", "seconds",
+        "The mean time from a fault to its end, and to the next one. (default: 10)")
+    var nemesisInterval: GivenSetting?
+
+    @Option(
+        parsing: .unconditionalSingleValue,
+        help: ArgumentHelp(
+            "A fault at a set time, such as 'cut n3|* at 2s for 4s'; may be repeated.",
+            valueName: "text"),
+        transform: Setting.reader(of: "fault"))
+    var fault: [GivenSetting] = []
+
+    // MARK: Run
+
+    @Option(
+        setting: "seed", "number",
+        "The seed of requests, faults and services. (default: random)")
+    var seed: GivenSetting?
+
+    @Option(
+        setting: "recovery", "duration",
+        "The recovery period before the final reads. (default: 10s)")
+    var recovery: GivenSetting?
+
+    @Flag(
+        help: ArgumentHelp(
+            "Let the seed disturb the schedule, so that races show sooner: bursts of requests, held "
+                + "messages, stalled threads. Limits of challenges are not judged."))
+    var stress = false
+
+    @Flag(help: "Skip a malformed line. By default, as in Maelstrom, its node is no longer read.")
+    var forgiving = false
+
+    @Option(
+        text: "name",
+        "correct: clients of seq-kv never see it go back. In Maelstrom they do if they are "
+            + "more than 32 changes behind.")
+    var seqKv: String?
+
+    @Option(
+        text: "list",
+        "The keys under which your messages carry values, if they are not called message, "
+            + "messages, value or values.")
+    var valueKeys: String?
+
+    @OptionGroup
+    var history: HistoryOptions
+
+    @OptionGroup(visibility: .hidden)
+    var idle: IgnoredTestOptions
+
+    /// Creates an empty set of options.
+    package init() {}
+}
+
+/// Options of Maelstrom that are accepted, but do nothing here.
+struct IgnoredTestOptions: ParsableArguments {
+    @Flag var leaveDbRunning = false
+    @Flag var loggingJson = false
+    @Option var username: String?
+    @Option var password: String?
+    @Flag var strictHostKeyChecking = false
+    @Flag var noSsh = false
+    @Option var sshPrivateKey: String?
+
+    /// A line for each option that was given.
+    var notes: [String] {
+        // Explicit types keep type checking fast.
+        let ofMachines: [(String, Bool)] = [
+            ("username", username != nil), ("password", password != nil),
+            ("ssh-private-key", sshPrivateKey != nil), ("leave-db-running", leaveDbRunning),
+            ("logging-json", loggingJson), ("strict-host-key-checking", strictHostKeyChecking),
+            ("no-ssh", noSsh),
+        ]
+        return ofMachines.filter(\.1).map {
+            "'--\($0.0)' has no meaning here: nodes are processes of this machine."
+        }
+    }
+}

@@ -1,0 +1,50 @@
+import Engine
+import Formats
+import Testing
+
+/// The reasons why a run exceeds a limit of the challenges.
+struct ChallengeCauseTests {
+    private func cause(
+        _ metric: RunFigure, _ topology: Topology = .grid, perBroadcast: Double? = 56,
+        _ edit: (inout BroadcastProtocol) -> Void = { _ in }
+    ) -> String {
+        var scenario = Scenario()
+        scenario.topology = topology
+        edit(&scenario.broadcastProtocol)
+        let excess = ChallengeLimits.challenge3d.excesses { $0 == metric ? 1_000_000 : 0 }.first
+        return excess?.cause(in: scenario, messagesPerBroadcast: perBroadcast) ?? ""
+    }
+
+    @Test func tooManyMessagesComeFromTheLinks() {
+        #expect(
+            cause(.messagesPerOperation)
+                == "40 links, each used up to twice: 56 messages per value. "
+                + "Half of the operations are reads.")
+        #expect(
+            cause(.messagesPerOperation, .heap, perBroadcast: 47.6)
+                == "50 one-way links: 48 messages per value. Half of the operations are reads.")
+        #expect(
+            cause(.messagesPerOperation) {
+                $0.batching = .every(.milliseconds(50), sendsEmpty: true)
+            }
+                == "Every 50 ms, each node sends a batch over each of its links.")
+        #expect(
+            cause(.messagesPerOperation) {
+                $0.antiEntropy = .push(every: .seconds(1), fanout: 1, relays: true)
+            } == "Batches or fewer receivers need fewer messages.")
+    }
+
+    @Test func slowValuesHaveFarToGo() {
+        #expect(
+            cause(.stable(share: 1), .ring) == "The farthest nodes are 12 hops of 100 ms apart.")
+        #expect(
+            cause(.stable(share: 0.5)) {
+                $0.batching = .every(.milliseconds(50), sendsEmpty: false)
+            }
+                == "The farthest nodes are 8 hops of 100 ms apart, "
+                + "and a value waits up to 50 ms at each.")
+        #expect(
+            cause(.stable(share: 1)) { $0.dissemination = .none }
+                == "Values wait too long for their next message.")
+    }
+}

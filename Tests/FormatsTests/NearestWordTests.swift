@@ -1,0 +1,60 @@
+import Testing
+
+@testable import Formats
+
+struct NearestWordTests {
+    @Test(arguments: [
+        ("", "", 0), ("", "abc", 3), ("abc", "", 3), ("abc", "abc", 0), ("abc", "abd", 1),
+        ("abc", "acb", 1), ("kitten", "sitting", 3), ("pause", "puase", 1), ("ca", "abc", 3),
+    ])
+    func `A distance counts what was typed wrongly`(source: String, target: String, distance: Int) {
+        #expect(source.editDistance(to: target) == distance)
+        #expect(target.editDistance(to: source) == distance)
+    }
+
+    @Test func `Only a near word is meant`() {
+        let words = ["theme", "fps", "scenario"]
+        #expect("tehme".nearest(among: words) == "theme")
+        #expect("Scenrio".nearest(among: words) == "scenario")
+        #expect("fp".nearest(among: words) == "fps")
+        #expect("xyz".nearest(among: words) == nil)
+        #expect("9".nearest(among: ["1", "2"]) == nil)
+        #expect("".nearest(among: words) == nil)
+    }
+
+    @Test func `An error ends with a guess or as it would without one`() {
+        #expect("haep".suggestion(among: ["grid", "heap"], or: ".") == "; did you mean 'heap'?")
+        #expect("xyz".suggestion(among: ["grid", "heap"], or: ".") == ".")
+    }
+}
+
+@Suite struct OptionSynonymsTests {
+    private static let help =
+        "--node-count <n>  The number of nodes.\n--loss <share>  …\n--batch-interval <t>"
+
+    @Test(arguments: [
+        (
+            "Unknown option '--nodes'. Did you mean '--loss'?",
+            "'--nodes'. Did you mean '--node-count'?"
+        ),
+        ("Unknown option '--size'\nUsage: x", "'--size'. Did you mean '--node-count'?\nUsage: x"),
+        ("Unknown option '--los'. Did you mean '--loss'?", "'--los'. Did you mean '--loss'?"),
+        (
+            "Unknown option '-memberlist.nodes=3'. Did you mean '--loss'?",
+            "'-memberlist.nodes=3'. Did you mean '--loss'?"
+        ),
+        (
+            "Unknown option '--gossip_interval'. Did you mean '--gossip-interval'?",
+            "'--gossip_interval'. Did you mean '--batch-interval'?"
+        ),
+        (
+            "Unknown option '-memberlist.gossip-interval=1s'",
+            "'-memberlist.gossip-interval'. Did you mean '--batch-interval'?"
+        ),
+        // This command has no such option.
+        ("Unknown option '--duration'", "'--duration'"),
+    ])
+    func aNameFromAnotherProgramIsUnderstood(message: String, answer: String) {
+        #expect(OptionSynonyms.improve(message, help: Self.help) == "Unknown option " + answer)
+    }
+}
