@@ -8,7 +8,8 @@ import Testing
         try RecordedHistory(json: Array(#"{"history":[\#(entries)]}"#.utf8)[...])
     }
 
-    static func story(_ entries: String, _ checker: some HistoryChecker) throws -> [String] {
+    static func counterexample(_ entries: String, _ checker: some HistoryChecker) throws -> [String]
+    {
         let findings = VerdictTests.findings(on: try history(entries), checker)
         guard let anomaly = findings.firstAnomaly else { return [] }
         return [anomaly.summary]
@@ -16,26 +17,26 @@ import Testing
     }
 
     @Test func twoMessagesWithOneOffset() throws {
-        let story = try Self.story(
+        let lines = try Self.counterexample(
             #"""
             [0,"invoke","send",[["send","7",3]]],[4,"invoke","send",[["send","7",8]]],
             [0,"ok","send",[["send","7",[12,3]]]],[4,"ok","send",[["send","7",[12,8]]]]
             """#, LogChecker())
         #expect(
-            story == [
+            lines == [
                 "two messages got the same offset: key 7, offset 12",
                 "0.020 s 0 sent 3, and got offset 12", "0.030 s 4 sent 8, and got offset 12",
             ])
     }
 
     @Test func aMessageOfAnotherKey() throws {
-        let story = try Self.story(
+        let lines = try Self.counterexample(
             #"""
             [0,"invoke","send",[["send","7",3]]],[0,"ok","send",[["send","7",[12,3]]]],
             [1,"invoke","poll",[["poll"]]],[1,"ok","poll",[["poll",{"7":[[12,8]]}]]]
             """#, LogChecker())
         #expect(
-            story == [
+            lines == [
                 "a poll of key 7 shows 8, a message that nobody sent",
                 "0.010 s 0 sent 3, and got offset 12", "0.030 s 1 polled 8 at offset 12",
             ])
@@ -43,24 +44,24 @@ import Testing
 
     /// Two messages also share an offset, but that matters less.
     @Test func pollsThatNeverShowAnything() throws {
-        let story = try Self.story(
+        let lines = try Self.counterexample(
             #"""
             [0,"invoke","send",[["send","7",3]]],[0,"ok","send",[["send","7",[12,3]]]],
             [1,"invoke","send",[["send","7",4]]],[1,"ok","send",[["send","7",[12,4]]]],
             [1,"invoke","poll",[["poll"]]],[1,"ok","poll",[["poll",{}]]]
             """#, LogChecker())
-        #expect(story.first == "a message was never polled: key 7, message 3")
+        #expect(lines.first == "a message was never polled: key 7, message 3")
     }
 
     @Test func aStaleRead() throws {
-        let story = try Self.story(
+        let lines = try Self.counterexample(
             #"""
             [0,"invoke","write",[5,1]],[0,"ok","write",[5,1]],[1,"invoke","read",[5,null]],
             [1,"ok","read",[5,1]],[0,"invoke","write",[5,2]],[0,"ok","write",[5,2]],
             [1,"invoke","read",[5,null]],[1,"ok","read",[5,1]]
             """#, RegisterChecker())
         #expect(
-            story == [
+            lines == [
                 "a read of key 5 returned 1, a stale or future value",
                 "0.050 s 0 write 2 (invoked at 0.040 s)",
                 "0.070 s 1 read 1 (invoked at 0.060 s)",
@@ -69,13 +70,13 @@ import Testing
 
     @Test func aCycleOfTransactions() throws {
         let models = [try #require(ConsistencyModel(named: "serializable"))]
-        let story = try Self.story(
+        let lines = try Self.counterexample(
             #"""
             [1,"invoke","txn",[["r",1,null],["w",2,1]]],[2,"invoke","txn",[["r",2,null],["w",1,1]]],
             [1,"ok","txn",[["r",1,null],["w",2,1]]],[2,"ok","txn",[["r",2,null],["w",1,1]]]
             """#, TransactionChecker(.registers, models: models))
         #expect(
-            story == [
+            lines == [
                 "transactions missed each other's writes",
                 "0.020 s 1 read key 1 without 1, which process 2 wrote",
                 "0.030 s 2 read key 2 without 1, which process 1 wrote",
@@ -238,8 +239,8 @@ import Testing
             [1,"ok","cas",[0,3]],[0,"invoke","read",null],[0,"ok","read",3]
             """#
         let history = try Self.history(entries)
-        let story = try Self.story(entries, RegisterChecker())
-        #expect(story.first == "a read returned 0 before any write")
+        let lines = try Self.counterexample(entries, RegisterChecker())
+        #expect(lines.first == "a read returned 0 before any write")
         let checker = RegisterChecker(initialValue: .known(0))
         #expect(VerdictTests.findings(on: history, checker).validity == .valid)
         var other = RegisterChecker()
@@ -250,8 +251,8 @@ import Testing
     /// It shows a value that nobody wrote, too, but that is no news about a key without one.
     @Test func aCasOfAMissingKeyMustFail() throws {
         let entries = #"[0,"invoke","cas",[7,[1,2]]],[0,"ok","cas",[7,[1,2]]]"#
-        let story = try Self.story(entries, RegisterChecker())
-        #expect(story.first == "a cas of key 7 succeeded that should have failed")
+        let lines = try Self.counterexample(entries, RegisterChecker())
+        #expect(lines.first == "a cas of key 7 succeeded that should have failed")
     }
 
     @Test func eachKeyMayHaveAFirstValueOfItsOwn() throws {

@@ -106,9 +106,11 @@ import Workloads
         let run = try ScriptedRun(plan, observe: observe, program)
         let found = try #require(monitor.found)
         #expect(run.record.verdict.findings.anomalies.map(\.type).contains(found.type))
-        let story = Counterexample(found, in: run.record.plan)
-        #expect(story.lines.count >= 2 && story.lines.allSatisfy { $0.contains(" at n") })
-        #expect(story.at < run.record.end)
+        let counterexample = Counterexample(found, in: run.record.plan)
+        #expect(
+            counterexample.lines.count >= 2
+                && counterexample.lines.allSatisfy { $0.contains(" at n") })
+        #expect(counterexample.at < run.record.end)
     }
 
     @Test func aRunThatEndsEarlyHasOnlyFaultsThatAreProven() throws {

@@ -193,14 +193,14 @@ import Testing
         ("0.7.0/store-stress", "VALID", "0.59 msgs/op", "0", "value 0"),
     ])
     func aRunOfAnyWorkloadHasItsVerdict(
-        name: String, verdict: String, words: String, subject: String, story: String
+        name: String, verdict: String, words: String, subject: String, explained: String
     ) throws {
         let store = try StoredFile.path(name)
         let text = try #require(try ReportCommand.parse([store]).textsOfTests).joined()
         #expect(text.hasPrefix(verdict) && text.contains(words))
         let explanation = try ExplainCommand.parse([subject, "--trace", store])
             .answer(showing: ProgressLine())
-        #expect(explanation.text.contains(story))
+        #expect(explanation.text.contains(explained))
         var run = ClusterRun(try WatchedTest(recordedIn: store))
         run.seek(to: .distantFuture)
         var state = DashboardState(snapshot: run.snapshot(columns: 120), columns: 120, rows: 40)

@@ -96,7 +96,7 @@ package struct ArrivalMap: Hashable, Sendable {
     package static func expectedTime(
         ofRealNodes snapshot: ClusterSnapshot, _ arrivals: ValueArrivals?
     ) -> TimeSpan {
-        let measured = snapshot.figures.propagation.quantile(0.5) ?? arrivals?.duration ?? .zero
+        let measured = snapshot.statistics.propagation.quantile(0.5) ?? arrivals?.duration ?? .zero
         var usual = expectedTime(in: snapshot.scenario)
         // Doubling keeps the colours from changing often.
         while usual < measured * 2 { usual = usual * 2 }

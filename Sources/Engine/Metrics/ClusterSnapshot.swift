@@ -31,7 +31,7 @@ public struct ClusterSnapshot: Hashable, Sendable {
     /// The number of messages in flight that are not in `messages`.
     public var omittedMessageCount: Int
     /// The statistics since topology, protocol, network or rate last changed.
-    public var figures: RunFigures
+    package var statistics: RunFigures
     /// The names of the nodes.
     public var names = NodeNames()
     /// The topology that real nodes actually use, if it differs from the topology that they were
@@ -87,7 +87,7 @@ public struct ClusterSnapshot: Hashable, Sendable {
         self.recentValues = recentValues
         self.messages = messages
         self.omittedMessageCount = omittedMessageCount
-        self.figures = figures
+        statistics = figures
         self.nodeStates = nodeStates ?? Array(repeating: .running, count: neighbors.count)
         self.outdatedNodes = outdatedNodes
         self.faults = faults

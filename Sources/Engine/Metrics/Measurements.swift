@@ -46,19 +46,19 @@ public struct Measurements: Sendable {
     }
 
     /// Returns the statistics at `now` since topology, protocol, network or rate last changed.
-    public func figures(at now: Instant) -> RunFigures {
+    package func statistics(at now: Instant) -> RunFigures {
         let oldest = ledger.firstIncomplete(from: firstOpenValue)
         let oldestAge = oldest.map { now - $0.acceptedAt }
-        var figures = RunFigures(
+        var statistics = RunFigures(
             since: since, traffic: traffic.since(trafficBefore).since(olderTraffic),
             propagation: propagation, stable: stable,
             oldestIncompleteAge: oldestAge,
             sentPerQuarterSecond: sendRate.wholeQuarters(at: now))
-        figures.incompleteCount =
+        statistics.incompleteCount =
             oldest == nil ? 0 : ledger.incompleteCount(from: firstOpenValue)
-        figures.slowestValue =
+        statistics.slowestValue =
             oldestAge ?? .zero > propagation.maximum ?? .zero ? oldest?.value : slowestComplete
-        return figures
+        return statistics
     }
 
     /// Returns the number of values whose records are not shared with `previous`, an earlier state.
@@ -296,10 +296,10 @@ extension Measurements {
     /// At the end of a run without changes, the stable latencies are those of Maelstrom's report,
     /// which include values that did not reach every node. Before that, only complete values are
     /// counted.
-    func figures(at now: Instant, in phase: RunPhase) -> RunFigures {
-        var figures = figures(at: now)
-        guard phase == .finished, figures.since == .zero else { return figures }
-        figures.stable = LatencyHistogram(ofMilliseconds: workload.stableLatencies)
-        return figures
+    func statistics(at now: Instant, in phase: RunPhase) -> RunFigures {
+        var statistics = statistics(at: now)
+        guard phase == .finished, statistics.since == .zero else { return statistics }
+        statistics.stable = LatencyHistogram(ofMilliseconds: workload.stableLatencies)
+        return statistics
     }
 }

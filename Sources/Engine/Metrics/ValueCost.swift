@@ -3,11 +3,11 @@ package struct ValueCost: Hashable, Sendable {
     /// The number of messages per value.
     package var messageCount: Double
     /// The number of useful messages per value: messages that brought their receiver a new value.
-    package var newsCount: Double
+    package var usefulCount: Double
 
     /// Creates a cost.
-    package init(messageCount: Double, newsCount: Double) {
-        (self.messageCount, self.newsCount) = (messageCount, newsCount)
+    package init(messageCount: Double, usefulCount: Double) {
+        (self.messageCount, self.usefulCount) = (messageCount, usefulCount)
     }
 }
 
@@ -17,7 +17,7 @@ extension ClusterSnapshot {
     /// While values are spreading, all messages divided by all broadcasts is too low, because the
     /// newest values have not been paid for. That quotient applies only once the run is over.
     package var messagesPerValue: Double? {
-        let traffic = figures.traffic
+        let traffic = statistics.traffic
         guard phase != .finished else { return traffic.messagesPerBroadcast }
         let isIncluded = scenario.broadcastProtocol.rule.sendsNothing || traffic.broadcastCount == 0
         let repair =
@@ -33,7 +33,7 @@ struct CostLog: Sendable {
         /// The messages of the dissemination.
         var sentCount: Int32 = 0
         /// The useful messages of any kind.
-        var newsCount: Int32 = 0
+        var usefulCount: Int32 = 0
         /// The anti-entropy messages, and the useful messages among them.
         var exchangeCount: Int32 = 0
         var usefulExchangeCount: Int32 = 0
@@ -61,7 +61,7 @@ struct CostLog: Sendable {
     /// Counts a message of this kind that brought `value` and maybe others.
     mutating func countUseful(_ value: ValueID, _ kind: Message.Kind) {
         update(value) {
-            $0.newsCount += 1
+            $0.usefulCount += 1
             if kind != .dissemination { $0.usefulExchangeCount += 1 }
         }
     }
@@ -89,12 +89,12 @@ struct CostLog: Sendable {
         let broadcastProtocol = scenario.broadcastProtocol
         let isFlood =
             broadcastProtocol.floodsAtOnce && broadcastProtocol.antiEntropy?.relays ?? true
-        var (count, messageCount, newsCount) = (0, 0, 0)
+        var (count, messageCount, usefulCount) = (0, 0, 0)
         for index in entries.indices.reversed() where isCounted(ValueID(index)) {
             guard count < Self.sampleSize else { break }
             let entry = entries[index]
             count += 1
-            newsCount += Int(entry.newsCount)
+            usefulCount += Int(entry.usefulCount)
             let exchanges =
                 broadcastProtocol.rule.sendsNothing
                 ? entry.exchangeCount
@@ -106,7 +106,7 @@ struct CostLog: Sendable {
         guard count > 0 else { return nil }
         return ValueCost(
             messageCount: Double(messageCount) / Double(count),
-            newsCount: Double(newsCount) / Double(count))
+            usefulCount: Double(usefulCount) / Double(count))
     }
 }
 

@@ -60,20 +60,20 @@ extension RunFigure {
 
     /// Returns the statistic of a run in progress; nil if nothing was measured. Always nil for lost
     /// values, which are only known at the end.
-    public func value(in figures: RunFigures) -> Double? {
+    public func value(in statistics: RunFigures) -> Double? {
         switch self {
-        case .messagesPerOperation: figures.traffic.messagesPerOperation
-        case .messagesPerBroadcast: figures.traffic.messagesPerBroadcast
-        case .messagesPerSecond: Double(figures.sentPerQuarterSecond.suffix(4).reduce(0, +))
-        case .bytesPerOperation: figures.traffic.bytesPerOperation
-        case .propagation(let share): figures.propagation.quantile(share)?.inMilliseconds
+        case .messagesPerOperation: statistics.traffic.messagesPerOperation
+        case .messagesPerBroadcast: statistics.traffic.messagesPerBroadcast
+        case .messagesPerSecond: Double(statistics.sentPerQuarterSecond.suffix(4).reduce(0, +))
+        case .bytesPerOperation: statistics.traffic.bytesPerOperation
+        case .propagation(let share): statistics.propagation.quantile(share)?.inMilliseconds
         case .stable(let share):
             // A stable latency is above 0 only if a read missed the value. If all are 0, nothing
             // was measured.
-            figures.stable.maximum == .zero
-                ? nil : figures.stable.quantile(share)?.inMilliseconds
+            statistics.stable.maximum == .zero
+                ? nil : statistics.stable.quantile(share)?.inMilliseconds
         case .lostCount: nil
-        case .incompleteCount: Double(figures.incompleteCount)
+        case .incompleteCount: Double(statistics.incompleteCount)
         }
     }
 }

@@ -204,8 +204,8 @@ public struct RunHistory: Sendable {
 
     /// Runs until a node learns a value, and returns false if none does at `limit` or before.
     package mutating func stepToNews(until limit: Instant) -> Bool {
-        let start = run.newsCount
-        return step(until: limit) { $0.newsCount > start }
+        let start = run.learnedCount
+        return step(until: limit) { $0.learnedCount > start }
     }
 
     private mutating func step(until limit: Instant, _ isEnd: (WatchedRun) -> Bool) -> Bool {
@@ -285,7 +285,7 @@ public struct RunHistory: Sendable {
     /// Goes back to the latest moment at which a node has learned a value, or to the start. Returns
     /// false and changes nothing if there is none at `limit` or later.
     package mutating func stepBackToNews(since limit: Instant) -> Bool {
-        stepBack(since: limit, isEvent: false, \.newsCount)
+        stepBack(since: limit, isEvent: false, \.learnedCount)
     }
 
     private mutating func stepBack(

@@ -110,8 +110,8 @@ public struct RunOutcome: Hashable, Sendable {
     public let digest: UInt64
     /// True if every value reached every node and Maelstrom would accept the run.
     public let isValid: Bool
-    /// `figures[i]` is the value of `RunFigure.all[i]`; nil if there was nothing to measure.
-    let figures: [Double?]
+    /// `statistics[i]` is the value of `RunFigure.all[i]`; nil if there was nothing to measure.
+    let statistics: [Double?]
     /// The values of `GoalMetric.waits`; empty if the run comes from a file without them.
     let waits: [Double]
     /// The rounds until convergence; nil if the run has no rounds, or did not converge.
@@ -135,7 +135,7 @@ public struct RunOutcome: Hashable, Sendable {
         self.digest = digest
         self.isValid = isValid
         self.waits = waits
-        figures = RunFigure.all.map(value)
+        statistics = RunFigure.all.map(value)
     }
 
     /// Creates the outcome of the run that `report` describes.
@@ -143,14 +143,14 @@ public struct RunOutcome: Hashable, Sendable {
         seed = report.scenario.seed
         digest = report.digest
         isValid = report.isValid
-        figures = RunFigure.all.map { $0.value(in: report) }
+        statistics = RunFigure.all.map { $0.value(in: report) }
         waits = GoalMetric.waits.map { $0.wait(in: report) }
         (rounds, reachedShare) = (report.epidemic.rounds, report.epidemic.reachedShare)
     }
 
     /// The value of `figure`, one of `RunFigure.all`; nil if there was nothing to measure.
     public subscript(figure: RunFigure) -> Double? {
-        RunFigure.all.firstIndex(of: figure).flatMap { figures[$0] }
+        RunFigure.all.firstIndex(of: figure).flatMap { statistics[$0] }
     }
 
     /// True if the run has messages per operation and stable latencies, which the challenges
@@ -165,7 +165,7 @@ public struct RunOutcome: Hashable, Sendable {
     /// True if both are outcomes of the same run, even if one was read from a file without `waits`.
     package func isSame(as other: RunOutcome) -> Bool {
         (seed, digest, isValid) == (other.seed, other.digest, other.isValid)
-            && figures == other.figures
+            && statistics == other.statistics
     }
 
     /// True if the run is valid, measured, and below all of `limits`.

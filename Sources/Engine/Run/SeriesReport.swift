@@ -35,7 +35,7 @@ public struct SeriesReport: Sendable {
     /// `RunFigure.all`.
     public var means: [(figure: RunFigure, estimate: MeanEstimate)] {
         RunFigure.all.enumerated().map { index, figure in
-            (figure, MeanEstimate(of: outcomes.compactMap { $0.figures[index] }))
+            (figure, MeanEstimate(of: outcomes.compactMap { $0.statistics[index] }))
         }
     }
 }

@@ -1,10 +1,10 @@
 /// The data of the dashboard's value sets and membership matrix.
 extension WatchedCluster {
     /// The statistics since the last change, with those that only the dashboard collects.
-    var figures: RunFigures {
-        var figures = measurements.figures(at: now, in: phase)
-        figures.deliveries = observation.deliveries.histogram
-        return figures
+    var statistics: RunFigures {
+        var statistics = measurements.statistics(at: now, in: phase)
+        statistics.deliveries = watchLog.deliveries.histogram
+        return statistics
     }
 
     /// Returns the accepted values as ranges, ascending. Values that every live node is known to

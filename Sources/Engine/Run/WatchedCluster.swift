@@ -15,7 +15,7 @@ protocol WatchedCluster: Sendable {
     /// The digest of the trace so far.
     var digest: UInt64 { get }
     var measurements: Measurements { get }
-    var observation: Observation { get }
+    var watchLog: WatchLog { get }
     /// Entry i holds the nodes that node i sends to.
     var neighbors: [[NodeID]] { get }
     /// The recorded stretches before the latest change, oldest first.
@@ -40,7 +40,7 @@ extension SimulatedCluster: WatchedCluster {
     var current: Scenario { simulation.current }
     var digest: UInt64 { simulation.digest.value }
     var measurements: Measurements { simulation.measurements }
-    var observation: Observation { simulation.observation }
+    var watchLog: WatchLog { simulation.watchLog }
     var neighbors: [[NodeID]] { simulation.neighborLists }
     var previousStretches: [WatchedRun.Stretch] { [] }
 
@@ -99,7 +99,7 @@ extension SimulatedCluster {
     /// Prefers an undetected outage, then the rumour about `favorite`, then the oldest rumour.
     func failureRumor(about favorite: NodeID?, memory: TimeSpan) -> FailureRumor? {
         guard current.detectsFailures else { return nil }
-        let log = observation.alarms
+        let log = watchLog.alarms
         let states = simulation.outages.states
         if let unnoticed = log.unnoticedOutage, states[unnoticed.node.index] != .running {
             return FailureRumor(unnoticed.node, since: unnoticed.start, nodeCount: states.count)
@@ -138,7 +138,7 @@ extension ClusterSnapshot {
             blockedLinks: blockedLinks, sides: blockedLinks.sides(nodeCount: scenario.nodeCount),
             valueCount: ledger.valueCount,
             recentValues: recent.filter(ledger.isAccepted).map(cluster.spread),
-            figures: cluster.figures,
+            figures: cluster.statistics,
             nodeStates: nodeStates)
         names = scenario.overlay.nodeNames
         names.groups = scenario.network.latencyMap?.division

@@ -1,6 +1,6 @@
 /// The messages of a run up to the moment shown, with the bodies of those of real nodes.
 extension WatchedRun {
-    private var log: MessageLog { cluster.observation.messages }
+    private var log: MessageLog { cluster.watchLog.messages }
 
     /// The number of messages that nodes and services have sent.
     package var messageCount: Int { log.messageCount }

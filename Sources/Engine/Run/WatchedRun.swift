@@ -41,7 +41,7 @@ public struct WatchedRun: Sendable {
         /// The end of the stretch. Its start is `figures.since`.
         public let end: Instant
         /// The statistics at the end of the stretch, as in a snapshot.
-        public let figures: RunFigures
+        package let statistics: RunFigures
     }
 
     private(set) var cluster: any WatchedCluster
@@ -126,10 +126,10 @@ public struct WatchedRun: Sendable {
         let copiedCount = measurements.copiedValueCount(since: previous.measurements)
         return 400_000 + nodeCount * 250 + copiedCount * (250 + nodeCount / 8)
             + nodeCount * measurements.ledger.valueCount / 8 + measurements.checkerBytes
-            + cluster.observation.arrivals.bytes(
-                notSharedWith: previous.cluster.observation.arrivals)
-            + cluster.observation.messages.bytes(
-                notSharedWith: previous.cluster.observation.messages)
+            + cluster.watchLog.arrivals.bytes(
+                notSharedWith: previous.cluster.watchLog.arrivals)
+            + cluster.watchLog.messages.bytes(
+                notSharedWith: previous.cluster.watchLog.messages)
             + journal.contentBytes + ((cluster as? SimulatedCluster)?.protocolBytes ?? 0)
     }
 
@@ -138,7 +138,7 @@ public struct WatchedRun: Sendable {
         switch milestone {
         case .event: 0
         case .delivery: measurements.traffic.serverReceiveCount
-        case .batch: cluster.observation.batchCount
+        case .batch: cluster.watchLog.batchCount
         }
     }
 
@@ -154,7 +154,7 @@ public struct WatchedRun: Sendable {
     /// The stretch since the latest change.
     private var stretch: Stretch {
         Stretch(
-            scenario: currentScenario, end: now, figures: cluster.figures)
+            scenario: currentScenario, end: now, statistics: cluster.statistics)
     }
 
     /// The run so far in stretches, oldest first.
@@ -169,7 +169,7 @@ public struct WatchedRun: Sendable {
             let isSame =
                 past.overlay == present.overlay && past.network == present.network
                 && past.broadcastProtocol == present.broadcastProtocol
-            return !isSame && stretch.figures.deliveries.count > 0
+            return !isSame && stretch.statistics.deliveries.count > 0
         }
     }
 
@@ -186,8 +186,8 @@ public struct WatchedRun: Sendable {
         let broadcastProtocol = currentScenario.broadcastProtocol
         // The last nodes to learn a value forward it with their next batch.
         let end = now - (broadcastProtocol.batching.interval ?? .zero)
-        snapshot.valueCost = cluster.observation.costs.mean(in: currentScenario) {
-            ledger.hasArrived($0, from: snapshot.figures.since, by: end)
+        snapshot.valueCost = cluster.watchLog.costs.mean(in: currentScenario) {
+            ledger.hasArrived($0, from: snapshot.statistics.since, by: end)
         }
         return snapshot
     }
@@ -223,7 +223,7 @@ public struct WatchedRun: Sendable {
     }
 
     /// The number of times that a node has learned a value, from a client or another node.
-    package var newsCount: Int {
+    package var learnedCount: Int {
         measurements.traffic.usefulCopies + measurements.ledger.valueCount
     }
 
@@ -254,15 +254,15 @@ public struct WatchedRun: Sendable {
     }
 
     /// The latest events.
-    public var journal: Journal { cluster.observation.journal }
+    public var journal: Journal { cluster.watchLog.journal }
 
     /// The messages of each node since topology, protocol, network or rate last changed.
-    public var loads: [NodeLoad] { cluster.observation.loads }
+    public var loads: [NodeLoad] { cluster.watchLog.loads }
 
     /// Returns the arrivals of `value` at the nodes; nil if no node has learned it, or if it is so
     /// old that its arrivals are no longer kept.
     public func arrivals(of value: ValueID) -> ValueArrivals? {
-        cluster.observation.arrivals[value]
+        cluster.watchLog.arrivals[value]
     }
 }
 
@@ -271,6 +271,6 @@ extension [WatchedRun.Stretch] {
     mutating func end(with change: LiveChange, _ stretch: WatchedRun.Stretch) {
         if case .nemesis = change { return }
         // Several changes may come at the same time.
-        if stretch.end > stretch.figures.since { append(stretch) }
+        if stretch.end > stretch.statistics.since { append(stretch) }
     }
 }

@@ -1,4 +1,4 @@
-/// A simulation with its nodes. It either measures its trace, optionally with an `Observation` for
+/// A simulation with its nodes. It either measures its trace, optionally with an `WatchLog` for
 /// the dashboard, or buffers the events until they are taken.
 struct SimulatedCluster: Sendable {
     private(set) var simulation: Simulation

@@ -131,7 +131,7 @@ extension Simulation {
         if outages.states[item.receiver.index] == .paused {
             outages.keep(item, at: now)
             if isObserved, case .message(let message) = item {
-                observation.messages.noteWaiting(of: message.number, since: now)
+                watchLog.messages.noteWaiting(of: message.number, since: now)
             }
         } else {
             lose(item)

@@ -60,7 +60,7 @@ extension Simulation {
         case .delay(let span):
             queue.insert(.arrival(message), at: due + span)
         }
-        if isObserved { observation.messages.note(effect, of: message.number) }
+        if isObserved { watchLog.messages.note(effect, of: message.number) }
     }
 
     /// Removes one copy of a message in flight from the place where it waits.

@@ -5,7 +5,7 @@ extension Simulation {
         digest.fold(event, at: now)
         guard isMeasured else { return keep(event) }
         measurements.fold(event, at: now)
-        if isObserved { observation.fold(event, at: now) }
+        if isObserved { watchLog.fold(event, at: now) }
     }
 
     // Frequent events are recorded as plain numbers, because creating a `RunEvent` costs more than
@@ -17,7 +17,7 @@ extension Simulation {
             of: content, message.number, from: source, to: destination, at: now)
         if isMeasured {
             measurements.countSent(content, from: source, to: destination, at: now)
-            if isObserved { observation.recordSending(of: message, content, at: now) }
+            if isObserved { watchLog.recordSending(of: message, content, at: now) }
         } else {
             keep(.sent(Message(message, content)))
         }
@@ -28,7 +28,7 @@ extension Simulation {
             message.number, from: message.source, to: message.destination, at: now)
         if isMeasured {
             measurements.countDelivered(content)
-            if isObserved { observation.recordDelivery(of: content, in: message, at: now) }
+            if isObserved { watchLog.recordDelivery(of: content, in: message, at: now) }
         } else {
             keep(.delivered(Message(message, content)))
         }
@@ -41,7 +41,7 @@ extension Simulation {
         if isMeasured {
             measurements.record(RelayCounts(arrivedCount: 1), of: value, at: now)
             if isObserved {
-                observation.recordDelivery(of: .disseminating(value), in: message, at: now)
+                watchLog.recordDelivery(of: .disseminating(value), in: message, at: now)
             }
         } else {
             keep(.delivered(Message(message, .disseminating(value))))
@@ -54,7 +54,7 @@ extension Simulation {
         if isMeasured {
             measurements.learn(value, at: node, from: source, instant: now)
             if isObserved {
-                observation.recordLearning(of: value, by: node, from: source, at: now)
+                watchLog.recordLearning(of: value, by: node, from: source, at: now)
             }
         } else {
             keep(.learned(node, value, from: source))
@@ -65,7 +65,7 @@ extension Simulation {
     @inline(never)
     mutating func showSending(of message: QueuedMessage, _ value: ValueID) {
         if isObserved {
-            observation.recordSending(of: message, .disseminating(value), at: now)
+            watchLog.recordSending(of: message, .disseminating(value), at: now)
         } else if !isMeasured {
             keep(.sent(Message(message, .disseminating(value))))
         }
@@ -77,7 +77,7 @@ extension Simulation {
         digest.fold(event, at: now)
         guard isMeasured else { return keep(event) }
         measurements.crash(nodes, at: now, holdings)
-        if isObserved { observation.fold(event, at: now) }
+        if isObserved { watchLog.fold(event, at: now) }
     }
 
     @inline(never)

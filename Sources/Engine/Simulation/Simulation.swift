@@ -24,9 +24,9 @@ struct Simulation: Sendable {
     /// True if `measurements` receives the trace, and not `events`.
     let isMeasured: Bool
     var measurements: Measurements
-    /// True if the run is shown on the dashboard, so that `observation` also receives the trace.
+    /// True if the run is shown on the dashboard, so that `watchLog` also receives the trace.
     let isObserved: Bool
-    var observation: Observation
+    var watchLog: WatchLog
     /// The events that have not been taken yet.
     var events: [TimedEvent] = []
 
@@ -128,7 +128,7 @@ struct Simulation: Sendable {
             nodeCount: isMeasured ? scenario.nodeCount : 0, keepsHolders: isObserved,
             valueSize: scenario.workload.valueSize)
         self.isObserved = isObserved
-        observation = Observation(nodeCount: isObserved ? scenario.nodeCount : 0)
+        watchLog = WatchLog(nodeCount: isObserved ? scenario.nodeCount : 0)
         network = Network(model: scenario.network, seed: scenario.seed)
         isIdeal = scenario.network.delivery == .ideal
         self.isLive = isLive

@@ -278,7 +278,7 @@ struct TestCommand: ParsableCommand {
         case .mistake(let mistake):
             diagnostics.waiting.append((mistake, .now))
             return nil
-        case .story(let story): return story.text
+        case .counterexample(let counterexample): return counterexample.text
         case .withdrawn(let mistake): return diagnostics.withdrawal(of: mistake)
         case .clientMessage(let source, let destination, let body):
             return "\(source) > \(destination): \(String(decoding: body, as: UTF8.self))"

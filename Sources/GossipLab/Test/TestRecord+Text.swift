@@ -65,7 +65,7 @@ private struct ResultText {
         if run.plan.isStressed { facts.append(.stress) }
         facts += [nodesFact, Fact("seed", "\(run.plan.scenario.seed)"), Fact("log", path)]
         let lines = facts.flatMap { $0.name == "note" ? $0.lines() : [$0.line] }
-        let diagnosis = headline + story + observations + hypothesis
+        let diagnosis = headline + counterexample + observations + hypothesis
         return (diagnosis + anomalies + otherMistakes + lines).joined(
             separator: "\n")
     }
@@ -144,10 +144,10 @@ private struct ResultText {
     }
 
     /// The counterexample of the first anomaly, and the rule that it breaks.
-    private var story: [String] {
+    private var counterexample: [String] {
         // The observations explain lost values better than the clients' history does.
         if run.observations.contains(where: { $0.kind == .missingValues }) { return [] }
-        return judgement.story.map { $0.lines + $0.advice.wrapped() } ?? []
+        return judgement.counterexample.map { $0.lines + $0.advice.wrapped() } ?? []
     }
 
     /// The names and counts of all anomalies.

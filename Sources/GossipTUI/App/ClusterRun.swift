@@ -6,7 +6,7 @@ import Lessons
 struct ClusterRun: Sendable {
     private(set) var history: RunHistory
     /// The run before the latest change in the past; nil if there is none.
-    @Indirect private var replaced: (run: WatchedRun, figures: RunFigures, fork: Instant)?
+    @Indirect private var replaced: (run: WatchedRun, statistics: RunFigures, fork: Instant)?
 
     /// The real nodes that are shown; nil for a simulated cluster.
     @Indirect var nodes: (any RealRun)?
@@ -259,7 +259,7 @@ struct ClusterRun: Sendable {
         }
         guard !history.isLive else { return history.apply(command) }
         let previous = history.live
-        replaced = (previous, previous.snapshot(newest: 0).figures, now)
+        replaced = (previous, previous.snapshot(newest: 0).statistics, now)
         return history.apply(command)
     }
 
@@ -299,8 +299,8 @@ struct ClusterRun: Sendable {
     func snapshot(columns: Int) -> ClusterSnapshot {
         var snapshot = history.run.snapshot(newest: max(64, columns))
         // For real nodes, stable latency can be computed only from the replies to clients.
-        if isOver, snapshot.figures.since == .zero, let latencies = nodes?.stableLatencies {
-            snapshot.figures.stable = latencies
+        if isOver, snapshot.statistics.since == .zero, let latencies = nodes?.stableLatencies {
+            snapshot.statistics.stable = latencies
         }
         return snapshot
     }
@@ -354,12 +354,12 @@ struct ClusterRun: Sendable {
         details.heldRanges = run.heldRanges(limit: DashboardState.oldestValue)
         // The first hops of an unfinished value would make the previous cluster look fast.
         details.previousLatencies = run.previousStretch.flatMap { stretch in
-            stretch.figures.latencies(.lastNode).count > 0
+            stretch.statistics.latencies(.lastNode).count > 0
                 ? LatencyComparison(stretch, before: run.currentScenario) : nil
         }
-        details.earlierRun = replaced.map { previous, figures, fork in
+        details.earlierRun = replaced.map { previous, statistics, fork in
             EarlierRun(
-                fork: fork, end: previous.now, figures: figures,
+                fork: fork, end: previous.now, statistics: statistics,
                 arrivals: state.shownValue.flatMap(previous.arrivals))
         }
         return details

@@ -26,7 +26,8 @@ extension DashboardState {
             change.overlay != nil
         else { return }
         for _ in 0..<60 {
-            guard clusters.first.history.run.snapshot(newest: 0).figures.incompleteCount > 0 else {
+            guard clusters.first.history.run.snapshot(newest: 0).statistics.incompleteCount > 0
+            else {
                 return
             }
             clusters.advance(to: clusters.now + .milliseconds(50))

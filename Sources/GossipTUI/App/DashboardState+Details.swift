@@ -61,7 +61,7 @@ extension DashboardState {
     }
 
     mutating func followSlowestValue() {
-        guard let slowest = snapshot.figures.slowestValue else {
+        guard let slowest = snapshot.statistics.slowestValue else {
             return setNotice("no value has reached every node yet")
         }
         follow(slowest)

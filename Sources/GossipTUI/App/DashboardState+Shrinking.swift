@@ -46,7 +46,7 @@ extension DashboardState {
             return "\(key) needs a run with an end: :time-limit 20 starts one"
         }
         let hasLost =
-            !snapshot.outdatedNodes.isEmpty || snapshot.figures.incompleteCount > 0
+            !snapshot.outdatedNodes.isEmpty || snapshot.statistics.incompleteCount > 0
         return snapshot.phase == .finished && hasLost
             ? nil
             : "\(key) needs a run that has lost values at its end, and shrinks it to a minimal run"

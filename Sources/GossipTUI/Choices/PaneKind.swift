@@ -7,9 +7,9 @@ enum PaneKind: CaseIterable, Hashable {
     /// The verdict on the challenges, or on real nodes.
     case challenge
     /// A few statistics in large type.
-    case figures
+    case statistics
     /// The events of the minimal failing run.
-    case story
+    case minimalRun
     /// The table of the topologies tried.
     case topologies
     case messages
@@ -33,7 +33,7 @@ enum PaneKind: CaseIterable, Hashable {
     /// The view that opens when the user asks for this pane.
     var view: ViewKind {
         switch self {
-        case .cluster, .figures, .story: .map
+        case .cluster, .statistics, .minimalRun: .map
         case .messages: .messages
         case .values, .node, .membership, .load: .nodes
         case .latency, .traffic, .challenge, .topologies, .value, .tradeOff: .statistics

@@ -13,7 +13,7 @@ struct MetricsTable {
     private static let times = ["start-seconds", "end-seconds"]
     /// The statistics of a stretch. Lost values are only known at the end of a run, and the
     /// messages per second on the screen are those of the last second.
-    private static let figures = RunFigure.all.filter {
+    private static let statistics = RunFigure.all.filter {
         $0 != .lostCount && $0 != .messagesPerSecond
     }
 
@@ -43,14 +43,15 @@ struct MetricsTable {
 
     private static var header: [String] {
         let options = Scenario().columns
-        return times + options.first.map(\.name) + figures.map(\.name) + options.later.map(\.name)
+        return times + options.first.map(\.name) + statistics.map(\.name)
+            + options.later.map(\.name)
     }
 
     private static func row(of stretch: WatchedRun.Stretch) -> [String] {
         let options = stretch.scenario.columns
-        return [stretch.figures.since, stretch.end].map { $0.sinceStart.inSeconds.plain }
+        return [stretch.statistics.since, stretch.end].map { $0.sinceStart.inSeconds.plain }
             + options.first.map(\.value.text)
-            + figures.map { $0.value(in: stretch.figures)?.plain ?? "" }
+            + statistics.map { $0.value(in: stretch.statistics)?.plain ?? "" }
             + options.later.map(\.value.text)
     }
 

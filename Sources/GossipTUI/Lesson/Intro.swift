@@ -59,7 +59,7 @@ enum Intro {
         let all = run.neighbors.count
         let count = run.recentValues.last?.holderCount ?? 0
         let known = "\(count.grouped) \(count == 1 ? "knows" : "know") it."
-        let latency = run.figures.propagation.maximum.map { $0.inSeconds.withOneDecimal } ?? ""
+        let latency = run.statistics.propagation.maximum.map { $0.inSeconds.withOneDecimal } ?? ""
         switch now {
         case ..<firstValue:
             return "\(all.grouped) nodes. Each talks only to its neighbours."

@@ -92,18 +92,18 @@ struct GossipTUI: ParsableCommand {
         }
         // A preset runs at normal speed, the opening scenario slowly.
         let speed = options.presetWasGiven ? .real : opening.speed
-        let hasStory =
+        let hasIntro =
             !noIntro && configuration.hasIntro && configuration.scenario == nil
             && options.given.isEmpty && configuration.speed == nil
         let isWritten = try output.write(
-            hasStory ? ClusterRun(Intro.scene) : run, speed: hasStory ? .real : speed,
+            hasIntro ? ClusterRun(Intro.scene) : run, speed: hasIntro ? .real : speed,
             configuration
-        ) { $0.isIntro = hasStory }
+        ) { $0.isIntro = hasIntro }
         if isWritten { return }
         try screen.openDashboard(on: run, speed: speed, configuration) {
             if let warning = warnings.last { $0.showNotice(warning) }
             $0.state.defersAntiEntropy = defersAntiEntropy
-            guard hasStory else { return }
+            guard hasIntro else { return }
             $0.begin(with: .start([Intro.scene]), speed: .real)
             $0.state.isIntro = true
         }

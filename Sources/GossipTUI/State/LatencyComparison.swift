@@ -4,11 +4,11 @@ import Engine
 struct LatencyComparison: Hashable {
     /// The setting that differed, in a word or two: `grid`.
     let name: String
-    @Indirect var figures: RunFigures
+    @Indirect var statistics: RunFigures
 
     init(_ stretch: WatchedRun.Stretch, before present: Scenario) {
         name = Self.difference(of: stretch.scenario, from: present)
-        figures = stretch.figures
+        statistics = stretch.statistics
     }
 
     private static func difference(of old: Scenario, from new: Scenario) -> String {

@@ -61,7 +61,7 @@ struct RaceCourse: Hashable {
                     runs: clusters.map { _ in Run() }))
         }
         messages = clusters.map { cluster in
-            let traffic = cluster.figures.traffic
+            let traffic = cluster.statistics.traffic
             // Anti-entropy counts only where nothing else spreads values.
             let isGossipOnly = cluster.scenario.broadcastProtocol.rule.sendsNothing
             return traffic.serverSendCount - (isGossipOnly ? 0 : traffic.repairSendCount)

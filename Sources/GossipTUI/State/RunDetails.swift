@@ -49,7 +49,7 @@ struct EarlierRun: Hashable {
     /// The last time that was seen.
     let end: Instant
     /// The statistics at its end.
-    @Indirect var figures: RunFigures
+    @Indirect var statistics: RunFigures
     /// The path of the followed value in it; nil if there is none.
     let arrivals: ValueArrivals?
 }
@@ -93,7 +93,7 @@ extension DashboardState {
         let isFinished =
             snapshot.spread(of: shownValue).map { $0.holderCount >= snapshot.liveCount } ?? false
         guard selectedValue != nil || isFinished, let arrivals = details.arrivals,
-            arrivals.value == shownValue, arrivals.acceptedAt >= snapshot.figures.since
+            arrivals.value == shownValue, arrivals.acceptedAt >= snapshot.statistics.since
         else { return nil }
         var path = FollowedValue(arrivals, nodeStates: snapshot.nodeStates)
         // Hop counts are shown only if the user has selected the value.

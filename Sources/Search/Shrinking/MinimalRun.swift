@@ -68,12 +68,12 @@ extension MinimalRun {
     package init(_ scenario: Scenario, command: String) {
         let report = Experiment(scenario).run()
         let lost = report.workload.lost.first ?? report.propagation.incomplete.first
-        let story = RunTimeline(of: scenario, about: lost)
+        let timeline = RunTimeline(of: scenario, about: lost)
         self.init(
             scenario: scenario, length: scenario.workload.timeLimit ?? report.duration,
-            lines: story.briefLines,
+            lines: timeline.briefLines,
             result: lost.map { "Value \($0) never reached every node." } ?? "Values were lost.",
             command: command)
-        requestCount = story.requestCount
+        requestCount = timeline.requestCount
     }
 }

@@ -153,7 +153,8 @@ struct WatchedTest: RealRun {
     }
 
     var mistakeTimes: [Instant] {
-        news.mistakes.map(\.at) + [(news.judgement?.story ?? news.story)?.at].compactMap(\.self)
+        news.mistakes.map(\.at)
+            + [(news.judgement?.counterexample ?? news.counterexample)?.at].compactMap(\.self)
     }
 
     var stableLatencies: LatencyHistogram? { news.judgement?.stableLatencies }
@@ -204,10 +205,12 @@ struct WatchedTest: RealRun {
             (facts.verdict, facts.challenges) = (verdict.outcome, verdict.challenges)
         }
         facts.hasFailed = news.judgement.map { $0.isValid != true && !isPartial } ?? false
-        let story = news.judgement == nil ? news.story : news.judgement?.story
-        if let story, isLatest || story.at <= now {
-            facts.story = RealNodes.Counterexample(
-                summary: story.summary, lines: story.lines, advice: story.advice, nodes: story.nodes
+        let counterexample =
+            news.judgement == nil ? news.counterexample : news.judgement?.counterexample
+        if let counterexample, isLatest || counterexample.at <= now {
+            facts.counterexample = RealNodes.Counterexample(
+                summary: counterexample.summary, lines: counterexample.lines,
+                advice: counterexample.advice, nodes: counterexample.nodes
             )
         }
         facts.isPaced = isPaced

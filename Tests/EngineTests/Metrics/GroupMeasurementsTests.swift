@@ -82,17 +82,17 @@ import Testing
         scenario.nemesis.interval = .seconds(1)
         scenario.broadcastProtocol.antiEntropy = .push(every: .seconds(1), fanout: 2, relays: true)
         let (report, groups) = Experiment(scenario).runByGroups()
-        let figures = try #require(groups).groups
+        let statistics = try #require(groups).groups
         #expect(report.digest == Experiment(scenario).run().digest)
         var simulator = Simulator(scenario, sink: RecordedTrace())
         simulator.runToEnd()
         let expected = Self.latencies(in: simulator.sink)
         for group in 0..<2 {
-            #expect(figures[group].latencies.count == expected[group].count)
-            #expect(figures[group].latencies.maximum == expected[group].max())
-            #expect(figures[group].latencies.minimum == expected[group].min())
+            #expect(statistics[group].latencies.count == expected[group].count)
+            #expect(statistics[group].latencies.maximum == expected[group].max())
+            #expect(statistics[group].latencies.minimum == expected[group].min())
         }
-        #expect(figures.map(\.incompleteCount).max() ?? 0 <= report.propagation.incomplete.count)
+        #expect(statistics.map(\.incompleteCount).max() ?? 0 <= report.propagation.incomplete.count)
     }
 
     /// Returns the latencies to each group by going through all nodes after every event.

@@ -59,7 +59,7 @@ struct PayloadTests {
         // The change resets the counts.
         simulator.apply(.change(.topology(.ring)))
         simulator.run(until: .zero + .seconds(15))
-        return simulator.sink.figures(at: simulator.now).traffic
+        return simulator.sink.statistics(at: simulator.now).traffic
     }
 
     @Test(arguments: [1, 10, 100, 1_000, 3_000])
@@ -103,12 +103,12 @@ struct PayloadTests {
         let before = simulator.sink.traffic
         simulator.apply(.change(.topology(.ring)))
         simulator.run(until: .zero + .seconds(9))
-        let traffic = simulator.sink.figures(at: simulator.now).traffic
+        let traffic = simulator.sink.statistics(at: simulator.now).traffic
         #expect(before.sentBytes > 0 && simulator.sink.traffic.sentBytes > before.sentBytes)
         #expect((traffic.sentBytes, traffic.sentCopies) == (0, 0))
         simulator.apply(.broadcast(at: NodeID(0)))
         while simulator.step() {}
-        let ring = simulator.sink.figures(at: simulator.now).traffic
+        let ring = simulator.sink.statistics(at: simulator.now).traffic
         #expect((ring.serverSendCount, ring.sentCopies) == (26, 26))
     }
 

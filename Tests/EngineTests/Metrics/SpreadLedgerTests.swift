@@ -69,7 +69,7 @@ struct SpreadLedgerTests {
         var run = Self.line(nodeCount: 2)
         func age(atMilliseconds milliseconds: Int) -> TimeSpan? {
             run.run(until: Self.time(milliseconds))
-            return run.snapshot(newest: 1).figures.oldestIncompleteAge
+            return run.snapshot(newest: 1).statistics.oldestIncompleteAge
         }
         run.apply(.broadcast(at: NodeID(0)))
         #expect(age(atMilliseconds: 60) == .milliseconds(60))
@@ -79,9 +79,9 @@ struct SpreadLedgerTests {
         #expect(age(atMilliseconds: 300) == nil)
         run.apply(.restart(NodeID(1)))
         #expect(age(atMilliseconds: 500) == .milliseconds(500))
-        #expect(run.snapshot(newest: 1).figures.propagation.count == 2)
+        #expect(run.snapshot(newest: 1).statistics.propagation.count == 2)
         run.apply(.change(.topology(.ring)))
-        #expect(age(atMilliseconds: 600) == nil, "the figures have started anew")
+        #expect(age(atMilliseconds: 600) == nil, "the statistics have started anew")
         run.apply(.strike(.kill(.nodes(.everyone))))
         #expect(age(atMilliseconds: 700) == nil)
     }
@@ -90,7 +90,7 @@ struct SpreadLedgerTests {
         var run = Self.line(nodeCount: 3)
         func slowest(atMilliseconds milliseconds: Int) -> ValueID? {
             run.run(until: Self.time(milliseconds))
-            return run.snapshot(newest: 1).figures.slowestValue
+            return run.snapshot(newest: 1).statistics.slowestValue
         }
         #expect(slowest(atMilliseconds: 10) == nil)
         run.apply(.broadcast(at: NodeID(1)))
@@ -101,7 +101,7 @@ struct SpreadLedgerTests {
         run.apply(.broadcast(at: NodeID(1)))
         #expect(slowest(atMilliseconds: 600) == ValueID(1))
         run.apply(.change(.topology(.star)))
-        #expect(slowest(atMilliseconds: 700) == nil, "the figures have started anew")
+        #expect(slowest(atMilliseconds: 700) == nil, "the statistics have started anew")
     }
 
     @Test func whereAllComeAtOnceTheFirstIsTheSlowest() {
@@ -110,6 +110,6 @@ struct SpreadLedgerTests {
         run.run(until: Self.time(50))
         run.apply(.broadcast(at: NodeID(0)))
         run.run(until: Self.time(100))
-        #expect(run.snapshot(newest: 1).figures.slowestValue == ValueID(0))
+        #expect(run.snapshot(newest: 1).statistics.slowestValue == ValueID(0))
     }
 }

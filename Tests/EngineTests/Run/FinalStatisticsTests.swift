@@ -15,7 +15,7 @@ struct FinalStatisticsTests {
         var run = WatchedRun(Self.lossy)
         run.run(until: .zero + .seconds(60))
         #expect(run.phase == .finished)
-        let shown = run.snapshot(newest: 0).figures.stable
+        let shown = run.snapshot(newest: 0).statistics.stable
         let reported = run.report.workload.stableLatencies
         #expect(shown.count == reported.count)
         #expect(shown.maximum == .milliseconds(Int64(try #require(reported.last))))
@@ -34,6 +34,6 @@ struct FinalStatisticsTests {
         run.run(until: .zero + .seconds(60))
         let reported = run.report.workload.stableLatencies
         let median = TimeSpan.milliseconds(Int64(reported[reported.count / 2]))
-        #expect(run.snapshot(newest: 0).figures.stable.quantile(0.5) == median)
+        #expect(run.snapshot(newest: 0).statistics.stable.quantile(0.5) == median)
     }
 }

@@ -40,7 +40,7 @@ struct RecordedClusterTests {
             run.run(until: instant)
             let (played, simulated) = (history.run.snapshot(newest: 50), run.snapshot(newest: 50))
             #expect(played.now == simulated.now && played.phase == simulated.phase)
-            #expect(played.figures == simulated.figures, "at \(instant)")
+            #expect(played.statistics == simulated.statistics, "at \(instant)")
             #expect(played.nodeStates == simulated.nodeStates, "at \(instant)")
             #expect(played.blockedLinks == simulated.blockedLinks, "at \(instant)")
             #expect(played.recentValues.map(\.holders) == simulated.recentValues.map(\.holders))
@@ -95,7 +95,7 @@ struct RecordedClusterTests {
             var run = WatchedRun(Self.scenario)
             run.run(until: instant)
             let (played, simulated) = (history.run.snapshot(newest: 50), run.snapshot(newest: 50))
-            #expect(played.figures == simulated.figures || part == 0, "at \(instant)")
+            #expect(played.statistics == simulated.statistics || part == 0, "at \(instant)")
         }
         history.seek(to: .zero)
         #expect(history.run.now == beginning.instant)

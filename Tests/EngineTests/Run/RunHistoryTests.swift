@@ -236,7 +236,7 @@ struct RunHistoryTests {
                 case (.delivery, .delivered), (.batch, .sent): break
                 default: Issue.record("\(String(describing: last)) at a step to \(milestone)")
                 }
-                let count = history.run.snapshot(newest: 0).figures.traffic
+                let count = history.run.snapshot(newest: 0).statistics.traffic
                 let now = milestone == .delivery ? count.serverReceiveCount : count.serverSendCount
                 // A receiver's thread may deliver several messages in one event.
                 #expect(now > before)
@@ -310,9 +310,9 @@ struct NewsStepTests {
         var history = RunHistory(scenario)
         var moments: [WatchedRun.Moment] = []
         for _ in 0..<60 {
-            let previous = history.run.newsCount
+            let previous = history.run.learnedCount
             let isReached = history.stepToNews(until: history.run.now + .seconds(5))
-            #expect(isReached && history.run.newsCount > previous)
+            #expect(isReached && history.run.learnedCount > previous)
             moments.append(history.run.moment)
         }
         for moment in moments.dropLast().reversed() {

@@ -18,7 +18,7 @@ struct WatchedRunTests {
         let report = Experiment(scenario).run()
         #expect(watched.digest == report.digest)
         let snapshot = watched.snapshot(newest: 0)
-        #expect(snapshot.figures.traffic == report.traffic)
+        #expect(snapshot.statistics.traffic == report.traffic)
     }
 
     @Test func ofVeryManyMessagesSomeStandForAll() {
@@ -44,7 +44,7 @@ struct WatchedRunTests {
     @Test func loadsAddUpToTheTraffic() {
         var run = WatchedRun(Self.scenario())
         run.run(until: .zero + .seconds(5))
-        let traffic = run.snapshot(newest: 0).figures.traffic
+        let traffic = run.snapshot(newest: 0).statistics.traffic
         #expect(run.loads.reduce(0) { $0 + $1.sentCount } == traffic.serverSendCount)
         #expect(run.loads.reduce(0) { $0 + $1.receivedCount } == traffic.serverReceiveCount)
         run.apply(.change(.topology(.star)))

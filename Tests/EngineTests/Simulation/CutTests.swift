@@ -14,7 +14,7 @@ struct CutTests {
         #expect(run.learnings(of: 2) == ["700 0", "2150 4"])
         #expect(run.drops(.cut) == ["1050 n1>n2", "1600 n1>n2", "1950 n1>n2"])
         #expect(run.traffic.cutCount == 3)
-        let cuts = run.story { event in
+        let cuts = run.timeline { event in
             switch event {
             case .cut(let links) where !links.isEmpty: "cut"
             case .cut: "healed"
@@ -75,7 +75,7 @@ struct CutTests {
             nodeCount: 2,
             [ScheduledFault(.cut(links), 1_000, 2_000), ScheduledFault(.cut(links), 2_000, 3_000)])
         run.run(untilMilliseconds: 4_000)
-        #expect(run.story { $0 == .cut(.none) ? "healed" : nil } == ["3000 healed"])
+        #expect(run.timeline { $0 == .cut(.none) ? "healed" : nil } == ["3000 healed"])
     }
 
     @Test(arguments: PartitionKind.allCases)
@@ -117,7 +117,7 @@ struct CutTests {
             $0.workload.timeLimit = .seconds(2)
         }
         run.simulator.runToEnd()
-        let story = run.story { event in
+        let timeline = run.timeline { event in
             switch event {
             case .cut(let links) where !links.isEmpty: "cut"
             case .cut: "healed"
@@ -126,7 +126,7 @@ struct CutTests {
             }
         }
         #expect(
-            story == [
+            timeline == [
                 "500 cut", "500 cut", "2000 healed", "2000 recovering", "12000 finished",
             ])
     }

@@ -41,7 +41,7 @@ struct FaultRun {
 
     /// Returns the texts that `describe` makes of the events, each after its time in milliseconds.
     /// Events for which it returns nil are left out.
-    func story(_ describe: (TraceEvent) -> String?) -> [String] {
+    func timeline(_ describe: (TraceEvent) -> String?) -> [String] {
         simulator.sink.trace.entries.compactMap { entry in
             describe(entry.event).map { "\(entry.instant.microseconds / 1_000) \($0)" }
         }
@@ -49,7 +49,7 @@ struct FaultRun {
 
     /// Returns the values that `node` learned, each after its time in milliseconds.
     func learnings(of node: Int) -> [String] {
-        story { event in
+        timeline { event in
             guard case .learned(NodeID(node), let value, _) = event else { return nil }
             return "\(value)"
         }
@@ -57,7 +57,7 @@ struct FaultRun {
 
     /// The crashes, restarts, pauses and resumes, each after its time in milliseconds.
     var outages: [String] {
-        story { event in
+        timeline { event in
             switch event {
             case .nodes(let nodes, let change): "\(change) \(NodeGroup.nodes(nodes))"
             default: nil
@@ -67,7 +67,7 @@ struct FaultRun {
 
     /// Returns the links of the messages dropped for `reason`, each after its time in milliseconds.
     func drops(_ reason: DropReason) -> [String] {
-        story { event in
+        timeline { event in
             guard case .dropped(let message, reason) = event else { return nil }
             return "\(message.source)>\(message.destination)"
         }

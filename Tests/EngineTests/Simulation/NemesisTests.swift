@@ -109,7 +109,7 @@ struct NemesisTests {
         scenario.seed = 7
         var simulator = Simulator(scenario, sink: RecordedTrace())
         simulator.runToEnd()
-        let story = simulator.sink.entries.compactMap { entry -> String? in
+        let events = simulator.sink.entries.compactMap { entry -> String? in
             let time = entry.instant.microseconds
             switch entry.event {
             case .cut(let links) where !links.isEmpty: return "\(time) \(links.sides(nodeCount: 5))"
@@ -118,7 +118,7 @@ struct NemesisTests {
             }
         }
         #expect(
-            story == [
+            events == [
                 "0 [0, 1, 0, 0, 0]",
                 "1027082 healed",
                 "1675593 [0, 0, 0, 0, 0]",

@@ -57,7 +57,7 @@ struct PauseTests {
         #expect(batches.count == 2)
         #expect(batches.allSatisfy { $0.instant.sinceStart == .seconds(6) })
         run.run(untilMilliseconds: 16_000)
-        let later = run.story { event in
+        let later = run.timeline { event in
             guard case .sent(let message) = event, message.source == NodeID(1) else { return nil }
             return ""
         }
@@ -163,14 +163,14 @@ struct PauseTests {
         var run = FaultRun(nodeCount: 2, [pausing(.some(0), 1_000, 9_000)])
         run.broadcast(at: 0, times: [2_000, 6_000])
         run.run(untilMilliseconds: 20_000)
-        let story = run.story { event in
+        let timeline = run.timeline { event in
             switch event {
             case .timedOut(let operation): "gave up \(operation.number)"
             case .completed(let operation): "answered \(operation.number)"
             default: nil
             }
         }
-        #expect(story == ["7000 gave up 0", "9000 answered 1"])
+        #expect(timeline == ["7000 gave up 0", "9000 answered 1"])
         #expect(run.learnings(of: 0) == ["9000 0", "9000 1"])
         #expect(run.learnings(of: 1) == ["9100 0", "9100 1"])
     }
@@ -184,7 +184,8 @@ struct PauseTests {
         // A crash elsewhere looks at all values, and no node has this one yet.
         run.simulator.apply(.strike(.kill(.nodes(.some(1)))))
         run.run(untilMilliseconds: 20_000)
-        #expect(run.story { if case .timedOut = $0 { "gave up" } else { nil } } == ["7000 gave up"])
+        #expect(
+            run.timeline { if case .timedOut = $0 { "gave up" } else { nil } } == ["7000 gave up"])
         #expect(run.learnings(of: 0) == ["9000 0"])
     }
 }

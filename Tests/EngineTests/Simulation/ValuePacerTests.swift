@@ -88,7 +88,7 @@ struct ValuePacerTests {
         run.apply(.change(.rate(50)))
         run.run(until: .zero + .seconds(10))
         #expect(run.currentScenario.workload.rest == nil)
-        #expect(run.snapshot(newest: 0).figures.traffic.readCount > 100)
+        #expect(run.snapshot(newest: 0).statistics.traffic.readCount > 100)
     }
 
     @Test func silentClientsBeginWithOneValueAtATime() {
@@ -128,7 +128,8 @@ struct ValueCostTests {
         for second: Int64 in 2...10 {
             run.run(until: .zero + .seconds(second))
             #expect(
-                run.snapshot(newest: 0).valueCost == ValueCost(messageCount: count, newsCount: 24))
+                run.snapshot(newest: 0).valueCost == ValueCost(messageCount: count, usefulCount: 24)
+            )
         }
     }
 
@@ -141,7 +142,7 @@ struct ValueCostTests {
         var run = WatchedRun(scenario)
         run.run(until: .zero + .seconds(10))
         let cost = try #require(run.snapshot(newest: 0).valueCost)
-        #expect(abs(cost.messageCount - count) < 1 && cost.newsCount == 24)
+        #expect(abs(cost.messageCount - count) < 1 && cost.usefulCount == 24)
     }
 
     @Test func batchesShareTheirMessages() throws {
@@ -150,7 +151,7 @@ struct ValueCostTests {
         var run = WatchedRun(scenario)
         run.run(until: .zero + .seconds(20))
         let cost = try #require(run.snapshot(newest: 0).valueCost)
-        #expect(cost.messageCount < 25 && cost.newsCount < cost.messageCount)
+        #expect(cost.messageCount < 25 && cost.usefulCount < cost.messageCount)
     }
 
     @Test func gossipAloneCostsAllItsMessages() throws {

@@ -6,7 +6,7 @@ import Workloads
 
 @testable import GossipLab
 
-/// The story of a value that real nodes got, but did not show.
+/// The explanation of a value that real nodes got, but did not show.
 @Suite struct LastReadsTests {
     /// Returns the facts about the last reads of a run in which n0 accepts value 0, and both nodes
     /// are read last at 100 ms. n1 shows nothing, and gets the value at `arrival`.

@@ -28,8 +28,8 @@ struct ClusterRunTests {
         let end = snapshot(Preset.maelstromGrid.scenario, at: 60_000)
         let report = Experiment(Preset.maelstromGrid.scenario).run()
         #expect(end.phase == .finished)
-        #expect(end.figures.traffic == report.traffic)
-        #expect(end.figures.propagation.maximum == report.propagation.latencies[1])
+        #expect(end.statistics.traffic == report.traffic)
+        #expect(end.statistics.propagation.maximum == report.propagation.latencies[1])
     }
 
     @Test func aMessageThatComesTooLateIsRedundant() {
@@ -42,18 +42,18 @@ struct ClusterRunTests {
         #expect(late.messages.contains { $0.role == .useful })
     }
 
-    @Test func figuresStartAnewWithTheTopology() {
+    @Test func statisticsStartAnewWithTheTopology() {
         var run = ClusterRun(Scenario.opening)
         run.advance(to: Instant(microseconds: 5_000_000))
-        #expect(run.snapshot(columns: 80).figures.propagation.count > 0)
+        #expect(run.snapshot(columns: 80).statistics.propagation.count > 0)
         run.apply(.change(.topology(.star)))
         let changed = run.snapshot(columns: 80)
         #expect(changed.scenario.topology == .star)
-        #expect(changed.figures.since == Instant(microseconds: 5_000_000))
-        #expect(changed.figures.propagation.count == 0)
-        #expect(changed.figures.traffic.serverSendCount == 0)
+        #expect(changed.statistics.since == Instant(microseconds: 5_000_000))
+        #expect(changed.statistics.propagation.count == 0)
+        #expect(changed.statistics.traffic.serverSendCount == 0)
         run.advance(to: Instant(microseconds: 8_000_000))
-        let longest = run.snapshot(columns: 80).figures.propagation.maximum?.inMilliseconds ?? 0
+        let longest = run.snapshot(columns: 80).statistics.propagation.maximum?.inMilliseconds ?? 0
         #expect((198...215).contains(longest))
     }
 
@@ -72,7 +72,7 @@ struct ClusterRunTests {
         run.advance(by: .seconds(40))
         // A flood in a ring takes 26 messages per broadcast. Those of the last second are still
         // under way.
-        let traffic = run.snapshot(columns: 80).figures.traffic
+        let traffic = run.snapshot(columns: 80).statistics.traffic
         let perBroadcast = traffic.messagesPerBroadcast ?? 0
         #expect(perBroadcast <= 26 && perBroadcast > 24.5, "\(perBroadcast)")
     }
@@ -84,9 +84,9 @@ struct ClusterRunTests {
         var run = ClusterRun(scenario)
         run.apply(.partition(.majority))
         run.advance(to: Instant(microseconds: 7_000_000))
-        #expect(run.snapshot(columns: 80).figures.oldestIncompleteAge == .seconds(7))
+        #expect(run.snapshot(columns: 80).statistics.oldestIncompleteAge == .seconds(7))
         run.apply(.change(.topology(.line)))
-        #expect(run.snapshot(columns: 80).figures.oldestIncompleteAge == nil)
+        #expect(run.snapshot(columns: 80).statistics.oldestIncompleteAge == nil)
     }
 
     @Test func aPartitionShowsItsSidesAndHealingSpreadsWhatWasMissed() {
@@ -155,8 +155,8 @@ extension ClusterRun {
         var snapshot = Scene.busy()
         #expect(
             !render(Scene.state(snapshot, columns: 120, rows: 40)).text.contains("everywhere, the"))
-        snapshot.figures.oldestIncompleteAge = .seconds(39)
-        snapshot.figures.incompleteCount = 87
+        snapshot.statistics.oldestIncompleteAge = .seconds(39)
+        snapshot.statistics.incompleteCount = 87
         let words = "87 values have not arrived everywhere, the"
         var state = Scene.state(snapshot, columns: 120, rows: 40)
         state.view = .statistics

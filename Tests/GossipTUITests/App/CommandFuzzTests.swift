@@ -17,20 +17,20 @@ struct CommandFuzzTests {
     ) throws {
         var random = RandomStream(seed: seed, purpose: .faults)
         var player = Player(ClusterRun(Scenario.opening), columns: 100, rows: 30)
-        var story: [String] = []
+        var typed: [String] = []
         for _ in 0..<40 {
             let nodeCount = player.state.snapshot.scenario.nodeCount
             let line = TypedLine.random(nodeCount: nodeCount, &random)
-            story.append(line.text)
+            typed.append(line.text)
             var state = player.state
             let effect = state.run(line.text)
             player.type(line.text)
             if line.isWrong == true {
                 let answer = player.state.notice ?? line.text
-                #expect(effect == nil && answer != line.text, "seed \(seed): \(story)")
+                #expect(effect == nil && answer != line.text, "seed \(seed): \(typed)")
             }
             if line.isWrong == false {
-                #expect(throws: Never.self, "seed \(seed): \(story)") {
+                #expect(throws: Never.self, "seed \(seed): \(typed)") {
                     try TypedCommand.action(in: line.text, over: player.state.snapshot.scenario)
                 }
             }
@@ -42,7 +42,7 @@ struct CommandFuzzTests {
         let run = player.clusters.first
         let text = run.session.json(with: run.report).prettyDescription
         let session = try Session(JSONValue(parsing: Array(text.utf8)[...]))
-        #expect(session == run.session, "seed \(seed): \(story)")
-        #expect(ClusterRun(session).session.digest == session.digest, "seed \(seed): \(story)")
+        #expect(session == run.session, "seed \(seed): \(typed)")
+        #expect(ClusterRun(session).session.digest == session.digest, "seed \(seed): \(typed)")
     }
 }

@@ -69,11 +69,11 @@ import Testing
         var state = state()
         state.view = .statistics
         #expect(state.action(for: "V") == .slowestValue)
-        state.snapshot.figures.slowestValue = nil
+        state.snapshot.statistics.slowestValue = nil
         _ = state.apply(.slowestValue)
         #expect(state.selectedValue == nil && state.notice == "no value has reached every node yet")
         let slowest = state.snapshot.recentValues[2].value
-        state.snapshot.figures.slowestValue = slowest
+        state.snapshot.statistics.slowestValue = slowest
         _ = state.run("value slowest").flatMap { _ in state.apply(.slowestValue) }
         #expect(state.selectedValue == slowest && state.mainPane == .value)
     }

@@ -27,7 +27,7 @@ import Testing
         var snapshot = Scene.quiet()
         snapshot.phase = .finished
         snapshot.scenario.workload.timeLimit = timeLimit
-        snapshot.figures.incompleteCount = missing
+        snapshot.statistics.incompleteCount = missing
         return Scene.state(snapshot, columns: 120, rows: 40)
     }
 

@@ -170,7 +170,7 @@ struct RaceCourseTests {
 
     @Test
     func
-        `The values of a race are not the user's own, and the requests come back with its figures`()
+        `The values of a race are not the user's own, and the requests come back with its statistics`()
         throws
     {
         var stage = gridAgainstHeap()

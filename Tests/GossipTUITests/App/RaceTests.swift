@@ -20,9 +20,9 @@ import Testing
         rival.scenario.topology = .heap
         var latencies = LatencyHistogram()
         for _ in 0..<100 { latencies.record(.milliseconds(300)) }
-        rival.figures.propagation = latencies
-        rival.figures.stable = latencies
-        rival.figures.traffic.serverSendCount = 45_100
+        rival.statistics.propagation = latencies
+        rival.statistics.stable = latencies
+        rival.statistics.traffic.serverSendCount = 45_100
         state.race?.rivals[0] = rival
         state.race?.trials = [Scene.busy(), rival]
         return state
@@ -196,7 +196,7 @@ import Testing
 
     @Test func aMissingLatencyIsNoEqualOne() throws {
         var state = try racing(columns: 200, rows: 60)
-        state.race?.trials[1].figures.propagation = LatencyHistogram()
+        state.race?.trials[1].statistics.propagation = LatencyHistogram()
         let text = render(state).text
         #expect(text.contains("latencies are not known yet"))
         #expect(!text.contains("latencies are equal"))
@@ -204,15 +204,15 @@ import Testing
 
     @Test func whoLostValuesDoesNotWin() throws {
         var state = try racing()
-        state.race?.trials[1].figures.incompleteCount = 934
-        state.race?.trials[1].figures.oldestIncompleteAge = .seconds(9)
+        state.race?.trials[1].statistics.incompleteCount = 934
+        state.race?.trials[1].statistics.oldestIncompleteAge = .seconds(9)
         var text = render(state).text
         #expect(text.contains("grid is ahead: heap lacks values"))
         for side in 0...1 { state.race?.trials[side].phase = .finished }
         text = render(state).text
         #expect(text.contains("grid wins: heap lacks values"))
         #expect(!text.contains("300 ✓"))
-        state.race?.trials[0].figures.incompleteCount = 2
+        state.race?.trials[0].statistics.incompleteCount = 2
         text = render(state).text
         #expect(text.contains("nobody wins: both lack values"))
     }
@@ -234,9 +234,9 @@ import Testing
 
     @Test func aDifferenceBelowThePrecisionIsNone() throws {
         var state = try racing()
-        let figures = state.snapshot.figures
-        state.race?.trials[1].figures = figures
-        state.race?.trials[1].figures.traffic.serverSendCount += 200
+        let statistics = state.snapshot.statistics
+        state.race?.trials[1].statistics = statistics
+        state.race?.trials[1].statistics.traffic.serverSendCount += 200
         #expect(render(state).text.contains("no leader yet"))
     }
 }

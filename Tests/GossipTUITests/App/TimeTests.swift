@@ -109,7 +109,7 @@ import Text
         var run = ClusterRun(scenario)
         run.advance(to: seconds(8))
         var state = Scene.state(run.snapshot(columns: 120), columns: 120, rows: 40)
-        let figures = state.snapshot.figures
+        let statistics = state.snapshot.statistics
         run.seek(to: seconds(3))
         #expect(!run.timeline.isLive && run.timeline.end == seconds(8))
         #expect(run.details(for: state).earlierRun == nil)
@@ -117,7 +117,7 @@ import Text
         #expect(isFork && run.timeline.isLive)
         let earlier = try #require(run.details(for: state).earlierRun)
         #expect((earlier.fork, earlier.end) == (seconds(3), seconds(8)))
-        #expect(earlier.figures == figures)
+        #expect(earlier.statistics == statistics)
         run.advance(to: seconds(6))
         let isAnother = run.apply(.heal)
         #expect(!isAnother && run.details(for: state).earlierRun == earlier)

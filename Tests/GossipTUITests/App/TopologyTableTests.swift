@@ -58,7 +58,7 @@ struct TopologyTableTests {
             var run = WatchedRun(scenario)
             run.apply(LiveCommand.broadcast(at: NodeID(origin)))
             run.run(until: .zero + .seconds(1))
-            times += [run.snapshot(newest: 0).figures.propagation.maximum].compactMap(\.self)
+            times += [run.snapshot(newest: 0).statistics.propagation.maximum].compactMap(\.self)
             messageCount += run.report.traffic.serverSendCount
         }
         #expect(profile.worstLatency == (times.count == 9 ? times.max() : nil))

@@ -11,17 +11,17 @@ struct MetricsTableTests {
     /// end of each stretch.
     private static func run(
         _ commands: [LiveCommand], over scenario: Scenario = Preset.maelstromGrid.scenario
-    ) -> (run: ClusterRun, figures: [RunFigures]) {
+    ) -> (run: ClusterRun, statistics: [RunFigures]) {
         var run = ClusterRun(scenario)
-        var figures: [RunFigures] = []
+        var statistics: [RunFigures] = []
         for command in commands {
             run.advance(to: run.now + .seconds(3))
-            let shown = run.snapshot(columns: 80).figures
+            let shown = run.snapshot(columns: 80).statistics
             run.apply(command)
-            if run.snapshot(columns: 80).figures.since == run.now { figures.append(shown) }
+            if run.snapshot(columns: 80).statistics.since == run.now { statistics.append(shown) }
         }
         run.advance(to: run.now + .seconds(3))
-        return (run, figures + [run.snapshot(columns: 80).figures])
+        return (run, statistics + [run.snapshot(columns: 80).statistics])
     }
 
     private static func rows(_ text: String) -> [[String: String]] {
@@ -32,7 +32,7 @@ struct MetricsTableTests {
     }
 
     @Test func eachStretchHasTheStatisticsThatTheScreenShowed() {
-        let (run, figures) = Self.run([
+        let (run, statistics) = Self.run([
             .change(.topology(.heap)), .heal, .change(.rate(20)), .change(.nemesis(Nemesis())),
         ])
         let rows = Self.rows(MetricsTable(run.stretches).text)
@@ -40,8 +40,8 @@ struct MetricsTableTests {
         #expect(rows.map { $0["end-seconds"] } == ["3", "9", "15"])
         #expect(rows.map { $0["topology"] } == ["grid", "heap", "heap"])
         #expect(rows.map { $0["rate"] } == ["100", "100", "20"])
-        #expect(rows.count == figures.count)
-        for (row, shown) in zip(rows, figures) {
+        #expect(rows.count == statistics.count)
+        for (row, shown) in zip(rows, statistics) {
             #expect(row["servers.msgs-per-op"] == shown.traffic.messagesPerOperation?.plain)
             let median = shown.propagation.quantile(0.5)?.inMilliseconds
             #expect(median != nil && row["propagation.latencies.0.5"] == median?.plain)

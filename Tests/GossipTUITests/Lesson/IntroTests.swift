@@ -6,7 +6,7 @@ import Testing
 
 @testable import GossipTUI
 
-/// The story at the start, and the cluster of a thousand nodes.
+/// The intro at the start, and the cluster of a thousand nodes.
 @Suite struct IntroTests {
     /// Returns the number of nodes that a value reaches in `hops` hops from a place in the square
     /// of 32 by 32 nodes, as far as column `last`.

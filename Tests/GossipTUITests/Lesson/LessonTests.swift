@@ -28,7 +28,7 @@ import Testing
 
     @Test func batchesKeepToTheirInterval() throws {
         let runs = Lesson.first.chapters[5].scenes.map { $0.snapshot(at: .seconds(4)) }
-        let costs = try runs.map { try #require($0.figures.traffic.messagesPerOperation) }
+        let costs = try runs.map { try #require($0.statistics.traffic.messagesPerOperation) }
         #expect(abs(costs[0] - 28) < 3)
         // 80 directions of links, ten times a second, for 100 operations a second.
         #expect(costs[1] <= 8 && costs[1] > 4)

@@ -10,11 +10,11 @@ import Testing
     private func run(_ milliseconds: Int64, messages: Int) -> ClusterSnapshot {
         var snapshot = Scene.quiet()
         snapshot.scenario.broadcastProtocol.antiEntropy = nil
-        snapshot.figures.stable.record(.milliseconds(milliseconds))
-        snapshot.figures.traffic.serverSendCount = messages
-        snapshot.valueCost = ValueCost(messageCount: Double(messages) / 50, newsCount: 24)
-        snapshot.figures.traffic.broadcastCount = 50
-        snapshot.figures.traffic.readCount = 50
+        snapshot.statistics.stable.record(.milliseconds(milliseconds))
+        snapshot.statistics.traffic.serverSendCount = messages
+        snapshot.valueCost = ValueCost(messageCount: Double(messages) / 50, usefulCount: 24)
+        snapshot.statistics.traffic.broadcastCount = 50
+        snapshot.statistics.traffic.readCount = 50
         return snapshot
     }
 
@@ -43,7 +43,7 @@ import Testing
         var over = run(399, messages: 7_760)
         over.phase = .finished
         #expect(words(over)[0] == "3d NOT PASSED  77.6 of 30 messages")
-        over.figures.traffic.serverSendCount = 1_000
+        over.statistics.traffic.serverSendCount = 1_000
         #expect(words(over) == ["3d PASSED", "3e PASSED"])
     }
 
@@ -63,9 +63,9 @@ import Testing
             var late = run(100, messages: 100)
             late.scenario.broadcastProtocol.antiEntropy = antiEntropy
             var lost = late
-            late.figures.oldestIncompleteAge = .seconds(9)
-            late.figures.incompleteCount = 3
-            // Lost before the latest change, so that the figures do not count it.
+            late.statistics.oldestIncompleteAge = .seconds(9)
+            late.statistics.incompleteCount = 3
+            // Lost before the latest change, so that the statistics do not count it.
             lost.outdatedNodes = NodeSet([NodeID(4)])
             for run in [late, lost] {
                 #expect(words(run)[0] == "3d NOT PASSED  values are missing")

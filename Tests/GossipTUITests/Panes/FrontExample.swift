@@ -6,9 +6,9 @@ extension ParetoSearch {
     /// Returns the front of combinations with these metrics: the latency in milliseconds, and the
     /// messages per operation.
     static func example(
-        _ figures: [(Overlay, batch: Int64, latency: Double, messages: Double)]
+        _ statistics: [(Overlay, batch: Int64, latency: Double, messages: Double)]
     ) -> ParetoSearch {
-        let combinations = figures.map { topology, batch, latency, messages in
+        let combinations = statistics.map { topology, batch, latency, messages in
             var scenario = Scenario()
             scenario.overlay = topology
             if batch > 0 {

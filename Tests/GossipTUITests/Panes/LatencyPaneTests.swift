@@ -18,7 +18,7 @@ import Testing
         }
         #expect(text().contains("3d"))
         // The limits are for the estimate, and so is the chart: no value took 750 ms.
-        snapshot.figures.stable.record(.milliseconds(1_500))
+        snapshot.statistics.stable.record(.milliseconds(1_500))
         #expect(text().contains(" 1,000 "))
         #expect(LatencyPane(snapshot: snapshot).title.contains("as Maelstrom"))
         snapshot.scenario.workload.rate = 10
@@ -30,10 +30,10 @@ import Testing
 
     @Test func `At the end, a stable latency above the true one is explained`() {
         var snapshot = Scene.busy()
-        snapshot.figures.propagation = Self.histogram([1, 3])
-        snapshot.figures.stable = Self.histogram([1, 3, 27_666])
-        snapshot.figures.oldestIncompleteAge = .seconds(29)
-        snapshot.figures.incompleteCount = 57
+        snapshot.statistics.propagation = Self.histogram([1, 3])
+        snapshot.statistics.stable = Self.histogram([1, 3, 27_666])
+        snapshot.statistics.oldestIncompleteAge = .seconds(29)
+        snapshot.statistics.incompleteCount = 57
         snapshot.phase = .finished
         let text = drawn(LatencyPane(snapshot: snapshot), columns: 48, rows: 14)
             .text
@@ -42,7 +42,7 @@ import Testing
 
     @Test func `Without a stable latency there is no line for it`() {
         var snapshot = Scene.busy()
-        snapshot.figures.stable = LatencyHistogram()
+        snapshot.statistics.stable = LatencyHistogram()
         let pane = LatencyPane(snapshot: snapshot, chosenMeasure: .lastNode)
         let text = drawn(pane, columns: 60, rows: 14).text
         #expect(text.contains("\ntrue "))
@@ -52,7 +52,7 @@ import Testing
     @Test func `Each bar is above its label, and the limits in the range are marked`() throws {
         // Latencies of 400, 500, 600, 700 and 800 ms; 80 values took 600 ms.
         var snapshot = Scene.busy()
-        snapshot.figures.stable = snapshot.figures.propagation
+        snapshot.statistics.stable = snapshot.statistics.propagation
         let canvas = drawn(
             LatencyPane(snapshot: snapshot), columns: 48, rows: 13)
         let lines = canvas.text.split(separator: "\n", omittingEmptySubsequences: false)
@@ -73,7 +73,7 @@ import Testing
     @Test func `The title says when the statistics were reset`() {
         var snapshot = Scene.busy()
         #expect(!LatencyPane(snapshot: snapshot).title.contains("since"))
-        snapshot.figures.since = Instant(microseconds: 72_000_000)
+        snapshot.statistics.since = Instant(microseconds: 72_000_000)
         snapshot.scenario.workload.rate = 10
         let pane = LatencyPane(snapshot: snapshot)
         #expect(pane.title == "latency ── of each delivery to a node, since 1:12")
@@ -104,7 +104,7 @@ import Testing
         var axes: Set<Substring> = []
         for (hop, count) in [0, 4, 12, 20, 24].enumerated() {
             run.run(until: .zero + .milliseconds(Int64(100 * hop + 50)))
-            #expect(run.snapshot(newest: 0).figures.deliveries.count == count)
+            #expect(run.snapshot(newest: 0).statistics.deliveries.count == count)
             let canvas = Self.picture(of: run)
             #expect((0..<30).count { canvas[$0, 4].style == .bar } == 2 * hop)
             axes.formUnion(canvas.text.split(separator: "\n").filter { $0.contains(" 0 ") })
@@ -117,7 +117,7 @@ import Testing
         var run = Self.grid()
         run.run(until: .zero + .seconds(1))
         run.apply(.change(.overlay(.heap)))
-        #expect(run.snapshot(newest: 0).figures.deliveries.count == 0)
+        #expect(run.snapshot(newest: 0).statistics.deliveries.count == 0)
         let text = Self.picture(of: run).text
         #expect(text.contains("╭─") && text.contains("╭╮ grid median 300"), "\(text)")
         // A topology that delivered nothing leaves no outline of its own.
@@ -137,7 +137,8 @@ import Testing
         run.run(until: .zero + .seconds(4))
         let snapshot = run.snapshot(newest: 1)
         #expect(
-            snapshot.recentValues[0].holderCount == 25 && snapshot.figures.deliveries.count == 24)
+            snapshot.recentValues[0].holderCount == 25 && snapshot.statistics.deliveries.count == 24
+        )
     }
 
     @Test func `H goes through the measures`() {

@@ -36,7 +36,7 @@ import Testing
 
     @Test func `Costs have two parts, and no number before a few values are complete`() {
         var snapshot = Scene.busy()
-        snapshot.figures.traffic.repairSendCount = 12_810
+        snapshot.statistics.traffic.repairSendCount = 12_810
         let text = {
             drawn(MetricsPane(snapshot: $0, glyphs: .braille, value: nil), columns: 44, rows: 36)
                 .text
@@ -45,9 +45,9 @@ import Testing
         var rumor = snapshot
         rumor.scenario.broadcastProtocol = .rumor()
         #expect(Cost(rumor)?.parts == nil, "feedback repairs nothing")
-        snapshot.figures.propagation = LatencyHistogram()
+        snapshot.statistics.propagation = LatencyHistogram()
         #expect(text(snapshot).contains("15 to spread"), "many operations are enough")
-        (snapshot.figures.traffic.readCount, snapshot.figures.traffic.broadcastCount) = (2, 2)
+        (snapshot.statistics.traffic.readCount, snapshot.statistics.traffic.broadcastCount) = (2, 2)
         #expect(text(snapshot).contains("after a few values"))
         snapshot.phase = .finished
         #expect(!text(snapshot).contains("after a few values"))
@@ -83,7 +83,7 @@ import Testing
 
     @Test func `A number that is too wide is drawn smaller`() {
         var snapshot = Scene.busy()
-        snapshot.figures.traffic.serverSendCount = 1_051_000
+        snapshot.statistics.traffic.serverSendCount = 1_051_000
         let pane = MetricsPane(snapshot: snapshot, glyphs: .braille, value: nil)
         #expect(drawn(pane, columns: 32, rows: 36).text.contains("▄█    █▀█ █▀▀"))
     }

@@ -10,7 +10,7 @@ import Testing
         var blank = Canvas(columns: 60, rows: 24)
         blank.fill(blank.bounds, with: untouched)
         var crowded = Scene.busy(nodeCount: 25)
-        crowded.figures.traffic.serverSendCount = 987_654_321
+        crowded.statistics.traffic.serverSendCount = 987_654_321
         for snapshot in [Scene.busy(), Scene.quiet(), crowded, Scene.busy(nodeCount: 300)] {
             let panes: [any Pane] = [
                 ValuesPane(snapshot: snapshot, glyphs: .braille),

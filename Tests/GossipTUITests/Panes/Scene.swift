@@ -26,24 +26,26 @@ enum Scene {
         snapshot.messages = messages.filter {
             max($0.source.index, $0.destination.index) < nodeCount
         }
-        snapshot.figures.traffic.serverSendCount = 27_810
-        snapshot.figures.traffic.sentCopies = 28_000
-        snapshot.figures.traffic.sentBytes = 1_893_600
-        snapshot.figures.traffic.broadcastCount = 500
-        snapshot.valueCost = ValueCost(messageCount: 55.62, newsCount: 24)
-        snapshot.figures.traffic.readCount = 500
-        snapshot.figures.traffic.deliveredCopies = 1_000
-        snapshot.figures.traffic.usefulCopies = 429
-        snapshot.figures.traffic.cutCount = 1_012
-        snapshot.figures.traffic.lostCount = 3
+        snapshot.statistics.traffic.serverSendCount = 27_810
+        snapshot.statistics.traffic.sentCopies = 28_000
+        snapshot.statistics.traffic.sentBytes = 1_893_600
+        snapshot.statistics.traffic.broadcastCount = 500
+        snapshot.valueCost = ValueCost(messageCount: 55.62, usefulCount: 24)
+        snapshot.statistics.traffic.readCount = 500
+        snapshot.statistics.traffic.deliveredCopies = 1_000
+        snapshot.statistics.traffic.usefulCopies = 429
+        snapshot.statistics.traffic.cutCount = 1_012
+        snapshot.statistics.traffic.lostCount = 3
         for (hops, count) in [(4, 10), (5, 40), (6, 80), (7, 60), (8, 15)] {
             for index in 0..<count {
-                snapshot.figures.propagation.record(.milliseconds(Int64(hops * 100)))
-                snapshot.figures.deliveries.record(.milliseconds(Int64(hops * 100 - 300)))
-                snapshot.figures.stable.record(.milliseconds(Int64(hops * 100 - 24 - index)))
+                snapshot.statistics.propagation.record(.milliseconds(Int64(hops * 100)))
+                snapshot.statistics.deliveries.record(.milliseconds(Int64(hops * 100 - 300)))
+                snapshot.statistics.stable.record(.milliseconds(Int64(hops * 100 - 24 - index)))
             }
         }
-        snapshot.figures.sentPerQuarterSecond = (0..<60).map { 600 + ($0 * 37) % 100 - $0 % 7 * 40 }
+        snapshot.statistics.sentPerQuarterSecond = (0..<60).map {
+            600 + ($0 * 37) % 100 - $0 % 7 * 40
+        }
         return snapshot
     }
 

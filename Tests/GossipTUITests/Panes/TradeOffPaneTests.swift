@@ -12,11 +12,11 @@ import Testing
         var snapshot = Scene.quiet()
         snapshot.scenario.workload.rate = rate
         for _ in 0..<20 {
-            snapshot.figures.stable.record(.milliseconds(latency))
-            snapshot.figures.propagation.record(.milliseconds(2 * latency))
+            snapshot.statistics.stable.record(.milliseconds(latency))
+            snapshot.statistics.propagation.record(.milliseconds(2 * latency))
         }
-        snapshot.figures.traffic.readCount = 100
-        snapshot.figures.traffic.serverSendCount = 100 * messages
+        snapshot.statistics.traffic.readCount = 100
+        snapshot.statistics.traffic.serverSendCount = 100 * messages
         return snapshot
     }
 

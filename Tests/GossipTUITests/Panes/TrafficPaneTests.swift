@@ -7,8 +7,8 @@ import Testing
 @Suite struct TrafficPaneTests {
     private static func snapshot(sent: Int, operations: Int) -> ClusterSnapshot {
         var snapshot = Scene.quiet()
-        snapshot.figures.traffic.serverSendCount = sent
-        snapshot.figures.traffic.readCount = operations
+        snapshot.statistics.traffic.serverSendCount = sent
+        snapshot.statistics.traffic.readCount = operations
         return snapshot
     }
 
@@ -55,10 +55,10 @@ import Testing
 
     @Test func `The rate is that of the last second, in messages a second`() {
         var snapshot = Self.snapshot(sent: 1_000, operations: 100)
-        snapshot.figures.sentPerQuarterSecond = [9_999, 100, 200, 300, 400]
+        snapshot.statistics.sentPerQuarterSecond = [9_999, 100, 200, 300, 400]
         let text = drawn(TrafficPane(snapshot: snapshot), columns: 48, rows: 5).text
         #expect(text.contains("\n1,000/s"))
-        snapshot.figures.sentPerQuarterSecond = [100]
+        snapshot.statistics.sentPerQuarterSecond = [100]
         #expect(
             drawn(TrafficPane(snapshot: snapshot), columns: 48, rows: 5).text.contains("\n400/s"))
     }

@@ -78,8 +78,8 @@ import Testing
 
     @Test func `The stopwatch needs room to spare, and advice is always shown`() {
         var content = ScreenLayout.Content(nodeCount: 25)
-        #expect(ScreenLayout(columns: 120, rows: 40, content).shows(.figures))
-        #expect(!ScreenLayout(columns: 80, rows: 24, content).shows(.figures))
+        #expect(ScreenLayout(columns: 120, rows: 40, content).shows(.statistics))
+        #expect(!ScreenLayout(columns: 80, rows: 24, content).shows(.statistics))
         (content.outcomeRows, content.verdictRows, content.hasAdvice) = (1, 11, true)
         for (columns, rows) in Self.sizes where columns >= 30 && rows >= 16 {
             let layout = ScreenLayout(columns: columns, rows: rows, content)

@@ -12,7 +12,7 @@ struct ScreenPainterTests {
         var state = state
         state.snapshot.now = state.snapshot.now + .milliseconds(30)
         state.snapshot.valueCount += 1
-        state.snapshot.figures.traffic.serverSendCount += 900
+        state.snapshot.statistics.traffic.serverSendCount += 900
         state.snapshot = state.snapshot.sending(.useful, from: 12, to: 13, hundredths: 50)
         return state
     }

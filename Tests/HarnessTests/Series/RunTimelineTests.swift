@@ -10,18 +10,18 @@ import Workloads
 /// Short runs, told from top to bottom.
 @Suite struct RunTimelineTests {
     /// Returns the timeline of a log.
-    private func story(_ run: ScriptedRun) throws -> [String] {
+    private func timeline(_ run: ScriptedRun) throws -> [String] {
         let lines = try run.log.split(separator: "\n").map {
             try JSONValue(parsing: Array($0.utf8)[...])
         }
-        return try RunTimeline.read(lines).story.lines.map(\.whole)
+        return try RunTimeline.read(lines).counterexample.lines.map(\.whole)
     }
 
     @Test func aCounterShowsEachRequestWithItsAnswer() throws {
         let plan = TestPlan.short(CounterWorkload.growOnly, nodeCount: 2) {
             $0.workload.timeLimit = .milliseconds(400)
         }
-        let lines = try story(ScriptedRun(plan, CounterNodes.writesBack))
+        let lines = try timeline(ScriptedRun(plan, CounterNodes.writesBack))
         #expect(lines.contains { $0.contains("a client asks n") && $0.hasSuffix("→ ok") })
         #expect(lines.contains { $0.contains("asks seq-kv: read") && $0.contains("→ error 20") })
         #expect(lines.contains { $0.hasSuffix("clients stop") })
@@ -40,7 +40,7 @@ import Workloads
         }
         let run = try ScriptedRun(plan, BroadcastNodes.flood)
         let lost = try #require(run.record.verdict.findings.firstLost)
-        let lines = try story(run)
+        let lines = try timeline(run)
         #expect(lines[0].hasSuffix("the links n0-n1 n0-n2 are cut"))
         #expect(lines.contains { $0.contains("a client gives \(lost) to n") })
         #expect(
@@ -64,13 +64,13 @@ import Workloads
         let lines = try run.log.split(separator: "\n").map {
             try JSONValue(parsing: Array($0.utf8)[...])
         }
-        let (record, story) = try RunTimeline.read(lines)
+        let (record, timeline) = try RunTimeline.read(lines)
         let mistake = try #require(record.likelyCause)
         #expect(mistake.finding.contains("answered add"))
         #expect(mistake.evidence == [#"cas "n" from -1 to 5 → error 20 "key does not exist""#])
-        #expect(story.briefLines.count <= 20)
+        #expect(timeline.briefLines.count <= 20)
         // The request is there with its reply.
-        #expect(story.briefLines.contains { $0.text.contains("asks \(mistake.node): add") })
+        #expect(timeline.briefLines.contains { $0.text.contains("asks \(mistake.node): add") })
     }
 
     @Test func aCrashHasALineWithItsReason() throws {
@@ -81,7 +81,7 @@ import Workloads
                 node.exit(1)
             }
         }
-        let lines = try story(run)
+        let lines = try timeline(run)
         #expect(
             lines.contains {
                 $0.contains("n0") && $0.hasSuffix("ended with KeyError: 'neighbours'")

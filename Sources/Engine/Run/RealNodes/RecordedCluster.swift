@@ -18,7 +18,7 @@ struct RecordedCluster: WatchedCluster {
     private(set) var eventCount = 0
     private(set) var phase = RunPhase.operating
     private(set) var measurements: Measurements
-    private(set) var observation: Observation
+    private(set) var watchLog: WatchLog
     private(set) var previousStretches: [WatchedRun.Stretch] = []
     private var nodeStates: [NodeState]
     private var blockedLinks = BlockedLinks.none
@@ -38,7 +38,7 @@ struct RecordedCluster: WatchedCluster {
         self.recording = recording
         current = recording.scenario
         measurements = Measurements(nodeCount: nodeCount)
-        observation = Observation(nodeCount: nodeCount)
+        watchLog = WatchLog(nodeCount: nodeCount)
         nodeStates = Array(repeating: .running, count: nodeCount)
         links = UsedLinks(
             nodeCount: nodeCount, overlay: recording.hasTopology ? current.overlay : nil)
@@ -86,7 +86,7 @@ struct RecordedCluster: WatchedCluster {
     private mutating func record(_ next: RecordedEvent) {
         if case .changed(let change) = next.event { begin(change) }
         measurements.fold(next.event, at: now)
-        observation.fold(next.event, at: now)
+        watchLog.fold(next.event, at: now)
         switch next.event {
         case .sent(let message) where isBetweenNodes(message):
             transfers[message.number] = Copies(message: message)
@@ -127,7 +127,7 @@ struct RecordedCluster: WatchedCluster {
             with: change,
             WatchedRun.Stretch(
                 scenario: current, end: now,
-                figures: figures))
+                statistics: statistics))
         change.apply(to: &current)
         if change.overlay != nil {
             links = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
@@ -146,7 +146,7 @@ struct RecordedCluster: WatchedCluster {
             for copies in transfers.values where nodes.contains(copies.message.destination) {
                 let due = expected(copies.message).due
                 if due < now {
-                    observation.messages.noteWaiting(of: copies.message.number, since: due)
+                    watchLog.messages.noteWaiting(of: copies.message.number, since: due)
                 }
             }
         }

@@ -46,6 +46,6 @@ struct ChallengePane: Pane {
 
     /// True if nodes lack old values, which fails both challenges regardless of other metrics.
     private var isMissingValues: Bool {
-        !snapshot.outdatedNodes.isEmpty || OverdueValues(snapshot.figures) != nil
+        !snapshot.outdatedNodes.isEmpty || OverdueValues(snapshot.statistics) != nil
     }
 }

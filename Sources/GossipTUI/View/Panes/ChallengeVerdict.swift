@@ -9,7 +9,7 @@ struct ChallengeVerdict {
     let snapshot: ClusterSnapshot
 
     /// The metrics that reach or exceed their limits.
-    var excesses: [ChallengeLimits.Excess] { limits.excesses { $0.value(in: snapshot.figures) } }
+    var excesses: [ChallengeLimits.Excess] { limits.excesses { $0.value(in: snapshot.statistics) } }
 
     /// The largest difference between true and stable latency: about the time between two reads of
     /// a node.
@@ -17,7 +17,7 @@ struct ChallengeVerdict {
 
     var status: LimitStatus {
         guard ChallengeLimits.areMeant(for: snapshot.scenario),
-            snapshot.figures.stable.count > 0 || isMissingValues
+            snapshot.statistics.stable.count > 0 || isMissingValues
         else { return .unmeasured }
         return excesses.isEmpty && !isMissingValues ? .kept : .broken
     }
@@ -25,11 +25,11 @@ struct ChallengeVerdict {
     /// True if a node has lacked a value for longer than the challenge allows, or permanently.
     /// Values from before the latest change of settings count, too.
     var isMissingValues: Bool {
-        let figures = snapshot.figures
+        let statistics = snapshot.statistics
         return !snapshot.outdatedNodes.isEmpty
-            || figures.oldestIncompleteAge.map { $0 >= limits.maximum + Self.latencyTolerance }
+            || statistics.oldestIncompleteAge.map { $0 >= limits.maximum + Self.latencyTolerance }
                 ?? false
-            || snapshot.phase == .finished && figures.incompleteCount > 0
+            || snapshot.phase == .finished && statistics.incompleteCount > 0
     }
 }
 
@@ -37,7 +37,7 @@ extension ClusterSnapshot {
     /// The stable latencies, as Maelstrom would measure them; nil until a read has missed a value,
     /// because they are all zero before that.
     var stableLatencies: LatencyHistogram? {
-        figures.stable.maximum.map { $0 > .zero } ?? false ? figures.stable : nil
+        statistics.stable.maximum.map { $0 > .zero } ?? false ? statistics.stable : nil
     }
 }
 

@@ -15,9 +15,9 @@ struct Cost {
     /// Creates the cost of a run; nil at the start, when most messages for the first values have
     /// not been sent yet.
     init?(_ run: ClusterSnapshot) {
-        let traffic = run.figures.traffic
+        let traffic = run.statistics.traffic
         guard let total = traffic.messagesPerOperation,
-            run.phase == .finished || run.figures.propagation.count >= Self.enough.values
+            run.phase == .finished || run.statistics.propagation.count >= Self.enough.values
                 || traffic.operationCount >= Self.enough.operations
         else { return nil }
         self.total = total

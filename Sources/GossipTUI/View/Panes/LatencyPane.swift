@@ -25,23 +25,23 @@ struct LatencyPane: Pane {
 
     private var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
 
-    private var latencies: LatencyHistogram { snapshot.figures.latencies(measure) }
+    private var latencies: LatencyHistogram { snapshot.statistics.latencies(measure) }
 
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        let notes = [measure.descriptions[0] + snapshot.figures.sinceNote] + measure.descriptions
+        let notes = [measure.descriptions[0] + snapshot.statistics.sinceNote] + measure.descriptions
         return notes.map { "latency ── \($0)" }.first { $0.columns <= columns } ?? "latency"
     }
 
     func summary(within columns: Int) -> StyledText {
         let earlier =
-            earlierRun.map { Self.outline("earlier") + quantiles(of: $0.figures.propagation) }
+            earlierRun.map { Self.outline("earlier") + quantiles(of: $0.statistics.propagation) }
             ?? .empty
         guard propagation.count > 0 else {
             return .joining([.faint("no value complete yet"), earlier], within: columns)
         }
-        let stable = snapshot.figures.stable
+        let stable = snapshot.statistics.stable
         let estimate =
             areLimitsMeant && stable.count > 0 ? .label("stable ") + quantiles(of: stable) : .empty
         return .joining([quantiles(of: propagation), earlier, estimate], within: columns)
@@ -71,7 +71,7 @@ struct LatencyPane: Pane {
     }
 
     private var placeholder: String {
-        let since = snapshot.figures.since > .zero ? " since the last change" : ""
+        let since = snapshot.statistics.since > .zero ? " since the last change" : ""
         return "No value\(since) has reached every node"
             + (snapshot.phase == .finished ? "." : " yet.")
     }
@@ -96,16 +96,16 @@ struct LatencyPane: Pane {
         return .milliseconds(Int64(network.latency.meanMilliseconds))
     }
 
-    private var propagation: LatencyHistogram { snapshot.figures.propagation }
+    private var propagation: LatencyHistogram { snapshot.statistics.propagation }
 
     private var areLimitsMeant: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
 
     /// The latencies of the outline: those of the earlier run, or else those before the latest
     /// change. Nil if there are none.
     private var comparison: (name: String, latencies: LatencyHistogram)? {
-        if let earlierRun { return ("earlier", earlierRun.figures.latencies(measure)) }
-        guard let previous, previous.figures.latencies(measure).count > 0 else { return nil }
-        return (previous.name, previous.figures.latencies(measure))
+        if let earlierRun { return ("earlier", earlierRun.statistics.latencies(measure)) }
+        guard let previous, previous.statistics.latencies(measure).count > 0 else { return nil }
+        return (previous.name, previous.statistics.latencies(measure))
     }
 
     /// Returns the lines below the chart, the most important first.
@@ -128,7 +128,7 @@ struct LatencyPane: Pane {
             if other == .lastNode || snapshot.stableLatencies != nil {
                 lines.append(
                     line(
-                        .label(Self.name(of: other)), snapshot.figures.latencies(other),
+                        .label(Self.name(of: other)), snapshot.statistics.latencies(other),
                         width: width))
             }
         }
@@ -147,10 +147,10 @@ struct LatencyPane: Pane {
     /// Returns a warning about values that should have reached every node by now; nil if there are
     /// none.
     private func warning(within width: Int) -> StyledText? {
-        guard let values = OverdueValues(snapshot.figures) else { return nil }
+        guard let values = OverdueValues(snapshot.statistics) else { return nil }
         // At the end of a run without changes, stable latencies cover all values.
         let isFinal =
-            snapshot.phase == .finished && snapshot.figures.since == .zero
+            snapshot.phase == .finished && snapshot.statistics.since == .zero
             && snapshot.stableLatencies != nil
         // The verdict counts only values that no read returned. A second count would confuse.
         let text =

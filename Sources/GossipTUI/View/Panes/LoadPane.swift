@@ -18,7 +18,7 @@ struct LoadPane: Pane {
     /// Entry i is the load of node i.
     let loads: [NodeLoad]
 
-    var title: String { "load ── messages per node" + snapshot.figures.sinceNote }
+    var title: String { "load ── messages per node" + snapshot.statistics.sinceNote }
 
     func summary(within columns: Int) -> StyledText {
         headline.map { .joining([$0], within: columns) } ?? .faint("no messages yet")

@@ -30,7 +30,7 @@ struct MetricsPane: Pane {
 
     var title: String { "statistics" }
 
-    private var figures: RunFigures { snapshot.figures }
+    private var statistics: RunFigures { snapshot.statistics }
 
     func summary(within columns: Int) -> StyledText {
         .joining(
@@ -67,13 +67,13 @@ struct MetricsPane: Pane {
 
     /// The maximum latency, with the median as a note.
     private var slowest: Metric {
-        let waiting = OverdueValues(figures)
+        let waiting = OverdueValues(statistics)
         let heading = waiting == nil ? "max latency" : "max latency so far"
         // Some values will never reach every node, as the verdict says.
-        if isJudged && figures.incompleteCount > 0 {
+        if isJudged && statistics.incompleteCount > 0 {
             return Metric(heading: heading, placeholder: "some values were lost")
         }
-        let median = figures.propagation.quantile(0.5)?.wholeMilliseconds
+        let median = statistics.propagation.quantile(0.5)?.wholeMilliseconds
         return Metric(
             heading: heading, number: latency, unit: "ms", placeholder: "no data yet",
             note: waiting?.text ?? median.map { "median \($0) ms" })
@@ -92,9 +92,9 @@ struct MetricsPane: Pane {
             let metric = Metric(heading: "messages per value", placeholder: "–")
             return draw(metric, on: &canvas, in: &area)
         }
-        let (useful, count) = (Int(cost.newsCount.rounded()), Int(cost.messageCount.rounded()))
+        let (useful, count) = (Int(cost.usefulCount.rounded()), Int(cost.messageCount.rounded()))
         // With batching, each useful message delivers several values.
-        let valueCount = Double(snapshot.liveCount - 1) / max(1, cost.newsCount)
+        let valueCount = Double(snapshot.liveCount - 1) / max(1, cost.usefulCount)
         let note =
             valueCount >= 1.1
             ? "\(((valueCount * 10).rounded() / 10).grouped) values per useful message"
@@ -108,7 +108,7 @@ struct MetricsPane: Pane {
         }
     }
 
-    private var latency: String? { figures.propagation.maximum?.wholeMilliseconds }
+    private var latency: String? { statistics.propagation.maximum?.wholeMilliseconds }
 
     private var cost: Cost? { Cost(snapshot) }
 

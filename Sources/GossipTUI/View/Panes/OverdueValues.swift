@@ -12,11 +12,11 @@ struct OverdueValues {
     private static let gracePeriod = TimeSpan.seconds(1)
 
     /// Creates the warning; nil if the oldest value may still be on time.
-    init?(_ figures: RunFigures) {
-        guard let age = figures.oldestIncompleteAge, age > Self.gracePeriod,
-            age > figures.propagation.maximum ?? .zero
+    init?(_ statistics: RunFigures) {
+        guard let age = statistics.oldestIncompleteAge, age > Self.gracePeriod,
+            age > statistics.propagation.maximum ?? .zero
         else { return nil }
-        count = figures.incompleteCount
+        count = statistics.incompleteCount
         self.age = age
     }
 

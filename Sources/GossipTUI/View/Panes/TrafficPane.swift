@@ -13,9 +13,9 @@ import Text
 struct TrafficPane: Pane {
     let snapshot: ClusterSnapshot
 
-    private var figures: RunFigures { snapshot.figures }
+    private var statistics: RunFigures { snapshot.statistics }
 
-    var title: String { "traffic ── messages between nodes" + figures.sinceNote }
+    var title: String { "traffic ── messages between nodes" + statistics.sinceNote }
 
     func summary(within columns: Int) -> StyledText {
         guard let headline else { return .faint("after a few values") }
@@ -50,7 +50,7 @@ struct TrafficPane: Pane {
 
     /// The number of messages dropped by cut links, by the network, or at nodes that are down.
     private var lostCount: Int {
-        figures.traffic.cutCount + figures.traffic.lostCount + figures.traffic.downCount
+        statistics.traffic.cutCount + statistics.traffic.lostCount + statistics.traffic.downCount
     }
 
     /// Draws the messages per operation as a bar, with marks at the challenges' limits.
@@ -58,7 +58,8 @@ struct TrafficPane: Pane {
         let limits = ChallengeLimits.all.map(\.messagesPerOperation).sorted()
         let words = limits.map { Int($0).grouped }.joined(separator: " and ") + " allowed"
         let columns = min(60, area.columns - words.columns - 1)
-        guard let value = figures.traffic.messagesPerOperation, let most = limits.last, columns > 9
+        guard let value = statistics.traffic.messagesPerOperation, let most = limits.last,
+            columns > 9
         else { return }
         let cellsPerMessage = Double(columns) / (most * 1.3)
         // A value exactly at a limit ends at that limit's mark.
@@ -73,7 +74,7 @@ struct TrafficPane: Pane {
     }
 
     private var costs: [StyledText] {
-        let traffic = figures.traffic
+        let traffic = statistics.traffic
         var parts: [StyledText] = []
         if let split = cost?.parts {
             parts.append(.label(split))
@@ -88,7 +89,7 @@ struct TrafficPane: Pane {
 
     /// The bytes and values in messages.
     private var payload: [StyledText] {
-        let traffic = figures.traffic
+        let traffic = statistics.traffic
         let bytes = [(traffic.bytesPerOperation, "/op"), (traffic.bytesPerMessage, "/msg")]
             .compactMap { count, unit in count.map { StyledText.metric($0.whole) + .label(unit) } }
         let values = traffic.valuesPerMessage.map {
@@ -99,7 +100,7 @@ struct TrafficPane: Pane {
 
     /// The message rate over the last second of simulated time; empty for the first 250 ms.
     private var rateText: StyledText {
-        let last = figures.sentPerQuarterSecond.suffix(4)
+        let last = statistics.sentPerQuarterSecond.suffix(4)
         guard !last.isEmpty else { return .empty }
         return .metric((last.reduce(0, +) * 4 / last.count).grouped) + .label("/s")
     }
@@ -109,7 +110,7 @@ struct TrafficPane: Pane {
         let rate = rateText
         canvas.writeLine(rate, in: area.lowest(1))
         let chart = area.droppingColumns(max(9, rate.columns + 1))
-        let newest = Array(figures.sentPerQuarterSecond.suffix(chart.columns))
+        let newest = Array(statistics.sentPerQuarterSecond.suffix(chart.columns))
         ColumnChart(heights: newest, peak: newest.max() ?? 0).draw(
             on: &canvas, in: chart, style: .bar)
     }

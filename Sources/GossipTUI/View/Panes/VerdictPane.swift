@@ -16,8 +16,9 @@ struct VerdictPane: Pane {
     var title: String {
         let count = nodes.mistakes.count
         return
-            (nodes.verdict != nil ? "verdict" : nodes.story == nil ? "mistakes" : "what went wrong")
-            + (count > 1 && nodes.story == nil ? " ── one of \(count) mistakes" : "")
+            (nodes.verdict != nil
+            ? "verdict" : nodes.counterexample == nil ? "mistakes" : "what went wrong")
+            + (count > 1 && nodes.counterexample == nil ? " ── one of \(count) mistakes" : "")
     }
 
     func summary(within columns: Int) -> StyledText {
@@ -30,11 +31,11 @@ struct VerdictPane: Pane {
             finding = wrapped(verdict.reason, after: verdict.word, verdict.status.style, in: area)
         }
         if let flaw = nodes.flaw { evidence += wrapped(flaw, .warning, in: area) }
-        if let story = nodes.story {
+        if let counterexample = nodes.counterexample {
             // The summary is the reason for the verdict.
-            if nodes.verdict == nil { finding += wrapped(story.summary, .fail, in: area) }
-            evidence += story.lines.flatMap { wrapped($0, .metric, in: area) }
-            advice += wrapped(story.advice, in: area)
+            if nodes.verdict == nil { finding += wrapped(counterexample.summary, .fail, in: area) }
+            evidence += counterexample.lines.flatMap { wrapped($0, .metric, in: area) }
+            advice += wrapped(counterexample.advice, in: area)
         }
         // Later mistakes may be mere consequences. They appear in the tabs of their nodes.
         if let mistake = nodes.mistakes.first {
@@ -46,7 +47,7 @@ struct VerdictPane: Pane {
                 evidence.append(.metric(mistake.evidenceLine.shortened(to: area.columns)))
             }
             advice += wrapped(mistake.adviceLine, in: area)
-        } else if nodes.verdict == nil && nodes.story == nil {
+        } else if nodes.verdict == nil && nodes.counterexample == nil {
             finding.append(.faint(placeholder))
         }
         let last = [remark].compactMap(\.self)

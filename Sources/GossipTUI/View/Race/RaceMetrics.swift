@@ -56,7 +56,7 @@ struct RaceMetrics {
         let metrics = [
             (
                 "max latency, ms",
-                race.trials.map(\.figures.propagation.maximum?.wholeMilliseconds)
+                race.trials.map(\.statistics.propagation.maximum?.wholeMilliseconds)
             ),
             (
                 "messages per value",
@@ -89,7 +89,7 @@ struct RaceMetrics {
 
     /// Draws a cluster's latency histogram. All clusters use the same axes.
     private func drawLatencies(_ side: Int, on canvas: inout Canvas, in area: Rect) {
-        let latencies = race.trials.map(\.figures.propagation)
+        let latencies = race.trials.map(\.statistics.propagation)
         guard latencies[side].count > 0 else {
             let text = "The time that values take to reach every node will show here."
             return canvas.write(text, wrappedIn: area)

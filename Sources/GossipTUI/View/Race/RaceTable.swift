@@ -67,9 +67,9 @@ struct RaceTable {
         while rows.count >= room, let last = rows.lastIndex(where: { !$0.isMain }) {
             rows.remove(at: last)
         }
-        let figures =
+        let statistics =
             [heading] + rows.map { line(for: $0, titleColumns: titleColumns, column: column) }
-        canvas.write(figures.prefix(room) + verdict, in: area)
+        canvas.write(statistics.prefix(room) + verdict, in: area)
     }
 
     /// Returns distinct names for the clusters, each at most `columns` wide.
@@ -109,7 +109,7 @@ struct RaceTable {
         func latency(_ title: String, _ metric: RunFigure, isMain: Bool = false) -> Row {
             Row(title: title, values: values(of: metric), isJudged: isJudged, isMain: isMain)
         }
-        let repeated = snapshots.map { $0.figures.traffic.usefulShare.map { 100 * (1 - $0) } }
+        let repeated = snapshots.map { $0.statistics.traffic.usefulShare.map { 100 * (1 - $0) } }
         return [
             latency("median latency, ms", .propagation(share: 0.5), isMain: true),
             latency("max latency, ms", .propagation(share: 1), isMain: true),
@@ -132,15 +132,15 @@ struct RaceTable {
     }
 
     private func values(of metric: RunFigure) -> [Double?] {
-        snapshots.map { metric.value(in: $0.figures) }
+        snapshots.map { metric.value(in: $0.statistics) }
     }
 
     /// The clusters that have no overdue values.
     private var complete: [Int] {
         snapshots.indices.filter { side in
             let snapshot = snapshots[side]
-            return OverdueValues(snapshot.figures) == nil
-                && !(snapshot.phase == .finished && snapshot.figures.incompleteCount > 0)
+            return OverdueValues(snapshot.statistics) == nil
+                && !(snapshot.phase == .finished && snapshot.statistics.incompleteCount > 0)
         }
     }
 

@@ -41,7 +41,7 @@ struct ClusterLegend {
         add(
             StyledText(" n1 ", .heard0) + StyledText(" n2 ", .heard8),
             "nodes that received the current value early, and late", if: false)
-        let traffic = state.snapshot.figures.traffic
+        let traffic = state.snapshot.statistics.traffic
         let mayLack =
             !state.snapshot.outdatedNodes.isEmpty || traffic.cutCount + traffic.lostCount > 0
         add(
@@ -135,7 +135,7 @@ struct ClusterLegend {
             StyledText("\(signs.loss)\(signs.duplication)\(signs.clog)", .warning),
             "a link that loses, duplicates or delays", if: isImpaired)
         add(.sign(signs.duplication, .useful), "a duplicated message", if: isImpaired)
-        let hasLosses = hasMessages && state.snapshot.figures.traffic.lostCount > 0
+        let hasLosses = hasMessages && state.snapshot.statistics.traffic.lostCount > 0
         add(.sign(signs.lost, .warning), "a lost message", if: hasLosses)
     }
 }

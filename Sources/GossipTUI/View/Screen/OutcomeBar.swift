@@ -107,7 +107,7 @@ extension RealNodes {
     /// The verdict or, before the end, the first mistake.
     var outcomes: [Outcome] {
         if let verdict { return challenges.isEmpty ? [verdict] : challenges }
-        if let story { return [Outcome("MISTAKE", story.summary, .broken)] }
+        if let counterexample { return [Outcome("MISTAKE", counterexample.summary, .broken)] }
         if let mistake = mistakes.first { return [Outcome("MISTAKE", mistake.brief, .broken)] }
         return isStarting
             ? [Outcome("STARTING", "the nodes are getting ready", .unmeasured)]

@@ -164,7 +164,8 @@ struct Screen {
             pane.countsMessages = counterEdge(in: layout) == nil
             pane.caption = ClusterCaption(
                 snapshot: state.snapshot, focus: focus, latency: pane.arrivals?.duration,
-                isRepaired: pane.arrivalMap?.isRepaired ?? false, hasTime: !layout.shows(.figures)
+                isRepaired: pane.arrivalMap?.isRepaired ?? false,
+                hasTime: !layout.shows(.statistics)
             ).text(within: (layout.frame(of: .cluster)?.inner.columns ?? 0) - 2)
         }
         // A chapter has its own words for a cluster without values.
@@ -189,8 +190,8 @@ struct Screen {
         case .latency: state.snapshot.answers == nil ? "latency" : "replies"
         case .traffic: "traffic"
         case .challenge: state.realNodes == nil ? "challenge" : "advice"
-        case .figures: "statistics"
-        case .story: "minimal run"
+        case .statistics: "statistics"
+        case .minimalRun: "minimal run"
         case .topologies: "topologies"
         case .messages: "in flight"
         case .node: "node"
@@ -222,14 +223,14 @@ struct Screen {
             } else {
                 ChallengePane(snapshot: state.snapshot)
             }
-        case .figures:
+        case .statistics:
             MetricsPane(
                 snapshot: state.snapshot, glyphs: state.glyphs, value: state.shownValue,
                 stopwatch: state.suspicionView?.stopwatch(
                     step: state.speed.clusterTime(of: .milliseconds(400))) ?? state.stopwatch,
-                signs: (layout.frame(of: .figures)?.rows ?? 0) >= 20 ? state.signs : [],
+                signs: (layout.frame(of: .statistics)?.rows ?? 0) >= 20 ? state.signs : [],
                 isJudged: state.realNodes?.verdict != nil)
-        case .story: storyPane ?? logPane
+        case .minimalRun: minimalRunPane ?? logPane
         case .topologies: TopologiesPane(state)
         case .messages where state.view == .messages: MessagesPane(state: state)
         case .messages: InFlightPane(snapshot: state.snapshot, glyphs: state.glyphs)
@@ -258,7 +259,7 @@ struct Screen {
     }
 
     /// The events of the minimal run; nil unless that run is on the screen.
-    private var storyPane: (any Pane)? {
+    private var minimalRunPane: (any Pane)? {
         state.shortest.shownRun.map { run in
             MinimalRunPane(run: run, now: state.now, isOver: state.phase == .finished)
         }

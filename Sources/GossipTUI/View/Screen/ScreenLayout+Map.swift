@@ -11,8 +11,8 @@ extension ScreenLayout {
 
     mutating func layOutMap() {
         let smallest = Self.smallestCluster
-        if content.hasStory {
-            layOutStory()
+        if content.hasMinimalRun {
+            layOutMinimalRun()
         } else if columns >= 76 && body.rows >= 16 {
             layOutTwoColumns()
         } else if columns >= smallest.columns + 2 && body.rows >= smallest.rows + 3 {
@@ -65,27 +65,27 @@ extension ScreenLayout {
         let valueRows = min(
             max(Self.legibleRows, wanted), shared - min(Self.legibleRows, shared / 2))
         let latencyRows = hasStopwatch ? min(18, shared - valueRows) : shared - valueRows
-        let figureRows = hasStopwatch ? height - valueRows - latencyRows - 2 : 0
-        return [(.figures, figureRows), (.values, valueRows), (.latency, latencyRows)]
+        let statisticsRows = hasStopwatch ? height - valueRows - latencyRows - 2 : 0
+        return [(.statistics, statisticsRows), (.values, valueRows), (.latency, latencyRows)]
     }
 
     /// Places the cluster and the log beside the minimal run's events. A narrow screen has a small
     /// cluster above the events, or no cluster.
-    private mutating func layOutStory() {
+    private mutating func layOutMinimalRun() {
         let height = body.rows - 2
         let smallest = Self.smallestCluster
         guard columns >= 2 * smallest.columns + 16 else {
             let isHigh = height >= 2 * smallest.rows + 1
             let above = isHigh ? [(PaneKind.cluster, smallest.rows)] : []
             let rest = isHigh ? height - smallest.rows - 1 : height
-            stack(above + [(.story, rest)], in: body)
+            stack(above + [(.minimalRun, rest)], in: body)
             return
         }
         let left = max(smallest.columns + 2, columns * 2 / 5)
         let below = height >= 24 ? [(PaneKind.log, height / 2)] : []
         let rest = below.isEmpty ? height : height - height / 2 - 1
         stack([(.cluster, rest)] + below, in: body.leftmost(left))
-        stack([(.story, height)], in: body.droppingColumns(left))
+        stack([(.minimalRun, height)], in: body.droppingColumns(left))
     }
 
     /// The cluster over as many panes as possible; a line each for the others.

@@ -35,7 +35,7 @@ struct ScreenLayout: Hashable {
         /// True if the pane of values has a row for each key instead of each node.
         var hasKeys = false
         /// True if a minimal failing run is shown.
-        var hasStory = false
+        var hasMinimalRun = false
         /// The rows that the whole table of topologies needs; 0 if there is no table.
         var topologyRows = 0
         /// True if the nodes keep member lists.
@@ -76,13 +76,13 @@ struct ScreenLayout: Hashable {
         var content = Content(nodeCount: state.snapshot.scenario.nodeCount)
         (content.mainPane, content.isZoomed) = (state.mainPane, state.isZoomed)
         content.outcomeRows = OutcomeBar.rows(for: state)
-        content.verdictRows = state.realNodes.map { $0.story == nil ? 7 : 11 } ?? 4
+        content.verdictRows = state.realNodes.map { $0.counterexample == nil ? 7 : 11 } ?? 4
         content.hasAdvice = state.realNodes?.advice != nil
         content.answerRows = state.snapshot.answers.map { ($0.counts.count + 1) / 2 }
         content.hasKeys = state.snapshot.answers?.haveKeys ?? false
         content.hasMembership = state.hasMembership
         content.topologyRows = TopologiesPane.rows(for: state.topologies)
-        content.hasStory = state.shortest.shownRun != nil
+        content.hasMinimalRun = state.shortest.shownRun != nil
         if let progress = state.lesson {
             (content.lesson, content.outcomeRows) = (LessonLayout(state, progress), 0)
         }

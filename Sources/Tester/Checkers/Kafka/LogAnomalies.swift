@@ -25,7 +25,7 @@ struct LogAnomalies {
         "Each new message needs an offset above all earlier ones of its key."
     private static let orderOfTime = "A message must not appear in polls before it was sent."
 
-    private let log: MessageLog
+    private let log: KafkaHistory
     private var list: [Anomaly] = []
     /// True if no send or poll is known to follow another.
     private(set) var isWithoutOrder = false
@@ -35,7 +35,7 @@ struct LogAnomalies {
     /// The messages of each key by index.
     private var orders: [[Int32]]
 
-    init(_ log: MessageLog) {
+    init(_ log: KafkaHistory) {
         self.log = log
         indices = Array(repeating: nil, count: log.messages.count)
         orders = Array(repeating: [], count: log.keys.values.count)
@@ -179,7 +179,7 @@ struct LogAnomalies {
     }
 
     private mutating func checkPoll(
-        _ key: Int32, _ entries: [MessageLog.Entry], _ operation: Int, _ last: inout Last
+        _ key: Int32, _ entries: [KafkaHistory.Entry], _ operation: Int, _ last: inout Last
     ) {
         // After an empty list, the next poll is not compared with earlier polls.
         guard !entries.isEmpty else { return last[key] = nil }

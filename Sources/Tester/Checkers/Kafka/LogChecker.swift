@@ -2,7 +2,7 @@ import JSON
 
 /// The checker of `kafka`, with Maelstrom's rules: no message may be lost, duplicated or reordered.
 package struct LogChecker: HistoryChecker {
-    private var log = MessageLog()
+    private var log = KafkaHistory()
 
     /// Creates the checker of a run.
     package init() {}
@@ -54,7 +54,7 @@ extension Anomaly {
     }
 }
 
-extension MessageLog {
+extension KafkaHistory {
     /// The anomaly of polled messages that no client sent; nil if there are none. Maelstrom's
     /// checker aborts in this case, and has no name for it.
     fileprivate var unsentMessages: Anomaly? {

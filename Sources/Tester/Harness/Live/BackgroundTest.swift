@@ -23,7 +23,7 @@ package final class BackgroundTest: Sendable {
         /// The run's folder; nil until it is created.
         package var store: String?
         /// The counterexample of the first anomaly; nil until an anomaly is detected.
-        package var story: Counterexample?
+        package var counterexample: Counterexample?
         /// The verdict, once the run is over.
         package var judgement: Judgement?
         /// True if the latest step reached its event, and false if it reached its time limit; nil
@@ -125,8 +125,8 @@ package final class BackgroundTest: Sendable {
             entries.withLock { entries in
                 for item in news {
                     switch item {
-                    case .story(let story):
-                        entries.news.story = story
+                    case .counterexample(let counterexample):
+                        entries.news.counterexample = counterexample
                         entries.noteMistake()
                     case .mistake where run.state == .running: entries.noteMistake()
                     default: break

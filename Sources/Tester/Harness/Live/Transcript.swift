@@ -35,7 +35,7 @@ package struct Transcript: Sendable {
             event?.body = MessageBody(entry.event, text: text, message)
             return event
         case .mistake(let mistake): return ending(mistake)
-        case .story, .withdrawn, .forwarded, .clientMessage: return nil
+        case .counterexample, .withdrawn, .forwarded, .clientMessage: return nil
         }
     }
 

@@ -29,7 +29,7 @@ package struct Judgement: Hashable, Sendable {
     package internal(set) var costs: [Costs] = []
     /// The counterexample of the first anomaly; nil if there is none, or if a mistake explains
     /// more.
-    package internal(set) var story: Counterexample?
+    package internal(set) var counterexample: Counterexample?
     /// The mistake that explains the verdict; nil if there is none.
     package internal(set) var cause: Mistake?
     /// The mistakes to report, one of each kind, the worst first.
@@ -67,7 +67,7 @@ extension TestRecord {
         (judgement.challenge, judgement.costs) = (plan.challenge, costs(findings.stableLatencies))
         judgement.stableLatencies = LatencyHistogram(ofMilliseconds: findings.stableLatencies)
         if cause?.kind.isDecisive != true {
-            judgement.story = findings.firstAnomaly.map { Counterexample($0, in: plan) }
+            judgement.counterexample = findings.firstAnomaly.map { Counterexample($0, in: plan) }
         }
         if judgement.isValid == true && !judgement.isWithinLimits {
             let names = judgement.decisiveCosts.map(\.limits.shortName).joined(separator: " or ")

@@ -125,7 +125,7 @@ extension ProcessRun.Notification {
                 "node": .string(message.node), "from": .string(message.client),
                 "to": .string(message.receiver), "body": .object(message.body),
             ] as JSONValue
-        case .event, .story, .clientMessage: Optional.none
+        case .event, .counterexample, .clientMessage: Optional.none
         }
     }
 

@@ -79,7 +79,7 @@ package struct TestRecord: Sendable {
         case .mistake(let mistake): mistakes.append(mistake)
         case .withdrawn(let mistake): mistakes.removeAll { $0 == mistake }
         case .forwarded: forwardCount += 1
-        case .event, .story, .clientMessage: break
+        case .event, .counterexample, .clientMessage: break
         }
     }
 

@@ -131,7 +131,7 @@ package final class TestRun {
                 besides: record.mistakes)
         }
         return provisionalCauses.isEmpty
-            ? [.story(Counterexample(fault, in: record.plan))]
+            ? [.counterexample(Counterexample(fault, in: record.plan))]
             : provisionalCauses.map { note(.mistake($0)) }
     }
 
@@ -332,7 +332,7 @@ extension ProcessRun.Notification {
     /// True if the notification says that a node is at fault.
     fileprivate var blamesNode: Bool {
         switch self {
-        case .mistake, .story: true
+        case .mistake, .counterexample: true
         case .event, .withdrawn, .forwarded, .clientMessage: false
         }
     }

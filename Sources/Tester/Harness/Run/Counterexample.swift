@@ -35,11 +35,11 @@ extension Counterexample {
 extension Evidence {
     /// Returns one aligned line for each step, with its time, process and action.
     package static func lines(
-        of story: [Evidence], naming name: (Int) -> String = { "process \($0)" }
+        of evidence: [Evidence], naming name: (Int) -> String = { "process \($0)" }
     ) -> [String] {
-        let timeWidth = story.map(\.moment.text.columns).max() ?? 0
-        let nameWidth = story.map { name($0.process).columns }.max() ?? 0
-        return story.map { line in
+        let timeWidth = evidence.map(\.moment.text.columns).max() ?? 0
+        let nameWidth = evidence.map { name($0.process).columns }.max() ?? 0
+        return evidence.map { line in
             let time = line.moment.text.rightAligned(to: timeWidth)
             return "  \(time)  \(name(line.process).padded(to: nameWidth))  \(line.text)"
         }

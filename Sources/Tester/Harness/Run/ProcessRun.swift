@@ -29,7 +29,7 @@ package final class ProcessRun {
         case event(TimedEvent, text: [UInt8]?, ClientMessage?)
         case mistake(Mistake)
         /// The counterexample of the first anomaly, if no mistake explains it.
-        case story(Counterexample)
+        case counterexample(Counterexample)
         /// A mistake that has proved false.
         case withdrawn(Mistake)
         /// A message that a node sent in a client's name.

@@ -15,7 +15,7 @@ extension MinimalRun {
         var log = try LineReader(path: RunStore.log(in: shown.path))
         var lines: [JSONValue] = []
         while let line = try log.next()?.json { lines.append(line) }
-        let (record, story) = try RunTimeline.read(lines)
+        let (record, timeline) = try RunTimeline.read(lines)
         let (plan, judgement) = (record.plan, record.judgement)
         // The command repeats an intermittent failure until it occurs.
         let usesVirtualTime = !record.isStressedInRealTime
@@ -27,14 +27,14 @@ extension MinimalRun {
         self.init(
             scenario: plan.scenario,
             length: plan.scenario.workload.timeLimit ?? record.end.sinceStart,
-            lines: story.briefLines, result: "\(judgement.reason).",
+            lines: timeline.briefLines, result: "\(judgement.reason).",
             command: "gossip-lab test " + words.shellCommand)
-        isTimelineUseful = story.isBrief || plan.workload.hasRepeatableReads
-        (requestCount, word) = (story.requestCount, judgement.word)
+        isTimelineUseful = timeline.isBrief || plan.workload.hasRepeatableReads
+        (requestCount, word) = (timeline.requestCount, judgement.word)
         (path, self.arguments, failure) = (shown.path, arguments, shown.failure ?? "")
         (runCount, failureCount) = (count, failed.count)
         (self.mustPass, self.usesVirtualTime) = (mustPass, usesVirtualTime)
-        if let proof = judgement.story {
+        if let proof = judgement.counterexample {
             evidence = record.verdict.findings.firstLost == nil ? proof.lines : []
             advice = proof.advice.isEmpty ? nil : proof.advice
         } else if let cause = judgement.cause {

@@ -6,7 +6,7 @@ import Workloads
 
 extension RunTimeline {
     /// Reads the record and the timeline of a run of real nodes from the lines of its log.
-    static func read(_ lines: [JSONValue]) throws -> (record: TestRecord, story: RunTimeline) {
+    static func read(_ lines: [JSONValue]) throws -> (record: TestRecord, timeline: RunTimeline) {
         var reader = try TestRecord.Reader(lines.first ?? .null)
         var (steps, ends, forwards) = ([Step](), [TimelineEntry](), [TimelineEntry]())
         for line in lines.dropFirst() {
@@ -25,12 +25,12 @@ extension RunTimeline {
         }
         let record = reader.record
         let lost = record.verdict.findings.firstLost.flatMap { $0 >= 0 ? ValueID($0) : nil }
-        let story = RunTimeline(
+        let timeline = RunTimeline(
             record.plan.workload.hasRepeatableReads ? withoutEarlyReads(steps) : steps, about: lost,
             names: (record.plan.names, Services.names),
             ends: lost == nil ? forwards + ends : ends,
             mistake: record.likelyCause.map { ($0.node, $0.at) })
-        return (record, story)
+        return (record, timeline)
     }
 
     /// Returns the steps without non-final reads, and without the messages of nodes that are

@@ -1,6 +1,6 @@
 /// The data that the dashboard needs beyond the measurements: the latest events, the load of each
 /// node and the arrivals of values.
-struct Observation: Sendable {
+struct WatchLog: Sendable {
     private(set) var journal = Journal()
     var messages = MessageLog()
     /// The messages of each node since topology, protocol, network or rate last changed.
@@ -19,7 +19,7 @@ struct Observation: Sendable {
     /// The number of batches sent, including empty ones.
     private(set) var batchCount = 0
 
-    /// Creates an empty observation of a cluster of `nodeCount` nodes.
+    /// Creates an empty log of a cluster of `nodeCount` nodes.
     init(nodeCount: Int) {
         loads = Array(repeating: NodeLoad(), count: nodeCount)
         alarms = SuspicionLog(nodeCount: nodeCount)

@@ -4,13 +4,13 @@ import Testing
 @testable import Engine
 
 /// The data for a person who watches, from plain numbers and from events.
-struct ObservationTests {
+struct WatchLogTests {
     @Test(arguments: NetworkModel.Delivery.allCases)
     func aWatchedRunShowsTheEventsOfItsTrace(delivery: NetworkModel.Delivery) {
         let scenario = Scenario.faulty(nodeCount: 9, delivery, seed: 5)
         var traced = Simulator(scenario, sink: RecordedTrace())
         var watched = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
-        var expected = Observation(nodeCount: 9)
+        var expected = WatchLog(nodeCount: 9)
         var noted = 0
         for tick in 1...4 as ClosedRange<Int64> {
             let instant = Instant.zero + .seconds(3 * tick)
@@ -21,14 +21,14 @@ struct ObservationTests {
             }
             noted = traced.sink.entries.count
             let kinds = Journal.Kind.allCases
-            let latest = watched.observation.journal.newest(6_000, of: kinds)
+            let latest = watched.watchLog.journal.newest(6_000, of: kinds)
             #expect(latest == expected.journal.newest(6_000, of: kinds))
             // The journal keeps the newest events of each kind, as they are in the trace.
             #expect(latest.allSatisfy { traced.sink.entries[$0.number].event == $0.event })
-            #expect(watched.observation.loads == expected.loads)
+            #expect(watched.watchLog.loads == expected.loads)
             for value in 0..<watched.measurements.ledger.valueCount {
                 let value = ValueID(value)
-                #expect(watched.observation.arrivals[value] == expected.arrivals[value])
+                #expect(watched.watchLog.arrivals[value] == expected.arrivals[value])
             }
         }
         #expect(watched.digest == traced.digest)

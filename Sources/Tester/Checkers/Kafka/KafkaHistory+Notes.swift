@@ -1,4 +1,4 @@
-extension MessageLog {
+extension KafkaHistory {
     /// A client that has not received a message yet.
     private struct Waiting {
         /// The time of its first poll that should have returned a message, in nanoseconds.
@@ -68,7 +68,7 @@ extension MessageLog {
     }
 }
 
-extension MessageLog.Operation {
+extension KafkaHistory.Operation {
     var isPoll: Bool {
         !isAssignment && !steps.contains { if case .send = $0 { true } else { false } }
     }

@@ -1,7 +1,7 @@
 package import JSON
 
 /// The sends and polls of a history, with interned keys and messages.
-struct MessageLog: Sendable {
+struct KafkaHistory: Sendable {
     /// A message with its offset, as a reply shows it.
     struct Entry: Equatable, Sendable {
         let message: Int32

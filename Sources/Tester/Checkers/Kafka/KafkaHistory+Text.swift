@@ -1,4 +1,4 @@
-extension MessageLog {
+extension KafkaHistory {
     func name(ofKey key: Int32) -> String { keys.values[Int(key)].plainText }
 
     /// Returns the key and the message as text, such as `key 7, message 3`.
