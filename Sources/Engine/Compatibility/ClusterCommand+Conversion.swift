@@ -72,11 +72,6 @@ extension WatchedRun {
     public mutating func apply(_ command: ClusterCommand) { apply(LiveCommand(command)) }
 }
 
-extension LiveBench {
-    /// Carries out a command immediately; does nothing if the run is over.
-    public mutating func apply(_ command: ClusterCommand) { apply(LiveCommand(command)) }
-}
-
 extension RunHistory {
     /// Carries out a command and discards the recorded run after this moment. Returns true if there
     /// was anything to discard.

@@ -93,7 +93,7 @@ extension RunEvent {
 }
 
 extension [TimedEvent] {
-    fileprivate var released: [RecordedTrace.Entry] {
+    var released: [RecordedTrace.Entry] {
         compactMap { next in TraceEvent(next.event).map { .init(instant: next.instant, event: $0) }
         }
     }
@@ -103,11 +103,6 @@ extension TracedRun {
     /// Returns the next events; empty if nothing happens for a long time, and nil at the end. A
     /// workload without a time limit never ends.
     public mutating func next() -> [RecordedTrace.Entry]? { nextPiece()?.released }
-}
-
-extension LiveBench {
-    /// Returns the events since the last call.
-    public mutating func takeEvents() -> [RecordedTrace.Entry] { takeTrace().released }
 }
 
 extension Journal {

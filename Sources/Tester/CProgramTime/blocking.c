@@ -90,7 +90,7 @@ static bool opens_named_pipe(const thread *thread, uint64_t address) {
 static blocking kind_of_transfer(program_time *time, const thread *thread, int number) {
     char path[64], target[PATH_MAX];
     struct stat about;
-    // The first two are pipes to the bench.
+    // The first two are pipes to the tester.
     if (number < 2 || !read_target(thread->id, number, target) || target[0] != '/') return SLEEPS;
     snprintf(path, sizeof path, "/proc/%d/fd/%d", thread->id, number);
     if (stat(path, &about) != 0) return SLEEPS;

@@ -139,7 +139,7 @@ bool has_pending_event(void) {
 }
 
 bool take_events(program_time *time, bool waits) {
-    // Programs that stop again and again must not keep the bench from its own work.
+    // Programs that stop again and again must not keep the tester from its own work.
     enum { most_events = 1000 };
     time->event_count = atomic_load(&event_count);
     for (int count = 0; count < most_events; count++) {

@@ -121,7 +121,9 @@ package final class BackgroundTest: Sendable {
             let events = news.compactMap { transcript.event($0) }
             let nodes = run.nodes
             let (now, obstacle) = (nodes.timeOfRun, nodes.machine.virtualTimeObstacle)
-            let (faults, isHealable) = (nodes.bench?.faults ?? [], nodes.bench?.isHealable ?? false)
+            let (faults, isHealable) = (
+                nodes.simulation?.faults ?? [], nodes.simulation?.isHealable ?? false
+            )
             entries.withLock { entries in
                 for item in news {
                     switch item {

@@ -6,7 +6,7 @@ extension ProcessRun {
     /// Returns the observations that explain the result in `record`, in report order. A passing run
     /// has none, except about endless retransmissions.
     func observe(_ diagnosis: Diagnosis, in record: TestRecord) -> [Observation] {
-        let stalls = bench == nil ? [] : diagnosis.stalls(among: runningNodes)
+        let stalls = simulation == nil ? [] : diagnosis.stalls(among: runningNodes)
         var found = diagnosis.observations(of: stalls)
         // Values cannot reach a node that has exited, whatever the other nodes do.
         if record.isJudged {
@@ -37,14 +37,14 @@ extension ProcessRun {
         let stopped = diagnosis.stoppedSenders(
             among: runningNodes.filter { !silent.contains($0) })
         let stuck =
-            bench == nil
+            simulation == nil
             ? Array(monitor.timeoutCounts.keys)
             : (stalls.map(\.node) + stopped.map(\.node)).compactMap(plan.names.firstIndex)
         var found = standardError(ofNodesAt: stuck + monitor.ends.keys, isFailure: true)
         guard !monitor.isStorm else { return found }
         // After Ctrl-C there is no time for stacks.
         if !isPartial { found += stacks(ofNodesAt: Set(stuck).sorted()) }
-        guard bench != nil else { return found }
+        guard simulation != nil else { return found }
         let aboutMessages = [
             diagnosis.observation(of: stopped), diagnosis.observationOfClientRequests(),
             diagnosis.observationOfPeerRequests(), diagnosis.observationOfPeerErrors(),

@@ -29,10 +29,10 @@ extension ProcessRun {
         forwardCount += 1
         let number = -forwardCount
         (forwards[number], latestForwards[forwarded.client]) = (forwarded, forwarded)
-        if bench == nil {
+        if simulation == nil {
             arrive(number, at: destination)
         } else {
-            bench?.forward(number, to: destination)
+            simulation?.forward(number, to: destination)
         }
     }
 

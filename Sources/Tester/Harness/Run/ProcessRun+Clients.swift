@@ -11,8 +11,8 @@ extension ProcessRun {
         guard case .invoked(let operation) = entry.event else { return nil }
         operationCount += 1
         if case .broadcast = operation.action { valueCount += 1 }
-        let client = bench?.client(of: operation)
-        let isFinal = bench?.phase == .recovering && plan.workload.hasFinalReads
+        let client = simulation?.client(of: operation)
+        let isFinal = simulation?.phase == .recovering && plan.workload.hasFinalReads
         if isFinal, trafficLog.timing.finalReadsStart == nil {
             trafficLog.timing.finalReadsStart = entry.instant
         }
@@ -39,12 +39,12 @@ extension ProcessRun {
             clientMessages[job.operation.number] = .reply(result, from: node)
             continueClient(after: job, isLost: false)
             let values = plan.workload.values(shownBy: result, to: job.operation.action)
-            bench?.complete(
+            simulation?.complete(
                 job.operation, showing: values.ids(below: valueCount),
                 by: node ?? job.operation.node)
         case .lose:
             continueClient(after: job, isLost: true)
-            bench?.fail(job.operation, .unclear)
+            simulation?.fail(job.operation, .unclear)
         }
     }
 
@@ -54,10 +54,10 @@ extension ProcessRun {
     private func continueClient(after job: ClientTracker.Job, isLost: Bool) {
         guard let client = job.client else { return }
         if isLost { clients.replace(client) }
-        guard bench?.phase == .recovering, plan.workload.hasFinalReads,
+        guard simulation?.phase == .recovering, plan.workload.hasFinalReads,
             let pause = clients.pause(afterFinalOperationOf: client, at: now)
         else { return }
-        bench?.planFinalRead(after: job.operation, delay: pause)
+        simulation?.planFinalRead(after: job.operation, delay: pause)
     }
 
     /// The clients' time-out, as text.
@@ -135,7 +135,7 @@ extension ProcessRun {
         clientMessages[job.operation.number] = .values(values, key: key, in: message.body)
         continueClient(after: job, isLost: false)
         let news = readLists.news(in: values, of: nodeIndex)
-        bench?.complete(job.operation, showing: news, by: NodeID(nodeIndex))
+        simulation?.complete(job.operation, showing: news, by: NodeID(nodeIndex))
         noteEvents()
         return true
     }
@@ -285,7 +285,7 @@ extension ProcessRun {
         let isRefused = isCertain && plan.workload.hasDefiniteErrors
         tracker.end(call, isReplaced: !isRefused && !clients.keepNames)
         continueClient(after: job, isLost: !isRefused)
-        bench?.fail(job.operation, isRefused ? .refused : .unclear)
+        simulation?.fail(job.operation, isRefused ? .refused : .unclear)
     }
 
     /// Times out all requests that are due by `deadline`.
@@ -296,7 +296,7 @@ extension ProcessRun {
             let isReplaced = !isReadOnly(job) && !clients.keepNames
             tracker.end(call, isReplaced: isReplaced, hasTimedOut: true)
             continueClient(after: job, isLost: !isReadOnly(job))
-            bench?.giveUp(job.operation)
+            simulation?.giveUp(job.operation)
             noteTimeout(of: call)
             noteEvents()
         }

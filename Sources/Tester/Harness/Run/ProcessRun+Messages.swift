@@ -103,9 +103,9 @@ extension ProcessRun {
         var values: [ValueID] = []
         collectValues(in: .object(body), into: &values)
         if let span = holds?.nextHold(of: source, at: timeOfRun) {
-            bench?.hold(from: source, to: destination, for: span)
+            simulation?.hold(from: source, to: destination, for: span)
         }
-        let number = bench?.send(values, from: source, to: destination)
+        let number = simulation?.send(values, from: source, to: destination)
         trafficLog.add(
             body, text, from: addresses[source.index], to: addresses[destination.index],
             number: number, at: timeOfRun)
@@ -157,8 +157,10 @@ extension ProcessRun {
 
     /// Begins or ends the bursts of requests, held messages and stalled threads.
     func setStress(_ isOn: Bool) {
-        if holds != nil && bench?.phase == .recovering { skippedUnderStress = machine.skippedTime }
-        bench?.hasBursts = isOn
+        if holds != nil && simulation?.phase == .recovering {
+            skippedUnderStress = machine.skippedTime
+        }
+        simulation?.hasBursts = isOn
         holds = isOn ? MessageDelays(seed: plan.scenario.seed, senderCount: addresses.count) : nil
         machine.setStalling(isOn)
     }
@@ -168,7 +170,7 @@ extension ProcessRun {
     /// Delivers everything that is due, and times out requests in order. A reply that is printed
     /// but not yet read is not late.
     func deliver() {
-        guard bench != nil else { return }
+        guard simulation != nil else { return }
         let now = now
         while let deadline = tracker.nextDeadline, deadline <= min(now, readUntil) {
             deliver(until: deadline)
@@ -178,8 +180,8 @@ extension ProcessRun {
     }
 
     private func deliver(until now: Instant) {
-        while let deliveries = bench?.advance(to: now) {
-            let entries = bench?.takeTrace() ?? []
+        while let deliveries = simulation?.advance(to: now) {
+            let entries = simulation?.takeTrace() ?? []
             let ended = entries.compactMap { begin($0) }
             // Recording a delivery frees its body, so copy the bodies first.
             let due = deliveries.map { ($0, text(of: $0)) }
@@ -191,11 +193,11 @@ extension ProcessRun {
         }
     }
 
-    private func text(of delivery: LiveBench.Delivery) -> [UInt8] {
+    private func text(of delivery: LiveSimulation.Delivery) -> [UInt8] {
         if case .message(let number, _, _) = delivery { texts[number] } else { [] }
     }
 
-    private func perform(_ delivery: LiveBench.Delivery, _ text: [UInt8]) {
+    private func perform(_ delivery: LiveSimulation.Delivery, _ text: [UInt8]) {
         switch delivery {
         case .message(let number, let source, let destination):
             trafficLog.arrive(number: number, at: now)
@@ -211,7 +213,7 @@ extension ProcessRun {
     }
 
     /// Queues the simulated network's latest events as notifications.
-    func noteEvents() { note(bench?.takeTrace() ?? []) }
+    func noteEvents() { note(simulation?.takeTrace() ?? []) }
 
     private func note(_ entries: [TimedEvent]) {
         for entry in entries {

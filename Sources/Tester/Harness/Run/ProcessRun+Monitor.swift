@@ -103,7 +103,7 @@ extension ProcessRun {
 
     /// Ends the run at once. The outcome of open requests stays unknown.
     func finish() {
-        bench?.end()
+        simulation?.end()
         noteEvents()
     }
 
@@ -177,7 +177,9 @@ extension ProcessRun {
         // A program blocks if its output is not read.
         let isOutputRead = program.isOutputRead && !texts.isFull(nodeIndex)
         // A node that catches up while clients are still active was not overloaded.
-        if waiting == 0 && bench?.phase == .operating { withdraw(.tooMuchInput, of: nodeIndex) }
+        if waiting == 0 && simulation?.phase == .operating {
+            withdraw(.tooMuchInput, of: nodeIndex)
+        }
         guard waiting > 0, isOutputRead, !isPaused(nodeIndex) else {
             return monitor.stuckSince[nodeIndex] = nil
         }

@@ -61,7 +61,7 @@ package final class ProcessRun {
     // MARK: Messages
 
     /// The simulated network; nil until all nodes are ready.
-    var bench: LiveBench?
+    var simulation: LiveSimulation?
     var texts = MessageBodies()
     /// The source of message delays; nil unless stress is active.
     var holds: MessageDelays?
@@ -146,7 +146,7 @@ package final class ProcessRun {
         deliver()
         flush()
         var wait = limit
-        for next in [bench?.nextInstant, tracker.nextDeadline].compactMap(\.self) {
+        for next in [simulation?.nextInstant, tracker.nextDeadline].compactMap(\.self) {
             wait = min(wait, max(.zero, next - now))
         }
         let printing = waitForOutput(atMost: wait)
@@ -162,7 +162,7 @@ package final class ProcessRun {
         flush()
         monitorNodes()
         if state == .starting { prepare() }
-        if state == .running && bench?.phase == .finished { state = .over }
+        if state == .running && simulation?.phase == .finished { state = .over }
     }
 
     /// The maximum time that a turn counts for. Turns are shorter unless the machine is overloaded.
@@ -230,8 +230,8 @@ package final class ProcessRun {
         var scenario = plan.scenario
         // Otherwise, with fast nodes, the first client of a large group would do nearly everything.
         scenario.workload.hasRandomTurns = clients.takeRandomTurns
-        bench = LiveBench(scenario, serviceCount: Services.names.count)
-        bench?.areClientsTimed = false
+        simulation = LiveSimulation(scenario, serviceCount: Services.names.count)
+        simulation?.areClientsTimed = false
         setStress(plan.isStressed)
         state = .running
     }
@@ -276,9 +276,9 @@ package final class ProcessRun {
         deliver()
         if case .restart(let node) = command, programs[node.index]?.end != nil {
             // The simulated network may not know that the program has exited.
-            bench?.apply(.strike(.kill(.nodes(.nodes(NodeSet([node]))))))
+            simulation?.apply(.strike(.kill(.nodes(.nodes(NodeSet([node]))))))
         }
-        bench?.apply(command)
+        simulation?.apply(command)
         if case .change(let change) = command, let overlay = change.overlay {
             _ = sendTopology(in: overlay.seeded(plan.scenario.seed))
         }

@@ -3,9 +3,9 @@
 ///
 /// It does no I/O. Its owner reports the time and the nodes' outputs, and carries out the
 /// deliveries that it returns.
-public struct LiveBench: Sendable {
+package struct LiveSimulation: Sendable {
     /// An event that is now due at a node.
-    public enum Delivery: Hashable, Sendable {
+    package enum Delivery: Hashable, Sendable {
         /// The message with this number reaches its receiver, a node or a service.
         case message(number: Int, from: NodeID, to: NodeID)
         /// The request of a client reaches its node.
@@ -27,10 +27,10 @@ public struct LiveBench: Sendable {
     /// The active holds, sorted by their ends.
     private var holds: [Hold] = []
 
-    /// Creates a bench at time zero, at which the first client may already operate.
+    /// Creates the simulation at time zero, at which the first client may already operate.
     ///
     /// Services have the numbers after those of the nodes.
-    public init(_ scenario: Scenario, serviceCount: Int = 0) {
+    package init(_ scenario: Scenario, serviceCount: Int = 0) {
         simulation = Simulation(
             scenario, isMeasured: false, serviceCount: serviceCount, isLive: true)
         nodes = RemoteNodes(count: scenario.nodeCount)
@@ -38,19 +38,19 @@ public struct LiveBench: Sendable {
     }
 
     /// The time of the latest call.
-    public var now: Instant { simulation.now }
+    package var now: Instant { simulation.now }
 
     /// The current phase of the run.
-    public var phase: RunPhase { simulation.phase }
+    package var phase: RunPhase { simulation.phase }
 
     /// The active faults, in the order in which they began.
-    public var faults: [Fault] { simulation.faults.map(\.fault) }
+    package var faults: [Fault] { simulation.faults.map(\.fault) }
 
-    /// True if `ClusterCommand.heal` would end one of them.
-    public var isHealable: Bool { simulation.faults.contains(where: \.isManuallyHealable) }
+    /// True if `LiveCommand.heal` would end one of them.
+    package var isHealable: Bool { simulation.faults.contains(where: \.isManuallyHealable) }
 
     /// True if clients time out after 5 s. Otherwise, they wait for `giveUp`.
-    public var areClientsTimed: Bool {
+    package var areClientsTimed: Bool {
         get { simulation.areClientsTimed }
         set { simulation.areClientsTimed = newValue }
     }
@@ -62,14 +62,14 @@ public struct LiveBench: Sendable {
     }
 
     /// The time at which `advance` must be called again; nil if nothing is pending.
-    public var nextInstant: Instant? {
+    package var nextInstant: Instant? {
         if phase == .finished { return nil }
         guard let end = holds.first?.end else { return simulation.nextInstant }
         return min(end, simulation.nextInstant ?? end)
     }
 
     /// Moves the clock to `now`, and returns everything that became due, in order.
-    public mutating func advance(to now: Instant) -> [Delivery] {
+    package mutating func advance(to now: Instant) -> [Delivery] {
         while let end = holds.first?.end, end <= now {
             moveClock(to: end)
             let hold = holds.removeFirst()
@@ -89,7 +89,6 @@ public struct LiveBench: Sendable {
     package mutating func takeTrace() -> [TimedEvent] { simulation.takeTrace() }
 
     /// Carries out a command immediately; ignored if the run is over.
-    @_disfavoredOverload
     package mutating func apply(_ command: LiveCommand) { simulation.apply(command, &nodes) }
 
     // MARK: Outputs of nodes
@@ -97,7 +96,7 @@ public struct LiveBench: Sendable {
     /// Sends a message with `values` over the network, and returns its number.
     ///
     /// A node that sends a value holds it.
-    public mutating func send(
+    package mutating func send(
         _ values: [ValueID], from source: NodeID, to destination: NodeID
     ) -> Int {
         learn(values, at: source)
@@ -134,7 +133,7 @@ public struct LiveBench: Sendable {
 
     /// Gives the client of `operation` its reply. `values` are the values that the reply shows or
     /// acknowledges.
-    public mutating func complete(_ operation: ClientOperation, showing values: [ValueID]) {
+    package mutating func complete(_ operation: ClientOperation, showing values: [ValueID]) {
         complete(operation, showing: values, by: operation.node)
     }
 
@@ -148,37 +147,37 @@ public struct LiveBench: Sendable {
     }
 
     /// Gives the client of `operation` an error, or a reply that it cannot use.
-    public mutating func fail(_ operation: ClientOperation, _ failure: OperationFailure) {
+    package mutating func fail(_ operation: ClientOperation, _ failure: OperationFailure) {
         simulation.fail(operation.request, at: operation.node, failure)
     }
 
     /// Times out `operation`: its client stops waiting for a reply.
-    public mutating func giveUp(_ operation: ClientOperation) { simulation.giveUp(operation) }
+    package mutating func giveUp(_ operation: ClientOperation) { simulation.giveUp(operation) }
 
     /// Returns the number of the client that has this operation open; nil if there is none, and for
-    /// the additional clients of `ClusterCommand.broadcast`.
+    /// the additional clients of `LiveCommand.broadcast`.
     ///
     /// Client i asks node i modulo the number of nodes.
-    public func client(of operation: ClientOperation) -> Int? {
+    package func client(of operation: ClientOperation) -> Int? {
         simulation.clients.client(of: operation)
     }
 
     /// Retries a final read that is still open, `delay` from now. The run ends only after the
     /// retry.
-    public mutating func planFinalRead(after operation: ClientOperation, delay: TimeSpan) {
+    package mutating func planFinalRead(after operation: ClientOperation, delay: TimeSpan) {
         simulation.planFinalRead(after: operation, delay)
     }
 
     /// Lets every client read once during the recovery, before the final reads. Ignored while a
     /// client waits for a reply.
-    public mutating func readEarly() {
+    package mutating func readEarly() {
         guard phase == .recovering, simulation.clients.openCount == 0 else { return }
         for read in simulation.clients.beginFinalReads() { simulation.invoke(read, &nodes) }
     }
 
     /// Ends the run during the recovery, without the final reads. Ignored while a client waits for
     /// a reply.
-    public mutating func endEarly() {
+    package mutating func endEarly() {
         if phase == .recovering && simulation.clients.areDone { simulation.enter(.finished) }
     }
 
@@ -199,7 +198,7 @@ public struct LiveBench: Sendable {
 struct RemoteNodes: ClusterNodes {
     /// The number of nodes, without services.
     let count: Int
-    fileprivate(set) var deliveries: [LiveBench.Delivery] = []
+    fileprivate(set) var deliveries: [LiveSimulation.Delivery] = []
 
     init(count: Int) {
         self.count = count

@@ -1,0 +1,109 @@
+/// The simulated network, clients and faults, driven by an external clock, for nodes that run on
+/// their own, such as processes.
+///
+/// It does no I/O. Its owner reports the time and the nodes' outputs, and carries out the
+/// deliveries that it returns.
+public struct LiveBench: Sendable {
+    /// An event that is now due at a node.
+    public enum Delivery: Hashable, Sendable {
+        /// The message with this number reaches its receiver, a node or a service.
+        case message(number: Int, from: NodeID, to: NodeID)
+        /// The request of a client reaches its node.
+        case request(ClientOperation)
+        /// Nodes are killed, restarted, paused or resumed.
+        case change(NodeSet, NodeChange)
+    }
+
+    private var simulation: LiveSimulation
+
+    /// Creates the simulation at time zero, at which the first client may already operate.
+    ///
+    /// Services have the numbers after those of the nodes.
+    public init(_ scenario: Scenario, serviceCount: Int = 0) {
+        simulation = LiveSimulation(scenario, serviceCount: serviceCount)
+    }
+
+    /// The time of the latest call.
+    public var now: Instant { simulation.now }
+
+    /// The current phase of the run.
+    public var phase: RunPhase { simulation.phase }
+
+    /// The active faults, in the order in which they began.
+    public var faults: [Fault] { simulation.faults }
+
+    /// True if `ClusterCommand.heal` would end one of them.
+    public var isHealable: Bool { simulation.isHealable }
+
+    /// True if clients time out after 5 s. Otherwise, they wait for `giveUp`.
+    public var areClientsTimed: Bool {
+        get { simulation.areClientsTimed }
+        set { simulation.areClientsTimed = newValue }
+    }
+
+    /// The time at which `advance` must be called again; nil if nothing is pending.
+    public var nextInstant: Instant? { simulation.nextInstant }
+
+    /// Moves the clock to `now`, and returns everything that became due, in order.
+    public mutating func advance(to now: Instant) -> [Delivery] {
+        simulation.advance(to: now).map { delivery in
+            switch delivery {
+            case .message(let number, let source, let destination):
+                .message(number: number, from: source, to: destination)
+            case .request(let operation): .request(operation)
+            case .change(let nodes, let change): .change(nodes, change)
+            }
+        }
+    }
+
+    /// Returns the events since the last call.
+    public mutating func takeEvents() -> [RecordedTrace.Entry] { simulation.takeTrace().released }
+
+    /// Carries out a command immediately; does nothing if the run is over.
+    public mutating func apply(_ command: ClusterCommand) { simulation.apply(LiveCommand(command)) }
+
+    // MARK: Outputs of nodes
+
+    /// Sends a message with `values` over the network, and returns its number.
+    ///
+    /// A node that sends a value holds it.
+    public mutating func send(
+        _ values: [ValueID], from source: NodeID, to destination: NodeID
+    ) -> Int {
+        simulation.send(values, from: source, to: destination)
+    }
+
+    /// Gives the client of `operation` its reply. `values` are the values that the reply shows or
+    /// acknowledges.
+    public mutating func complete(_ operation: ClientOperation, showing values: [ValueID]) {
+        simulation.complete(operation, showing: values)
+    }
+
+    /// Gives the client of `operation` an error, or a reply that it cannot use.
+    public mutating func fail(_ operation: ClientOperation, _ failure: OperationFailure) {
+        simulation.fail(operation, failure)
+    }
+
+    /// Times out `operation`: its client stops waiting for a reply.
+    public mutating func giveUp(_ operation: ClientOperation) { simulation.giveUp(operation) }
+
+    /// Returns the number of the client that has this operation open; nil if there is none, and for
+    /// the additional clients of `ClusterCommand.broadcast`.
+    ///
+    /// Client i asks node i modulo the number of nodes.
+    public func client(of operation: ClientOperation) -> Int? { simulation.client(of: operation) }
+
+    /// Retries a final read that is still open, `delay` from now. The run ends only after the
+    /// retry.
+    public mutating func planFinalRead(after operation: ClientOperation, delay: TimeSpan) {
+        simulation.planFinalRead(after: operation, delay: delay)
+    }
+
+    /// Lets every client read once during the recovery, before the final reads. Ignored while a
+    /// client waits for a reply.
+    public mutating func readEarly() { simulation.readEarly() }
+
+    /// Ends the run during the recovery, without the final reads. Ignored while a client waits for
+    /// a reply.
+    public mutating func endEarly() { simulation.endEarly() }
+}
