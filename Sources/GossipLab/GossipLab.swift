@@ -11,11 +11,13 @@ struct GossipLab: ParsableCommand {
         abstract: "Run gossip experiments from the command line.",
         version: Release.description,
         subcommands: [
-            TestCommand.self, ShrinkCommand.self, ServeCommand.self, JudgeCommand.self,
-            RunCommand.self,
-            SweepCommand.self, AdviseCommand.self, ReportCommand.self, RaceCommand.self,
-            TopologyCommand.self, LessonCommand.self,
-            ExplainCommand.self, TraceCommand.self, ReplayCommand.self, BenchCommand.self,
+            // The simulator.
+            RunCommand.self, SweepCommand.self, RaceCommand.self, ReportCommand.self,
+            TopologyCommand.self, LessonCommand.self, ExplainCommand.self, TraceCommand.self,
+            ReplayCommand.self, BenchCommand.self,
+            // Real nodes and real clusters.
+            TestCommand.self, JudgeCommand.self, AdviseCommand.self, ShrinkCommand.self,
+            ServeCommand.self,
         ])
 
     static func main() {

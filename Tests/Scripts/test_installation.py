@@ -57,6 +57,13 @@ def test_the_quick_build_serves_until_an_optimized_one_is_needed(
     assert run("lesson") == "gossip-tui-quick lesson"
 
 
+def test_the_help_adds_the_option_of_the_script(project, stand_in):
+    build_with(project, stand_in)
+    program, script = run("--help").split("\n", 1)
+    assert program == "gossip-tui-quick --help"
+    assert "--optimized" in script
+
+
 def test_the_countdown_follows_the_pace_of_the_build(project):
     # Each step takes a second on a clock that `read` moves.
     script = r"""source scripts/build.sh
