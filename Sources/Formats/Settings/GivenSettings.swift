@@ -6,7 +6,7 @@ package struct GivenSettings: Sendable {
     /// The settings by their names, except for the faults.
     private var values: [String: GivenSetting] = [:]
     /// The texts of the faults, which may name groups of the latency map.
-    private var faults: [String] = []
+    private(set) var faults: [String] = []
 
     /// Creates the collection. If a setting is repeated, the last value wins, but all faults are
     /// kept.
@@ -65,14 +65,7 @@ package struct GivenSettings: Sendable {
         }
         try checkLatencyMap(of: scenario)
         try checkVectors(of: scenario, skipsInactive: skipsInactive)
-        if skipsInactive && scenario.nodeCount == 1 {
-            scenario.nemesis.families.removeAll(where: \.needsLinks)
-        }
-        let faults = try statements(in: scenario)
-        if !contains("time-limit") && scenario.detectsFailures {
-            extendTimeLimit(for: faults, in: &scenario)
-        }
-        try schedule(faults, in: &scenario, knowsNodeCount: knowsNodeCount)
+        try applyFaults(to: &scenario, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
         if knowsNodeCount { try clampFanouts(of: &scenario) }
         try checkSize(of: scenario)
         return scenario
@@ -109,68 +102,6 @@ package struct GivenSettings: Sendable {
         throw ValidationError(
             "'--gossip-mode vectors' needs messages that name the origin of each value: add "
                 + "'--dissemination direct', or take 'push-pull-digest'.")
-    }
-
-    /// Returns the faults, with the names of nodes and groups resolved. Throws a `ValidationError`
-    /// that lists the names if a fault has an unknown one.
-    private func statements(in scenario: Scenario) throws -> [FaultStatement] {
-        let (map, resolver) = (scenario.network.latencyMap, NodeResolver(scenario))
-        return try faults.map { text in
-            do {
-                if resolver == nil { _ = try FaultParser.statement(in: text, groups: .unknown) }
-            } catch {
-                throw ValidationError(
-                    "The value '\(text)' is invalid for '--fault <text>': \(error)")
-            }
-            do {
-                return try FaultParser.statement(
-                    in: resolver?.numbering(text) ?? text, groups: .known(map?.division))
-            } catch {
-                let hasNames = map != nil || resolver != nil
-                let advice = hasNames ? "" : "; groups have names only with '--latency-map'"
-                throw ValidationError("--fault '\(text)': \(error)\(advice)")
-            }
-        }
-    }
-
-    /// Extends the time limit beyond the last fault, because failure detection takes longer than
-    /// the default limit.
-    private func extendTimeLimit(for faults: [FaultStatement], in scenario: inout Scenario) {
-        guard let limit = scenario.workload.timeLimit else { return }
-        let times = faults.map { statement in
-            switch statement.meaning {
-            case .fault(let fault): max(fault.start, fault.end ?? .zero)
-            case .end(_, let time): time
-            }
-        }
-        guard let last = times.max(), last >= limit else { return }
-        scenario.workload.timeLimit = .seconds(Int64(last.inSeconds.rounded(.up)) + 10)
-    }
-
-    /// Puts the faults into `scenario`. The scenario's own faults are checked again, because its
-    /// cluster and its clients may have changed.
-    private func schedule(
-        _ faults: [FaultStatement], in scenario: inout Scenario, knowsNodeCount: Bool
-    ) throws {
-        if knowsNodeCount {
-            if scenario.nodeCount == 1,
-                let idle = scenario.nemesis.families.first(where: \.needsLinks)
-            {
-                throw ValidationError(
-                    "'--nemesis \(idle.rawValue)' needs links, and one node has none: "
-                        + "raise '--node-count'.")
-            }
-            let bounds = FaultBounds(
-                nodeCount: scenario.nodeCount, timeLimit: scenario.workload.timeLimit)
-            let statements = faults.isEmpty ? scenario.faults.map(FaultStatement.init) : faults
-            for statement in statements { try bounds.check(statement) }
-        }
-        guard !faults.isEmpty else { return }
-        do {
-            scenario.faults = try FaultSchedule(faults).faults
-        } catch {
-            throw ValidationError(scenario.network.naming("\(error)"))
-        }
     }
 
     /// Clamps fan-outs to the number of other nodes. Throws if the user gave a larger fan-out
@@ -253,16 +184,6 @@ package struct GivenSettings: Sendable {
     }
 }
 
-extension Nemesis.Family {
-    /// True if its faults affect links.
-    fileprivate var needsLinks: Bool {
-        switch self {
-        case .partition, .loss, .duplicate, .clog: true
-        case .kill, .pause: false
-        }
-    }
-}
-
 // MARK: A scenario as settings
 
 extension Scenario {
@@ -292,20 +213,6 @@ extension Scenario {
             guard option.name == "fault" else { return option.value.arguments(of: option.name) }
             return faults.flatMap { ["--fault", text(of: $0)] }
         }
-    }
-
-    /// Returns the text of a fault with the names of groups, unless a name has another meaning in
-    /// faults, such as `one`.
-    private func text(of fault: ScheduledFault) -> String {
-        let text = network.naming("\(fault)")
-        let groups = FaultParser.Groups.known(network.latencyMap?.division)
-        let statement = try? FaultParser.statement(in: text, groups: groups)
-        return unambiguous(statement?.meaning == .fault(fault) ? text : "\(fault)")
-    }
-
-    /// Returns a fault or command with the nodes' names if `n0`, `n1` … would be misunderstood.
-    package func unambiguous(_ line: String) -> String {
-        NodeResolver(self)?.unambiguous(line) ?? line
     }
 }
 
