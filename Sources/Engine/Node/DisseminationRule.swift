@@ -41,6 +41,9 @@ package struct DisseminationRule: Hashable, Sendable {
     /// The name, without the settings.
     package var name: String { traits.name }
 
+    /// The metrics that only this rule has.
+    package var metrics: [ProtocolMetric] { traits.metrics }
+
     /// True if values go to all neighbours but their sender.
     package var floods: Bool { receivers == .neighbors }
 
@@ -143,6 +146,8 @@ package struct ProtocolTraits: Hashable, Sendable {
     package var alwaysBatches = false
     package var tunableSettings: [TunableSetting] = []
     package var library: Library?
+    /// The metrics that only this rule has.
+    package var metrics: [ProtocolMetric] = []
     /// Applies the rule's default settings, except where the user has chosen a value.
     var adoptDefaults: @Sendable (inout BroadcastProtocol) -> Void = { _ in }
     /// Returns the strategy of the nodes; nil if they need no messages or state of their own.

@@ -116,7 +116,17 @@ extension DisseminationRule {
         let traits = ProtocolTraits(
             name: "push-sum", summary: "half of a sum and a weight per round, to compute a mean",
             routing: .random, ownRepair: "no repair of lost mass", computesMean: true,
+            metrics: [.mean, .estimate, .error],
             strategyType: { _ in PushSumNode.self })
         return DisseminationRule(roundInterval: roundInterval, shared: [traits])
     }
+}
+
+extension ProtocolMetric {
+    static let mean = Self("mean", .decimal, "The true mean of the nodes' inputs in push-sum.")
+    static let estimate = Self(
+        "estimate", .decimal,
+        "The value that push-sum's estimates approach if no more mass is lost.")
+    static let error = Self(
+        "error", .share, "The largest error of an estimate in push-sum, relative to the true mean.")
 }
