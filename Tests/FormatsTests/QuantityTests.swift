@@ -61,8 +61,8 @@ import Testing
     }
 
     @Test func goalsHaveTheSameSpellings() throws {
-        #expect(try GoalText.parse("p99 ≤ 1m30s").limit == 90_000)
-        #expect(try GoalText.parse("bytes/op <= 10 kB").limit == 10_000)
+        #expect(try GoalText.parse("p99 ≤ 1m30s").first?.upperLimit == 90_000)
+        #expect(try GoalText.parse("bytes/op <= 10 kB").first?.upperLimit == 10_000)
     }
 
     @Test func theNameOfAGroupIsNoUnit() throws {

@@ -8,7 +8,7 @@ import Testing
 /// The search for the cheapest settings that meet some goals.
 struct SettingSearchTests {
     private static func search(
-        _ scenario: Scenario, _ goals: [Goal], cost: GoalMetric = .messagesPerOperation,
+        _ scenario: Scenario, _ goals: [Goal], cost: Quantity = Quantity(.messagesPerOperation),
         given: [SearchSpace.Axis] = []
     ) -> SettingSearch {
         let space = SearchSpace(for: scenario, given: given)
@@ -27,7 +27,7 @@ struct SettingSearchTests {
         return scenario
     }
 
-    private static let goal = Goal(.everywhere(share: 0.99), atMost: 600)
+    private static let goal = Goal(Quantity(.untilAll(0.99)), .atMost, .number(600))
 
     /// Every setting, one by one.
     private static func cheapest(of search: SettingSearch, _ space: SearchSpace) throws -> Double {
@@ -42,7 +42,7 @@ struct SettingSearchTests {
                 let outcomes = RunPool(scenarios: (0..<4).map { scenario.seeded(42 + $0) })
                     .outcomes { _ in true }
                 if goal.limitRatio(in: outcomes) > 1 { continue }
-                let costs = outcomes.compactMap { GoalMetric.messagesPerOperation.value(in: $0) }
+                let costs = outcomes.compactMap { Metric.messagesPerOperation.value(in: $0) }
                 cheapest = min(cheapest, MeanEstimate(of: costs).mean ?? .infinity)
             }
         }
@@ -64,7 +64,7 @@ struct SettingSearchTests {
     }
 
     @Test func `a goal that nothing meets has a nearest answer`() throws {
-        let goal = Goal(.everywhere(share: 1), atMost: 50)
+        let goal = Goal(Quantity(.untilAll(1)), .atMost, .number(50))
         let advice = try Self.search(Self.flood, [goal]).advice(with: RunCache { _ in true })
         #expect(advice.best == nil)
         #expect(advice.rows.allSatisfy { $0.limitRatio > 1 })

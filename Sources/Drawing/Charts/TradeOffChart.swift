@@ -63,11 +63,11 @@ package struct TradeOffChart {
         /// Creates the point for a sweep's `combination`, with `metric` as its latency; nil if a
         /// measurement is missing.
         package init?(
-            _ combination: SweepReport.Combination, by metric: RunFigure, label: String,
+            _ combination: SweepReport.Combination, by metric: Metric, label: String,
             name: String
         ) {
-            let latency = combination.mean(of: metric)
-            let messages = combination.mean(of: .messagesPerOperation)
+            let latency = combination.outcomes.mean(of: metric)
+            let messages = combination.outcomes.mean(of: .messagesPerOperation)
             guard let latencyMean = latency.mean, let messagesMean = messages.mean else {
                 return nil
             }

@@ -45,6 +45,11 @@ struct CompactGraph {
         return result
     }
 
+    func linkCount(isDirected: Bool) -> Int { targets.count / (isDirected ? 1 : 2) }
+
+    /// Returns true if `other`, which has as many links, has a link that this graph lacks.
+    func differs(from other: CompactGraph) -> Bool { merging(other).targets.count != targets.count }
+
     /// Returns the graph with the links of both graphs.
     func merging(_ other: CompactGraph) -> CompactGraph {
         CompactGraph(nodeCount: nodeCount) { node, add in

@@ -1,6 +1,14 @@
 extension TopologyGraph {
     /// The statistics that take linear time; see also `hopStatistics`.
     package var statistics: GraphStatistics { GraphStatistics(self) }
+
+    /// The number of links without self-loops. In a directed graph, each direction counts.
+    package var linkCount: Int {
+        let graph = CompactGraph(self)
+        return graph.linkCount(isDirected: graph.differs(from: graph.reversed))
+    }
+
+    var selfLoopCount: Int { neighbors.indices.count { neighbors[$0].contains(NodeID($0)) } }
 }
 
 /// The size and the connectivity of a graph. Duplicate links count once.
@@ -54,9 +62,9 @@ package struct GraphStatistics: Hashable, Sendable {
         let undirected = forward.merging(backward)
         nodeCount = graph.nodeCount
         isDirected = undirected.targets.count != forward.targets.count
-        linkCount = forward.targets.count / (isDirected ? 1 : 2)
+        linkCount = forward.linkCount(isDirected: isDirected)
         degrees = (0..<nodeCount).map { forward.indices(of: $0).count }
-        selfLoopCount = graph.neighbors.indices.count { graph.neighbors[$0].contains(NodeID($0)) }
+        selfLoopCount = graph.selfLoopCount
         guard nodeCount > 0 else { return }
         searchDepthFirst(undirected)
 

@@ -187,11 +187,11 @@ extension Overlay {
         }
     }
 
-    /// Returns the largest number of hops from a node to one that it reaches. O(n (n + links)).
-    package func diameter(nodeCount: Int) -> Int {
-        let neighbors = neighbors(nodeCount: nodeCount)
-        var search = BreadthFirstSearch(neighbors)
-        return neighbors.indices.map { search.run(from: NodeID($0)).hopCount }.max() ?? 0
+    /// Returns the largest number of hops from one node to another; nil if some node cannot reach
+    /// another. O(n (n + links)).
+    package func diameter(nodeCount: Int) -> Int? {
+        TopologyGraph(neighbors: neighbors(nodeCount: nodeCount)).hopStatistics(stepLimit: .max)?
+            .diameter
     }
 }
 

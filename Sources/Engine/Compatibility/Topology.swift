@@ -66,7 +66,7 @@ public enum Topology: String, CaseIterable, Hashable, Sendable {
     }
 
     /// Returns the largest number of hops from one node to another. O(n (n + links)).
-    public func diameter(nodeCount: Int) -> Int { overlay.diameter(nodeCount: nodeCount) }
+    public func diameter(nodeCount: Int) -> Int { overlay.diameter(nodeCount: nodeCount) ?? 0 }
 
     /// Returns the length of a row in a grid: the side of the smallest square that holds
     /// `nodeCount` nodes.

@@ -46,8 +46,6 @@ public struct ClusterSnapshot: Hashable, Sendable {
     /// The answers of real nodes to their clients; nil for a simulated cluster.
     public var answers: NodeAnswers?
 
-    /// The messages per value since the last change; nil until a value has reached every node.
-    package var valueCost: ValueCost?
     /// Entry i is the number of values that wait at node i for the next batch; empty if nodes send
     /// values at once, and in large clusters.
     package var waitingCounts: [Int] = []

@@ -17,7 +17,12 @@ public struct LatencyHistogram: Hashable, Sendable {
         var mean: Int { sum / count }
     }
 
+    /// The number of latencies up to which an exact histogram keeps them all.
+    private static let exactLimit = 4_096
+
     private var buckets: [Bucket] = []
+    /// All latencies, ascending, while the quantiles are exact; otherwise nil.
+    private var sorted: [TimeSpan]?
     /// The number of latencies recorded.
     public private(set) var count = 0
     /// The smallest latency recorded; nil if there is none.
@@ -37,6 +42,13 @@ public struct LatencyHistogram: Hashable, Sendable {
         self.precision = precision
     }
 
+    /// Creates an empty histogram. If `isExact`, its quantiles equal those of a report for the
+    /// first 4,096 latencies.
+    init(isExact: Bool) {
+        self.init()
+        sorted = isExact ? [] : nil
+    }
+
     /// Adds a latency; 0 or more.
     public mutating func record(_ latency: TimeSpan) {
         precondition(latency >= .zero, "a latency must be 0 or more, not \(latency)")
@@ -50,6 +62,18 @@ public struct LatencyHistogram: Hashable, Sendable {
         count += 1
         minimum = min(minimum ?? latency, latency)
         maximum = max(maximum ?? latency, latency)
+        if sorted != nil { keep(latency) }
+    }
+
+    private mutating func keep(_ latency: TimeSpan) {
+        guard count <= Self.exactLimit, var kept = sorted.take() else { return sorted = nil }
+        var (low, high) = (0, kept.count)
+        while low < high {
+            let middle = (low + high) / 2
+            if kept[middle] <= latency { low = middle + 1 } else { high = middle }
+        }
+        kept.insert(latency, at: low)
+        sorted = kept
     }
 
     /// Returns the latency at `share` of the sorted list, by Maelstrom's rule: element min(n - 1,
@@ -61,6 +85,7 @@ public struct LatencyHistogram: Hashable, Sendable {
             (0...1).contains(share), "the share of a quantile must be in 0...1, not \(share)")
         guard let minimum, let maximum else { return nil }
         let rank = min(count - 1, Int(Double(count) * share))
+        if let sorted { return sorted[rank] }
         if rank == 0 { return minimum }
         if rank == count - 1 { return maximum }
         var seen = 0

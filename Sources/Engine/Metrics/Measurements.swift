@@ -20,8 +20,10 @@ public struct Measurements: Sendable {
     private var firstOpenValue = 0
     /// The number of crashes; each may change the records of all values.
     private var crashCount = 0
-    private var propagation = LatencyHistogram()
-    private var stable = LatencyHistogram()
+    /// An empty histogram. It is exact if the run can be watched.
+    private let noLatencies: LatencyHistogram
+    private var propagation: LatencyHistogram
+    private var stable: LatencyHistogram
     /// The value with the longest propagation latency.
     private var slowestComplete: ValueID?
 
@@ -32,6 +34,8 @@ public struct Measurements: Sendable {
     /// owner must track which nodes they are.
     init(nodeCount: Int, keepsHolders: Bool, valueSize: Int = 0) {
         self.valueSize = valueSize
+        noLatencies = LatencyHistogram(isExact: keepsHolders)
+        (propagation, stable) = (noLatencies, noLatencies)
         ledger = SpreadLedger(nodeCount: nodeCount, keepsHolders: keepsHolders)
         checker = SetFullChecker(nodeCount: nodeCount)
     }
@@ -56,6 +60,7 @@ public struct Measurements: Sendable {
             sentPerQuarterSecond: sendRate.wholeQuarters(at: now))
         statistics.incompleteCount =
             oldest == nil ? 0 : ledger.incompleteCount(from: firstOpenValue)
+        statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(from: valueCountBefore)
         statistics.slowestValue =
             oldestAge ?? .zero > propagation.maximum ?? .zero ? oldest?.value : slowestComplete
         return statistics
@@ -236,8 +241,7 @@ public struct Measurements: Sendable {
         olderTraffic = TrafficCounts()
         valueCountBefore = ledger.valueCount
         firstOpenValue = ledger.valueCount
-        propagation = LatencyHistogram()
-        stable = LatencyHistogram()
+        (propagation, stable) = (noLatencies, noLatencies)
         slowestComplete = nil
     }
 }
@@ -267,6 +271,11 @@ public struct RunFigures: Hashable, Sendable {
     public var oldestIncompleteAge: TimeSpan?
     /// The number of values accepted since then that a live node lacks.
     public var incompleteCount = 0
+    /// The number of values accepted since then; nil if all nodes are live.
+    var countIfAnyNodeIsDown: Int?
+    /// The messages per value since then; nil until a value has reached every node, and unless the
+    /// run is watched.
+    package var valueCost: ValueCost?
     /// The value accepted since then that has the longest latency, or an incomplete value that has
     /// already waited longer. Ties go to the earliest value; nil if there is none.
     public var slowestValue: ValueID?

@@ -147,13 +147,19 @@ extension SpreadLedger {
         entries[value.index].holderCount == liveCount
     }
 
-    /// Returns true if `value` began at `start` or later, and every live node had it by `end`.
-    func hasArrived(_ value: ValueID, from start: Instant, by end: Instant) -> Bool {
-        guard value.index < entries.count, let latency = entries[value.index].latency else {
-            return false
-        }
-        let acceptedAt = entries[value.index].acceptedAt
-        return acceptedAt >= start && acceptedAt + latency <= end
+    /// Returns true if every live node had `value` by `end`; nil unless it was accepted at `start`
+    /// or later.
+    func hasArrived(_ value: ValueID, from start: Instant, by end: Instant) -> Bool? {
+        guard value.index < entries.count, case let entry = entries[value.index],
+            entry.origin != nil, entry.acceptedAt >= start
+        else { return nil }
+        return entry.latency.map { entry.acceptedAt + $0 <= end } ?? false
+    }
+
+    /// Returns the number of accepted values, from number `start` on; nil if all nodes are live.
+    func countIfAnyNodeIsDown(from start: Int) -> Int? {
+        guard liveCount < nodeCount else { return nil }
+        return (min(start, entries.count)..<entries.count).count { entries[$0].origin != nil }
     }
 
     /// The latencies of all values that every live node has held at some time, ascending.

@@ -42,6 +42,8 @@ public struct ValueArrivals: Hashable, Sendable {
     public let value: ValueID
     /// The arrivals, in order; a node that lost the value in a crash may have several.
     public let arrivals: [Arrival]
+    /// The messages that count towards the value, as in `ValueCost`; nil if that is not known.
+    package internal(set) var messageCount: Int?
 
     /// Creates the arrivals of `value`, in order; there must be at least one.
     public init(of value: ValueID, _ arrivals: [Arrival]) {

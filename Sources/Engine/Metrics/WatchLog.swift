@@ -113,8 +113,7 @@ struct WatchLog: Sendable {
         let arrival = ValueArrivals.Arrival(
             node: node, source: source, kind: carrier.kind, sentAt: carrier.sentAt, at: instant)
         arrivals.learn(value, by: arrival)
-        if !wasUseful { costs.countUseful(value, carrier.kind) }
-        if carrier.kind != .dissemination { costs.countRepair(of: value) }
+        if !wasUseful { costs.countUseful(value) }
         wasUseful = true
     }
 

@@ -4,8 +4,7 @@
 public struct ChallengeLimits: Hashable, Sendable {
     /// A statistic of a run that is not below its limit.
     public struct Excess: Hashable, Sendable {
-        /// The kind of statistic.
-        public let figure: RunFigure
+        package let metric: Metric
         /// The measured value.
         public let value: Double
         /// The limit for the statistic.
@@ -35,19 +34,30 @@ public struct ChallengeLimits: Hashable, Sendable {
     /// The name of the challenge, such as `challenge 3d`.
     public var name: String { "challenge \(shortName)" }
 
-    /// Returns the statistics of a run that are not below their limits.
-    ///
-    /// `value` returns the run's statistics. A statistic that is nil was not measured, and exceeds
-    /// no limit.
-    public func excesses(of value: (RunFigure) -> Double?) -> [Excess] {
-        let limits: [(RunFigure, Double)] = [
-            (.messagesPerOperation, messagesPerOperation),
-            (.stable(share: 0.5), median.inMilliseconds),
-            (.stable(share: 1), maximum.inMilliseconds),
+    /// Returns the metrics of a finished run that are not below their limits.
+    package func excesses(in outcome: RunOutcome) -> [Excess] {
+        excesses(measuring: { $0.value(in: outcome) })
+    }
+
+    /// Like `excesses(in:)`, for real nodes. `stableLatencies` are ascending milliseconds.
+    package func excesses(in traffic: TrafficCounts, stableLatencies: [Int]) -> [Excess] {
+        let stable = Quantiles(sorted: stableLatencies)
+        return excesses(measuring: { metric in
+            guard metric != .messagesPerOperation else { return traffic.messagesPerOperation }
+            return stable.entries.first { metric == .stable($0.share) }.map { Double($0.value) }
+        })
+    }
+
+    /// Returns the metrics that are not below their limits. A metric for which `value` returns nil
+    /// was not measured, and exceeds no limit.
+    package func excesses(measuring value: (Metric) -> Double?) -> [Excess] {
+        let limits: [(Metric, Double)] = [
+            (.messagesPerOperation, messagesPerOperation), (.stable(0.5), median.inMilliseconds),
+            (.stable(1), maximum.inMilliseconds),
         ]
-        return limits.compactMap { figure, limit in
-            guard let value = value(figure), value >= limit else { return nil }
-            return Excess(figure: figure, value: value, limit: limit)
+        return limits.compactMap { metric, limit in
+            guard let value = value(metric), value >= limit else { return nil }
+            return Excess(metric: metric, value: value, limit: limit)
         }
     }
 

@@ -27,10 +27,22 @@ package struct MeteredRun: Sendable {
     /// The steps for the peers that a node's timer visits.
     private var peerSteps = 0
     private var usesVectors = false
+    /// The failure detector's verdicts so far; nil if no metric needs them.
+    private(set) var detector: DetectorLog?
+    /// The version of the member lists at the latest sample; nil after a command.
+    private var sampledVersion: Int?
 
-    /// Creates a cluster at the start of `scenario`. Recording single messages makes it slower.
-    package init(_ scenario: Scenario, recordsMessages: Bool = false) {
-        cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: recordsMessages)
+    /// Creates a cluster at the start of `scenario`, in which `metrics` can be measured. Times of
+    /// failure detection count from `firstCommand`. Recording single messages makes it slower.
+    package init(
+        _ scenario: Scenario, measuring metrics: [Metric] = [], firstCommand: Instant = .zero,
+        recordsMessages: Bool = false
+    ) {
+        let isObserved = recordsMessages || metrics.contains { $0.subject == .valueCosts }
+        cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: isObserved)
+        if scenario.detectsFailures, metrics.contains(where: { $0.subject == .detector }) {
+            detector = DetectorLog(start: firstCommand)
+        }
         nodeCount = scenario.nodeCount
         steps = 5_000 + 200 * nodeCount + linkSteps
         inspectProtocol()
@@ -69,6 +81,7 @@ package struct MeteredRun: Sendable {
     /// Carries out a command at once; does nothing if the run is over.
     package mutating func apply(_ command: LiveCommand) {
         cluster.apply(command)
+        sampledVersion = nil
         switch command {
         case .broadcast: break
         case .message: steps += 5_000 + 50 * inFlightCount
@@ -80,6 +93,24 @@ package struct MeteredRun: Sendable {
         count()
     }
 
+    // MARK: Failure detection
+
+    /// True if `sampleMembers` must be called after each `samplingInterval`.
+    package var samplesMembers: Bool { detector != nil }
+
+    /// Returns the time between two samples: at most 10 ms, and at most two operations at `rate`.
+    package static func samplingInterval(at rate: Double) -> TimeSpan {
+        min(.milliseconds(10), .microseconds(max(1, Int64(2e6 / max(1, rate)))))
+    }
+
+    /// Records the member lists if they have changed.
+    package mutating func sampleMembers() {
+        let version = cluster.simulation.effort.verdictCount + cluster.simulation.effort.faultCount
+        guard samplesMembers, sampledVersion != version else { return }
+        sampledVersion = version
+        if let matrix = membership() { detector?.record(matrix, at: cluster.simulation.now) }
+    }
+
     // MARK: Results
 
     /// Returns the report on the run so far.
@@ -89,7 +120,7 @@ package struct MeteredRun: Sendable {
     }
 
     /// Returns the nodes that hold each accepted value, oldest value first.
-    package mutating func holders() -> [NodeSet] {
+    mutating func holders() -> [NodeSet] {
         steps += nodeCount + 2 * valueSteps
         let ledger = cluster.simulation.measurements.ledger
         let holdings = cluster.simulation.holdings
@@ -98,18 +129,13 @@ package struct MeteredRun: Sendable {
     }
 
     /// The nodes that are not down.
-    package var liveNodes: [NodeID] {
+    var liveNodes: [NodeID] {
         let states = cluster.simulation.outages.states
         return states.indices.filter { states[$0] != .down }.map(NodeID.init)
     }
 
-    /// A number that grows whenever an event changes a membership list.
-    package var membershipVersion: Int {
-        cluster.simulation.effort.verdictCount + cluster.simulation.effort.faultCount
-    }
-
     /// Returns the membership lists of all nodes; nil if they run no failure detector.
-    package mutating func membership() -> MembershipMatrix? {
+    mutating func membership() -> MembershipMatrix? {
         guard let matrix = cluster.membership else { return nil }
         let doubtedCount = matrix.doubts.suspects.count + matrix.doubts.dead.count
         steps += nodeCount * (40 + 2 * max(backlog, doubtedCount))
@@ -117,13 +143,13 @@ package struct MeteredRun: Sendable {
     }
 
     /// Returns the statistics of the present topology.
-    package mutating func graphStatistics() -> GraphStatistics {
+    mutating func graphStatistics() -> GraphStatistics {
         steps += 50 * nodeCount + 10 * linkCount
         return graph.statistics
     }
 
     /// Returns the path lengths of the present topology; nil if it is not connected.
-    package mutating func hopStatistics() -> HopStatistics? {
+    mutating func hopStatistics() -> HopStatistics? {
         steps += min(nodeCount * (nodeCount + linkCount), TopologyGraph.defaultStepLimit) / 4
         return graph.hopStatistics()
     }

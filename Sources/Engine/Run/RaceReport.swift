@@ -94,10 +94,12 @@ public struct RaceReport: Sendable {
         heats.count { $0[side].isWithin(limits) }
     }
 
-    /// Returns the comparison of `figure` over the seeds under which both contenders measured it.
-    public func comparison(of figure: RunFigure) -> Comparison {
+    /// Returns the comparison in `metric` over the seeds under which both contenders measured it.
+    package func comparison(by metric: Metric) -> Comparison {
         let pairs = heats.compactMap { heat -> (a: Double, b: Double)? in
-            guard let a = heat.a[figure], let b = heat.b[figure] else { return nil }
+            guard let a = metric.value(in: heat.a), let b = metric.value(in: heat.b) else {
+                return nil
+            }
             return (a, b)
         }
         return Comparison(
@@ -107,10 +109,10 @@ public struct RaceReport: Sendable {
 
     /// The verdict on the heats so far.
     public var verdict: RaceVerdict {
-        let latencies = comparison(of: .propagation(share: 1))
+        let latencies = comparison(by: .latency(1))
         var verdict = RaceVerdict(
             complete: Side.allCases.filter { invalidSeeds(of: $0).isEmpty },
-            cheaper: comparison(of: .messagesPerOperation).lower, faster: latencies.lower)
+            cheaper: comparison(by: .messagesPerOperation).lower, faster: latencies.lower)
         verdict.areLatenciesKnown = latencies.difference.mean != nil
         return verdict
     }

@@ -18,6 +18,11 @@ public struct RunReport: Sendable {
     /// The rounds, the reach of the values, and the state of push-sum.
     package private(set) var epidemic = EpidemicResults()
 
+    /// The number of values that a live node lacks.
+    let missingCount: Int
+    /// The cost of the values that have spread; nil unless the run is watched.
+    var valueCost: ValueCost?
+
     /// The spread of a run's values, taken from its trace.
     public struct Propagation: Sendable {
         /// The number of values that every node holds at the end.
@@ -67,6 +72,7 @@ public struct RunReport: Sendable {
         duration = now.sinceStart
         traffic = measurements.traffic
         self.workload = workload ?? measurements.workload
+        missingCount = ledger.incompleteCount(from: 0)
         let latencies = ledger.latencies
         propagation = Propagation(
             completeCount: ledger.completeCount, incomplete: ledger.incomplete,
@@ -102,85 +108,15 @@ extension TimeSpan {
     package static let never = TimeSpan.microseconds(.max)
 }
 
-/// The results that a series or sweep keeps of each run.
-public struct RunOutcome: Hashable, Sendable {
-    /// The seed of the run.
-    public let seed: UInt64
-    /// A hash of the run's trace.
-    public let digest: UInt64
-    /// True if every value reached every node and Maelstrom would accept the run.
-    public let isValid: Bool
-    /// `statistics[i]` is the value of `RunFigure.all[i]`; nil if there was nothing to measure.
-    let statistics: [Double?]
-    /// The values of `GoalMetric.waits`; empty if the run comes from a file without them.
-    let waits: [Double]
-    /// The rounds until convergence; nil if the run has no rounds, or did not converge.
-    package var rounds: Double?
-    /// The mean share of the nodes that a value reached; nil if it is not known.
-    package var reachedShare: Double?
-
-    /// Creates an outcome. `value` returns each statistic, or nil if there was nothing to measure.
-    public init(
-        seed: UInt64, digest: UInt64, isValid: Bool, value: (RunFigure) -> Double?
-    ) {
-        self.init(seed: seed, digest: digest, isValid: isValid, waits: [], value: value)
-    }
-
-    /// Creates an outcome with the values of `GoalMetric.waits`; none if they are not known.
-    package init(
-        seed: UInt64, digest: UInt64, isValid: Bool, waits: [Double],
-        value: (RunFigure) -> Double?
-    ) {
-        self.seed = seed
-        self.digest = digest
-        self.isValid = isValid
-        self.waits = waits
-        statistics = RunFigure.all.map(value)
-    }
-
-    /// Creates the outcome of the run that `report` describes.
-    public init(_ report: RunReport) {
-        seed = report.scenario.seed
-        digest = report.digest
-        isValid = report.isValid
-        statistics = RunFigure.all.map { $0.value(in: report) }
-        waits = GoalMetric.waits.map { $0.wait(in: report) }
-        (rounds, reachedShare) = (report.epidemic.rounds, report.epidemic.reachedShare)
-    }
-
-    /// The value of `figure`, one of `RunFigure.all`; nil if there was nothing to measure.
-    public subscript(figure: RunFigure) -> Double? {
-        RunFigure.all.firstIndex(of: figure).flatMap { statistics[$0] }
-    }
-
-    /// True if the run has messages per operation and stable latencies, which the challenges
-    /// compare.
-    public var isMeasured: Bool { isMeasured(by: .stable(share: 1)) }
-
-    /// True if the run has messages per operation and `latency`.
-    package func isMeasured(by latency: RunFigure) -> Bool {
-        self[.messagesPerOperation] != nil && self[latency] != nil
-    }
-
-    /// True if both are outcomes of the same run, even if one was read from a file without `waits`.
-    package func isSame(as other: RunOutcome) -> Bool {
-        (seed, digest, isValid) == (other.seed, other.digest, other.isValid)
-            && statistics == other.statistics
-    }
-
-    /// True if the run is valid, measured, and below all of `limits`.
-    public func isWithin(_ limits: ChallengeLimits) -> Bool {
-        isValid && isMeasured && limits.excesses { self[$0] }.isEmpty
-    }
-}
-
 extension SimulatedCluster {
     /// The report on the run so far, if it is measured.
     var report: RunReport {
-        RunReport(
+        var report = RunReport(
             on: simulation.measurements,
             workload: simulation.measurements.workload(in: simulation.holdings),
             of: simulation.scenario, digest: simulation.digest.value, at: now, in: phase
         ).addingConvergence(of: self)
+        if simulation.isObserved { report.valueCost = valueCost(of: report.traffic, since: .zero) }
+        return report
     }
 }

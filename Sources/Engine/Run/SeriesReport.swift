@@ -30,14 +30,6 @@ public struct SeriesReport: Sendable {
     public var validShare: MeanEstimate {
         MeanEstimate(successCount: outcomes.count(where: \.isValid), of: outcomes.count)
     }
-
-    /// Every statistic with its mean over the runs that measured it, in the order of
-    /// `RunFigure.all`.
-    public var means: [(figure: RunFigure, estimate: MeanEstimate)] {
-        RunFigure.all.enumerated().map { index, figure in
-            (figure, MeanEstimate(of: outcomes.compactMap { $0.statistics[index] }))
-        }
-    }
 }
 
 /// An estimate of a mean from a sample.

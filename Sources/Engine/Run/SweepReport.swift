@@ -13,19 +13,6 @@ public struct SweepReport: Sendable {
             self.scenario = scenario.seeded(self.outcomes.first?.seed ?? scenario.seed)
         }
 
-        /// Returns the mean of `figure` over the runs that have it.
-        public func mean(of figure: RunFigure) -> MeanEstimate {
-            MeanEstimate(of: outcomes.compactMap { $0[figure] })
-        }
-
-        /// The mean number of rounds over the runs that converged.
-        package var rounds: MeanEstimate { MeanEstimate(of: outcomes.compactMap(\.rounds)) }
-
-        /// The mean share of the nodes that a value reached.
-        package var reachedShare: MeanEstimate {
-            MeanEstimate(of: outcomes.compactMap(\.reachedShare))
-        }
-
         /// True if there are runs and all of them are valid.
         public var isValid: Bool { !outcomes.isEmpty && outcomes.allSatisfy(\.isValid) }
 
@@ -37,12 +24,12 @@ public struct SweepReport: Sendable {
         public var isComparable: Bool { isValid && measuredCount == outcomes.count }
 
         /// Returns the number of runs with messages per operation and `latency`.
-        package func measuredCount(by latency: RunFigure) -> Int {
+        package func measuredCount(by latency: Metric) -> Int {
             outcomes.count { $0.isMeasured(by: latency) }
         }
 
         /// True if all runs are valid, and have messages per operation and `latency`.
-        package func isComparable(by latency: RunFigure) -> Bool {
+        package func isComparable(by latency: Metric) -> Bool {
             isValid && measuredCount(by: latency) == outcomes.count
         }
 
@@ -73,8 +60,8 @@ public struct SweepReport: Sendable {
 
     /// The latency by which combinations are compared: the maximum propagation latency or, for the
     /// challenges, Maelstrom's estimate of it.
-    package var latency: RunFigure {
-        isChallenge ? .stable(share: 1) : .propagation(share: 1)
+    package var latency: Metric {
+        isChallenge ? .stable(1) : .latency(1)
     }
 
     /// The Pareto front: indices in `combinations`, by ascending latency. O(c log c).
@@ -82,11 +69,11 @@ public struct SweepReport: Sendable {
     /// It holds the comparable combinations that are not dominated. A combination dominates another
     /// if it is lower in mean messages per operation or mean `latency`, and higher in neither.
     public var front: [Int] {
-        let figure = latency
+        let metric = latency
         let points = combinations.indices.compactMap { index -> FrontPoint? in
-            guard combinations[index].isComparable(by: figure),
-                let latency = combinations[index].mean(of: figure).mean,
-                let messages = combinations[index].mean(of: .messagesPerOperation).mean
+            guard combinations[index].isComparable(by: metric),
+                let latency = combinations[index].outcomes.mean(of: metric).mean,
+                let messages = combinations[index].outcomes.mean(of: .messagesPerOperation).mean
             else { return nil }
             return FrontPoint(index: index, latency: latency, messages: messages)
         }
@@ -107,7 +94,7 @@ public struct SweepReport: Sendable {
     public func cheapest(within limits: [ChallengeLimits]) -> Combination? {
         combinations.filter { combination in limits.allSatisfy(combination.isWithin) }
             .compactMap { combination in
-                combination.mean(of: .messagesPerOperation).mean.map { (combination, $0) }
+                combination.outcomes.mean(of: .messagesPerOperation).mean.map { (combination, $0) }
             }
             .min { $0.1 < $1.1 }?.0
     }

@@ -4,7 +4,18 @@ extension WatchedCluster {
     var statistics: RunFigures {
         var statistics = measurements.statistics(at: now, in: phase)
         statistics.deliveries = watchLog.deliveries.histogram
+        statistics.valueCost = valueCost(of: statistics.traffic, since: statistics.since)
         return statistics
+    }
+
+    /// Returns the cost per value of `traffic`, the messages and broadcasts since `start`.
+    func valueCost(of traffic: TrafficCounts, since start: Instant) -> ValueCost? {
+        let ledger = measurements.ledger
+        // The last nodes to learn a value forward it with their next batch.
+        let end = now - (current.broadcastProtocol.batching.interval ?? .zero)
+        return watchLog.costs.mean(of: traffic) { value in
+            ledger.hasArrived(value, from: start, by: end).map { $0 || phase == .finished }
+        }
     }
 
     /// Returns the accepted values as ranges, ascending. Values that every live node is known to

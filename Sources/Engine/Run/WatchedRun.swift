@@ -175,21 +175,14 @@ public struct WatchedRun: Sendable {
 
     /// The report on the run so far.
     public var report: RunReport {
-        let report = RunReport(on: measurements, of: scenario, digest: digest, at: now, in: phase)
+        var report = RunReport(on: measurements, of: scenario, digest: digest, at: now, in: phase)
+        report.valueCost = cluster.valueCost(of: report.traffic, since: .zero)
         return (cluster as? SimulatedCluster).map(report.addingConvergence) ?? report
     }
 
     /// Returns the visible state of the cluster, with the spread of the `newest` values.
     public func snapshot(newest: Int) -> ClusterSnapshot {
-        var snapshot = cluster.snapshot(newest: newest)
-        let ledger = measurements.ledger
-        let broadcastProtocol = currentScenario.broadcastProtocol
-        // The last nodes to learn a value forward it with their next batch.
-        let end = now - (broadcastProtocol.batching.interval ?? .zero)
-        snapshot.valueCost = cluster.watchLog.costs.mean(in: currentScenario) {
-            ledger.hasArrived($0, from: snapshot.statistics.since, by: end)
-        }
-        return snapshot
+        cluster.snapshot(newest: newest)
     }
 
     /// Returns the time that a single value takes from `origin` to every node of `scenario`,
@@ -262,7 +255,9 @@ public struct WatchedRun: Sendable {
     /// Returns the arrivals of `value` at the nodes; nil if no node has learned it, or if it is so
     /// old that its arrivals are no longer kept.
     public func arrivals(of value: ValueID) -> ValueArrivals? {
-        cluster.watchLog.arrivals[value]
+        var arrivals = cluster.watchLog.arrivals[value]
+        arrivals?.messageCount = cluster.watchLog.costs.messageCount(of: value)
+        return arrivals
     }
 }
 

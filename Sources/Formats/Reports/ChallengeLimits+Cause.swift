@@ -4,7 +4,7 @@ extension ChallengeLimits.Excess {
     /// Returns the cause of the excess in a run of `scenario`, with advice, in a sentence or two.
     /// `messagesPerBroadcast` is the measured value; nil if unknown.
     package func cause(in scenario: Scenario, messagesPerBroadcast: Double?) -> String {
-        figure == .messagesPerOperation
+        metric == .messagesPerOperation
             ? causeOfMessages(in: scenario, messagesPerBroadcast)
             : Self.causeOfLatency(in: scenario)
     }
@@ -30,7 +30,9 @@ extension ChallengeLimits.Excess {
         guard scenario.broadcastProtocol.rule.floods else {
             return "Values wait too long for their next message."
         }
-        let hops = scenario.overlay.diameter(nodeCount: scenario.nodeCount)
+        guard let hops = scenario.overlay.diameter(nodeCount: scenario.nodeCount) else {
+            return "Some nodes cannot reach each other over the links."
+        }
         let wait = scenario.broadcastProtocol.batching.interval
         return "The farthest nodes are \(hops) hops of \(hop) ms apart"
             + (wait.map { ", and a value waits up to \($0.spaced) at each" } ?? "") + "."

@@ -127,37 +127,10 @@ extension RunReport.Propagation {
             "incomplete-count": JSONValue(incomplete.count),
             "incomplete": .array(incomplete.map { JSONValue($0.index) }),
             "latency-count": JSONValue(latencyCount),
-            Self.waitsKey: waits.json(\.waitJSON),
-            Self.nearWaitsKey: nearlyAllLatencies.json(\.waitJSON),
+            "until-all-nodes": waits.json(\.waitJSON),
+            "until-99-percent-of-nodes": nearlyAllLatencies.json(\.waitJSON),
             "latencies": latencies.json { JSONValue($0.inMilliseconds) },
         ]
-    }
-
-    /// The key of the times until all nodes have a value, over all values.
-    private static var waitsKey: String { "until-all-nodes" }
-    /// The key of the times until 99 % of the nodes have it.
-    private static var nearWaitsKey: String { "until-99-percent-of-nodes" }
-
-    /// Returns the values of `GoalMetric.waits` in a run's report; empty if the version that wrote
-    /// it lacked them.
-    package static func waits(in report: JSONValue) -> [Double] {
-        let waits = [waitsKey, nearWaitsKey].flatMap { key in
-            Quantiles<Int>.shares.map { share in
-                // Without values there are no quantiles, either.
-                report.value(at: "propagation", key) == .null
-                    ? .infinity : wait(report.value(at: ["propagation", key, share.plain]))
-            }
-        }
-        return waits.contains(nil) ? [] : waits.compactMap(\.self)
-    }
-
-    /// Returns the time in `json`, infinity for null; nil if there is neither.
-    private static func wait(_ json: JSONValue?) -> Double? {
-        switch json {
-        case .number(let number): Double(number.text)
-        case .null: .infinity
-        default: nil
-        }
     }
 }
 
@@ -175,25 +148,24 @@ extension Quantiles {
     }
 }
 
-extension RunFigure {
-    /// The possible values of a metric; a line with any other number is refused.
-    package static let range = 0...1e15
-
+extension Metric {
     /// The metric's name in JSON and CSV: its `path` without `net`, joined by dots.
-    package var name: String { path.drop { $0 == "net" }.joined(separator: ".") }
+    package var key: String { path.drop { $0 == "net" }.joined(separator: ".") }
 
-    /// The keys that lead to the metric in the JSON report on one run.
-    package var path: [String] {
-        switch self {
-        case .messagesPerOperation: ["net", "servers", "msgs-per-op"]
-        case .messagesPerBroadcast: ["net", "servers", "msgs-per-broadcast"]
-        case .messagesPerSecond: ["net", "servers", "msgs-per-second"]
-        case .bytesPerOperation: ["net", "servers", "bytes-per-op"]
-        case .propagation(let share): ["propagation", "latencies", share.plain]
-        case .stable(let share): ["workload", "stable-latencies", share.plain]
-        case .lostCount: ["workload", "lost-count"]
-        case .incompleteCount: ["propagation", "incomplete-count"]
+    /// Returns the value in the JSON `report` on a run; nil if there is none, or if it is no
+    /// possible value.
+    package func value(inReport report: JSONValue) -> Double? {
+        guard case .number(let number) = report.value(at: path) else {
+            // The time until all nodes have a value is null if they never do.
+            let isWait = path.count > 1 && path[1].hasPrefix("until-")
+            return isWait && isNull(inReport: report) ? .infinity : nil
         }
+        return Double(number.text).flatMap { (0...1e15).contains($0) ? $0 : nil }
+    }
+
+    /// Returns true if `report` has a null at the metric's path, or at a prefix of it.
+    package func isNull(inReport report: JSONValue) -> Bool {
+        path.indices.contains { report.value(at: Array(path[...$0])) == .null }
     }
 }
 

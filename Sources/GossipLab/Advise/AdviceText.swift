@@ -61,13 +61,13 @@ struct AdviceText {
 
     // MARK: Question
 
-    private var metrics: [GoalMetric] {
-        search.goals.map(\.metric).filter { $0 != search.cost } + [search.cost]
+    private var metrics: [Quantity] {
+        search.goals.quantities.filter { $0 != search.cost } + [search.cost]
     }
 
-    private func name(of metric: GoalMetric) -> String {
-        metric == search.cost && question.isAboutFailureDetection
-            ? "packets/s" : GoalText.name(of: metric)
+    private func name(of quantity: Quantity) -> String {
+        quantity == search.cost && question.isAboutFailureDetection
+            ? "packets/s" : quantity.text
     }
 
     private var clusterText: String {
@@ -134,39 +134,42 @@ struct AdviceText {
     }
 
     private func metricsText(of trial: Trial) -> String {
-        metrics.map { metricText($0, of: trial) }.joined(separator: ", ")
+        metrics.map { quantityText($0, of: trial) }.joined(separator: ", ")
     }
 
-    private func metricText(_ metric: GoalMetric, of trial: Trial) -> String {
-        let name = name(of: metric)
-        if metric == search.cost { return "\(Self.number(trial.cost, metric)) \(name)" }
-        let (condition, estimate) = estimate(of: metric, in: trial)
-        guard let mean = estimate.mean else { return "\(name): not all arrive" }
-        guard metric.isTime else { return "\(Self.number(mean, metric)) \(name)" }
+    private func quantityText(_ quantity: Quantity, of trial: Trial) -> String {
+        let name = name(of: quantity)
+        if quantity == search.cost { return "\(Self.number(trial.cost, quantity)) \(name)" }
+        let (condition, estimate) = estimate(of: quantity, in: trial)
+        guard let mean = estimate.mean else {
+            return "\(name): \(estimate.count > 0 ? "not all arrive" : "nothing to measure")"
+        }
+        guard quantity.metric.isTime else { return "\(Self.number(mean, quantity)) \(name)" }
         let range = estimate.interval.map {
-            " (\(Self.number($0.lowerBound, metric)) to \(Self.number($0.upperBound, metric)))"
+            " (\(Self.number($0.lowerBound, quantity)) to \(Self.number($0.upperBound, quantity)))"
         }
         let counts = Set(question.scenarios.map(\.nodeCount))
         let size =
             counts.count > 1 ? " with \(trial.scenarios[condition].nodeCount) nodes" : ""
-        return "\(name) \(Self.number(mean, metric)) ms\(range ?? "")\(size)"
+        return "\(name) \(Self.number(mean, quantity)) ms\(range ?? "")\(size)"
     }
 
-    /// Returns the condition under which the metric's goal is hardest to meet, and the estimate
+    /// Returns the condition under which the quantity's goal is hardest to meet, and the estimate
     /// there.
     private func estimate(
-        of metric: GoalMetric, in trial: Trial
+        of quantity: Quantity, in trial: Trial
     ) -> (condition: Int, estimate: MeanEstimate) {
-        let goal = search.goals.first { $0.metric == metric }
+        let goal = search.goals.first { $0.quantities.contains(quantity) }
         let condition = goal.map(trial.hardestCondition) ?? 0
-        return (condition, trial.estimate(of: metric, under: condition))
+        return (condition, trial.estimate(of: quantity, under: condition))
     }
 
-    private static func number(_ value: Double?, _ metric: GoalMetric) -> String {
+    private static func number(_ value: Double?, _ quantity: Quantity) -> String {
         guard let value else { return "not all" }
         guard value.isFinite else { return "never" }
-        let isSmall = metric == .messagesPerOperation || metric == .falseDeaths && value > 0
-        return value.fixed(isSmall ? 2 : 0)
+        let (kind, isPercent) = (quantity.metric, quantity.metric.unit == .share)
+        let hasDecimals = kind.unit == .count && value != value.rounded()
+        return hasDecimals ? value.fixed(2) : kind.cell(value) + (isPercent ? " %" : "")
     }
 
     // MARK: Chart
@@ -175,26 +178,27 @@ struct AdviceText {
     /// goals and the cost as numbers.
     private func chart(isUTF8: Bool) -> [String] {
         let goal = search.goals.first(where: \.metric.isTime) ?? search.goals[0]
-        let highest = goal.limit * 1.25
-        let others = metrics.filter { $0 != goal.metric }
+        let means = advice.rows.compactMap { estimate(of: goal.quantity, in: $0).estimate.mean }
+        let highest = goal.upperLimit.map { $0 * 1.25 } ?? means.max() ?? 1
+        let others = metrics.filter { $0 != goal.quantity }
         let names = others.map(self.name)
         let widths = names.map { max(9, $0.count + 2) }
         let barWidth = max(10, Self.barWidth + 9 - widths.reduce(0, +))
-        let bar = Bar(upTo: highest, width: barWidth, limit: goal.limit, isUTF8: isUTF8)
+        let bar = Bar(upTo: highest, width: barWidth, limit: goal.upperLimit, isUTF8: isUTF8)
         let period = SearchSpace.name(of: advice.rows[0].settings[0].name, for: usual)
-        let metric = GoalText.name(of: goal.metric) + (goal.metric.isTime ? ", ms" : "")
+        let quantity = goal.quantity.text + (goal.metric.isTime ? ", ms" : "")
         let row = { (mark: String, cells: [String], bar: String, others: [String]) in
             mark + cells[0].padded(to: 16) + cells[1].rightAligned(to: 12) + "  "
                 + bar.padded(to: barWidth)
                 + zip(others, widths).map { $0.rightAligned(to: $1) }.joined()
         }
-        return [row("  ", [period, metric], "", names) + "  meets"]
+        return [row("  ", [period, quantity], "", names) + "  meets"]
             + advice.rows.enumerated().map { index, trial in
-                let mean = estimate(of: goal.metric, in: trial).estimate.mean
-                let cells = [trial.settings[0].text, Self.number(mean, goal.metric)]
-                let numbers = others.map { metric in
-                    let mean = estimate(of: metric, in: trial).estimate.mean
-                    return Self.number(metric == search.cost ? trial.cost : mean, metric)
+                let mean = estimate(of: goal.quantity, in: trial).estimate.mean
+                let cells = [trial.settings[0].text, Self.number(mean, goal.quantity)]
+                let numbers = others.map { quantity in
+                    let mean = estimate(of: quantity, in: trial).estimate.mean
+                    return Self.number(quantity == search.cost ? trial.cost : mean, quantity)
                 }
                 let mark = index == advice.best ? isUTF8 ? "▶ " : "> " : "  "
                 // Other seeds might reverse a close verdict.
@@ -226,10 +230,10 @@ struct AdviceText {
         if let line = own.line, !line.isEmpty {
             return [Fact(own.program.name, line).line] + condition
         }
-        let metric = (own.answer ?? own.usual).map {
-            " (\(metricText(search.goals[0].metric, of: $0)))"
+        let quantity = (own.answer ?? own.usual).map {
+            " (\(quantityText(search.goals[0].quantity, of: $0)))"
         }
-        return Fact(own.program.name, reason(for: own, metric ?? "")).lines() + condition
+        return Fact(own.program.name, reason(for: own, quantity ?? "")).lines() + condition
     }
 
     /// Returns the condition under which the program was simulated; nil if there is none.
@@ -238,8 +242,8 @@ struct AdviceText {
         return question.scenarios.contains { $0.nodeCount >= nodeCount } ? words : nil
     }
 
-    private func reason(for own: ProgramAdvice, _ metric: String) -> String {
-        if own.answer != nil { return "keep the defaults\(metric)" }
+    private func reason(for own: ProgramAdvice, _ quantity: String) -> String {
+        if own.answer != nil { return "keep the defaults\(quantity)" }
         guard own.isSimulated else {
             return "not simulated: it sends a change of over \(own.program.largestValue) bytes to "
                 + "all peers by TCP"
@@ -247,7 +251,7 @@ struct AdviceText {
         let failure =
             own.isTunable
             ? "none of its settings meet \(goalWords)"
-            : "does not meet \(goalWords)\(metric), and has no settings for that"
+            : "does not meet \(goalWords)\(quantity), and has no settings for that"
         if own.defaultsSuffice { return "\(failure) with your settings, but its defaults do" }
         let best = advice.answer?.settings ?? []
         let missing = own.missing(from: best.filter { question.changeable.contains($0.name) })

@@ -13,6 +13,9 @@ struct AdviseCommand: ParsableCommand {
         discussion: """
             \(GoalText.help)
 
+            For 'detect' and 'false-deaths', the failure detector runs without clients, and a \
+            node crashes in each run.
+
             Describe your cluster with the options of 'gossip-lab run', such as '--node-count', \
             '--latency-map' and '--rate'. The default protocol is memberlist, which Consul, Nomad, \
             Mimir, Loki and Alertmanager use. Its settings keep their memberlist names: \
@@ -30,8 +33,7 @@ struct AdviseCommand: ParsableCommand {
             the programs, each simulated with its own defaults. No configuration file is read.
 
             Latencies are true propagation times in the simulation, not estimates from reads. A \
-            goal counts as met if the upper end of the 95 % confidence interval is within the \
-            limit.
+            goal counts as met if the whole 95 % confidence interval is within the limit.
 
             Examples:
 
@@ -54,8 +56,10 @@ struct AdviseCommand: ParsableCommand {
         name: .customLong("goal"), parsing: .unconditionalSingleValue,
         help: ArgumentHelp(
             "A goal, such as 'p99 <= 1s'. May be repeated.", valueName: "goal"),
-        transform: { try GoalText.parse($0, allowsDetectionGoals: true) })
-    var goals: [Goal] = []
+        transform: GoalText.parse)
+    var goalLists: [[Goal]] = []
+
+    var goals: [Goal] { goalLists.flatMap(\.self) }
 
     @Option(
         help: ArgumentHelp(
@@ -84,20 +88,20 @@ struct AdviseCommand: ParsableCommand {
     private var question: Question?
 
     private enum CodingKeys: String, CodingKey {
-        case goals, under, cost, seeds, format, arguments
+        case goalLists, under, cost, seeds, format, arguments
     }
 
     mutating func validate() throws {
         let named = try NamedArguments(
             arguments,
-            isAboutFailureDetection: goals.contains(where: \.metric.isAboutFailureDetection))
+            isAboutFailureDetection: goals.contains(where: \.isAboutFailureDetection))
         guard !goals.isEmpty else {
             throw ValidationError("say what to achieve: add a goal, such as --goal 'p99 <= 1s'.")
         }
         do {
             question = try Question(
                 arguments: named.arguments, under: under, goals: goals,
-                cost: cost == .messages ? .messagesPerOperation : .bytesPerOperation,
+                cost: Quantity(cost == .messages ? .messagesPerOperation : .bytesPerOperation),
                 seedCount: seeds)
         } catch let error as ValidationError {
             throw named.naming(error)

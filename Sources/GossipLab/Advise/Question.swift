@@ -37,9 +37,9 @@ struct Question {
     ///
     /// Throws a `ValidationError` about the first mistake.
     init(
-        arguments: [String], under: String?, goals: [Goal], cost: GoalMetric, seedCount: Int?
+        arguments: [String], under: String?, goals: [Goal], cost: Quantity, seedCount: Int?
     ) throws {
-        let isAboutFailureDetection = goals.contains(where: \.metric.isAboutFailureDetection)
+        let isAboutFailureDetection = goals.contains(where: \.isAboutFailureDetection)
         let axes = try SweepAxis.axes(of: arguments)
         let given = try Self.settings(axes.filter { $0.choices.count == 1 }.flatMap(\.choices))
         let isChosen = axes.contains { Self.protocolOptions.contains($0.name) }
@@ -226,7 +226,7 @@ extension GivenSettings {
     fileprivate func watching(
         for goals: [Goal], under: String?, base: Scenario
     ) throws -> GivenSettings {
-        guard goals.allSatisfy(\.metric.isAboutFailureDetection) else {
+        guard goals.allSatisfy(\.isAboutFailureDetection) else {
             throw ValidationError(
                 "'detect' and 'false-deaths' cannot be combined with other goals: run "
                     + "'advise' once for each kind.")

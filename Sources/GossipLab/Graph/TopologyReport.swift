@@ -77,7 +77,7 @@ struct TopologyReport {
             Fact("diameter", "at least \(diameter)"), Fact("radius", "at most \(radius)"),
             Fact(
                 "mean hops",
-                "about \(hops.meanHops.withOneDecimal), from a sample of \(hops.originCount.grouped) "
+                "about \(hops.meanHops.withOneDecimal), from a sample of \(hops.searches.count.grouped) "
                     + "origins: the graph is too large for all pairs"),
         ]
     }
@@ -124,7 +124,8 @@ struct TopologyReport {
         object.append("diameter", number(hops?.diameter))
         object.append("radius", number(hops?.radius))
         object.append("mean-hops", hops.map { rounded($0.meanHops) } ?? .null)
-        object.append("sampled-origins", number(hops?.isExact == false ? hops?.originCount : nil))
+        object.append(
+            "sampled-origins", number(hops?.isExact == false ? hops?.searches.count : nil))
         object.append("flood-messages", number(statistics.floodMessageCount))
         object.append("cut-nodes", number(statistics.cutVertices.count))
         object.append("bridges", number(statistics.bridges.count))

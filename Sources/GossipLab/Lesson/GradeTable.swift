@@ -1,4 +1,5 @@
 import ArgumentParser
+import Engine
 import Formats
 import Lessons
 import Text
@@ -18,7 +19,7 @@ struct GradeTable {
         var puzzle = ""
         var verdict = Verdict.invalid
         /// The measure of the score, with the values of this solution and of the sample solution.
-        var scores: (measure: Measure, own: Double?, best: Double?)?
+        var scores: (metric: Metric, own: Double?, best: Double?)?
         var remark = ""
     }
 
@@ -81,7 +82,7 @@ struct GradeTable {
         else { return }
         row.verdict = grade.isSolved ? .solved : .unsolved
         row.scores = puzzle.score.map {
-            ($0.quantity.measure, grade.isSolved ? grade.score : nil, sample?.score)
+            ($0.quantity.metric, grade.isSolved ? grade.score : nil, sample?.score)
         }
         if !grade.isSolved {
             row.remark = grade.shortfall
@@ -131,7 +132,7 @@ struct GradeTable {
         let lines = rows.map { row in
             let cells: [String] = [
                 "\(row.submission.line)", row.submission.student, row.puzzle, row.verdict.rawValue,
-                row.scores?.measure.name ?? "", number(row.scores?.own), number(row.scores?.best),
+                row.scores?.metric.name ?? "", number(row.scores?.own), number(row.scores?.best),
                 row.remark, row.submission.solution?.moves ?? "",
             ]
             return cells.csvRow

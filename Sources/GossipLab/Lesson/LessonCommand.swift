@@ -1,4 +1,5 @@
 import ArgumentParser
+import Engine
 import Files
 import Formats
 import Lessons
@@ -119,7 +120,7 @@ struct LessonCommand: ParsableCommand {
                 return (mistakes, "")
             }
             guard let quantity = puzzle.score?.quantity else { return (mistakes, "puzzle") }
-            let score = "\(quantity.text) \(quantity.measure.text(of: best.score))"
+            let score = "\(quantity.text) \(quantity.metric.text(of: best.score))"
             return (mistakes, "puzzle: \(score), \(puzzle.proof == nil ? "best known" : "optimal")")
         } catch {
             return ([error], "")

@@ -74,17 +74,17 @@ extension RaceReport {
         let names = Side.allCases.map { self[$0].name }
         let heads = names.allSatisfy { $0.count <= 9 } ? names : ["A", "B"]
         let name = { (side: Side?) in side.map { heads[$0 == .a ? 0 : 1] } ?? "-" }
-        var metrics = [RunFigure.messagesPerOperation, .messagesPerBroadcast, .bytesPerOperation]
-        metrics += [0.5, 0.95, 0.99, 1].map { .propagation(share: $0) }
+        var metrics = [Metric.messagesPerOperation, .messagesPerBroadcast, .bytesPerOperation]
+        metrics += [0.5, 0.95, 0.99, 1].map { .latency($0) }
         // The challenges set limits on Maelstrom's estimates, so show those as well.
         if Side.allCases.contains(where: { ChallengeLimits.areMeant(for: self[$0].scenario) }) {
-            metrics += [0.5, 1].map { .stable(share: $0) }
+            metrics += [0.5, 1].map { .stable($0) }
         }
         let complete = verdict.complete
-        if complete.count < 2 { metrics += [.lostCount, .incompleteCount] }
+        if complete.count < 2 { metrics += [.lost, .incomplete] }
         let rows = metrics.map { metric in
-            let comparison = comparison(of: metric)
-            return Self.row(metric.title, comparison.cells, better: name(comparison.lower))
+            let comparison = comparison(by: metric)
+            return Self.row(metric.shortHeading, comparison.cells, better: name(comparison.lower))
         }
         let valid = Side.allCases.map { heats.count - invalidSeeds(of: $0).count }
         return [Self.row("", heads + ["A - B", "± 95 %", "A/B"], better: "better")] + rows + [
@@ -107,7 +107,7 @@ extension RaceReport {
         let verdict = verdict
         let areValid = verdict.complete.count == 2
         let (cost, speed) = (
-            comparison(of: .messagesPerOperation), comparison(of: .propagation(share: 1))
+            comparison(by: .messagesPerOperation), comparison(by: .latency(1))
         )
         let metrics = verdict.text(
             names: [a.name, b.name], verb: areValid && verdict.areLatenciesKnown ? "wins" : nil,

@@ -8,6 +8,8 @@ struct GoalAnswer {
     let report: SweepReport
     let names: SweepNames
 
+    var quantities: [Quantity] { goals.quantities }
+
     /// Returns true if all runs of a combination together meet every goal.
     func isMet(by combination: SweepReport.Combination) -> Bool {
         !combination.outcomes.isEmpty && limitRatio(combination) <= 1
@@ -22,7 +24,7 @@ struct GoalAnswer {
     var facts: [Fact] {
         var facts = goals.facts
         let cost = { (combination: SweepReport.Combination) in
-            combination.mean(of: .messagesPerOperation).mean ?? .infinity
+            combination.outcomes.mean(of: .messagesPerOperation).mean ?? .infinity
         }
         // The smallest cluster is always the cheapest, so report the sizes instead.
         if names.showsGrowth { return facts + sizes }
@@ -37,13 +39,12 @@ struct GoalAnswer {
     }
 
     private func description(of combination: SweepReport.Combination) -> String {
-        let metrics = goals.map { goal in
-            let name = GoalText.name(of: goal.metric)
-            let mean = goal.estimate(in: combination.outcomes).mean
-            let decimals = goal.metric.isTime ? 0 : goal.metric == .residue ? 4 : 2
-            return mean.map { "\(name) \($0.fixed(decimals))" } ?? "\(name) late"
+        let metrics = quantities.filter { $0 != Quantity(.messagesPerOperation) }.map { quantity in
+            let estimate = quantity.estimate(in: combination.outcomes)
+            let unit = quantity.metric.unit == .share && estimate.mean != nil ? " %" : ""
+            return "\(quantity.text) \(quantity.text(of: estimate))\(unit)"
         }
-        let cost = combination.mean(of: .messagesPerOperation).mean
+        let cost = combination.outcomes.mean(of: .messagesPerOperation).mean
         return "\(names.name(of: combination)): "
             + (metrics + (cost.map { ["\($0.fixed(2)) msgs/op"] } ?? [])).joined(separator: ", ")
     }
@@ -73,5 +74,14 @@ extension [Goal] {
     /// The goals in words, one per line.
     var facts: [Fact] {
         enumerated().map { Fact($0 == 0 ? "goal" : "", GoalText.words(for: $1)) }
+    }
+}
+
+extension Quantity {
+    /// Returns the typical value over several runs as a cell of a table.
+    func text(of estimate: MeanEstimate) -> String {
+        guard estimate.count > 0 else { return "-" }
+        guard let mean = estimate.mean else { return metric.isTime ? "never" : "infinite" }
+        return metric.unit == .count && mean != mean.rounded() ? mean.fixed(2) : metric.cell(mean)
     }
 }

@@ -151,7 +151,7 @@ struct RunCollection {
         let isSame =
             previous.engine.hasSameDigests(as: engine)
             ? previous.outcome.isSame(as: run.outcome)
-            : RunFigure.all.allSatisfy { previous.outcome[$0] == run.outcome[$0] }
+            : previous.outcome.hasSameMetrics(as: run.outcome)
         guard isSame else {
             throw previous.engine.hasSameEvents(as: engine)
                 ? .conflicting(by: previous.location) : .changed(since: previous.location)

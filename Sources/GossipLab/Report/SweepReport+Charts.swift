@@ -111,9 +111,12 @@ extension GrowthChart {
         let countsRounds = report.endsAtConvergence && report.hasRounds
         let series = names.clusters(of: report).map { name, clusters in
             let points = clusters.compactMap { cluster -> Point? in
-                let time = countsRounds ? cluster.rounds : cluster.mean(of: report.latency)
+                let time =
+                    countsRounds
+                    ? cluster.outcomes.mean(of: .rounds) : cluster.outcomes.mean(of: report.latency)
                 let cost =
-                    countsRounds ? cluster.messagesPerNode : cluster.mean(of: .messagesPerBroadcast)
+                    countsRounds
+                    ? cluster.messagesPerNode : cluster.outcomes.mean(of: .messagesPerBroadcast)
                 guard let latency = time.mean, let messages = cost.mean else { return nil }
                 return Point(
                     nodeCount: cluster.scenario.nodeCount, latency: latency,

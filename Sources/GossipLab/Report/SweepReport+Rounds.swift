@@ -39,7 +39,7 @@ extension SweepReport.Combination {
         let nodeCount = Double(scenario.nodeCount)
         let operationCount = nodeCount + (scenario.broadcastProtocol.traits.computesMean ? 0 : 1)
         return MeanEstimate(
-            of: outcomes.compactMap { $0[.messagesPerOperation] }
+            of: outcomes.compactMap { Metric.messagesPerOperation.value(in: $0) }
                 .map { $0 * operationCount / nodeCount })
     }
 }

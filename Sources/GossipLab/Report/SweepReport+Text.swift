@@ -136,12 +136,12 @@ extension SweepReport {
     }
 
     private func description(of combination: Combination, _ names: SweepNames) -> String {
-        let latencies: [RunFigure] =
+        let latencies: [Metric] =
             isChallenge
-            ? [.stable(share: 0.5), .stable(share: 1)]
-            : [.propagation(share: 0.5), .propagation(share: 1)]
+            ? [.stable(0.5), .stable(1)]
+            : [.latency(0.5), .latency(1)]
         let means = ([.messagesPerOperation] + latencies).map {
-            combination.mean(of: $0).mean.map($0.text) ?? "-"
+            combination.outcomes.mean(of: $0).mean.map($0.cell) ?? "-"
         }
         return "\(names.name(of: combination)): \(means[0]) msgs/op, "
             + "\(isChallenge ? "stable " : "")\(means[1]) / \(means[2]) ms (median / max)"

@@ -76,7 +76,9 @@ struct SweepTable {
             notes.append("* on the Pareto front: nothing else is both cheaper and faster")
         }
         if report.endsAtConvergence && report.hasRounds {
-            if report.combinations.contains(where: { $0.rounds.count < $0.outcomes.count }) {
+            if report.combinations.contains(where: {
+                $0.outcomes.mean(of: .rounds).count < $0.outcomes.count
+            }) {
                 notes.append("(1) mean over this many runs: the others did not converge")
             }
         } else if report.combinations.contains(where: {
@@ -115,14 +117,16 @@ struct SweepTable {
             column(Self.head(name)) { names.value(of: name, in: $0) }
         }
         if report.hasRounds {
-            columns.append(column(("", "rounds")) { text($0.rounds, of: $0, 1) })
+            columns.append(
+                column(("", "rounds")) { text($0.outcomes.mean(of: .rounds), of: $0, 1) })
         }
-        let shares = combinations.compactMap(\.reachedShare.mean)
+        let shares = combinations.compactMap { $0.outcomes.mean(of: .reachedShare).mean }
         let isReachWanted = report.hasRounds || goals.goals.contains { $0.metric == .residue }
         if shares.contains(where: { isReachWanted || $0 < 1 }) {
             columns.append(
                 column(("reached,", "%"), isOptional: !isReachWanted) { combination in
-                    combination.reachedShare.mean.map { ($0 * 100).fixed(2) } ?? "-"
+                    combination.outcomes.mean(of: .reachedShare).mean.map { ($0 * 100).fixed(2) }
+                        ?? "-"
                 })
         }
         if report.endsAtConvergence {
@@ -134,22 +138,23 @@ struct SweepTable {
             // The rounds are the latency.
         } else if report.isChallenge {
             columns += [
-                column(("stable", "p50, ms")) { text($0, .stable(share: 0.5)) },
-                column(("stable", "max, ms")) { text($0, .stable(share: 1)) },
-                column(("true", "max, ms"), isOptional: true) { text($0, .propagation(share: 1)) },
+                column(("stable", "p50, ms")) { text($0, .stable(0.5)) },
+                column(("stable", "max, ms")) { text($0, .stable(1)) },
+                column(("true", "max, ms"), isOptional: true) { text($0, .latency(1)) },
             ]
         } else {
             columns += [
-                column(("median,", "ms")) { text($0, .propagation(share: 0.5)) },
-                column(("p99,", "ms"), isOptional: true) { text($0, .propagation(share: 0.99)) },
-                column(("max,", "ms")) { text($0, .propagation(share: 1)) },
+                column(("median,", "ms")) { text($0, .latency(0.5)) },
+                column(("p99,", "ms"), isOptional: true) { text($0, .latency(0.99)) },
+                column(("max,", "ms")) { text($0, .latency(1)) },
             ]
         }
-        let shown: [GoalMetric] = [.messagesPerOperation, .rounds, .residue]
-        for goal in goals.goals where !shown.contains(goal.metric) {
+        let shown = [.messagesPerOperation, .rounds, .residue].map { Quantity($0) }
+        for quantity in goals.quantities where !shown.contains(quantity) {
+            let unit = quantity.metric.unit == .share ? ", %" : ""
             columns.append(
-                column(("goal:", GoalText.name(of: goal.metric))) { combination in
-                    goal.estimate(in: combination.outcomes).mean.map { $0.fixed(0) } ?? "not all"
+                column(("goal:", quantity.text + unit)) {
+                    quantity.text(of: quantity.estimate(in: $0.outcomes))
                 })
         }
         if !goals.goals.isEmpty {
@@ -177,8 +182,8 @@ struct SweepTable {
 
     /// Returns a mean with its margin of error, or with the number of runs if only some of them
     /// have the metric.
-    private func text(_ combination: SweepReport.Combination, _ metric: RunFigure) -> String {
-        text(combination.mean(of: metric), of: combination, metric.text)
+    private func text(_ combination: SweepReport.Combination, _ metric: Metric) -> String {
+        text(combination.outcomes.mean(of: metric), of: combination, metric.cell)
     }
 
     private func text(

@@ -104,37 +104,18 @@ struct RunLine {
             let digest = UInt64(digits, radix: 16)
         else { throw .missing("digest") }
         guard case .bool(let isValid) = json.value(at: "valid?") else { throw .missing("valid?") }
-        for metric in RunFigure.all where !json.hasNumberOrNull(at: metric.path) {
+        for metric in Metric.columns
+        where metric.value(inReport: json) == nil && !metric.isNull(inReport: json) {
             throw .missing(metric.path.joined(separator: "."))
         }
-        let waits = RunReport.Propagation.waits(in: json)
-        var outcome = RunOutcome(seed: seed, digest: digest, isValid: isValid, waits: waits) {
-            json.number(at: $0.path)
-        }
-        outcome.rounds = json.number(at: ["propagation", "rounds"])
-        outcome.reachedShare = json.number(at: ["propagation", "reached-share"])
-        return outcome
+        return RunOutcome(
+            seed: seed, digest: digest, isValid: isValid, measuring: { $0.value(inReport: json) })
     }
 }
 
 extension JSONValue {
     /// True if the value is the first line of a trace, of any version.
     var isTraceHead: Bool { value(at: "trace") != nil }
-
-    /// Returns the metric at the path `keys`; nil if there is none.
-    fileprivate func number(at keys: [String]) -> Double? {
-        guard case .number(let number) = value(at: keys), let value = Double(number.text),
-            RunFigure.range.contains(value)
-        else { return nil }
-        return value
-    }
-
-    /// Returns true if there is a metric at the path `keys`, or a null at the path or a prefix of
-    /// it.
-    fileprivate func hasNumberOrNull(at keys: [String]) -> Bool {
-        if number(at: keys) != nil { return true }
-        return keys.indices.contains { value(at: Array(keys[...$0])) == .null }
-    }
 }
 
 /// A caching parser for the scenarios of many runs.

@@ -115,7 +115,7 @@ extension RunReport {
         if outcome.isWithin(limits) { return "passed" }
         let reasons =
             (isValid ? [] : ["the run is not valid"])
-            + limits.excesses { outcome[$0] }.map(\.text)
+            + limits.excesses(in: outcome).map(\.text)
         return "not passed: " + reasons.joined(separator: "; ")
     }
 }
@@ -123,11 +123,11 @@ extension RunReport {
 extension ChallengeLimits.Excess {
     /// The metric with its limit, such as `median 450 ms, limit 400`.
     var text: String {
-        let value = figure.text(value)
+        let value = metric.cell(value)
         let words =
-            switch figure {
+            switch metric {
             case .messagesPerOperation: "\(value) msgs/op"
-            case .stable(share: 1): "max \(value) ms"
+            case .stable(1): "max \(value) ms"
             default: "median \(value) ms"
             }
         return "\(words), limit \(limit.fixed(0))"

@@ -26,11 +26,11 @@ extension SeriesReport {
             Fact("scenario", scenario.summaryWithoutSeed).line, Fact("seeds", seedsText).line, "",
             Self.row("", ["mean", "95 % from", "to"]),
         ]
-        lines += means.map { Self.row($0.figure.title, $0.estimate) }
-        if hasRounds { lines.append(Self.row("rounds", runs.rounds)) }
-        if hasRounds || runs.reachedShare.mean ?? 1 < 1 {
-            lines.append(Self.row("nodes reached, %", runs.reachedShare, times: 100))
+        var metrics = Metric.columns + (hasRounds ? [.rounds] : [])
+        if hasRounds || outcomes.mean(of: .reachedShare).mean ?? 1 < 1 {
+            metrics += [.reachedShare]
         }
+        lines += metrics.map { Self.row($0.shortHeading, outcomes.mean(of: $0), times: $0.scale) }
         lines += [Self.row("valid runs, %", validShare, times: 100), ""]
         if scenario.network.latencyMap?.groups.count ?? 0 > 1 {
             lines.append(Fact("groups", "a run without --seeds has statistics per group").line)
@@ -41,8 +41,6 @@ extension SeriesReport {
     }
 
     private var hasRounds: Bool { scenario.broadcastProtocol.roundInterval != nil }
-
-    private var runs: SweepReport.Combination { .init(scenario: scenario, outcomes: outcomes) }
 
     private var seedsText: String {
         guard let last = outcomes.last?.seed else { return "no run finished" }
@@ -82,9 +80,8 @@ extension SeriesReport {
 
     /// The report as a JSON object; the mean and the interval of an unmeasured metric are null.
     var json: JSONValue {
-        var means = means.map { ($0.figure.name, $0.estimate.json) }
-        means.append(("propagation.reached-share", runs.reachedShare.json))
-        if hasRounds { means.append(("propagation.rounds", runs.rounds.json)) }
+        let metrics = Metric.columns + [.reachedShare] + (hasRounds ? [.rounds] : [])
+        let means = metrics.map { ($0.key, outcomes.mean(of: $0).json) }
         let results: JSONObject = [
             "scenario": scenario.json,
             "seeds": ["first": JSONValue(scenario.seed), "count": JSONValue(outcomes.count)],
@@ -106,16 +103,5 @@ extension MeanEstimate {
             "high": JSONValue(interval?.upperBound),
             "count": JSONValue(count),
         ]
-    }
-}
-
-extension RunFigure {
-    /// Returns `value`, a mean of the metric, with two decimals for message ratios and none for
-    /// other metrics.
-    func text(_ value: Double) -> String {
-        switch self {
-        case .messagesPerOperation, .messagesPerBroadcast: value.fixed(2)
-        default: value.fixed(0)
-        }
     }
 }

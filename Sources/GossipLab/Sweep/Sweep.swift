@@ -43,6 +43,14 @@ struct Sweep {
                 made.withLock { $0[missing[index]] = RunOutcome(report) }
             }
     }
+
+    /// Adds `quantities` to the outcomes of a complete sweep. Returns false if `isWanted` has.
+    mutating func measure(_ quantities: [Quantity], while isWanted: @Sendable () -> Bool) -> Bool {
+        let known = outcomes.compactMap(\.self)
+        guard let all = known.adding(quantities, of: runs, while: isWanted) else { return false }
+        outcomes = all
+        return true
+    }
 }
 
 extension SweepCommand {
@@ -76,6 +84,7 @@ extension SweepCommand {
                 "'--output \(output ?? "")' cannot be written: \(failure). "
                     + advice(for: failure, after: sweep, in: file))
         }
+        if !printsRuns, sweep.completedCount == runs.count { try measureGoals(in: &sweep) }
         try report(on: sweep, countBefore: countBefore)
     }
 
@@ -92,6 +101,16 @@ extension SweepCommand {
             } else if printsRuns {
                 try StandardOutput.writeJSON(RunLine(report).text)
             }
+        }
+    }
+
+    private func measureGoals(in sweep: inout Sweep) throws {
+        let line = ProgressLine()
+        defer { line.clear() }
+        guard sweep.measure(goals.quantities, while: { line.update { "measuring the goals" } })
+        else {
+            StandardError.writeLine("gossip-lab: ended before the goals were measured")
+            throw ExitCode.interrupted
         }
     }
 

@@ -40,9 +40,11 @@ struct SweepCommand: ParsableCommand {
     @Option(
         name: .customLong("goal"), parsing: .unconditionalSingleValue,
         help: ArgumentHelp(
-            "A goal, such as 'p99 <= 1s', as in 'gossip-lab advise --help'. May be repeated.",
-            valueName: "goal"), transform: { try GoalText.parse($0) })
-    var goals: [Goal] = []
+            "A condition on a metric, such as 'p99 <= 1s'. May be repeated.",
+            valueName: "goal"), transform: GoalText.parse)
+    var goalLists: [[Goal]] = []
+
+    var goals: [Goal] { goalLists.flatMap(\.self) }
 
     @Option(
         help: """
@@ -65,7 +67,7 @@ struct SweepCommand: ParsableCommand {
     private var plan: SweepPlan?
 
     private enum CodingKeys: String, CodingKey {
-        case seeds, output, parallel, svg, goals, format, listJobs, arguments
+        case seeds, output, parallel, svg, goalLists, format, listJobs, arguments
     }
 
     mutating func validate() throws {
@@ -134,6 +136,8 @@ extension SweepCommand {
         chart of messages per operation against latency, and the best combinations are printed at \
         the end. With several node counts, the chart shows how latency and cost grow. With a \
         --goal, the answer is the cheapest combination that meets it, and the largest cluster.
+
+        \(GoalText.help)
 
         With --output, runs are appended to the file in order, one per line. Ctrl-C ends the sweep \
         and prints a summary so far; a second Ctrl-C exits at once.

@@ -187,10 +187,10 @@ enum RunRow {
 
     private static let columns: [String] =
         ["version"] + Scenario().columns.first.map(\.name)
-        + ["latency-map-text", "digest", "valid"] + RunFigure.all.map(\.name) + ["engine"]
-        + withRounds(Scenario().columns.later.map(\.name), roundsColumns)
+        + ["latency-map-text", "digest", "valid"] + Metric.columns.map(\.key) + ["engine"]
+        + withRounds(Scenario().columns.later.map(\.name), laterMetrics.map(\.key))
 
-    private static let roundsColumns = ["propagation.reached-share", "propagation.rounds"]
+    private static let laterMetrics: [Metric] = [.reachedShare, .rounds]
 
     /// Inserts the cells for the reach and the rounds after the options of version 0.6.0, so that
     /// later options do not move them.
@@ -202,9 +202,9 @@ enum RunRow {
     /// there was nothing to measure.
     static func text(of report: RunReport) -> String {
         let scenario = report.scenario
-        let metrics = RunFigure.all.map { $0.value(in: report)?.plain ?? "" }
+        let metrics = Metric.columns.map { $0.value(in: report)?.plain ?? "" }
         let options = scenario.columns
-        let rounds = [report.epidemic.reachedShare, report.epidemic.rounds].map { $0?.plain ?? "" }
+        let rounds = laterMetrics.map { $0.value(in: report)?.plain ?? "" }
         let later = withRounds(options.later.map(\.value.text), rounds)
         let cells: [[String]] = [
             [Release.version], options.first.map(\.value.text),

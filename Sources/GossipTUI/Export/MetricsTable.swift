@@ -11,11 +11,8 @@ import Text
 struct MetricsTable {
     private static let contender = "contender"
     private static let times = ["start-seconds", "end-seconds"]
-    /// The statistics of a stretch. Lost values are only known at the end of a run, and the
-    /// messages per second on the screen are those of the last second.
-    private static let statistics = RunFigure.all.filter {
-        $0 != .lostCount && $0 != .messagesPerSecond
-    }
+    /// The metrics of a stretch. The others are only known for a whole run.
+    private static let metrics = Metric.columns.filter { $0 != .lost && $0 != .messagesPerSecond }
 
     /// The tables of all versions. A table to which the user has added a column is none.
     static let kinds = [times, [contender] + times].map { first in
@@ -43,7 +40,7 @@ struct MetricsTable {
 
     private static var header: [String] {
         let options = Scenario().columns
-        return times + options.first.map(\.name) + statistics.map(\.name)
+        return times + options.first.map(\.name) + metrics.map(\.key)
             + options.later.map(\.name)
     }
 
@@ -51,7 +48,7 @@ struct MetricsTable {
         let options = stretch.scenario.columns
         return [stretch.statistics.since, stretch.end].map { $0.sinceStart.inSeconds.plain }
             + options.first.map(\.value.text)
-            + statistics.map { $0.value(in: stretch.statistics)?.plain ?? "" }
+            + metrics.map { $0.value(in: stretch.statistics)?.plain ?? "" }
             + options.later.map(\.value.text)
     }
 

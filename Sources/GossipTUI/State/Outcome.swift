@@ -28,9 +28,9 @@ package struct Outcome: Hashable, Sendable {
 extension ChallengeLimits.Excess {
     /// The measurement and its limit: `77.6 of 30 messages`, `median 441 of 400 ms`.
     var text: String {
-        switch figure {
+        switch metric {
         case .messagesPerOperation: "\(value.withOneDecimal) of \(limit.whole) messages"
-        case .stable(share: 1): "up to \(value.whole) of \(limit.whole) ms"
+        case .stable(1): "up to \(value.whole) of \(limit.whole) ms"
         default: "median \(value.whole) of \(limit.whole) ms"
         }
     }

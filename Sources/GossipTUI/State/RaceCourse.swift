@@ -10,8 +10,6 @@ struct RaceCourse: Hashable {
         let value: ValueID
         let origin: NodeID
         let start: Instant
-        /// The messages that each cluster had sent before; nil if other messages were in flight.
-        fileprivate let previousMessageCounts: [Int]?
         fileprivate(set) var runs: [Run]
     }
 
@@ -24,8 +22,7 @@ struct RaceCourse: Hashable {
         var time: TimeSpan?
         /// The number of hops on the longest path so far.
         var hopCount = 0
-        /// The number of messages sent for the value so far; nil if they cannot be distinguished
-        /// from other values' messages.
+        /// The number of messages that count towards the value so far; nil if it is not known.
         var messageCount: Int?
         /// The time from the start to the latest arrival.
         var latest = TimeSpan.zero
@@ -40,31 +37,20 @@ struct RaceCourse: Hashable {
 
     /// The heats so far, in order.
     private(set) var heats: [Heat] = []
-    /// The messages that each cluster has sent for values.
-    private var messages: [Int] = []
 
     /// Updates the heats from all clusters. `arrivals` returns the path of a value on one side.
     mutating func follow(
         _ clusters: [ClusterSnapshot], _ arrivals: (Int, ValueID) -> ValueArrivals?
     ) {
-        if messages.isEmpty { messages = clusters.map { _ in 0 } }
         let count = clusters[0].valueCount
         heats.removeAll { $0.value.index >= count }
-        let isQuiet = heats.last?.isOver ?? true
         let first = (heats.last?.value.index ?? -1) + 1
         for value in (first..<max(first, count)).map(ValueID.init) {
             guard let path = arrivals(0, value) else { continue }
             heats.append(
                 Heat(
                     value: value, origin: path.origin, start: path.acceptedAt,
-                    previousMessageCounts: isQuiet && value.index == count - 1 ? messages : nil,
                     runs: clusters.map { _ in Run() }))
-        }
-        messages = clusters.map { cluster in
-            let traffic = cluster.statistics.traffic
-            // Anti-entropy counts only where nothing else spreads values.
-            let isGossipOnly = cluster.scenario.broadcastProtocol.rule.sendsNothing
-            return traffic.serverSendCount - (isGossipOnly ? 0 : traffic.repairSendCount)
         }
         for index in heats.indices where heats[index].mayChange(at: clusters[0].now) {
             for side in clusters.indices {
@@ -91,9 +77,8 @@ struct RaceCourse: Hashable {
         }
         run.latest = last - path.acceptedAt
         run.time = run.holderCount == run.nodeCount ? run.latest : nil
-        run.messageCount =
-            previous.time != nil && run.time != nil
-            ? previous.messageCount : heat.previousMessageCounts.map { messages[side] - $0[side] }
+        let wasOver = previous.time != nil && run.time != nil
+        run.messageCount = wasOver ? previous.messageCount : path.messageCount
         return run
     }
 

@@ -1,4 +1,6 @@
 import ArgumentParser
+package import Engine
+import Formats
 import Text
 
 /// Text of a lesson, with placeholders such as `{max}` for numbers from the run.
@@ -119,7 +121,7 @@ package struct Prose: Hashable, Sendable {
             switch part {
             case .text(let text): text
             case .placeholder(let quantity):
-                quantity.measure.text(of: readings[quantity]).replacing(" ", with: space)
+                quantity.metric.text(of: readings[quantity]).replacing(" ", with: space)
             }
         }.joined().withoutMarkup.visible
     }
@@ -174,7 +176,7 @@ extension Prose {
             guard let end = rest.firstIndex(of: "}"), !rest[..<end].contains("{") else {
                 throw ValidationError("the placeholder has no end: add }, or write \\{ for a brace")
             }
-            let quantity = try Quantity(rest[..<end].withoutTypography, scenes: scenes)
+            let quantity = try Quantity(parsing: rest[..<end].withoutTypography, scenes: scenes)
             parts += [.text(plain), .placeholder(quantity)]
             (plain, rest) = ("", rest[end...].dropFirst())
         }

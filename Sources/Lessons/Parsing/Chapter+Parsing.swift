@@ -163,7 +163,7 @@ extension Chapter {
                 code.contains(where: Condition.isSign)
             {
                 conditions = try Condition.all(
-                    in: String(code), scenes: scenes.map(\.name), line: block.line)
+                    inLesson: String(code), scenes: scenes.map(\.name), line: block.line)
                 block.text = block.text[..<start].trimmed
             }
             guard !isChecked || !conditions.isEmpty else {

@@ -1,3 +1,4 @@
+import Engine
 import Formats
 import Text
 
@@ -87,8 +88,17 @@ struct ChapterFields {
     func conditions(_ key: String, scenes: [String]) throws(LessonError) -> [Condition] {
         var conditions: [Condition] = []
         for field in all(key) {
-            conditions += try Condition.all(in: field.value, scenes: scenes, line: field.line)
+            conditions += try Condition.all(inLesson: field.value, scenes: scenes, line: field.line)
         }
         return conditions
+    }
+}
+
+extension Condition {
+    /// Parses the conditions in a line of a lesson, which may have typographic quotes and dashes.
+    static func all(inLesson text: String, scenes: [String], line: Int) throws(LessonError)
+        -> [Condition]
+    {
+        try LessonError.at(line) { try all(in: text.withoutTypography, scenes: scenes, line: line) }
     }
 }

@@ -117,7 +117,7 @@ extension Puzzle {
             throw other.error("a puzzle has one score: keep 'minimize' or 'maximize'")
         }
         return Score(
-            quantity: try field.parse { try Quantity($0, scenes: [""]) },
+            quantity: try field.parse { try Quantity(parsing: $0) },
             isMinimized: field.key == "minimize")
     }
 }

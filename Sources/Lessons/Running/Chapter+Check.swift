@@ -1,4 +1,5 @@
 import Engine
+import Formats
 import Text
 
 /// Checking a chapter against its run.
@@ -28,7 +29,7 @@ extension Chapter {
     private func absence(of quantity: Quantity) -> String {
         guard quantity.instant ?? end > end else {
             return
-                "the run has no value for '\(quantity.text)': use another measure, or a later time"
+                "the run has no value for '\(quantity.text)': use another metric, or a later time"
         }
         return
             "'\(quantity.text)' is after the end at \(end.sinceStart.inSeconds.plain) s: raise 'until'"

@@ -78,11 +78,11 @@ package struct Grade: Hashable, Sendable {
         chapterBudget budget: WorkBudget
     ) throws {
         // The latency decides which run is shown if none fails.
-        let latency = try Quantity("max", scenes: [""])
+        let latency = Quantity(.untilAll(1))
         let quantities =
             puzzle.goal.flatMap(\.quantities) + others + [latency]
             + [puzzle.score?.quantity].compactMap(\.self)
-        let ofRun = quantities.filter(\.dependsOnRun)
+        let ofRun = quantities.filter(\.metric.dependsOnRun)
         let scenes = try puzzle.scenes(for: attempt, within: budget)
         // The graph and the moves are the same in all runs with one seed.
         let seeds = scenes.map(\.scenario.seed)
@@ -94,7 +94,7 @@ package struct Grade: Hashable, Sendable {
         var runs: [(scene: Chapter.Scene, readings: Readings, end: Instant)] = []
         var shared = Readings()
         for (index, outcome) in outcomes.enumerated() {
-            if isFirst[index] { shared = outcome.readings.filter { !$0.key.dependsOnRun } }
+            if isFirst[index] { shared = outcome.readings.filter { !$0.key.metric.dependsOnRun } }
             let readings = outcome.readings.merging(shared) { own, _ in own }
             runs.append((scenes[index], readings, outcome.end))
         }
@@ -127,10 +127,6 @@ package struct Grade: Hashable, Sendable {
     }
 }
 
-extension Quantity {
-    fileprivate var dependsOnRun: Bool { measure.subject == .run || measure.subject == .detector }
-}
-
 extension Condition {
-    fileprivate var dependsOnRun: Bool { quantities.contains(where: \.dependsOnRun) }
+    fileprivate var dependsOnRun: Bool { quantities.contains(where: \.metric.dependsOnRun) }
 }

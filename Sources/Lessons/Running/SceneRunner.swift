@@ -9,17 +9,12 @@ struct SceneRunner {
     /// The values of quantities, and the time at which the run ended.
     typealias Outcome = (readings: Readings, end: Instant)
 
-    /// The longest time between two samples of the member lists.
-    private static let longestSamplingInterval = TimeSpan.milliseconds(10)
     /// The work between two looks at the budget.
     private static let slice = 2_000
 
     private let budget: WorkBudget
     private var run: MeteredRun
     private var cues: ArraySlice<Chapter.Cue>
-    private var detector: DetectorLog?
-    /// The version of the member lists at the latest sample; nil after a command.
-    private var sampledVersion: Int?
     /// The work of the run that the budget has counted.
     private var counted = 0
 
@@ -34,7 +29,8 @@ struct SceneRunner {
         let results = Array(scenes.indices).concurrentMap(chunkSize: 1) { index in
             Result<Outcome, any Error> {
                 try budget.spend(0)
-                var runner = SceneRunner(scenes[index], budget: budget)
+                var runner = SceneRunner(
+                    scenes[index], measuring: quantities(index), budget: budget)
                 return try runner.outcome(
                     of: scenes[index], until: end, measuring: quantities(index), moves: moves)
             }
@@ -44,11 +40,13 @@ struct SceneRunner {
         return try results.map { try $0.get() }
     }
 
-    private init(_ scene: Chapter.Scene, budget: WorkBudget) {
+    private init(_ scene: Chapter.Scene, measuring quantities: [Quantity], budget: WorkBudget) {
         let namesMessages = scene.cues.contains {
             if case .message(let command) = $0.command { command.number != nil } else { false }
         }
-        run = MeteredRun(scene.scenario, recordsMessages: namesMessages)
+        run = MeteredRun(
+            scene.scenario, measuring: quantities.map(\.metric),
+            firstCommand: scene.cues.first?.instant ?? .zero, recordsMessages: namesMessages)
         (self.budget, cues) = (budget, scene.cues[...])
     }
 
@@ -57,12 +55,7 @@ struct SceneRunner {
         moves: MoveCounts
     ) throws -> Outcome {
         try budget.spend(quantities.count)
-        if quantities.contains(where: { $0.measure.subject == .detector }),
-            scene.scenario.detectsFailures
-        {
-            detector = DetectorLog(start: cues.first?.instant ?? .zero)
-        }
-        let step = detector == nil ? nil : Self.samplingInterval(of: scene)
+        let step = run.samplesMembers ? Self.samplingInterval(of: scene) : nil
         let stops = Dictionary(grouping: quantities) { $0.instant ?? end }
         var readings = Readings()
         for stop in Set(Array(stops.keys) + [end]).sorted() where stop <= end {
@@ -70,10 +63,10 @@ struct SceneRunner {
                 let next = step.map { run.now + $0 } ?? stop
                 try advance(to: min(stop, next, cues.first?.instant ?? stop))
                 try applyCues()
-                sampleMembers()
+                run.sampleMembers()
             } while run.now < stop && !run.isFinished
-            let sample = Sample(run: run, detector: detector, moves: moves)
-            for quantity in stops[stop] ?? [] { readings[quantity] = sample[quantity.measure] }
+            let sample = RunSample(of: run, moves: moves)
+            for quantity in stops[stop] ?? [] { readings[quantity] = sample[quantity.metric] }
             run = sample.run
             try pay()
         }
@@ -96,14 +89,7 @@ struct SceneRunner {
             run.apply(cue.command)
             try advance(to: run.now)
             cues.removeFirst()
-            sampledVersion = nil
         }
-    }
-
-    private mutating func sampleMembers() {
-        guard detector != nil, sampledVersion != run.membershipVersion else { return }
-        sampledVersion = run.membershipVersion
-        if let matrix = run.membership() { detector?.record(matrix, at: run.now) }
     }
 
     private mutating func pay() throws {
@@ -112,12 +98,11 @@ struct SceneRunner {
         counted = work
     }
 
-    /// Returns the time between two samples, which is at most that of two client operations.
+    /// Returns the time between two samples of the member lists, at the highest rate of the scene.
     private static func samplingInterval(of scene: Chapter.Scene) -> TimeSpan {
         let rates: [Double] = scene.cues.map {
             if case .change(.rate(let rate)) = $0.command { rate } else { 0 }
         }
-        let rate = rates.reduce(max(1, scene.scenario.workload.rate), max)
-        return min(longestSamplingInterval, .microseconds(max(1, Int64(2e6 / rate))))
+        return MeteredRun.samplingInterval(at: rates.reduce(scene.scenario.workload.rate, max))
     }
 }

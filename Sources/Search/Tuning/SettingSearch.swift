@@ -10,7 +10,7 @@ package struct SettingSearch: Sendable {
     /// The goals, all to be met under each condition.
     package let goals: [Goal]
     /// The metric to minimize.
-    package let cost: GoalMetric
+    package let cost: Quantity
     /// The number of runs per estimate in the answer.
     package let seedCount: Int
     package private(set) var space: SearchSpace
@@ -43,13 +43,13 @@ package struct SettingSearch: Sendable {
     package init(
         _ space: SearchSpace, current: [SearchSpace.Value], keepsCurrent: Bool = false,
         goals: [Goal],
-        cost: GoalMetric, seedCount: Int, isBrief: Bool = false,
+        cost: Quantity, seedCount: Int, isBrief: Bool = false,
         scenarios: @escaping @Sendable ([SearchSpace.Value]) -> [Scenario]?
     ) {
         (self.space, self.goals, self.cost) = (space, goals, cost)
         (self.seedCount, self.scenarios) = (seedCount, scenarios)
         (self.current, self.keepsCurrent) = (current, keepsCurrent)
-        isAboutFailureDetection = goals.contains(where: \.metric.isAboutFailureDetection)
+        isAboutFailureDetection = goals.contains(where: \.isAboutFailureDetection)
         neighborCounts =
             isBrief
             ? (faster: 1, slower: 0) : isAboutFailureDetection ? (1, 1) : (faster: 2, slower: 2)
@@ -276,11 +276,13 @@ package struct SettingSearch: Sendable {
         }
         let faulty = trial.scenarios.filter { $0.hasFaults || $0.network.loss > 0 }
         return try (0..<seedCount).contains { number in
-            try runs.runs(of: faulty.map { run(number, of: $0) }, isAboutFailureDetection: true)
-                .contains {
-                    guard case .deaths(let report) = $0 else { return false }
-                    return report.falsePositives.contains { $0.duration == nil }
-                }
+            try runs.runs(
+                of: faulty.map { run(number, of: $0) }, measuring: [], isAboutFailureDetection: true
+            )
+            .contains {
+                guard case .deaths(let report) = $0 else { return false }
+                return report.falsePositives.contains { $0.duration == nil }
+            }
         }
     }
 
@@ -312,7 +314,9 @@ package struct SettingSearch: Sendable {
                 }
             }
         }
-        var made = try runs.runs(of: all, isAboutFailureDetection: isAboutFailureDetection)[...]
+        var made = try runs.runs(
+            of: all, measuring: goals.quantities, isAboutFailureDetection: isAboutFailureDetection)[
+                ...]
         return zip(choices, clusters).map { choice, conditions in
             guard let conditions else { return nil }
             let own = conditions.map { scenario in
@@ -324,7 +328,7 @@ package struct SettingSearch: Sendable {
                 settings: choice, scenarios: conditions, runs: own,
                 packetsPerSecond: isAboutFailureDetection
                     ? Experiment(conditions[0]).probeTraffic.packetsPerSecond : nil,
-                goals: goals, costMetric: cost)
+                goals: goals, costQuantity: cost)
         }
     }
 
@@ -363,7 +367,7 @@ package struct SettingSearch: Sendable {
         let seconds = Self.quickValueCount / (scenario.workload.rate / 2)
         scenario.workload.timeLimit = min(
             timeLimit, .microseconds(Int64(seconds.rounded(.up) * 1_000_000)))
-        let longest = goals.filter(\.metric.isTime).map(\.limit).max() ?? 0
+        let longest = goals.filter(\.metric.isTime).compactMap(\.upperLimit).max() ?? 0
         scenario.recovery = min(
             scenario.recovery, .microseconds(Int64(longest * 1_000) + 1_000_000))
         return scenario

@@ -22,7 +22,7 @@ package struct Trial: Sendable {
     let packetsPerSecond: Double?
     let goals: [Goal]
     /// The metric to minimize.
-    let costMetric: GoalMetric
+    let costQuantity: Quantity
 
     /// The highest ratio of a metric to its limit; the goals are met at 1 or less.
     ///
@@ -32,7 +32,7 @@ package struct Trial: Sendable {
 
     /// The same ratio with the lower ends of the intervals.
     private var lowestStrain: Double {
-        limitRatio(of: goals, under: runs.indices, at: \.lowerBound)
+        limitRatio(of: goals, under: runs.indices, isOptimistic: true)
     }
 
     /// True if all goals are met under each condition.
@@ -46,7 +46,7 @@ package struct Trial: Sendable {
 
     /// The highest mean cost under any condition; infinity if nothing was measured.
     package var cost: Double {
-        runs.indices.reduce(0) { max($0, estimate(of: costMetric, under: $1).mean ?? .infinity) }
+        runs.indices.reduce(0) { max($0, estimate(of: costQuantity, under: $1).mean ?? .infinity) }
     }
 
     /// Returns the condition under which `goal` is hardest to meet.
@@ -58,35 +58,36 @@ package struct Trial: Sendable {
 
     private func limitRatio(
         of goals: [Goal], under conditions: some Collection<Int>,
-        at end: (ClosedRange<Double>) -> Double = \.upperBound
+        isOptimistic: Bool = false
     ) -> Double {
         var worst = 0.0
         for goal in goals {
             for condition in conditions {
-                let estimate = estimate(of: goal.metric, under: condition)
-                let metric = estimate.interval.map(end) ?? estimate.mean ?? .infinity
-                worst = max(worst, metric > 0 ? metric / goal.limit : 0)
+                let ratio = goal.limitRatio(isOptimistic: isOptimistic) {
+                    estimate(of: $0, under: condition)
+                }
+                worst = max(worst, ratio)
             }
         }
         return worst
     }
 
-    /// Returns the estimate of a metric; its mean is nil if nothing was measured.
-    package func estimate(of metric: GoalMetric, under condition: Int) -> MeanEstimate {
-        if let packetsPerSecond, !metric.isAboutFailureDetection {
-            return MeanEstimate(of: [packetsPerSecond])
-        }
+    /// Returns the estimate of a quantity; its mean is nil if nothing was measured.
+    package func estimate(of quantity: Quantity, under condition: Int) -> MeanEstimate {
+        guard let packetsPerSecond else { return quantity.estimate(in: outcomes(under: condition)) }
         let reports = runs[condition].compactMap { run in
             if case .deaths(let report) = run { report } else { nil }
         }
-        switch metric {
-        case .falseDeaths: return MeanEstimate(of: reports.map { Double($0.falsePositives.count) })
+        switch quantity.metric {
+        case .falseDeaths:
+            return MeanEstimate(
+                of: reports.map { Double(Set($0.falsePositives.map(\.node)).count) })
         case .detection:
-            let times = reports.flatMap(\.crashes).map { $0.all?.inMilliseconds ?? .infinity }
-            // A run without crashes has a detection time of 0.
-            return MeanEstimate(medianOf: [times.quantile(0.95) ?? 0])
-        default:
-            return Goal(metric, atMost: 0).estimate(in: outcomes(under: condition))
+            return MeanEstimate(
+                detectionTimes: reports.flatMap(\.crashes).map {
+                    $0.all?.inMilliseconds ?? .infinity
+                })
+        default: return MeanEstimate(of: [packetsPerSecond])
         }
     }
 
@@ -100,8 +101,8 @@ package struct Trial: Sendable {
         runs.indices.flatMap { condition in
             packetsPerSecond == nil
                 ? outcomes(under: condition).compactMap {
-                    GoalMetric.everywhere(share: 1).value(in: $0)
-                } : [estimate(of: .detection, under: condition).mean ?? .infinity]
+                    Metric.untilAll(1).value(in: $0)
+                } : [estimate(of: Quantity(.detection), under: condition).mean ?? .infinity]
         }
     }
 
@@ -133,8 +134,11 @@ package final class RunCache {
     var count: Int { runs.count }
 
     /// Returns the run of each scenario, executing any that are not cached. If
-    /// `isAboutFailureDetection` is true, the runs measure only failure detection.
-    func runs(of scenarios: [Scenario], isAboutFailureDetection: Bool) throws -> [TrialRun] {
+    /// `isAboutFailureDetection` is true, the runs measure only failure detection; otherwise also
+    /// `quantities`, which must be the same in all calls.
+    func runs(
+        of scenarios: [Scenario], measuring quantities: [Quantity], isAboutFailureDetection: Bool
+    ) throws -> [TrialRun] {
         var seen: Set<Scenario> = []
         let key = { Key(scenario: $0, isAboutFailureDetection: isAboutFailureDetection) }
         let new = scenarios.filter { runs[key($0)] == nil && seen.insert($0).inserted }
@@ -149,9 +153,13 @@ package final class RunCache {
                 return .deaths(Experiment(scenario).membership())
             }.compactMap(\.self)
         } else {
-            found = RunPool(scenarios: new).outcomes { progress in
+            let outcomes = RunPool(scenarios: new).outcomes { progress in
                 shouldContinue(countBefore + progress().finishedCount)
-            }.map(TrialRun.values)
+            }
+            let measured = outcomes.adding(quantities, of: new) {
+                shouldContinue(countBefore + new.count)
+            }
+            found = (measured ?? []).map(TrialRun.values)
         }
         guard found.count == new.count else { throw CancellationError() }
         for (scenario, run) in zip(new, found) { runs[key(scenario)] = run }

@@ -87,7 +87,7 @@ import Testing
         let graph = Overlay.line.graph(nodeCount: 30_000)
         #expect(graph.statistics.bridges.count == 29_999)
         let hops = try #require(graph.hopStatistics(stepLimit: 1_000))
-        #expect(!hops.isExact && hops.originCount == 8 && hops.diameter == 29_999)
+        #expect(!hops.isExact && hops.searches.count == 8 && hops.diameter == 29_999)
         #expect(abs(hops.meanHops - 10_000) < 500)
     }
 }

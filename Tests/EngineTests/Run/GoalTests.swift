@@ -1,4 +1,3 @@
-import TestSupport
 import Testing
 
 @testable import Engine
@@ -13,11 +12,11 @@ struct GoalTests {
         return (1...3).map { RunOutcome(Experiment(scenario.seeded($0)).run()) }
     }
 
-    @Test func `the strain is the ratio of the statistic to its limit`() {
+    @Test func `the ratio of a goal is that of the metric to its limit`() {
         let outcomes = Self.outcomes { $0.network.delivery = .ideal }
-        let flood = Goal(.everywhere(share: 1), atMost: 1_600)
+        let flood = Goal(.untilAll(1), atMost: 1_600)
         // Eight hops of 100 ms across the grid.
-        #expect(flood.estimate(in: outcomes).mean == 800)
+        #expect(flood.quantity.estimate(in: outcomes).mean == 800)
         #expect(flood.limitRatio(in: outcomes) == 0.5)
     }
 
@@ -27,9 +26,9 @@ struct GoalTests {
                 from: .nodes(NodeSet([NodeID(24)])), to: .everyone, isMutual: true)
             scenario.faults = [ScheduledFault(.cut(links), from: .zero)]
         }
-        #expect(Goal(.everywhere(share: 0.5), atMost: 1e9).limitRatio(in: cut) == .infinity)
+        #expect(Goal(.untilAll(0.5), atMost: 1e9).limitRatio(in: cut) == .infinity)
         // One node of 25 is more than 1 %.
-        #expect(Goal(.nearlyEverywhere(share: 0.5), atMost: 1e9).limitRatio(in: cut) == .infinity)
+        #expect(Goal(.untilNearlyAll(0.5), atMost: 1e9).limitRatio(in: cut) == .infinity)
     }
 
     @Test func `the last 1 % of the nodes may be left out`() {
@@ -41,7 +40,34 @@ struct GoalTests {
                 from: .nodes(NodeSet([NodeID(199)])), to: .everyone, isMutual: true)
             scenario.faults = [ScheduledFault(.cut(links), from: .zero)]
         }
-        #expect(Goal(.everywhere(share: 1), atMost: 1e9).limitRatio(in: cut) == .infinity)
-        #expect(Goal(.nearlyEverywhere(share: 0.5), atMost: 200).limitRatio(in: cut) < 1)
+        #expect(Goal(.untilAll(1), atMost: 1e9).limitRatio(in: cut) == .infinity)
+        #expect(Goal(.untilNearlyAll(0.5), atMost: 200).limitRatio(in: cut) < 1)
+    }
+
+    @Test(arguments: [
+        (Condition.Relation.atMost, 800.0, true), (.below, 800, false), (.atLeast, 800, true),
+        (.above, 800, false), (.above, 0, true), (.equal, 800, true), (.equal, 801, false),
+        (.near, 880, true), (.near, 900, false), (.below, .infinity, true),
+        (.equal, .infinity, false), (.atMost, 0, false),
+    ])
+    func `a goal is met if its condition holds`(
+        relation: Condition.Relation, limit: Double, isMet: Bool
+    ) {
+        let goal = Goal(Quantity(.untilAll(1)), relation, .number(limit))
+        let outcomes = Self.outcomes { $0.network.delivery = .ideal }
+        #expect((goal.limitRatio(in: outcomes) <= 1) == isMet)
+    }
+
+    @Test func `a lower limit is judged by the lower end of the interval`() {
+        let goal = Goal(Quantity(.messagesPerOperation), .atLeast, .number(10))
+        let estimate = MeanEstimate(of: [9, 11, 13])
+        #expect(goal.limitRatio { _ in estimate } > 1)
+        #expect(goal.limitRatio(isOptimistic: true) { _ in estimate } < 1)
+    }
+}
+
+extension Condition {
+    fileprivate init(_ metric: Metric, atMost limit: Double) {
+        self.init(Quantity(metric), .atMost, .number(limit))
     }
 }

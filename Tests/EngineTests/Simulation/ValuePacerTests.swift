@@ -124,25 +124,28 @@ struct ValueCostTests {
         var scenario = Scenario()
         scenario.topology = topology
         var run = WatchedRun(scenario)
-        #expect(run.snapshot(newest: 0).valueCost == nil)
+        #expect(run.snapshot(newest: 0).statistics.valueCost == nil)
         for second: Int64 in 2...10 {
             run.run(until: .zero + .seconds(second))
             #expect(
-                run.snapshot(newest: 0).valueCost == ValueCost(messageCount: count, usefulCount: 24)
+                run.snapshot(newest: 0).statistics.valueCost
+                    == ValueCost(messageCount: count, usefulCount: 24)
             )
         }
     }
 
-    @Test(arguments: [(Topology.grid, 56.0), (.heap, 49)])
-    func randomGossipIsNotAPartOfTheCostOfAFlood(topology: Topology, count: Double) throws {
+    @Test func antiEntropyIsPartOfTheCost() throws {
         var scenario = Scenario()
-        scenario.topology = topology
-        (scenario.workload.rest, scenario.workload.timeLimit) = (.milliseconds(250), nil)
+        (scenario.workload.rest, scenario.workload.timeLimit) = (.milliseconds(250), .seconds(10))
         scenario.broadcastProtocol.antiEntropy = .push(every: .seconds(1), fanout: 5, relays: true)
         var run = WatchedRun(scenario)
         run.run(until: .zero + .seconds(10))
-        let cost = try #require(run.snapshot(newest: 0).valueCost)
-        #expect(abs(cost.messageCount - count) < 1 && cost.usefulCount == 24)
+        let cost = try #require(run.snapshot(newest: 0).statistics.valueCost)
+        // 125 exchanges a second, and a value about every second.
+        #expect((150..<190).contains(cost.messageCount) && cost.usefulCount == 24)
+        run.run(until: .distantFuture)
+        #expect(
+            run.snapshot(newest: 0)[.messagesPerValue] == run.report.traffic.messagesPerBroadcast)
     }
 
     @Test func batchesShareTheirMessages() throws {
@@ -150,7 +153,7 @@ struct ValueCostTests {
         scenario.broadcastProtocol.batching = .every(.milliseconds(100), sendsEmpty: false)
         var run = WatchedRun(scenario)
         run.run(until: .zero + .seconds(20))
-        let cost = try #require(run.snapshot(newest: 0).valueCost)
+        let cost = try #require(run.snapshot(newest: 0).statistics.valueCost)
         #expect(cost.messageCount < 25 && cost.usefulCount < cost.messageCount)
     }
 
@@ -162,7 +165,7 @@ struct ValueCostTests {
         var run = WatchedRun(scenario)
         run.run(until: .zero + .seconds(20))
         // 50 messages a second, for about 5 values.
-        let cost = try #require(run.snapshot(newest: 0).valueCost)
+        let cost = try #require(run.snapshot(newest: 0).statistics.valueCost)
         #expect((8..<14).contains(cost.messageCount))
     }
 }

@@ -13,8 +13,8 @@ struct AdviceTests {
     ) throws -> Question {
         try Question(
             arguments: ["--time-limit", "3"] + arguments, under: under,
-            goals: goals.map { try GoalText.parse($0, allowsDetectionGoals: true) },
-            cost: .messagesPerOperation, seedCount: 2)
+            goals: goals.flatMap(GoalText.parse),
+            cost: Quantity(.messagesPerOperation), seedCount: 2)
     }
 
     private static func answer(
@@ -119,6 +119,13 @@ struct AdviceTests {
         #expect(question.search.space.period.values == ["2s", "5s"])
     }
 
+    @Test func `a goal may be any condition of a lesson`() throws {
+        let goal = "diameter <= 2 and unreached = 0 and reached-share at 2 > 50%"
+        let text = try Self.answer(["--topology", "ring,star", "--node-count", "9"], [goal])
+        #expect(
+            text.contains("topology star") && text.contains("2 diameter, 0 unreached"), "\(text)")
+    }
+
     @Test func `an impossible goal has a nearest answer`() throws {
         let text = try Self.answer(["--topology", "ring", "--node-count", "9"], ["max <= 1ms"])
         #expect(text.contains("NONE         no settings meet the goal. Nearest: batch-interval"))
@@ -130,13 +137,14 @@ struct AdviceTests {
         ("msgs/op <= 20", 20), (" median  <=  10ms ", 10),
     ])
     func `goals are read as people write them`(text: String, limit: Double) throws {
-        #expect(try GoalText.parse(text).limit == limit)
+        #expect(try GoalText.parse(text).map(\.upperLimit) == [limit])
     }
 
     @Test(arguments: [
-        ("p98 <= 1s", "median, p95, p99"), ("p99 <= 1", "as in 'p99 <= 1s'"),
-        ("p99", "a limit"), ("msgs/op <= many", "'msgs/op <= 20'"), ("", "must begin with"),
-        ("p99 <= -1s", "a limit"),
+        ("p98 <= 1s", "did you mean 'p9"), ("p99 <= 1", "with its unit, as in 'p99 <= 800ms'"),
+        ("p99", "as in 'max <= 800ms'"), ("msgs/op <= many", "no metric 'many'"),
+        ("", "as in 'p99 <= 1s'"), ("p99 <= -1s", "must end with a value"),
+        ("max of a <= 1s", "must be 'max' or 'max at 1.5'"),
     ])
     func `a wrong goal says what would be right`(text: String, reason: String) {
         let error = #expect(throws: (any Error).self) { try GoalText.parse(text) }

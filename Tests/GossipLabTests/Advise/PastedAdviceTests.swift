@@ -73,10 +73,10 @@ import Text
 
     @Test(arguments: cases)
     func `every line meets the goal, and the headline agrees`(_ given: Case) throws {
-        let goal = try GoalText.parse(given.goal, allowsDetectionGoals: true)
+        let goal = try GoalText.parse(given.goal)[0]
         let question = try Question(
             arguments: "\(given.cluster) \(given.settings)".shellWords(), under: nil, goals: [goal],
-            cost: .messagesPerOperation, seedCount: Self.seedCount)
+            cost: Quantity(.messagesPerOperation), seedCount: Self.seedCount)
         let text = try AdviceText(to: question, with: RunCache { _ in true }).text(isUTF8: false)
         #expect(text.contains(given.words), "\(text)")
         let lines = text.split(separator: "\n")
@@ -91,11 +91,11 @@ import Text
             }
             guard isKept || line.hasPrefix("-") || line.hasPrefix("gossip_") else { continue }
             // Alertmanager sends its own changes less often than news about members.
-            let isRarer = name == "Alertmanager" && !goal.metric.isAboutFailureDetection
+            let isRarer = name == "Alertmanager" && !goal.isAboutFailureDetection
             let words = try "\(defaults) \(given.cluster)".shellWords()
             let arguments = words + (isRarer ? ["--retransmit-mult", "3"] : []) + Self.read(line)
             let scenario = try ScenarioOptions.parse(reading: arguments).scenario()
-            #expect(Self.metric(goal, in: scenario) <= goal.limit, "\(name)\n\(text)")
+            #expect(Self.metric(goal, in: scenario) <= goal.upperLimit ?? 0, "\(name)\n\(text)")
         }
     }
 

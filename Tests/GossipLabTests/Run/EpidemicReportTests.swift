@@ -32,8 +32,8 @@ struct EpidemicReportTests {
         let report = Experiment(try scenario("--preset epidemic")).run()
         let outcome = try RunLine(parsing: RunLine(report).text).outcome
         #expect(outcome.rounds != nil && outcome.rounds == report.epidemic.rounds)
-        #expect(try GoalText.parse("reached-share >= 100%").limitRatio(in: [outcome]) <= 1)
-        #expect(try GoalText.parse("rounds <= 3").limitRatio(in: [outcome]) > 1)
+        #expect(try GoalText.parse("reached-share >= 100%")[0].limitRatio(in: [outcome]) <= 1)
+        #expect(try GoalText.parse("rounds <= 3")[0].limitRatio(in: [outcome]) > 1)
     }
 
     @Test(arguments: [

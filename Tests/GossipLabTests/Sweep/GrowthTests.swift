@@ -23,7 +23,7 @@ struct GrowthTests {
 
     @Test func `a sweep over node counts shows how a cluster grows`() throws {
         let report = try Self.report(["--node-count", "4,16,64", "--network", "ideal"])
-        let goal = try GoalText.parse("max <= 700ms")
+        let goal = try GoalText.parse("max <= 700ms")[0]
         let text = report.text(columns: 80, goals: [goal], isUTF8: false)
         // A grid of 16 nodes needs six hops, and one of 64 fourteen.
         #expect(text.contains("       16       600 #########"), "\(text)")

@@ -97,6 +97,6 @@ struct RaceOfFourTests {
         scenario.network.delivery = .ideal
         var run = WatchedRun(scenario)
         run.run(until: .zero + .seconds(1))
-        #expect(run.snapshot(newest: 0).messagesPerValue == 56)
+        #expect(run.snapshot(newest: 0)[.messagesPerValue] == 56)
     }
 }

@@ -53,16 +53,17 @@ struct TopologyTableTests {
         (scenario.overlay, scenario.nodeCount, scenario.network.delivery) = (overlay, 9, .ideal)
         scenario.workload.rate = 0
         let profile = FloodProfile(scenario)
-        var (times, messageCount) = ([TimeSpan](), 0)
+        var (times, counts) = ([TimeSpan](), [Int]())
         for origin in 0..<9 {
             var run = WatchedRun(scenario)
             run.apply(LiveCommand.broadcast(at: NodeID(origin)))
             run.run(until: .zero + .seconds(1))
             times += [run.snapshot(newest: 0).statistics.propagation.maximum].compactMap(\.self)
-            messageCount += run.report.traffic.serverSendCount
+            counts.append(run.report.traffic.serverSendCount)
         }
         #expect(profile.worstLatency == (times.count == 9 ? times.max() : nil))
-        #expect(abs(profile.messageCount - Double(messageCount) / 9) < 1)
+        let range = profile.hops?.floodMessageCounts
+        #expect(range?.lowerBound == counts.min() && range?.upperBound == counts.max())
     }
 
     @Test func `Rows follow the settings, and survive a seek, a restart and its undoing`() {

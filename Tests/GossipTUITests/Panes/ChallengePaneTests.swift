@@ -12,7 +12,8 @@ import Testing
         snapshot.scenario.broadcastProtocol.antiEntropy = nil
         snapshot.statistics.stable.record(.milliseconds(milliseconds))
         snapshot.statistics.traffic.serverSendCount = messages
-        snapshot.valueCost = ValueCost(messageCount: Double(messages) / 50, usefulCount: 24)
+        snapshot.statistics.valueCost = ValueCost(
+            messageCount: Double(messages) / 50, usefulCount: 24)
         snapshot.statistics.traffic.broadcastCount = 50
         snapshot.statistics.traffic.readCount = 50
         return snapshot

@@ -30,7 +30,7 @@ enum Scene {
         snapshot.statistics.traffic.sentCopies = 28_000
         snapshot.statistics.traffic.sentBytes = 1_893_600
         snapshot.statistics.traffic.broadcastCount = 500
-        snapshot.valueCost = ValueCost(messageCount: 55.62, usefulCount: 24)
+        snapshot.statistics.valueCost = ValueCost(messageCount: 55.62, usefulCount: 24)
         snapshot.statistics.traffic.readCount = 500
         snapshot.statistics.traffic.deliveredCopies = 1_000
         snapshot.statistics.traffic.usefulCopies = 429

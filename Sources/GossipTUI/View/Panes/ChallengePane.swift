@@ -27,7 +27,7 @@ struct ChallengePane: Pane {
                     : ", and nothing repairs that: try :gossip-mode push.")
         }
         let verdicts = ChallengeLimits.all.map { ChallengeVerdict(limits: $0, snapshot: snapshot) }
-        let cost = snapshot.messagesPerValue
+        let cost = snapshot.settledMessagesPerValue
         let causes: [(challenge: String, text: String)] = verdicts.compactMap { verdict in
             guard let excess = verdict.excesses.first else { return nil }
             return (

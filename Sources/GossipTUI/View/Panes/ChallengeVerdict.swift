@@ -9,7 +9,7 @@ struct ChallengeVerdict {
     let snapshot: ClusterSnapshot
 
     /// The metrics that reach or exceed their limits.
-    var excesses: [ChallengeLimits.Excess] { limits.excesses { $0.value(in: snapshot.statistics) } }
+    var excesses: [ChallengeLimits.Excess] { limits.excesses(measuring: { snapshot[$0] }) }
 
     /// The largest difference between true and stable latency: about the time between two reads of
     /// a node.

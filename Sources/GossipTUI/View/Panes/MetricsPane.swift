@@ -43,7 +43,7 @@ struct MetricsPane: Pane {
     func draw(on canvas: inout Canvas, in area: Rect) {
         var rest = area
         if let stopwatch {
-            let time = Metric(
+            let time = Readout(
                 heading: stopwatch.words, number: stopwatch.text, unit: "ms",
                 note: stopwatch.comparison)
             draw(time, rowsBelow: 3, on: &canvas, in: &rest)
@@ -56,7 +56,7 @@ struct MetricsPane: Pane {
     }
 
     /// A number below its heading.
-    private struct Metric {
+    private struct Readout {
         let heading: String
         var number: String?
         var unit = ""
@@ -66,15 +66,15 @@ struct MetricsPane: Pane {
     }
 
     /// The maximum latency, with the median as a note.
-    private var slowest: Metric {
+    private var slowest: Readout {
         let waiting = OverdueValues(statistics)
         let heading = waiting == nil ? "max latency" : "max latency so far"
         // Some values will never reach every node, as the verdict says.
         if isJudged && statistics.incompleteCount > 0 {
-            return Metric(heading: heading, placeholder: "some values were lost")
+            return Readout(heading: heading, placeholder: "some values were lost")
         }
-        let median = statistics.propagation.quantile(0.5)?.wholeMilliseconds
-        return Metric(
+        let median = snapshot[.latency(0.5)]?.whole
+        return Readout(
             heading: heading, number: latency, unit: "ms", placeholder: "no data yet",
             note: waiting?.text ?? median.map { "median \($0) ms" })
     }
@@ -82,15 +82,15 @@ struct MetricsPane: Pane {
     /// Draws the cost of a value or, for the challenges, of an operation.
     private func drawCost(on canvas: inout Canvas, in area: inout Rect) {
         guard !ChallengeLimits.areMeant(for: snapshot.scenario) else {
-            let metric = Metric(
+            let readout = Readout(
                 heading: "cost", number: cost?.text, unit: "messages per operation",
                 placeholder: "after a few values", note: cost?.parts ?? "3d allows 30, 3e allows 20"
             )
-            return draw(metric, on: &canvas, in: &area)
+            return draw(readout, on: &canvas, in: &area)
         }
-        guard let cost = snapshot.valueCost else {
-            let metric = Metric(heading: "messages per value", placeholder: "–")
-            return draw(metric, on: &canvas, in: &area)
+        guard let cost = statistics.valueCost else {
+            let readout = Readout(heading: "messages per value", placeholder: "–")
+            return draw(readout, on: &canvas, in: &area)
         }
         let (useful, count) = (Int(cost.usefulCount.rounded()), Int(cost.messageCount.rounded()))
         // With batching, each useful message delivers several values.
@@ -101,43 +101,43 @@ struct MetricsPane: Pane {
             : "\(useful.grouped) useful, \((count - useful).grouped) redundant"
         let words = count == 1 ? "message per value" : "messages per value"
         if area.rows >= 14 {
-            draw(Metric(heading: words, number: count.grouped, note: note), on: &canvas, in: &area)
+            draw(Readout(heading: words, number: count.grouped, note: note), on: &canvas, in: &area)
         } else {
             let line = StyledText.metric(count.grouped) + .label(" \(words):")
             canvas.append([line, .label(note), .empty], to: &area)
         }
     }
 
-    private var latency: String? { statistics.propagation.maximum?.wholeMilliseconds }
+    private var latency: String? { snapshot[.latency(1)]?.whole }
 
     private var cost: Cost? { Cost(snapshot) }
 
-    /// Draws a metric, in large digits if that leaves `rowsBelow` rows free, and removes the used
+    /// Draws a number, in large digits if that leaves `rowsBelow` rows free, and removes the used
     /// rows from `area`.
     private func draw(
-        _ metric: Metric, rowsBelow: Int = 0, on canvas: inout Canvas, in area: inout Rect
+        _ readout: Readout, rowsBelow: Int = 0, on canvas: inout Canvas, in area: inout Rect
     ) {
         let sizes: [LargeText.Size] = glyphs == .ascii ? [.full] : [.full, .half]
-        let large = metric.number.flatMap { number in
+        let large = readout.number.flatMap { number in
             sizes.map { LargeText(number, size: $0) }.first { $0.columns <= area.columns }
         }
-        let heading = StyledText(metric.heading, .title)
-        var lines = metric.note?.wrapped(to: area.columns, style: .label) ?? []
+        let heading = StyledText(readout.heading, .title)
+        var lines = readout.note?.wrapped(to: area.columns, style: .label) ?? []
         if let large, area.rows >= large.height + 3 + rowsBelow {
             canvas.append([heading], to: &area)
             large.draw(on: &canvas, in: area, style: .metric)
             let beside = area.line(large.height - 1).droppingColumns(large.columns + 2)
-            if large.columns + 2 + metric.unit.columns <= area.columns {
-                canvas.writeLine(.label(metric.unit), in: beside)
+            if large.columns + 2 + readout.unit.columns <= area.columns {
+                canvas.writeLine(.label(readout.unit), in: beside)
             } else {
-                lines.insert(.label(metric.unit), at: 0)
+                lines.insert(.label(readout.unit), at: 0)
             }
             area = area.droppingRows(large.height)
         } else {
             let line = StyledText.metric(
-                metric.number.map { "\($0) \(metric.unit)" } ?? metric.placeholder)
+                readout.number.map { "\($0) \(readout.unit)" } ?? readout.placeholder)
             // The note goes on the same line if it fits.
-            let longer = line + .label(metric.note.map { " · \($0)" } ?? "")
+            let longer = line + .label(readout.note.map { " · \($0)" } ?? "")
             lines = [heading] + (longer.columns <= area.columns ? [longer] : [line] + lines)
         }
         canvas.append(lines, to: &area)

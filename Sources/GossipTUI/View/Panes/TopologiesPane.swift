@@ -7,7 +7,7 @@ import Text
 /// ```
 ///   topology  links  diameter  worst latency  messages  latency
 ///   grid         40    8 hops         800 ms        56  ████████
-/// › heap         50    5 hops         500 ms        49  █████
+/// › heap         48    5 hops         500 ms     49-50  █████
 /// heap beats grid: no node is more than 5 hops from another, …
 /// ```
 struct TopologiesPane: Pane {
@@ -84,7 +84,7 @@ struct TopologiesPane: Pane {
     /// Returns the heading and the rows, with the longest headings and units that fit.
     private func lines(of shown: [Int], within columns: Int) -> [StyledText] {
         let headings: [[String]] = [
-            ["topology", "links", "diameter", "worst latency", "messages/value"],
+            ["topology", "links", "diameter", "worst latency", "flood messages"],
             ["topology", "links", "diameter", "worst", "messages"],
             ["", "links", "diameter", "worst", "msgs"], ["", "links", "hops", "worst", "msgs"],
         ]
@@ -121,7 +121,12 @@ struct TopologiesPane: Pane {
                 ? "\(time.wholeMilliseconds)\(bound) ms" : "\(time.inSeconds.whole)\(bound) s"
         }
         // Empty batches are sent with or without values.
-        let messages = spreading.batching.sendsEmpty ? "–" : profile.messageCount.whole
-        return [row.overlay.title, profile.linkCount.grouped, hops ?? "–", time ?? "–", messages]
+        let counts = spreading.batching.sendsEmpty ? nil : profile.hops?.floodMessageCounts
+        // The count may depend on the origin.
+        let messages = counts.map { counts in
+            counts.lowerBound.grouped + (counts.count > 1 ? "-\(counts.upperBound.grouped)" : "")
+        }
+        return [row.overlay.title, profile.linkCount.grouped]
+            + [hops, time, messages].map { $0 ?? "–" }
     }
 }

@@ -14,8 +14,8 @@ struct TopologyVerdict {
     init(_ one: TopologyTable.Row, _ other: TopologyTable.Row, in snapshot: ClusterSnapshot) {
         (names, countsHops) = (snapshot.names, snapshot.scenario.network.latencyMap == nil)
         present = snapshot.scenario.overlay
-        let ranks: [(Int64, Int, Double)] = [one.profile, other.profile].map {
-            ($0.worstLatency?.microseconds ?? .max, $0.diameter ?? .max, $0.messageCount)
+        let ranks: [(Int64, Int, Int)] = [one.profile, other.profile].map {
+            ($0.worstLatency?.microseconds ?? .max, $0.diameter ?? .max, $0.messageCount ?? .max)
         }
         (winner, loser) = ranks[0] <= ranks[1] ? (one, other) : (other, one)
     }
@@ -62,16 +62,16 @@ struct TopologyVerdict {
 
     /// Returns the texts for equally fast topologies, between which the cost decides.
     private func tie(hops: Int) -> [String] {
-        let costs = [winner, loser].map(\.profile.messageCount.whole)
+        let costs = [winner, loser].map { $0.profile.messageCount ?? 0 }
         let both =
             countsHops
             ? "Both need \(hops.grouped("hop")) at worst" : "Both are equally fast at worst"
-        guard winner.profile.messageCount.rounded() < loser.profile.messageCount.rounded() else {
+        guard costs[0] < costs[1] else {
             return ["\(both).", "a tie"]
         }
-        let noun = costs[0] == "1" ? "message" : "messages"
+        let counts = "\(costs[0].grouped("message")), not \(costs[1].grouped)"
         return [
-            "\(both), but \(winner.overlay.title) sends \(costs[0]) \(noun), not \(costs[1]).",
+            "\(both), but \(winner.overlay.title) sends \(counts).",
             "\(winner.overlay.title): as fast, and cheaper",
         ]
     }
@@ -79,13 +79,12 @@ struct TopologyVerdict {
     /// The two farthest nodes if the user's edits have not been enough, which shows where the next
     /// link belongs; otherwise nil.
     private var remainingGap: (long: String, brief: String)? {
-        let pair = loser.profile.farthestPair.map { $0.index }
-        guard loser.overlay == present, !present.edits.isEmpty, pair.count == 2,
-            let hops = loser.profile.diameter
+        guard loser.overlay == present, !present.edits.isEmpty,
+            let longest = loser.profile.hops?.longest
         else { return nil }
-        let (one, other) = (names[NodeID(pair[0])], names[NodeID(pair[1])])
+        let (one, other) = (names[longest.origin], names[longest.farthest])
         return (
-            "From \(one) to \(other) it is \(hops.grouped("hop")).",
+            "From \(one) to \(other) it is \(longest.hopCount.grouped("hop")).",
             "Farthest: \(one), \(other)."
         )
     }

@@ -78,8 +78,8 @@ struct TrafficPane: Pane {
         var parts: [StyledText] = []
         if let split = cost?.parts {
             parts.append(.label(split))
-        } else if let perBroadcast = snapshot.messagesPerValue {
-            parts.append(.metric(perBroadcast.withOneDecimal) + .label(" per value"))
+        } else if let perValue = snapshot.settledMessagesPerValue {
+            parts.append(.metric(perValue.withOneDecimal) + .label(" per value"))
         }
         if let share = traffic.usefulShare {
             parts.append(.metric("\(Int((share * 100).rounded())) %") + .label(" useful"))

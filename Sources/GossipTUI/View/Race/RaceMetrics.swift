@@ -54,14 +54,8 @@ struct RaceMetrics {
     /// Draws the two main metrics in large digits, if there is room below the table.
     private func drawLargeMetrics(on canvas: inout Canvas, in area: Rect) {
         let metrics = [
-            (
-                "max latency, ms",
-                race.trials.map(\.statistics.propagation.maximum?.wholeMilliseconds)
-            ),
-            (
-                "messages per value",
-                race.trials.map(\.messagesPerValue?.whole)
-            ),
+            (Metric.latency(1).heading, race.trials.map { $0[.latency(1)]?.whole }),
+            (Metric.messagesPerValue.heading, race.trials.map(\.settledMessagesPerValue?.whole)),
         ]
         let width = area.columns / race.names.count - 2
         var rest = area

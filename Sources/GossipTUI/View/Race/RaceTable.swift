@@ -19,6 +19,11 @@ struct RaceTable {
     /// The smallest relative difference that counts, which matches the precision of the quantiles.
     private static let precision = 0.01
 
+    /// The metrics that a small table keeps.
+    private static let mainMetrics: [Metric] = [
+        .latency(0.5), .latency(1), .missing, .messagesPerOperation,
+    ]
+
     /// One metric for all clusters, with nil for a missing measurement. Lower is better.
     private struct Row {
         let title: String
@@ -106,33 +111,25 @@ struct RaceTable {
     private var rows: [Row] {
         // Latencies cover only complete values, so they mislead if other values are missing.
         let isJudged = complete.count == names.count
-        func latency(_ title: String, _ metric: RunFigure, isMain: Bool = false) -> Row {
-            Row(title: title, values: values(of: metric), isJudged: isJudged, isMain: isMain)
-        }
-        let repeated = snapshots.map { $0.statistics.traffic.usefulShare.map { 100 * (1 - $0) } }
-        return [
-            latency("median latency, ms", .propagation(share: 0.5), isMain: true),
-            latency("max latency, ms", .propagation(share: 1), isMain: true),
-            latency("stable median, ms", .stable(share: 0.5)),
-            latency("stable max, ms", .stable(share: 1)),
-            Row(
-                title: RunFigure.incompleteCount.title, values: values(of: .incompleteCount),
-                isMain: true),
-            cost,
-            Row(
-                title: "messages per value", values: snapshots.map(\.messagesPerValue),
-                hasDecimals: true),
-            Row(title: "redundant messages, %", values: repeated),
-        ]
+        let latencies: [Metric] = [.latency(0.5), .latency(1), .stable(0.5), .stable(1)]
+        var rows = latencies.map(row) + [.missing, .messagesPerOperation].map(row)
+        for index in latencies.indices { rows[index].isJudged = isJudged }
+        let perValue = Row(
+            title: Metric.messagesPerValue.heading,
+            values: snapshots.map(\.settledMessagesPerValue), hasDecimals: true)
+        return rows + [perValue, row(.redundantShare)]
     }
 
-    private var cost: Row {
-        let values = values(of: .messagesPerOperation)
-        return Row(title: "messages per operation", values: values, hasDecimals: true, isMain: true)
+    private func row(_ metric: Metric) -> Row {
+        Row(
+            title: metric.heading, values: values(of: metric), hasDecimals: metric.unit == .number,
+            isMain: Self.mainMetrics.contains(metric))
     }
 
-    private func values(of metric: RunFigure) -> [Double?] {
-        snapshots.map { metric.value(in: $0.statistics) }
+    private var cost: Row { row(.messagesPerOperation) }
+
+    private func values(of metric: Metric) -> [Double?] {
+        snapshots.map { $0[metric].map { $0 * metric.scale } }
     }
 
     /// The clusters that have no overdue values.
@@ -151,7 +148,7 @@ struct RaceTable {
         let verb = isOver ? "wins" : "is ahead"
         let nobody = isOver ? "nobody wins" : "no leader yet"
         guard isOver || snapshots.allSatisfy({ Cost($0) != nil }) else { return nobody }
-        let latency = Row(title: "", values: values(of: .propagation(share: 1)))
+        let latency = Row(title: "", values: values(of: .latency(1)))
         guard names.count == 2 else { return ranking(of: names, verb: verb, nobody: nobody) }
         let sides: [RaceReport.Side] = complete.map { $0 == 0 ? .a : .b }
         let verdict = RaceVerdict(complete: sides, cheaper: cost.better, faster: latency.better)
@@ -177,7 +174,7 @@ struct RaceTable {
         guard complete.count > 1 else {
             return "\(names[complete[0]]) \(verb): the others lack values"
         }
-        let leaders: [[String]] = [RunFigure.messagesPerOperation, .propagation(share: 1)].map {
+        let leaders: [[String]] = [Metric.messagesPerOperation, .latency(1)].map {
             let all = values(of: $0)
             return Row(title: "", values: complete.map { all[$0] }).best.map { names[complete[$0]] }
         }

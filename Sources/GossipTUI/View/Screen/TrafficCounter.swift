@@ -17,7 +17,7 @@ struct TrafficCounter {
         let count = StyledText.metric(messageCount.grouped) + .label(" in flight")
         var choices = [count]
         if snapshot.answers == nil {
-            let cost = snapshot.valueCost.map { Int($0.messageCount.rounded()).grouped } ?? "–"
+            let cost = snapshot.settledMessagesPerValue?.whole ?? "–"
             let start = count + .label(" · ") + .metric(cost)
             let units = [" messages per value", " messages/value", " msgs/value", "/value"]
             choices = units.map { start + .label($0) } + choices

@@ -121,13 +121,7 @@ extension TestRecord {
             Challenge.named($0.shortName)?.workload.name == plan.workload.name
         }
         return meant.map { limits in
-            let excesses = limits.excesses { metric in
-                switch metric {
-                case .messagesPerOperation: measurements.traffic.messagesPerOperation
-                case .stable(let share): Quantiles(sorted: latencies)[share].map(Double.init)
-                default: nil
-                }
-            }
+            let excesses = limits.excesses(in: measurements.traffic, stableLatencies: latencies)
             return Judgement.Costs(limits: limits, excesses: excesses)
         }
     }

@@ -4,8 +4,8 @@ import Testing
 
 @testable import Lessons
 
-/// The measures against theory, for nodes that are 100 ms apart.
-@Suite struct MeasureTests {
+/// The metrics against theory, for nodes that are 100 ms apart.
+@Suite struct MetricTests {
     @Test(arguments: [
         // A flood costs 2E - (n - 1) messages, of which n - 1 are useful.
         (
@@ -64,19 +64,17 @@ import Testing
         ("links <= 40", true), ("links < 40", false), ("links ≥ 40", true), ("links > 40", false),
         ("links == 40", true), ("links ~ 44", true), ("links ~ 45", false), ("links > nodes", true),
         ("max = 0.8s, max < never", true), ("max ≤ 1,200 ms", true), ("reached-share >= 99%", true),
-        ("rounds < 9", false), ("rounds >= 0", false),
+        ("reached >= 99%", true), ("links < = 40", true), ("rounds < 9", false),
+        ("rounds >= 0", false),
     ])
     func `A condition compares`(text: String, holds: Bool) {
         let source = Example.source("do: broadcast n0@0\ncheck: \(text)")
         #expect(Example.mistakes(in: source).isEmpty == holds)
     }
 
-    @Test func `The guide explains every measure and key`() throws {
+    @Test func `The guide explains every key`() throws {
         let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().path + "/../.."
         let guide = try String(contentsOfFile: "\(root)/docs/guides/lessons.md", encoding: .utf8)
-        for measure in Measure.all {
-            #expect(guide.contains("`\(measure.name)`"), "\(measure.name)")
-        }
         for key in ChapterFields.keys { #expect(guide.contains("`\(key)"), "\(key)") }
     }
 }

@@ -1,0 +1,106 @@
+/// A statistic of a run whose mean over many seeds is reported.
+public enum RunFigure: Hashable, Sendable {
+    case messagesPerOperation
+    case messagesPerBroadcast
+    /// Per second of the nodes' lifetime.
+    case messagesPerSecond
+    /// Bytes between nodes, in the size that the messages have on Maelstrom's wire.
+    case bytesPerOperation
+    /// The time from accepting a value until the last node has it, in milliseconds; `share` selects
+    /// the quantile over the run's values.
+    case propagation(share: Double)
+    /// Maelstrom's estimate of the same time, in milliseconds.
+    case stable(share: Double)
+    /// Values that Maelstrom's checker calls lost.
+    case lostCount
+    /// Values that some node lacks at the end.
+    case incompleteCount
+
+    /// Every statistic, in the order of reports.
+    public static let all: [RunFigure] =
+        [.messagesPerOperation, .messagesPerBroadcast, .messagesPerSecond, .bytesPerOperation]
+        + Quantiles<Int>.shares.map { .propagation(share: $0) }
+        + Quantiles<Int>.shares.map { .stable(share: $0) }
+        + [.lostCount, .incompleteCount]
+
+    /// Returns the statistic in `report`; nil if there was nothing to measure.
+    public func value(in report: RunReport) -> Double? { metric.value(in: report) }
+
+    /// Returns the statistic of a run in progress; nil if nothing was measured. Always nil for lost
+    /// values, which are only known at the end.
+    public func value(in figures: RunFigures) -> Double? {
+        switch self {
+        case .messagesPerSecond: Double(figures.sentPerQuarterSecond.suffix(4).reduce(0, +))
+        case .incompleteCount: Metric.missing.value(in: figures)
+        default: metric.value(in: figures)
+        }
+    }
+
+    /// The name shown to users.
+    public var title: String { (self == .incompleteCount ? .missing : metric).shortHeading }
+
+    /// The row in the table of metrics.
+    package var metric: Metric {
+        switch self {
+        case .messagesPerOperation: .messagesPerOperation
+        case .messagesPerBroadcast: .messagesPerBroadcast
+        case .messagesPerSecond: .messagesPerSecond
+        case .bytesPerOperation: .bytesPerOperation
+        case .propagation(let share): .latency(share)
+        case .stable(let share): .stable(share)
+        case .lostCount: .lost
+        case .incompleteCount: .incomplete
+        }
+    }
+
+    /// Creates the statistic that stands for `metric`; nil if there is none.
+    fileprivate init?(_ metric: Metric) {
+        guard let index = Metric.columns.firstIndex(of: metric) else { return nil }
+        self = Self.all[index]
+    }
+}
+
+extension RunOutcome {
+    /// Creates an outcome. `value` returns each statistic, or nil if there was nothing to measure.
+    public init(seed: UInt64, digest: UInt64, isValid: Bool, value: (RunFigure) -> Double?) {
+        self.init(
+            seed: seed, digest: digest, isValid: isValid,
+            measuring: { RunFigure($0).flatMap(value) })
+    }
+
+    /// The value of `figure`, one of `RunFigure.all`; nil if there was nothing to measure.
+    public subscript(figure: RunFigure) -> Double? { figure.metric.value(in: self) }
+}
+
+extension SeriesReport {
+    /// Every statistic with its mean over the runs that measured it, in the order of
+    /// `RunFigure.all`.
+    public var means: [(figure: RunFigure, estimate: MeanEstimate)] {
+        RunFigure.all.map { ($0, outcomes.mean(of: $0.metric)) }
+    }
+}
+
+extension SweepReport.Combination {
+    /// Returns the mean of `figure` over the runs that have it.
+    public func mean(of figure: RunFigure) -> MeanEstimate { outcomes.mean(of: figure.metric) }
+}
+
+extension RaceReport {
+    /// Returns the comparison of `figure` over the seeds under which both contenders measured it.
+    public func comparison(of figure: RunFigure) -> Comparison { comparison(by: figure.metric) }
+}
+
+extension ChallengeLimits {
+    /// Returns the statistics of a run that are not below their limits.
+    ///
+    /// `value` returns the run's statistics. A statistic that is nil was not measured, and exceeds
+    /// no limit.
+    public func excesses(of value: (RunFigure) -> Double?) -> [Excess] {
+        excesses(measuring: { RunFigure($0).flatMap(value) })
+    }
+}
+
+extension ChallengeLimits.Excess {
+    /// The kind of statistic.
+    public var figure: RunFigure { RunFigure(metric) ?? .messagesPerOperation }
+}

@@ -1,0 +1,91 @@
+/// A metric of one cluster at one time: `max`, `reached of pull at 1.5`.
+package struct Quantity: Hashable, Sendable {
+    package let metric: Metric
+    /// The index of the cluster.
+    package let scene: Int
+    /// The time; nil for the end.
+    package let instant: Instant?
+    /// The quantity as the user wrote it.
+    package let text: String
+
+    package init(_ metric: Metric, scene: Int = 0, at instant: Instant? = nil, text: String? = nil)
+    {
+        (self.metric, self.scene, self.instant) = (metric, scene, instant)
+        self.text = text ?? metric.name
+    }
+}
+
+/// The values of quantities in a run. A quantity with nothing to measure has no entry.
+package typealias Readings = [Quantity: Double]
+
+/// A comparison of a quantity with a number or with another quantity: `diameter <= 4`.
+package struct Condition: Hashable, Sendable {
+    package enum Relation: String, Sendable {
+        case atMost = "<="
+        case atLeast = ">="
+        case below = "<"
+        case above = ">"
+        case equal = "="
+        /// Within 10 %.
+        case near = "~"
+
+        /// Returns true if `value` stands in this relation to `limit`.
+        func holds(_ value: Double, _ limit: Double) -> Bool {
+            let isEqual = value == limit || abs(value - limit) < 1e-9
+            return switch self {
+            case .atMost: value < limit || isEqual
+            case .atLeast: value > limit || isEqual
+            case .below: value < limit && !isEqual
+            case .above: value > limit && !isEqual
+            case .equal: isEqual
+            case .near: isEqual || limit.isFinite && abs(value - limit) <= limit / 10
+            }
+        }
+    }
+
+    /// The right side of a condition.
+    package enum Bound: Hashable, Sendable {
+        case number(Double)
+        case quantity(Quantity)
+    }
+
+    package let quantity: Quantity
+    package let relation: Relation
+    package let bound: Bound
+    /// The line in a file; 0 on the command line.
+    package let line: Int
+
+    package init(_ quantity: Quantity, _ relation: Relation, _ bound: Bound, line: Int = 0) {
+        (self.quantity, self.relation, self.bound, self.line) = (quantity, relation, bound, line)
+    }
+
+    package var quantities: [Quantity] {
+        if case .quantity(let other) = bound { [quantity, other] } else { [quantity] }
+    }
+
+    /// Returns the value that the quantity is compared with; nil if it is not known.
+    package func limit(in readings: Readings) -> Double? {
+        switch bound {
+        case .number(let number): number
+        case .quantity(let other): readings[other]
+        }
+    }
+
+    package func holds(in readings: Readings) -> Bool {
+        guard let value = readings[quantity], let limit = limit(in: readings) else { return false }
+        return relation.holds(value, limit)
+    }
+
+    /// Returns a number that grows as the quantity moves to the wrong side of its limit.
+    package func excess(in readings: Readings) -> Double {
+        guard let value = readings[quantity], let limit = limit(in: readings) else {
+            return .infinity
+        }
+        let difference = value == limit ? 0 : value - limit
+        return switch relation {
+        case .atMost, .below: difference
+        case .atLeast, .above: -difference
+        case .equal, .near: abs(difference)
+        }
+    }
+}

@@ -1,0 +1,279 @@
+/// The table of metrics. A row that code refers to has a name of its own.
+extension Metric {
+    /// All metrics, in the order of the guide.
+    package static let all: [Metric] =
+        ofTime + ofTraffic + ofReach + ofProtocols + ofDetector + ofGraph + ofMoves
+
+    /// The metrics that a sweep keeps of each run: those of its JSON report.
+    static let stored: [Metric] = all.filter { !$0.path.isEmpty }
+
+    /// The metrics in every series, race and CSV file. Their order is part of those formats.
+    package static let columns: [Metric] =
+        [.messagesPerOperation, .messagesPerBroadcast, .messagesPerSecond, .bytesPerOperation]
+        + Quantiles<Int>.shares.map(latency) + Quantiles<Int>.shares.map(stable)
+        + [.lost, .incomplete]
+
+    // MARK: Times
+
+    private static let ofTime: [Metric] =
+        Quantiles<Int>.shares.dropFirst().map(untilAll)
+        + Quantiles<Int>.shares.dropFirst().map(untilNearlyAll)
+        + Quantiles<Int>.shares.map(latency) + Quantiles<Int>.shares.map(stable) + [rounds]
+
+    /// Returns the quantile `share`, over all values, of the time until all nodes have a value.
+    package static func untilAll(_ share: Double) -> Metric {
+        Metric(
+            share.quantileName, .milliseconds, "\(share.quantileName) time to all nodes",
+            path: ["propagation", "until-all-nodes", share.quantileKey],
+            "The time until all live nodes have a value, over all values; `never` for those that "
+                + "have not got that far.",
+            .report { $0.propagation.waits[share].millisecondsOrNever })
+    }
+
+    /// Like `untilAll`, but for 99 % of the nodes.
+    package static func untilNearlyAll(_ share: Double) -> Metric {
+        Metric(
+            "near-\(share.quantileName)", .milliseconds,
+            "\(share.quantileName) time to 99 % of the nodes",
+            path: ["propagation", "until-99-percent-of-nodes", share.quantileKey],
+            "The same for 99 % of the live nodes.",
+            .report { $0.propagation.nearlyAllLatencies[share].millisecondsOrNever })
+    }
+
+    /// Like `untilAll`, but only over the values that have reached all nodes.
+    package static func latency(_ share: Double) -> Metric {
+        Metric(
+            share == 1 ? "latency" : "latency-\(share.quantileName)", .milliseconds,
+            "\(share.quantileName) latency", path: ["propagation", "latencies", share.quantileKey],
+            "The time until all live nodes have a value, over the values that have got that far. "
+                + "`latency` is the maximum. Use these while clients keep sending.",
+            .statistics { $0.latency(at: share) })
+    }
+
+    /// Returns the quantile `share` of Maelstrom's stable latencies.
+    package static func stable(_ share: Double) -> Metric {
+        Metric(
+            "stable-\(share.quantileName)", .milliseconds, "stable \(share.quantileName)",
+            path: ["workload", "stable-latencies", share.quantileKey],
+            "Maelstrom's estimate of the latency from the clients' reads, which challenges 3d and "
+                + "3e limit. It needs a time limit and clients.",
+            .statistics { $0.stableLatency(at: share) })
+    }
+
+    package static let rounds = Metric(
+        "rounds", .number, "rounds", path: ["propagation", "rounds"],
+        "The rounds until convergence, where gossip runs in rounds.", .report { $0.epidemic.rounds }
+    )
+
+    // MARK: Traffic
+
+    private static let ofTraffic: [Metric] = [
+        Metric(
+            "messages", .count, "messages", path: ["net", "servers", "send-count"],
+            "The messages sent between nodes.", .statistics { Double($0.traffic.serverSendCount) }),
+        messagesPerOperation, bytesPerOperation, messagesPerBroadcast, messagesPerValue,
+        messagesPerSecond,
+        Metric(
+            "redundant", .count, "redundant copies",
+            "The copies of values that their receivers had already.",
+            .statistics { Double($0.traffic.deliveredCopies - $0.traffic.usefulCopies) }),
+        redundantShare,
+        Metric(
+            "operations", .count, "operations", "The broadcasts and reads of clients.",
+            .statistics { Double($0.traffic.operationCount) }),
+    ]
+
+    package static let messagesPerOperation = Metric(
+        "msgs/op", .number, "messages per operation", path: ["net", "servers", "msgs-per-op"],
+        "The messages between nodes per client operation, as Maelstrom counts them.",
+        .statistics { $0.traffic.messagesPerOperation })
+
+    package static let bytesPerOperation = Metric(
+        "bytes/op", .bytes, "bytes per operation", path: ["net", "servers", "bytes-per-op"],
+        "The bytes of those messages, as lines of JSON, per client operation.",
+        .statistics { $0.traffic.bytesPerOperation })
+
+    package static let messagesPerBroadcast = Metric(
+        "msgs/broadcast", .number, "messages per broadcast",
+        path: ["net", "servers", "msgs-per-broadcast"],
+        "All messages divided by all broadcasts. It is too low while values are spreading.",
+        .statistics { $0.traffic.messagesPerBroadcast })
+
+    package static let messagesPerValue = Metric(
+        "msgs/value", .number, "messages per value", of: .valueCosts,
+        path: messagesPerBroadcast.path,
+        "The same without the values that are still spreading, and their messages, once some value "
+            + "has arrived. A batch counts towards its first value; an empty batch and "
+            + "anti-entropy count towards the newest. At the end of a run, it equals "
+            + "`msgs/broadcast`.",
+        .statistics { $0.valueCost?.messageCount ?? $0.traffic.messagesPerBroadcast })
+
+    package static let messagesPerSecond = Metric(
+        "msgs/s", .number, "messages per second", path: ["net", "servers", "msgs-per-second"],
+        "The messages per second of the whole run.", .report { $0.messagesPerSecond })
+
+    package static let redundantShare = Metric(
+        "redundant-share", .share, "redundant copies", "Their share of all copies that arrived.",
+        .statistics { $0.traffic.usefulShare.map { 1 - $0 } })
+
+    // MARK: Reach
+
+    private static let ofReach: [Metric] = [
+        Metric(
+            "values", .count, "values", "The values that nodes have accepted from clients.",
+            .sample { Double($0.holders.count) }),
+        Metric(
+            "reached", .count, "nodes with the newest value",
+            "The nodes that have the newest value.",
+            .sample { $0.holders.last.map { Double($0.count) } }),
+        Metric(
+            "unreached", .count, "nodes that lack a value", "The live nodes that lack a value.",
+            .sample { sample in
+                let holders = sample.holders
+                return Double(
+                    sample.run.liveNodes.count { id in holders.contains { !$0.contains(id) } })
+            }),
+        missing, incomplete, lost, reachedShare, residue,
+    ]
+
+    package static let missing = Metric(
+        "missing", .count, "values still missing", "The values that a live node lacks.",
+        .statistics { Double($0.missingCount) })
+
+    package static let incomplete = Metric(
+        "incomplete", .count, "incomplete values", path: ["propagation", "incomplete-count"],
+        "The values that any node lacks. A node that is down lacks all.",
+        .statistics { Double($0.incompleteAtAnyNodeCount) })
+
+    package static let lost = Metric(
+        "lost", .count, "lost values", path: ["workload", "lost-count"],
+        "The values that Maelstrom's checker calls lost, from the clients' reads.",
+        .report { Double($0.workload.lostCount) })
+
+    package static let reachedShare = Metric(
+        "reached-share", .share, "nodes reached", path: ["propagation", "reached-share"],
+        "The mean share of the nodes that a value has reached.",
+        .report { $0.epidemic.reachedShare })
+
+    package static let residue = Metric(
+        "residue", .share, "residue", "The mean share of the nodes that a value has not reached.",
+        .report { $0.epidemic.reachedShare.map { 1 - $0 } })
+
+    // MARK: Protocols
+
+    private static let ofProtocols: [Metric] = DisseminationRule.all.flatMap(\.metrics).map { own in
+        Metric(
+            own.name, own.unit, own.name, own.definition, .report { $0.protocolMetrics[own.name] })
+    }
+
+    // MARK: Failure detection
+
+    private static let ofDetector: [Metric] = [
+        Metric(
+            "suspected", .count, "suspected nodes", of: .detector,
+            "The nodes that some node suspects.",
+            .sample { $0.membership.map { Double($0.doubts.suspects.count) } }),
+        Metric(
+            "dead", .count, "nodes declared dead", of: .detector,
+            "The nodes that some node holds dead.",
+            .sample { $0.membership.map { Double($0.doubts.dead.count) } }),
+        Metric(
+            "sides", .count, "sides", of: .detector, "The sides of a split brain; 1 without one.",
+            .sample { $0.membership.map { Double(max(1, $0.sides.count)) } }),
+        Metric(
+            "suspicions", .count, "nodes ever suspected", of: .detector,
+            "The nodes that were ever suspected.",
+            .sample { $0.run.detector.map { Double($0.suspects.count) } }),
+        falseDeaths,
+        Metric(
+            "first-suspicion", .milliseconds, "time to the first suspicion", of: .detector,
+            "The time from the first command, or from the start, to the first suspicion.",
+            .sample { $0.run.detector?.firstSuspicion }),
+        Metric(
+            "first-death", .milliseconds, "time to the first death", of: .detector,
+            "The same, until a node is first declared dead.",
+            .sample { $0.run.detector?.firstDeath }),
+        detection,
+    ]
+
+    package static let falseDeaths = Metric(
+        "false-deaths", .count, "false deaths", of: .detector,
+        "The nodes that were ever declared dead without a crash (false positives).",
+        .sample { $0.run.detector.map { Double($0.falseDeaths.count) } })
+
+    package static let detection = Metric(
+        "detect", .milliseconds, "detection time", of: .detector,
+        "The longest time from a crash until all live nodes know of it.",
+        .sample { $0.run.detector?.detectionTime })
+
+    // MARK: Topology
+
+    private static let ofGraph: [Metric] = [
+        Metric(
+            "nodes", .count, "nodes", of: .graph, "The nodes of the topology.",
+            .sample { Double($0.graph.nodeCount) }),
+        Metric(
+            "links", .count, "links", of: .graph,
+            "Its links, without self-loops. If some are one-way, each direction counts.",
+            .sample { Double($0.graph.linkCount) }),
+        Metric(
+            "diameter", .count, "diameter", of: .graph,
+            "The most hops from one node to another; infinite if there is no path.",
+            .sample { $0.hops.map { Double($0.diameter) } ?? .infinity }),
+        Metric(
+            "mean-hops", .number, "mean hops", of: .graph, "The mean over all pairs of nodes.",
+            .sample { $0.hops?.meanHops ?? .infinity }),
+        Metric(
+            "min-degree", .count, "min degree", of: .graph,
+            "The fewest nodes that a node sends to.",
+            .sample { $0.graph.degrees.min().map(Double.init) }),
+        Metric(
+            "max-degree", .count, "max degree", of: .graph, "The most nodes that a node sends to.",
+            .sample { $0.graph.degrees.max().map(Double.init) }),
+        Metric(
+            "cut-vertices", .count, "cut vertices", of: .graph,
+            "The nodes whose failure splits the topology.",
+            .sample { Double($0.graph.cutVertices.count) }),
+        Metric(
+            "bridges", .count, "bridges", of: .graph, "The links whose failure splits it.",
+            .sample { Double($0.graph.bridges.count) }),
+    ]
+
+    // MARK: Puzzles
+
+    private static let ofMoves: [Metric] = [
+        moves("added-links") { $0.addedLinks }, moves("removed-links") { $0.removedLinks },
+        moves("drops") { $0.drops }, moves("crashes") { $0.crashes },
+    ]
+
+    private static func moves(_ name: String, _ count: @escaping @Sendable (MoveCounts) -> Int)
+        -> Metric
+    {
+        Metric(
+            name, .count, String(name.map { $0 == "-" ? " " : $0 }), of: .moves,
+            "The moves of each kind in a puzzle; 0 elsewhere.", .sample { Double(count($0.moves)) })
+    }
+}
+
+extension Double {
+    /// The name of a quantile: `min`, `p50`, `max`.
+    package var percentileLabel: String {
+        switch self {
+        case 0: "min"
+        case 1: "max"
+        default: "p\(Int((self * 100).rounded()))"
+        }
+    }
+
+    fileprivate var quantileName: String { self == 0.5 ? "median" : percentileLabel }
+
+    /// The quantile as a key in JSON: `0`, `0.95`, `1`.
+    fileprivate var quantileKey: String { self == rounded() ? "\(Int(self))" : "\(self)" }
+}
+
+extension TimeSpan? {
+    /// The milliseconds; infinity if there is no time, or if it is `never`.
+    fileprivate var millisecondsOrNever: Double {
+        flatMap { $0 == .never ? nil : $0.inMilliseconds } ?? .infinity
+    }
+}

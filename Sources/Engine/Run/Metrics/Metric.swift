@@ -1,0 +1,98 @@
+/// A number that describes a run, such as `max` or `diameter`: a row of the table `Metric.all`.
+///
+/// Screens, reports, sweeps, goals and lessons all take a metric's name, unit and value from here.
+package struct Metric: Hashable, Sendable {
+    /// The function of a metric, by the data that it needs. It returns nil if there is nothing to
+    /// measure, and infinity for never.
+    enum Formula: Sendable {
+        /// From data that both the dashboard's snapshots and reports have.
+        case statistics(@Sendable (any RunStatistics) -> Double?)
+        case report(@Sendable (RunReport) -> Double?)
+        /// From the state of the cluster.
+        case sample(@Sendable (RunSample) -> Double?)
+    }
+
+    /// The thing that is measured.
+    package enum Subject: Sendable {
+        case run
+        /// The messages of single values, which only a watched run counts.
+        case valueCosts
+        /// A run with a failure detector, whose member lists must be sampled.
+        case detector
+        case graph
+        /// The moves of an attempt at a puzzle.
+        case moves
+    }
+
+    /// The name in lessons and goals.
+    package let name: String
+    package let unit: MetricUnit
+    /// The name in words, without the unit.
+    package let title: String
+    /// The explanation in the guide. Neighbours in the table may share one.
+    package let definition: String
+    package let subject: Subject
+    /// The keys that lead to the value in a run's JSON report; empty if it is not there.
+    package let path: [String]
+    let formula: Formula
+
+    init(
+        _ name: String, _ unit: MetricUnit, _ title: String, of subject: Subject = .run,
+        path: [String] = [], _ definition: String, _ formula: Formula
+    ) {
+        (self.name, self.unit, self.title) = (name, unit, title)
+        (self.definition, self.subject, self.path) = (definition, subject, path)
+        self.formula = formula
+    }
+
+    package static func == (left: Metric, right: Metric) -> Bool { left.name == right.name }
+
+    package func hash(into hasher: inout Hasher) { hasher.combine(name) }
+
+    package var isTime: Bool { unit == .milliseconds }
+
+    /// False if the topology or the moves of a puzzle decide the value.
+    package var dependsOnRun: Bool { subject != .graph && subject != .moves }
+
+    /// The title with its unit, for a row or a column: `max latency, ms`.
+    package var heading: String {
+        isTime ? "\(title), ms" : unit == .share ? "\(title), %" : title
+    }
+
+    /// The factor that turns a value into the unit of `heading`.
+    package var scale: Double { unit == .share ? 100 : 1 }
+
+    /// The heading in the laboratory's tables, which keep Maelstrom's `msgs/op`.
+    package var shortHeading: String { name.hasSuffix("/op") ? name : heading }
+
+    /// Returns the value in `report`; nil also if it takes a `RunSample` to measure it.
+    package func value(in report: RunReport) -> Double? {
+        switch formula {
+        case .statistics(let value): value(report)
+        case .report(let value): value(report)
+        case .sample: nil
+        }
+    }
+
+    /// Returns the value since the last change of the run; nil also if it takes a report or a
+    /// `RunSample` to measure it.
+    package func value(in statistics: RunFigures) -> Double? {
+        if case .statistics(let value) = formula { value(statistics) } else { nil }
+    }
+
+    /// Returns the stored value of a finished run; nil also if it does not follow from the report.
+    package func value(in outcome: RunOutcome) -> Double? {
+        guard self != .residue else { return Self.reachedShare.value(in: outcome).map { 1 - $0 } }
+        return Self.stored.firstIndex(of: self).flatMap { outcome.values[$0] }
+    }
+}
+
+extension ClusterSnapshot {
+    /// The value of `metric` since the last change of the run; nil if it is not known.
+    package subscript(metric: Metric) -> Double? { metric.value(in: statistics) }
+
+    /// The messages per value; nil while the first value is still spreading.
+    package var settledMessagesPerValue: Double? {
+        statistics.valueCost == nil ? nil : self[.messagesPerValue]
+    }
+}

@@ -1,0 +1,40 @@
+/// The data from which metrics are computed both on the dashboard and in a report.
+///
+/// A report covers the whole run, and the dashboard's `RunFigures` the part since the last change.
+protocol RunStatistics {
+    var traffic: TrafficCounts { get }
+    /// The cost of the values that have spread; nil if there are none, or if it was not counted.
+    var valueCost: ValueCost? { get }
+    /// The number of values that a live node lacks.
+    var missingCount: Int { get }
+    /// The number of values that any node lacks, also a node that is down.
+    var incompleteAtAnyNodeCount: Int { get }
+
+    /// Returns a quantile of the times until all live nodes had a value, in milliseconds.
+    func latency(at share: Double) -> Double?
+    /// Returns a quantile of Maelstrom's stable latencies, in milliseconds.
+    func stableLatency(at share: Double) -> Double?
+}
+
+extension RunReport: RunStatistics {
+    var incompleteAtAnyNodeCount: Int { propagation.incomplete.count }
+
+    func latency(at share: Double) -> Double? { propagation.latencies[share]?.inMilliseconds }
+
+    func stableLatency(at share: Double) -> Double? {
+        Quantiles(sorted: workload.stableLatencies)[share].map(Double.init)
+    }
+}
+
+extension RunFigures: RunStatistics {
+    var missingCount: Int { incompleteCount }
+    var incompleteAtAnyNodeCount: Int { countIfAnyNodeIsDown ?? incompleteCount }
+
+    func latency(at share: Double) -> Double? { propagation.quantile(share)?.inMilliseconds }
+
+    func stableLatency(at share: Double) -> Double? {
+        // A stable latency is above 0 only if a read missed the value. If all are 0, nothing was
+        // measured.
+        stable.maximum == .zero ? nil : stable.quantile(share)?.inMilliseconds
+    }
+}

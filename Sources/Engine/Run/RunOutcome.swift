@@ -1,0 +1,65 @@
+/// The results that a series or sweep keeps of each run.
+public struct RunOutcome: Hashable, Sendable {
+    /// The seed of the run.
+    public let seed: UInt64
+    /// A hash of the run's trace.
+    public let digest: UInt64
+    /// True if every value reached every node and Maelstrom would accept the run.
+    public let isValid: Bool
+    /// `values[i]` is the value of `Metric.stored[i]`; nil if there was nothing to measure, or if
+    /// the run comes from a file without it.
+    let values: [Double?]
+    /// The quantities that were measured for goals, beyond the stored metrics.
+    package var readings = Readings()
+
+    /// Creates an outcome. `value` returns each metric that a report has.
+    package init(seed: UInt64, digest: UInt64, isValid: Bool, measuring value: (Metric) -> Double?)
+    {
+        (self.seed, self.digest, self.isValid) = (seed, digest, isValid)
+        values = Metric.stored.map(value)
+    }
+
+    /// Creates the outcome of the run that `report` describes.
+    public init(_ report: RunReport) {
+        self.init(
+            seed: report.scenario.seed, digest: report.digest, isValid: report.isValid,
+            measuring: { $0.value(in: report) })
+    }
+
+    /// Returns the value of `quantity`; nil if it is neither stored nor among the `readings`.
+    package func value(of quantity: Quantity) -> Double? {
+        readings[quantity] ?? (quantity.instant == nil ? quantity.metric.value(in: self) : nil)
+    }
+
+    /// True if the run has messages per operation and stable latencies, which the challenges
+    /// compare.
+    public var isMeasured: Bool { isMeasured(by: .stable(1)) }
+
+    /// True if the run has messages per operation and `latency`.
+    package func isMeasured(by latency: Metric) -> Bool {
+        Metric.messagesPerOperation.value(in: self) != nil && latency.value(in: self) != nil
+    }
+
+    /// True if both have the same values of the metrics that all versions store.
+    package func hasSameMetrics(as other: RunOutcome) -> Bool {
+        Metric.columns.allSatisfy { $0.value(in: self) == $0.value(in: other) }
+    }
+
+    /// True if both are outcomes of the same run, even if different versions have stored them.
+    package func isSame(as other: RunOutcome) -> Bool {
+        (seed, digest, isValid) == (other.seed, other.digest, other.isValid)
+            && hasSameMetrics(as: other)
+    }
+
+    /// True if the run is valid, measured, and below all of `limits`.
+    public func isWithin(_ limits: ChallengeLimits) -> Bool {
+        isValid && isMeasured && limits.excesses(in: self).isEmpty
+    }
+}
+
+extension [RunOutcome] {
+    /// Returns the mean of `metric` over the runs that have it.
+    package func mean(of metric: Metric) -> MeanEstimate {
+        MeanEstimate(of: compactMap { metric.value(in: $0) })
+    }
+}

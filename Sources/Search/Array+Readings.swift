@@ -1,0 +1,22 @@
+package import Engine
+
+extension Array where Element == RunOutcome {
+    /// Returns the outcomes of `scenarios` with the values of `quantities`; nil if `isWanted`,
+    /// which is called on several threads, has returned false.
+    ///
+    /// A run is repeated if its outcome lacks a quantity: a report holds only some metrics.
+    package func adding(
+        _ quantities: [Quantity], of scenarios: [Scenario], while isWanted: @Sendable () -> Bool
+    ) -> [RunOutcome]? {
+        let results = [Int](indices).concurrentMap(chunkSize: 1) { index -> RunOutcome? in
+            var outcome = self[index]
+            let lacking = quantities.filter { outcome.value(of: $0) == nil }
+            guard !lacking.isEmpty else { return outcome }
+            guard let readings = Experiment(scenarios[index]).readings(of: lacking, while: isWanted)
+            else { return nil }
+            outcome.readings.merge(readings) { known, _ in known }
+            return outcome
+        }
+        return results.contains(nil) ? nil : results.compactMap(\.self)
+    }
+}

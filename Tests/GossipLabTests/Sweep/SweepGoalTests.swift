@@ -1,0 +1,40 @@
+import Engine
+import Formats
+import Testing
+
+@testable import GossipLab
+
+/// Goals of a sweep, which take the conditions of lessons.
+struct SweepGoalTests {
+    /// Returns whether the grid and the ring meet the goals in `text`.
+    private func verdicts(on text: String) throws -> [Bool] {
+        let options = "--topology grid,ring --node-count 9 --network ideal --time-limit 1 --rate 20"
+        let plan = try SweepPlan(arguments: options.shellWords(), seedCount: 2)
+        let goals = try GoalText.parse(text)
+        var sweep = Sweep(runs: plan.runs)
+        try sweep.runMissing(while: { _ in true }, keep: { _ in })
+        try #require(sweep.measure(goals.quantities, while: { true }) == true)
+        return plan.combinations.map { combination in
+            let outcomes = zip(sweep.runs, sweep.outcomes)
+                .filter { $0.0.overlay == combination.overlay }.compactMap(\.1)
+            return goals.allSatisfy { $0.limitRatio(in: outcomes) <= 1 }
+        }
+    }
+
+    @Test(arguments: [
+        ("links <= 9", [false, true]), ("links > nodes", [true, false]),
+        ("msgs/value = 16 and unreached = 0", [true, false]), ("max < 400ms", [false, false]),
+        ("reached >= 0.99, reached >= 99%", [true, true]), ("reached >= 10", [false, false]),
+        ("values at 0.5 < values", [true, true]), ("detect <= 1s", [false, false]),
+    ])
+    func `a condition decides between topologies`(text: String, expected: [Bool]) throws {
+        #expect(try verdicts(on: text) == expected)
+    }
+
+    @Test func `every metric can be a goal`() throws {
+        for metric in Metric.all {
+            let goal = try #require(try GoalText.parse("\(metric.name) <= \(metric.name)").first)
+            #expect(goal.metric == metric && !GoalText.words(for: goal).isEmpty)
+        }
+    }
+}
