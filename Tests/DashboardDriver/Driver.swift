@@ -60,14 +60,17 @@ struct Driver {
         model.clock = WallClock { [clock] in clock.advance(by: .milliseconds(1)) }
     }
 
-    /// The activity, the view and the mode on the screen.
+    /// The mode, the view and the popup on the screen.
     var situation: String {
-        let activities: [(String, Bool)] = [
-            ("intro", shown.isIntro), ("puzzle", shown.lesson?.puzzle != nil),
-            ("lesson", shown.lesson != nil), ("race", shown.race != nil),
-            ("minimal-run", shown.shortest.shownRun != nil), ("real-nodes", shown.realNodes != nil),
-        ]
-        return "\(activities.first(where: \.1)?.0 ?? "playground") \(shown.view) \(shown.mode)"
+        let mode =
+            switch shown.mode {
+            case .intro: "intro"
+            case .playground(let mode): mode.realNodes == nil ? "playground" : "real-nodes"
+            case .race: "race"
+            case .lesson(let mode): mode.shown.puzzle == nil ? "lesson" : "puzzle"
+            case .minimalRun: "minimal-run"
+            }
+        return "\(mode) \(shown.view) \(shown.popup.map { "\($0)" } ?? "none")"
     }
 
     mutating func play(_ line: String) throws {
@@ -87,8 +90,7 @@ struct Driver {
         case "busy": isBusy = true
         case "intro":
             self = Driver()
-            model.begin(with: .start([Intro.scene]), speed: .real)
-            model.state.isIntro = true
+            model.begin(with: .run(.intro), speed: .real)
         case "replay": self = Driver(ClusterRun(try WatchedTest(recordedIn: text)))
         default:
             guard let gesture = Self.gestures[verb] else { throw InputFailure("no verb: \(line)") }
@@ -122,13 +124,13 @@ struct Driver {
         shown = model.update(input).state
         (input, model.hasQuit) = (DashboardInput(), false)
         // The pace of a search depends on the machine, so it ends before the next line.
-        while finishingSearch, model.search != nil || model.shrinking != nil {
+        while finishingSearch, model.search != nil || model.shrinker != nil {
             sched_yield()
             model.updateState()
             shown = model.state
         }
-        if model.search != nil { _ = model.state.apply(.searchFront) }
-        if model.shrinking != nil { _ = model.state.apply(.shrinkRun) }
-        (model.search, model.shrinking) = (nil, nil)
+        if model.search != nil { _ = model.state.apply(.front(.toggleSearch)) }
+        if model.shrinker != nil { _ = model.state.apply(.run(.shrink)) }
+        (model.search, model.shrinker) = (nil, nil)
     }
 }

@@ -204,8 +204,7 @@ import Testing
         var run = ClusterRun(try WatchedTest(recordedIn: store))
         run.seek(to: .distantFuture)
         var state = DashboardState(snapshot: run.snapshot(columns: 120), columns: 120, rows: 40)
-        state.timeline = run.timeline
-        state.realNodes = run.realNodes(for: state)
+        state.updateState(from: Clusters(run))
         #expect(state.realNodes?.verdict?.word == verdict)
     }
 
@@ -220,8 +219,7 @@ import Testing
         var run = ClusterRun(try WatchedTest(recordedIn: store))
         run.seek(to: .distantFuture)
         var state = DashboardState(snapshot: run.snapshot(columns: 120), columns: 120, rows: 40)
-        state.timeline = run.timeline
-        state.realNodes = run.realNodes(for: state)
+        state.updateState(from: Clusters(run))
         #expect(state.realNodes?.verdict?.word == "VALID")
         #expect(run.now.sinceStart == .microseconds(2_501_259))
         #expect(run.scenario.seed == 7 && run.scenario.nodeCount == 5)

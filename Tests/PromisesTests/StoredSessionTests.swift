@@ -159,7 +159,8 @@ import Testing
         let scenario = try configuration.scenario?.scenario(with: .parse([]))
         #expect(scenario?.overlay.name == "small-world:4:0.1" && scenario?.nodeCount == 16)
         let actions: [Action] = [
-            .toggleLink, .message(.alter(.drop)), .histogram(nil), .saveTopology(nil),
+            .cluster(.toggleLink), .message(.alter(.drop)), .display(.histogram(nil)),
+            .output(.saveTopology(nil)),
         ]
         let labels = actions.map(configuration.keys.label)
         #expect(labels == ["Ctrl-A", "Delete", "Ctrl-G", "Ctrl-W"])

@@ -10,7 +10,7 @@ struct Autoplay {
 
     /// The time for a character, which includes some time to think, and the minimum for a page.
     private static let perCharacter = ChapterState.readingTimePerCharacter * 1.25
-    private static let shortest = Duration.seconds(4)
+    private static let minimum = Duration.seconds(4)
 
     /// Returns true once the time for the current page is over. `instant` is the cluster's time.
     mutating func isOver(
@@ -47,7 +47,7 @@ struct Autoplay {
 
     private func span(for texts: [Prose], in lesson: ChapterState) -> Duration {
         max(
-            Self.shortest, Self.perCharacter * texts.map { $0.text(lesson.readings) }.joined().count
+            Self.minimum, Self.perCharacter * texts.map { $0.text(lesson.readings) }.joined().count
         )
     }
 }

@@ -40,8 +40,8 @@ final class BackgroundShrinker: Sendable {
     init(_ run: ClusterRun) {
         DispatchQueue(label: "minimal run").submit(group: work) { [shared] in
             let outcome =
-                run.nodes.map { Self.shortest(like: $0, shared) }
-                ?? Self.shortest(like: run.scenario, shared)
+                run.nodes.map { Self.shrink($0, shared) }
+                ?? Self.shrink(run.scenario, shared)
             shared.entries.withLock { $0.outcome = outcome }
         }
     }
@@ -65,7 +65,7 @@ final class BackgroundShrinker: Sendable {
 
     // MARK: Real nodes
 
-    private static func shortest(like nodes: any RealRun, _ shared: SharedState) -> Outcome {
+    private static func shrink(_ nodes: any RealRun, _ shared: SharedState) -> Outcome {
         do {
             var found = try nodes.shrunk { count in
                 shared.entries.withLock {
@@ -82,7 +82,7 @@ final class BackgroundShrinker: Sendable {
 
     // MARK: Simulated nodes
 
-    private static func shortest(like scenario: Scenario, _ shared: SharedState) -> Outcome {
+    private static func shrink(_ scenario: Scenario, _ shared: SharedState) -> Outcome {
         let start = ContinuousClock.now
         let smallest = scenario.smallestFailing {
             shared.isWanted && ContinuousClock.now - start < timeout

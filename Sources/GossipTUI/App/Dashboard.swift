@@ -28,6 +28,8 @@ struct Dashboard: ~Copyable {
     private var replayBuffer = ReplayBuffer()
     private var painter = ScreenPainter()
     private var crashReport: CrashReport
+    /// The time to wait for the next turn of the model.
+    private var waitLimit: Duration
     /// Records the whole session; nil if not wanted.
     var recorder: Recorder?
 
@@ -35,6 +37,8 @@ struct Dashboard: ~Copyable {
         start = clock.now
         self.terminal = terminal
         state = model.state
+        // A lesson has nothing to show until the first turn has run its chapter.
+        waitLimit = model.isOpeningDeferred ? .seconds(1) : Self.timeout
         self.model = ModelThread(model)
         crashReport = CrashReport(
             command: ClusterRun.command(Array(Swift.CommandLine.arguments.dropFirst())),
@@ -45,15 +49,14 @@ struct Dashboard: ~Copyable {
     /// Runs until the user quits (nil) or a signal asks the program to end (its number).
     mutating func runUntilQuit() -> Int32? {
         var last = clock.now
-        // A lesson has nothing to show until the first turn has run its chapter.
-        var waitLimit = state.lesson == nil ? Self.timeout : .seconds(1)
         while true {
             let hasNews = !input.isEmpty
             model.begin(input)
             input = DashboardInput()
             let begin = clock.now
             // A puzzle answers every move within a second, if only with the remark.
-            let delay = state.lesson?.puzzle == nil ? Self.interval.remark : .milliseconds(700)
+            let delay =
+                state.mode.traits.commandsAreMoves ? .milliseconds(700) : Self.interval.remark
             var remarkTime: ContinuousClock.Instant? = begin + delay
             var report = model.report(waitingAtMost: waitLimit)
             while report == nil {
@@ -101,7 +104,7 @@ struct Dashboard: ~Copyable {
             Terminal.printAfterCrash(crashReport.text)
             switch event {
             case .key(let key):
-                if state.action(for: key) == .redraw { terminal.invalidate() }
+                if state.action(for: key) == .display(.redraw) { terminal.invalidate() }
                 input.keys.append(key)
                 pendingKeys.append(key)
                 input.replayBuffer = replayBuffer

@@ -10,19 +10,23 @@ extension DashboardModel {
     /// Stops real nodes, waits for their results and saves a screenshot in their folder. Returns
     /// lines with the verdict, the advice, the folder and the command for the minimal run.
     mutating func stop() throws(SystemFailure) -> [String] {
-        shrinking?.stop()
+        shrinker?.stop()
         returnToUserRun()
         clusters.first.nodes?.stop()
-        let shortest =
-            state.shortest.run.map { ["# The minimal failing run:", $0.command] } ?? []
-        guard clusters.first.canBeRebuilt, let store = clusters.first.store else { return shortest }
+        var minimal: [String] = []
+        if case .playground(let playground) = state.mode,
+            case .found(let run) = playground.shrinking
+        {
+            minimal = ["# The minimal failing run:", run.command]
+        }
+        guard clusters.first.canBeRebuilt, let store = clusters.first.store else { return minimal }
         _ = clusters.first.refresh(isFollowing: true)
         clusters.seek(to: .distantFuture)
         updateState()
         try saveScreenshot(with: clusters.first.command(), at: "\(store)/screen.svg")
         return state.outcomes.map { "\($0.word)  \($0.reason)" }
             + [state.realNodes?.advice].compactMap(\.self)
-            + ["The results are in \(store), with a screenshot in screen.svg"] + shortest
+            + ["The results are in \(store), with a screenshot in screen.svg"] + minimal
     }
 
     /// Returns the command that reproduces a simulated run and, as a shell comment, the path of its
@@ -41,7 +45,7 @@ extension DashboardModel {
 
     private mutating func runMessage() throws(SystemFailure) -> [String] {
         let run = clusters.first
-        guard state.lesson == nil, run.store == nil, !run.hasRunningNodes else { return [] }
+        guard state.mode.traits.isUserRun, run.store == nil, !run.hasRunningNodes else { return [] }
         let isChanged = run.hasUserCommands
         guard isChanged || run.session.scenario != firstScenario else { return [] }
         state.reachRoundTime(of: &clusters)
@@ -49,8 +53,8 @@ extension DashboardModel {
         // A run without user commands is not worth a session file.
         guard let command = isChanged ? try clusters.first.command() : clusters.first.shortCommand
         else { return [] }
-        let remark = state.race.map {
-            "# That is \($0.names[0]) without its \($0.rivals.count == 1 ? "rival" : "rivals")."
+        let remark = state.mode.behavior.clusterNames.first.map {
+            "# That is \($0) without its \(state.rivals.count == 1 ? "rival" : "rivals")."
         }
         let lines = [command] + [remark].compactMap(\.self)
         guard let folder = UserFolder.state.path() else { return lines }
@@ -65,7 +69,7 @@ extension DashboardModel {
 
     private func saveScreenshot(with command: String, at path: String) throws(SystemFailure) {
         var last = state
-        (last.notice, last.mode) = (nil, .watching)
+        (last.notice, last.popup) = (nil, nil)
         let picture = ScreenSVG(render(last), in: last.shownTheme, command: command)
         try Exports.Kind.svg.write(picture.text, to: path)
     }

@@ -80,7 +80,7 @@ extension DashboardModel {
 
     private mutating func begin(_ shown: ChapterState) {
         state.preferences.catalog.noteOpening(of: shown.lesson, at: shown.index)
-        (state.mode, state.marksSelection, rejectedVersion) = (.watching, false, nil)
+        (state.popup, state.marksSelection, rejectedVersion) = (nil, false, nil)
         // A text may describe the view of the selected node.
         state.selectedNode = NodeID(shown.chapter.scenes[0].scenario.nodeCount / 2)
         readingEnd = nil
@@ -137,7 +137,7 @@ extension DashboardModel {
             open(shown.lesson, chapter: shown.index, attempt: firstAttempt.take())
         }
         // Do not interrupt the user in a menu or on the command line.
-        guard watchesLessonFile, state.mode == .watching, let shown = state.lesson,
+        guard watchesLessonFile, state.popup == nil, let shown = state.lesson,
             let version = FileVersion(path: shown.lesson.name), version != shown.lesson.version,
             version != rejectedVersion, !TextFile.mayBlock(path: shown.lesson.name)
         else { return }
@@ -154,7 +154,14 @@ extension DashboardModel {
             // The next turn tries again, unless the user has left.
         } catch {
             rejectedVersion = version
-            state.lesson?.mistake = Self.words(for: error, in: shown.lesson.name)
+            var lesson = LessonMode(shown: shown, rivals: state.rivals)
+            lesson.shown.mistake = Self.words(for: error, in: shown.lesson.name)
+            state.mode = .lesson(lesson)
         }
     }
+}
+
+extension DashboardState {
+    /// The chapter on the screen, for the code that runs lessons; nil in other modes.
+    var lesson: ChapterState? { if case .lesson(let lesson) = mode { lesson.shown } else { nil } }
 }

@@ -8,10 +8,10 @@ import Text
 extension DashboardModel {
     private var run: WatchedRun { clusters.first.history.run }
 
-    /// Performs the follow-up of an action about messages; `previous` is the screen before it.
-    mutating func perform(_ action: MessageAction, from previous: DashboardState) {
-        switch action {
-        case .filter, .page, .alter(_, nil): break
+    /// Performs `effect`; `previous` is the screen before its action.
+    mutating func execute(_ effect: MessageEffect, from previous: DashboardState) {
+        switch effect {
+        case .fetch: break
         case .move(let step): moveSelection(by: step)
         case .selectEvent(let event): run.message(event: event).map { select($0) }
         case .selectNumber(let number):
@@ -20,8 +20,7 @@ extension DashboardModel {
                 return
             }
             select(record)
-        case .alter(let effect, let target?):
-            alter(MessageCommand(effect, target), from: previous)
+        case .alter(let command): alter(command, from: previous)
         case .export(let path): exportDiagram(to: path)
         }
     }
@@ -66,7 +65,7 @@ extension DashboardModel {
         if let next { return select(next) }
         guard step < 0, run.hasForgottenMessages else { return }
         state.notice =
-            "to see older messages, rewind with \(state.keys.label(for: .skip(.seconds(-1))))"
+            "to see older messages, rewind with \(state.keys.label(for: .time(.skip(.seconds(-1)))))"
     }
 
     // MARK: Commands
@@ -86,7 +85,7 @@ extension DashboardModel {
         pushRun(previous)
         clusters = changed
         state.sessionEnd = nil
-        if let minimal = state.shortest.shownRun { state.shortest = .found(minimal) }
+        state.mode.behavior.noteCommand(in: &state)
         let done =
             switch command.effect {
             case .drop: "dropped"
@@ -102,9 +101,10 @@ extension DashboardModel {
             }
         let start = clusters.now < now ? "back at \(clusters.now.timestamp) s: " : ""
         let resume =
-            state.playback == .paused ? "\(state.keys.label(for: .togglePause)) resumes, " : ""
+            state.playback == .paused
+            ? "\(state.keys.label(for: .time(.togglePause))) resumes, " : ""
         state.notice =
-            "\(start)\(subject) is \(done); \(resume)\(state.keys.label(for: .popRun)) undoes it"
+            "\(start)\(subject) is \(done); \(resume)\(state.keys.label(for: .run(.back))) undoes it"
     }
 
     private func obstacle(to command: MessageCommand) -> String? {

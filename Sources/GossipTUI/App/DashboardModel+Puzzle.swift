@@ -4,30 +4,25 @@ import Lessons
 
 /// Playing a puzzle. Every move starts the run again, and is graded at once.
 extension DashboardModel {
-    /// Handles `rest`, the follow-up of `action`, if it is a move in the puzzle that `previous`
-    /// shows. Returns false if it is not.
-    mutating func playPuzzle(_ rest: Action, of action: Action, from previous: DashboardState)
-        -> Bool
-    {
+    /// Handles `effect` if it belongs to the puzzle that `previous` shows. Returns false if it does
+    /// not.
+    mutating func playPuzzle(_ effect: Effect, from previous: DashboardState) -> Bool {
         guard var shown = previous.lesson, let puzzle = shown.puzzle,
             let current = shown.attempts?.current.attempt
         else { return false }
         do {
-            switch rest {
-            case .puzzle(.replay): show(shown)
-            case .puzzle(.undo):
+            switch try request(for: effect) {
+            case nil: return false
+            case .replay?: show(shown)
+            case .undo?:
                 guard shown.attempts?.undo() == true else {
                     throw ValidationError("there is no move to undo")
                 }
                 showAttempt(of: shown)
-            case .share:
+            case .share?:
                 guard !current.moves.isEmpty else { throw ValidationError("make a move first") }
-                copiedText = Self.command(for: current, in: shown)
-                showNotice(copiedText ?? "", for: Self.longNoticeDuration)
-            default:
-                // Leaving the lesson restarts the cluster, too.
-                if case .restart = rest, action == .play { return false }
-                guard let move = try self.move(for: rest) else { return false }
+                share(Self.command(for: current, in: shown))
+            case .move(let move)?:
                 let (chapter, known) = (shown.chapter, shown.knownGrades)
                 let grade = try compute(for: shown.lesson) { budget -> Grade? in
                     let next = try move(puzzle, current)
@@ -41,39 +36,56 @@ extension DashboardModel {
             }
         } catch {
             // A typed setting has already reset the screen for a new run.
-            let (mode, line) = (state.mode, state.commandLine)
+            let (popup, line) = (state.popup, state.commandLine)
             state = previous
-            (state.mode, state.commandLine, state.linkStart) = (mode, line, nil)
+            (state.popup, state.commandLine, state.linkStart) = (popup, line, nil)
             state.notice = "\(error)".replacing("\n", with: " ")
         }
         return true
     }
 
-    /// Turns the current attempt at a puzzle into the next one.
-    private typealias Move = @Sendable (Puzzle, Attempt) throws -> Attempt
+    /// The meaning of an effect in a puzzle.
+    private enum PuzzleRequest {
+        case replay
+        case undo
+        case share
+        /// Turns the current attempt into the next one.
+        case move(@Sendable (Puzzle, Attempt) throws -> Attempt)
+    }
 
-    /// Returns the move that `action` stands for; nil if it is no move.
-    private func move(for action: Action) throws -> Move? {
-        switch action {
-        case .puzzle(.reset): return { puzzle, _ in puzzle.untouched }
-        case .puzzle(.add(let moves)): return { try $0.attempt($1.line + "," + moves) }
+    /// Returns the meaning of `effect` in a puzzle; nil if it has its usual meaning.
+    private func request(for effect: Effect) throws -> PuzzleRequest? {
+        switch effect {
+        case .puzzle(.replay): return .replay
+        case .puzzle(.undo): return .undo
+        case .share: return .share
+        case .puzzle(.reset): return .move { puzzle, _ in puzzle.untouched }
+        case .puzzle(.add(let moves)): return .move { try $0.attempt($1.line + "," + moves) }
+        case .puzzle(.refuse):
+            return .move { puzzle, _ in throw ValidationError(puzzle.restriction) }
         case .restart(let scenario):
-            return { try $0.attempt($1, changedTo: scenario.seeded($1.scenario.seed)) }
+            return .move { try $0.attempt($1, changedTo: scenario.seeded($1.scenario.seed)) }
         case .commands(let commands):
-            return { puzzle, current in
+            return .move { puzzle, current in
                 try commands.reduce(current) { try puzzle.attempt($0, applying: $1) }
             }
-        case .message(.alter(let effect, .number(let number)?)):
-            guard let record = clusters.first.history.run.message(number: number) else {
-                throw ValidationError("there is no message \(number)")
-            }
-            let target = MessageCommand.Target.next(from: record.source, to: record.destination)
-            return { try $0.attempt($1, applying: .message(MessageCommand(effect, target))) }
-        case .message(.alter(let effect, let target?)):
-            return { try $0.attempt($1, applying: .message(MessageCommand(effect, target))) }
-        case .puzzle(.refuse): return { puzzle, _ in throw ValidationError(puzzle.restriction) }
-        default: return nil
+        case .message(.alter(let command)):
+            let move = try byLink(command)
+            return .move { try $0.attempt($1, applying: .message(move)) }
+        case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .start, .endRace,
+            .openLesson, .showMinimalRun, .popRun, .export, .saveTopology:
+            return nil
         }
+    }
+
+    /// Returns `command` for the first message on its message's link, since numbers change from
+    /// attempt to attempt.
+    private func byLink(_ command: MessageCommand) throws -> MessageCommand {
+        guard let number = command.number else { return command }
+        guard let record = clusters.first.history.run.message(number: number) else {
+            throw ValidationError("there is no message \(number)")
+        }
+        return MessageCommand(command.effect, .next(from: record.source, to: record.destination))
     }
 
     /// Shows the current attempt of a chapter, and remembers it.

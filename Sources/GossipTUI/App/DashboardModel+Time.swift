@@ -24,12 +24,12 @@ extension DashboardModel {
 
     /// Returns the time of the turn after the turn that began at `last`; nil to wait for a key.
     func deadline(since last: ContinuousClock.Instant) -> ContinuousClock.Instant? {
-        let isBusy = morphStart != nil || search != nil || state.isMeasuringRace
+        let isBusy = morphStart != nil || search != nil || measuredRace != nil
         let next = isBusy || !state.isIdle ? frame : max(frame, Self.idleFrameInterval)
         let ends = [
             isBusy || state.isMoving || clusters.first.hasRunningNodes ? last + next : nil,
             noticeDeadline,
-            shrinking == nil ? nil : last + Self.progressInterval, autoplay?.deadline,
+            shrinker == nil ? nil : last + Self.progressInterval, autoplay?.deadline,
             watchesLessonFile ? last + Self.lessonPollInterval : nil,
             clusters.first.canBeRebuilt ? last + Self.rebuildPollInterval : nil,
         ]
@@ -53,7 +53,7 @@ extension DashboardModel {
     }
 
     /// True while simulations run that are not on the map.
-    var isSearching: Bool { search != nil || shrinking != nil || state.isMeasuringRace }
+    var isSearching: Bool { search != nil || shrinker != nil || measuredRace != nil }
 
     /// Shows the advice on speed when the user has had to wait for a simulation.
     mutating func adviseOnSpeed(after elapsed: Duration) {
@@ -74,7 +74,7 @@ extension DashboardModel {
     mutating func turnPage(at now: ContinuousClock.Instant) {
         // The next page needs a deadline too, and after the end of the run no frame would set it.
         while autoplay?.isOver(state.lesson, at: now, of: state.snapshot.now) ?? false {
-            perform(.lessonForward)
+            perform(.lesson(.forward))
         }
     }
 
@@ -112,7 +112,7 @@ extension DashboardModel {
     mutating func advance(by elapsed: Duration, since before: Instant) {
         if case .heading(let waypoint) = state.playback { return head(for: waypoint) }
         if let end = readingEnd, clock.now < end { return }
-        if let waypoint = state.endOfQuiet { return head(for: waypoint) }
+        if let waypoint = state.mode.behavior.shortcut(in: state) { return head(for: waypoint) }
         let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
         if clusters.first.isFollowingNodes {
             let got = max(.zero, clusters.now - before)
@@ -121,19 +121,18 @@ extension DashboardModel {
             return
         }
         let start = clusters.now
-        let readingStop = state.readingStop
-        let stops = [state.lesson?.stop, state.sessionEnd, readingStop, state.nextHeat]
-        let limit = stops.compactMap(\.self).reduce(start + span, min)
+        let stop = state.mode.behavior.nextStop(in: state)
+        let limit = [stop?.instant, state.sessionEnd].compactMap(\.self).reduce(start + span, min)
         _ = advance(to: Waypoint(limit: limit), within: Self.budget.usual)
         state.startHeat(in: &clusters)
         if let end = state.sessionEnd, clusters.now >= end {
             (state.sessionEnd, state.playback) = (nil, .paused)
             showNotice(
-                "the session ends here; \(state.keys.label(for: .togglePause)) resumes",
+                "the session ends here; \(state.keys.label(for: .time(.togglePause))) resumes",
                 for: Self.longNoticeDuration)
         }
-        if let readingStop, clusters.now >= readingStop {
-            readingEnd = clock.now + state.readingTime
+        if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
+            readingEnd = clock.now + readingTime
             return
         }
         // Real nodes are never slower than their own time.
@@ -167,13 +166,20 @@ extension DashboardModel {
         return clusters.advance(to: waypoint) { [clock] in clock.now < deadline }
     }
 
+    /// The race whose load test is on the screen and still running; nil if there is none.
+    var measuredRace: Race? {
+        guard case .race(let mode) = state.mode, mode.isMeasuring(in: state) else { return nil }
+        return mode.race
+    }
+
     /// Continues a race's load test while its statistics are on the screen.
     mutating func measureRace() {
-        guard state.isMeasuringRace, let race = state.race else { return }
+        guard var race = measuredRace else { return }
         let deadline = clock.now + Self.budget.race
         var trial = clusters.trial.take() ?? RaceTrial(race.scenarios)
         trial.advance { [clock] in clock.now < deadline }
-        state.race?.trials = trial.snapshots
+        race.trials = trial.snapshots
+        state.mode = .race(RaceMode(race: race))
         clusters.trial = trial
     }
 }

@@ -6,7 +6,8 @@ import Formats
 extension DashboardState {
     /// True if the next fault that loses values switches anti-entropy on.
     var awaitsAntiEntropy: Bool {
-        defersAntiEntropy && race == nil && !snapshot.scenario.broadcastProtocol.repairsLosses
+        defersAntiEntropy && refusal(of: .clusterSettings) == nil
+            && !snapshot.scenario.broadcastProtocol.repairsLosses
     }
 
     /// Returns the scenario to which a typed command applies. Setting the interval or the fan-out

@@ -10,8 +10,7 @@ extension DashboardState {
 
     /// Applies `commands` to the clusters, and picks a value that shows their effect.
     mutating func change(_ clusters: inout Clusters, by commands: [LiveCommand]) {
-        // After a change, the timeline of the minimal run no longer applies.
-        if let run = shortest.shownRun { shortest = .found(run) }
+        mode.behavior.noteCommand(in: &self)
         reachRoundTime(of: &clusters)
         finishSpreading(before: commands, in: &clusters)
         var commands = commands
@@ -33,31 +32,65 @@ extension DashboardState {
     mutating func updateState(from clusters: Clusters) {
         let (previous, columns) = (snapshot.now, columns)
         snapshot = clusters.first.snapshot(columns: columns)
-        realNodes = clusters.first.realNodes(for: self)
-        if !clusters.rivals.isEmpty {
-            race?.rivals = clusters.rivals.map { $0.snapshot(columns: columns) }
-        }
+        updateMode(from: clusters)
         // While playback is paused, a change of speed must not change the picture.
         if playback != .paused || snapshot.now != previous || focus == nil {
             pictureSpeed = speed
             moveFocus()
         }
-        followRace(in: clusters)
+        if selectedValue == nil { focus = mode.behavior.focus(in: self) }
         if selectedValue != nil && !isValuePinned { selectedValue = focus ?? selectedValue }
         details = clusters.first.details(for: self)
         for rival in clusters.rivals {
             let arrivals = shownValue.flatMap(rival.arrivals)
             details.rivalArrivals.append(arrivals)
-            if lesson != nil { details.rivalMemberships.append(rival.history.run.membership) }
+            if mode.traits.isNarrated {
+                details.rivalMemberships.append(rival.history.run.membership)
+            }
             details.rivalPreviousCuts.append(arrivals.map(rival.cut) ?? .none)
         }
-        if race == nil { topologies.update(from: clusters.first.history) }
+        if clusters.rivals.isEmpty { topologies.update(from: clusters.first.history) }
         timeline = clusters.timeline
         if comparedCluster != nil, let origin = snapshot.spread(of: shownValue)?.origin {
             let scenario = snapshot.scenario
             previousCluster?.compare(with: scenario, from: origin)
         }
-        updateLesson()
+    }
+
+    /// Gives the mode its part of the clusters.
+    private mutating func updateMode(from clusters: Clusters) {
+        let rivals = clusters.rivals.map { $0.snapshot(columns: columns) }
+        switch mode {
+        case .intro: break
+        case .playground(var playground):
+            playground.realNodes = clusters.first.realNodes(for: self)
+            mode = .playground(playground)
+        case .minimalRun(var minimal):
+            minimal.realNodes = clusters.first.realNodes(for: self)
+            mode = .minimalRun(minimal)
+        case .race(var racing):
+            guard !rivals.isEmpty else { break }
+            let runs = clusters.all
+            racing.race.rivals = rivals
+            racing.race.course.follow([snapshot] + rivals) { side, value in
+                runs[side].arrivals(of: value)
+            }
+            mode = .race(racing)
+        case .lesson(var lesson):
+            if !rivals.isEmpty { lesson.rivals = rivals }
+            lesson.shown.hasEnded = clusters.now >= lesson.shown.end || clusters.isOver || isFull
+            mode = .lesson(lesson)
+        }
+    }
+
+    /// Starts the next value of a race if it is time.
+    mutating func startHeat(in clusters: inout Clusters) {
+        guard case .race(var racing) = mode, let next = racing.nextStart(in: self),
+            clusters.now >= next
+        else { return }
+        racing.race.latestStart = clusters.now
+        mode = .race(racing)
+        clusters.startValue(at: racing.race.course.nextOrigin(in: snapshot))
     }
 
     /// Moves the focus to the value that shows the latest command's effect, and then from value to
@@ -67,7 +100,7 @@ extension DashboardState {
         if let answer, snapshot.now < answer.start { self.answer = nil }
         if answer?.find(in: snapshot) == true { focus = answer?.value }
         // The final picture of a run always has a value in focus, as has a lesson's only value.
-        let isTaught = lesson != nil && snapshot.valueCount == 1
+        let isTaught = mode.traits.isNarrated && snapshot.valueCount == 1
         guard speed.isWatchable || isTaught || snapshot.phase == .finished, awaitedValue == nil
         else {
             focus = nil

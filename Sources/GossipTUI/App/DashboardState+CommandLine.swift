@@ -5,9 +5,9 @@ import Formats
 
 /// Running `:` commands. The menu makes its changes through the same commands.
 extension DashboardState {
-    /// Runs a `:` command. Returns the follow-up action for the clusters; nil if there is none. An
+    /// Runs a `:` command. Returns the work for the model; nil if there is none. An
     /// error is shown as the notice.
-    mutating func run(_ line: String) -> Action? {
+    mutating func run(_ line: String) -> Effect? {
         notice = nil
         do {
             return try execute(line)
@@ -18,8 +18,7 @@ extension DashboardState {
         }
     }
 
-    private mutating func execute(_ line: String) throws -> Action? {
-        if lesson?.attempts != nil, line.contains(",") { return .puzzle(.add(line)) }
+    private mutating func execute(_ line: String) throws -> Effect? {
         let words = LiveCommand.words(of: line)
         for (name, path) in zip(words, words.dropFirst())
         where ["latency-map", "topology", "lesson"].contains(name) || words.first == "race" {
@@ -32,46 +31,30 @@ extension DashboardState {
             defersAntiEntropy = false
             return refuse("anti-entropy stays off, also after a fault")
         }
-        switch try action(in: line, over: scenario(for: words)) {
-        case nil: return nil
-        case .commands(let commands)?:
+        guard let action = try action(in: line, over: scenario(for: words)) else { return nil }
+        if case .cluster(.commands(let commands)) = action {
             var changed = snapshot.scenario
             for case .change(let change) in commands { change.apply(to: &changed) }
             let notes = renamingNote(for: changed.overlay) + topologyWarning(in: changed)
-            let action = change(by: commands, notice: line + notes)
-            if action != nil && Setting.chooseAntiEntropy(words) { defersAntiEntropy = false }
-            return action
-        case .restart(var scenario)?:
-            guard
-                realNodes == nil || scenario.overlay.unseeded == snapshot.scenario.overlay.unseeded
-            else {
-                return refuse("the number of real nodes is fixed: quit, and give '--topology'")
-            }
-            if let rejection = rejection(to: .restart(scenario)) { return refuse(rejection) }
-            guard let race else {
-                resetKeepingChoices(nodeCount: scenario.nodeCount)
-                if Setting.chooseAntiEntropy(words) { defersAntiEntropy = false }
-                if defersAntiEntropy && scenario.needsAntiEntropy {
-                    scenario = scenario.withAntiEntropy
-                }
-                notice =
-                    "new run: \(line)" + changedFanouts(in: scenario)
-                    + topologyWarning(in: scenario)
-                return .restart(scenario)
-            }
-            guard !Scenario.editVerbs.contains(words.first ?? "") else {
-                return refuse(rejection(to: .nextTopology) ?? "")
-            }
-            // A new run in a race restarts all clusters.
-            let scenarios = try [scenario] + race.rivals.map { try $0.scenario.changed(by: words) }
-            try Contenders.checkFairness(of: scenarios, called: race.names)
-            let unnamed: [String?] = scenarios.map { _ in nil }
-            let usual = Race.names(of: snapshots.map(\.scenario), given: unnamed)
-            return start(
-                race: scenarios,
-                names: race.names == usual ? Race.names(of: scenarios, given: unnamed) : race.names)
-        case let action?: return apply(action)
+            let effect = change(by: commands, notice: line + notes)
+            if effect != nil && Setting.chooseAntiEntropy(words) { defersAntiEntropy = false }
+            return effect
         }
+        guard case .run(.restart(let scenario)) = action else { return apply(action) }
+        let keepsNodes = scenario.overlay.unseeded == snapshot.scenario.overlay.unseeded
+        if let reason = (keepsNodes ? nil : refusal(of: .nodeCount)) ?? refusal(of: action) {
+            return refuse(reason)
+        }
+        return try mode.behavior.restart(as: scenario, typed: line, in: &self)
+    }
+
+    /// Starts a new run of one cluster, which the typed `line` asks for.
+    mutating func restart(as typed: Scenario, typed line: String) -> Effect {
+        resetKeepingChoices(nodeCount: typed.nodeCount)
+        if Setting.chooseAntiEntropy(LiveCommand.words(of: line)) { defersAntiEntropy = false }
+        let scenario = defersAntiEntropy && typed.needsAntiEntropy ? typed.withAntiEntropy : typed
+        notice = "new run: \(line)" + changedFanouts(in: scenario) + topologyWarning(in: scenario)
+        return .restart(scenario)
     }
 
     /// Parses `line`, which may use the nodes' own names. Returns nil for an empty line.
@@ -93,11 +76,10 @@ extension DashboardState {
     }
 
     /// Changes the selected parameter to its next or previous value.
-    mutating func changeParameter(_ step: Int) -> Action? {
+    mutating func changeParameter(_ step: Int) -> Effect? {
         if let inactiveReason = inactiveReason(of: parameter) {
             return refuse("\(parameter.label) has no effect now: \(inactiveReason)")
         }
-        if parameter.steps.isEmpty && lesson != nil { return apply(.typeParameter) }
         guard let value = parameter.value(step, after: value(of: parameter)) else {
             return refuse("\(parameter.label) has no \(step > 0 ? "next" : "previous") value")
         }

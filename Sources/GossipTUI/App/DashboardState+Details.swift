@@ -9,7 +9,7 @@ extension DashboardState {
     /// Gives the main pane the whole screen, or brings the other panes back.
     mutating func zoom(_ isZoomed: Bool) {
         self.isZoomed = isZoomed
-        if isZoomed { notice = "\(keys.label(for: .zoom(nil))) brings the other panes back" }
+        if isZoomed { notice = "\(keys.label(for: .view(.zoom(nil)))) brings the other panes back" }
     }
 
     mutating func filterLog(by filter: LogFilter) {
@@ -45,7 +45,8 @@ extension DashboardState {
         }
         follow(value)
         isValuePinned = false
-        notice = "following the value in the picture; \(keys.label(for: .toggleValue)) stops"
+        notice =
+            "following the value in the picture; \(keys.label(for: .selection(.toggleValue))) stops"
     }
 
     mutating func follow(_ value: ValueID) {
@@ -57,7 +58,8 @@ extension DashboardState {
         selectedValue = value
         isValuePinned = true
         if view == .statistics { mainPane = .value }
-        notice = "following value \(value); \(keys.label(for: .toggleValue)) stops following"
+        notice =
+            "following value \(value); \(keys.label(for: .selection(.toggleValue))) stops following"
     }
 
     mutating func followSlowestValue() {

@@ -22,7 +22,7 @@ extension DashboardState {
     mutating func answer(
         _ commands: [LiveCommand], after previous: ClusterSnapshot, on clusters: inout Clusters
     ) {
-        guard race == nil, lesson == nil, speed.isWatchable, snapshot.answers == nil,
+        guard mode.traits.demonstratesCommands, speed.isWatchable, snapshot.answers == nil,
             !clusters.isOver
         else { return }
         let present = clusters.first.snapshot(columns: columns)

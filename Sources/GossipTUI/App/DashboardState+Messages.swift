@@ -5,7 +5,7 @@ import Engine
 extension DashboardState {
     /// The area of the diagram's pane; nil if it is not on the screen.
     var messagesArea: Rect? {
-        guard view == .messages, race == nil else { return nil }
+        guard view == .messages else { return nil }
         return ScreenLayout(self).frame(of: .messages).map(PaneFrame.inside(of:))
     }
 
@@ -16,8 +16,8 @@ extension DashboardState {
         messagesArea.map { MessagesPane(state: self).parts(of: $0).rows.rows } ?? 0
     }
 
-    /// Applies `action`, and returns the follow-up action for the model; nil if there is none.
-    mutating func browse(_ action: MessageAction) -> Action? {
+    /// Applies `action`, and returns the work for the model; nil if there is none.
+    mutating func browse(_ action: MessageAction) -> Effect? {
         switch action {
         case .filter(let scope):
             showMessages()
@@ -25,8 +25,9 @@ extension DashboardState {
             if messageBrowser.scope == .followedValue, shownValue == nil {
                 notice = "no value is followed, so all messages are shown"
             }
-            return .message(action)
+            return .message(.fetch)
         case .move(let step) where messagesArea == nil: return selectOnMap(step)
+        case .move(let step): return .message(.move(step))
         case .page(let count): return browse(.move(count * max(1, messageRowCount - 1)))
         case .alter(let effect, nil):
             guard let selected = selectedMessage else {
@@ -36,8 +37,12 @@ extension DashboardState {
             guard let number = selected.number else {
                 return refuse("this works on messages between nodes, not on those of clients")
             }
-            return .message(.alter(effect, .number(number)))
-        default: return .message(action)
+            return .message(.alter(MessageCommand(effect, .number(number))))
+        case .alter(let effect, let target?):
+            return .message(.alter(MessageCommand(effect, target)))
+        case .selectEvent(let event): return .message(.selectEvent(event))
+        case .selectNumber(let number): return .message(.selectNumber(number))
+        case .export(let path): return .message(.export(path))
         }
     }
 
@@ -45,13 +50,15 @@ extension DashboardState {
     func messageAction(for action: Action) -> MessageAction? {
         let meaning: MessageAction? =
             switch action {
-            case .select(.up): .move(-1)
-            case .select(.down): .move(1)
-            case .scroll(let lines): .page(lines.signum())
-            case .log(nil): .filter(nil)
-            case .export(nil): .export(nil)
-            case .point(let mouse) where mode == .watching: messageAction(for: mouse)
-            default: nil
+            case .selection(.move(.up)): .move(-1)
+            case .selection(.move(.down)): .move(1)
+            case .view(.scroll(let lines)): .page(lines.signum())
+            case .view(.filterLog(nil)): .filter(nil)
+            case .output(.export(nil)): .export(nil)
+            case .point(let mouse) where popup == nil: messageAction(for: mouse)
+            case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
+                .time, .cluster, .run, .lesson, .puzzle, .front, .output:
+                nil
             }
         return meaning != nil && messagesArea != nil ? meaning : nil
     }
@@ -67,7 +74,7 @@ extension DashboardState {
 
     /// Selects another message in flight, in the order of sending. The first selection prefers a
     /// useful message of the followed value.
-    private mutating func selectOnMap(_ step: Int) -> Action? {
+    private mutating func selectOnMap(_ step: Int) -> Effect? {
         let numbers = snapshot.messages.map(\.number).sorted()
         guard let first = numbers.first, let last = numbers.last else {
             return refuse("no message is in flight; the messages view has the earlier ones")

@@ -8,7 +8,7 @@ extension DashboardState {
 
     /// Returns the action of the footer key that was clicked; nil if there is none.
     func footerAction(at mouse: Mouse) -> Action? {
-        guard mouse.action == .press, [.watching, .menu].contains(mode), lesson == nil,
+        guard mouse.action == .press, popup == nil || popup == .menu,
             mouse.row == ScreenLayout(self).footerRow
         else { return nil }
         return Footer(self).action(atColumn: mouse.column, of: columns)
@@ -17,15 +17,16 @@ extension DashboardState {
     /// Handles a mouse event. A click on a node starts a value there, in a race in both clusters. A
     /// drag from one node to another adds a link, or cuts the link between them; a drag across
     /// links cuts those links.
-    mutating func point(_ mouse: Mouse) -> Action? {
-        if mode == .menu {
+    mutating func point(_ mouse: Mouse) -> Effect? {
+        marksSelection = true
+        if popup == .menu {
             pointInMenu(mouse)
             return nil
         }
-        if mode == .partitionMenu { return pointInPartitionMenu(mouse) }
+        if popup == .partitionMenu { return pointInPartitionMenu(mouse) }
         switch mouse.action {
         case .press: return press(mouse)
-        case .drag: drag(mouse)
+        case .drag: moveDrag(to: mouse)
         case .release: return release(mouse)
         case .wheelUp: wheel(mouse, by: -3)
         case .wheelDown: wheel(mouse, by: 3)
@@ -40,28 +41,27 @@ extension DashboardState {
         case .wheelUp: chooseParameter(-1)
         case .wheelDown: chooseParameter(1)
         case .drag, .release: break
-        case .press where !box.area.contains(mouse.point): mode = .watching
+        case .press where !box.area.contains(mouse.point): popup = nil
         case .press: parameter = box.parameter(at: mouse.point) ?? parameter
         }
     }
 
     /// A click chooses an entry, or closes the menu if it is outside.
-    private mutating func pointInPartitionMenu(_ mouse: Mouse) -> Action? {
+    private mutating func pointInPartitionMenu(_ mouse: Mouse) -> Effect? {
         guard mouse.action == .press else { return nil }
         let menu = PartitionMenu(bindings: keys.partitionMenu, in: menuArea)
         guard menu.area.contains(mouse.point) else { return apply(.close) }
         return menu.action(at: mouse.point).flatMap { apply($0) }
     }
 
-    private mutating func press(_ mouse: Mouse) -> Action? {
+    private mutating func press(_ mouse: Mouse) -> Effect? {
         let node = node(at: mouse.point)
-        draggedNode = node
+        drag.node = node
         selectedNode = node ?? selectedNode
-        let isOnPicture = race == nil && clusterArea?.contains(mouse.point) ?? false
-        dragStart = isOnPicture ? mouse : nil
+        let isOnPicture = clusterArea?.contains(mouse.point) ?? false
+        drag.start = isOnPicture ? mouse : nil
         guard node == nil else { return nil }
         if let moment = moment(at: mouse.point) { return seek(to: moment) }
-        guard race == nil else { return nil }
         if let view = ScreenLayout(self).viewBar?.view(at: mouse.point) {
             mainPane = view.mainPane
         } else if let value = value(at: mouse.point) {
@@ -71,28 +71,29 @@ extension DashboardState {
     }
 
     /// Moves the end of the rubber band.
-    private mutating func drag(_ mouse: Mouse) {
-        guard draggedNode != nil, dragStart != nil, let area = clusterArea else { return }
+    private mutating func moveDrag(to mouse: Mouse) {
+        guard drag.node != nil, drag.start != nil, let area = clusterArea else { return }
         let point = mouse.point.relative(to: area)
-        (dragPointer, dragTarget) = (point, node(at: mouse.point))
+        (drag.pointer, drag.target) = (point, node(at: mouse.point))
     }
 
-    private mutating func release(_ mouse: Mouse) -> Action? {
-        defer { (draggedNode, dragStart, dragPointer, dragTarget) = (nil, nil, nil, nil) }
-        if dragStart?.point == mouse.point, let message = message(at: mouse.point) {
+    private mutating func release(_ mouse: Mouse) -> Effect? {
+        defer { drag = Drag() }
+        if drag.start?.point == mouse.point, let message = message(at: mouse.point) {
             return .message(.selectNumber(message.number))
         }
-        if let source = draggedNode, let node = node(at: mouse.point) {
+        if let source = drag.node, let node = node(at: mouse.point) {
             if source != node { return join(source, node) }
             // After the key that starts a link, a click chooses its other end.
             if linkStart != nil { return markOrToggleLink() }
-            if let puzzle = lesson?.puzzle {
-                return puzzle.changes.contains(.crashes) ? change(.killOrRestart) : nil
+            return switch mode.traits.click {
+            case .broadcast: canStartValue(at: node) ? broadcast() : nil
+            case .crash: change(.killOrRestart)
+            case .nothing: nil
             }
-            return canStartValue(at: node) ? broadcast() : nil
         }
-        guard let start = dragStart?.point, start != mouse.point else { return nil }
-        if lesson?.puzzle?.changes.contains(.links) == false {
+        guard let start = drag.start?.point, start != mouse.point else { return nil }
+        if !mode.traits.cutsAcrossLinks {
             return refuse("start and end a drag on a node")
         }
         let links = linksCrossed(from: start, to: mouse.point)
@@ -104,7 +105,7 @@ extension DashboardState {
     /// be replaced.
     private func canStartValue(at node: NodeID) -> Bool {
         !isPast && !isOver && snapshot.nodeStates[node.index] == .running
-            && rejection(to: .broadcast(at: nil)) == nil
+            && refusal(of: .cluster(.broadcast(at: nil))) == nil
     }
 
     private mutating func wheel(_ mouse: Mouse, by lines: Int) {
@@ -146,8 +147,10 @@ extension DashboardState {
 
     /// The pictures of clusters on the screen, with the places of their nodes.
     var pictures: [(area: Rect, layout: ClusterLayout)] {
-        guard let race else { return clusterArea.map { [($0, clusterLayout)] } ?? [] }
-        let areas = RaceScreen(state: self, race: race).pictures(in: ScreenLayout(self).body)
+        guard case .race(let mode) = mode else {
+            return clusterArea.map { [($0, clusterLayout)] } ?? []
+        }
+        let areas = RaceScreen(state: self, race: mode.race).pictures(in: ScreenLayout(self).body)
         return zip(areas, snapshots).map { area, cluster in
             (area, ClusterLayout(cluster, columns: area.columns, rows: area.rows))
         }
@@ -172,20 +175,19 @@ extension DashboardState {
 extension DashboardState {
     /// Handles a drag between two nodes. It adds a link if there is none, and removes an added
     /// link. Any other link is cut in both directions, or healed.
-    mutating func join(_ source: NodeID, _ destination: NodeID) -> Action? {
+    mutating func join(_ source: NodeID, _ destination: NodeID) -> Effect? {
         linkStart = nil
         guard max(source, destination).index < snapshot.neighbors.count else { return nil }
-        // The clusters of a race have different links.
-        guard race == nil else { return refuse(rejection(to: .toggleLink) ?? "") }
+        if let reason = refusal(of: .clusterSettings) { return refuse(reason) }
         let isOriginal =
-            lesson == nil && snapshot.hasLink(between: source, and: destination)
+            mode.traits.drag == .cutOrLink && snapshot.hasLink(between: source, and: destination)
             && !snapshot.overlay.hasAddedLink(between: source, and: destination)
         return isOriginal
             ? cutOrHeal([Self.link(source, destination)]) : toggleLink(source, destination)
     }
 
     /// Cuts the links, or heals them if all were cut that way.
-    mutating func cutOrHeal(_ links: [LinkGroup]) -> Action? {
+    mutating func cutOrHeal(_ links: [LinkGroup]) -> Effect? {
         guard let first = links.first else { return nil }
         let name = links.count == 1 ? snapshot.names.naming("\(first)") : "\(links.count) links"
         let areCut = links.allSatisfy { link in

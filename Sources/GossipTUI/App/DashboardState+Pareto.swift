@@ -9,7 +9,7 @@ extension DashboardState {
         if front.isSearching {
             front.stop()
             return setNotice(
-                "the search has stopped; \(keys.label(for: .searchFront)) resumes it")
+                "the search has stopped; \(keys.label(for: .front(.toggleSearch))) resumes it")
         }
         if let obstacle = ParetoPlan.obstacle(for: snapshot.scenario) { return setNotice(obstacle) }
         front.search(for: snapshot.scenario)
@@ -17,7 +17,7 @@ extension DashboardState {
     }
 
     /// Applies the chosen combination to the cluster, without a restart if possible.
-    mutating func runCombination() -> Action? {
+    mutating func runCombination() -> Effect? {
         guard let choice = front.choice else { return nil }
         // The cluster must be visible.
         if !shows(.cluster) { view = .map }
@@ -26,7 +26,7 @@ extension DashboardState {
         let rate = scenario.workload.rate
         let size = scenario.nodeCount == present.nodeCount ? "" : ", \(scenario.nodeCount) nodes"
         let load = size + (rate == present.workload.rate ? "" : ", at \(rate.grouped) requests/s")
-        let back = "; \(keys.label(for: .popRun)) brings yours back"
+        let back = "; \(keys.label(for: .run(.back))) brings yours back"
         // Beside the name, the notice has up to 60 columns.
         let name = choice.name.count + 60 <= columns ? choice.name : choice.label
         guard scenario != present else { return refuse("the cluster is \(name) already") }

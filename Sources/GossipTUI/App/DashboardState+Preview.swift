@@ -6,7 +6,7 @@ extension DashboardState {
     mutating func preview(_ key: Key) -> Bool {
         guard let action = action(for: key) else { return false }
         // Reading a latency map may be slow.
-        if action == .runLine, commandLine.text.contains("latency-map") {
+        if action == .input(.runLine), commandLine.text.contains("latency-map") {
             _ = apply(.close)
             return false
         }
@@ -16,8 +16,15 @@ extension DashboardState {
             return false
         }
         // The other changes may refer to nodes or runs that only the effect creates.
-        (mode, commandLine, notice) = (next.mode, next.commandLine, next.notice)
-        (isIntro, awaitsCut, playback) = (next.isIntro, next.awaitsCut, next.playback)
+        (popup, commandLine, notice) = (next.popup, next.commandLine, next.notice)
+        (awaitsCut, playback) = (next.awaitsCut, next.playback)
+        if action == .run(.play) { mode = next.mode }
         return effect == .quit
+    }
+
+    /// Returns true if `key` makes the runs of the chapter on the screen needless.
+    func leavesChapter(by key: Key) -> Bool {
+        guard case .lesson = mode else { return false }
+        return action(for: key).map(LessonMode.leavesChapter) ?? false
     }
 }

@@ -98,14 +98,12 @@ struct GossipTUI: ParsableCommand {
         let isWritten = try output.write(
             hasIntro ? ClusterRun(Intro.scene) : run, speed: hasIntro ? .real : speed,
             configuration
-        ) { $0.isIntro = hasIntro }
+        ) { if hasIntro { $0.mode = .intro(IntroMode()) } }
         if isWritten { return }
         try screen.openDashboard(on: run, speed: speed, configuration) {
             if let warning = warnings.last { $0.showNotice(warning) }
             $0.state.defersAntiEntropy = defersAntiEntropy
-            guard hasIntro else { return }
-            $0.begin(with: .start([Intro.scene]), speed: .real)
-            $0.state.isIntro = true
+            if hasIntro { $0.begin(with: .run(.intro), speed: .real) }
         }
     }
 

@@ -55,12 +55,12 @@ private struct LessonPlayer {
     var frameCount: Int64 = 0
 
     mutating func play(_ body: Frame) {
-        if let end, let stop = model.state.lesson?.stop, end > stop,
-            model.state.lesson?.chapter.question != nil
-        {
-            model.state.lesson?.answer(nil)
+        guard case .lesson(var lesson) = model.state.mode else { return }
+        if let end, end > lesson.shown.stop, lesson.shown.chapter.question != nil {
+            lesson.shown.answer(nil)
+            model.state.mode = .lesson(lesson)
         }
-        let stop = min(end ?? .distantFuture, model.state.lesson?.stop ?? .zero)
+        let stop = min(end ?? .distantFuture, lesson.shown.stop)
         let step = model.state.speed.clusterTime(of: .microseconds(1_000_000 / rate))
         emit(body)
         while model.clusters.now < stop, !model.clusters.isOver {
@@ -74,11 +74,11 @@ private struct LessonPlayer {
     mutating func type(_ move: String, _ body: Frame) {
         wait(seconds: 1, body)
         for count in 0...move.count {
-            model.perform(.type(String(move.prefix(count))))
+            model.perform(.input(.type(String(move.prefix(count)))))
             emit(body)
         }
         wait(seconds: 1, body)
-        model.perform(.runLine)
+        model.perform(.input(.runLine))
     }
 
     mutating func wait(seconds: Int64, _ body: Frame) {

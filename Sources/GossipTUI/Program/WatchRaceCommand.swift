@@ -61,7 +61,7 @@ struct WatchRaceCommand: FirstWordCommand {
         }
         let run = ClusterRun(scenarios[0].forRace)
         try screen.openDashboard(on: run, speed: .real, configuration) {
-            $0.begin(with: .race(scenarios, names: names), speed: configuration.speed)
+            $0.begin(with: .run(.race(scenarios, names: names)), speed: configuration.speed)
             let remarks = [unused, contenders.ignoredCommandsNote].compactMap(\.self)
             guard !remarks.isEmpty else { return }
             $0.showNotice(remarks.joined(separator: "; "), for: DashboardModel.longNoticeDuration)

@@ -22,7 +22,7 @@ struct WaveCommand: FirstWordCommand {
         let run = ClusterRun(Intro.wave)
         if try output.write(run, speed: .real, configuration) { return }
         try screen.openDashboard(on: run, speed: .real, configuration) {
-            $0.begin(with: .wave, speed: configuration.speed)
+            $0.begin(with: .run(.wave), speed: configuration.speed)
         }
     }
 }

@@ -4,49 +4,50 @@ import Engine
 /// Actions that become commands for the running cluster.
 extension DashboardState {
     /// Handles an action that changes the cluster.
-    mutating func change(_ action: Action) -> Action? {
+    mutating func change(_ action: ClusterAction) -> Effect? {
         switch action {
         case .nextTopology: return setTopology(offset: 1)
         case .previousTopology: return setTopology(offset: -1)
         case .cycleBatchInterval: return cycleBatchInterval()
         case .toggleCut: return toggleCut()
+        case .openPartitionMenu:
+            popup = .partitionMenu
+            return nil
         case .cutInHalves:
-            mode = .watching
+            popup = nil
             return cutInHalves()
         case .partition(let kind):
-            mode = .watching
+            popup = nil
             guard snapshot.scenario.nodeCount <= kind.largestNodeCount else {
                 return refuse("this partition works with at most \(kind.largestNodeCount) nodes")
             }
             return change(by: [.partition(kind)], notice: kind.notice)
         case .heal:
-            mode = .watching
+            popup = nil
             return change(by: [.heal], notice: "healed: all links work again")
-        // Once the user has chosen a node, the next value of a race starts there.
-        case .broadcast(at: nil) where race?.course != nil && !marksSelection:
-            return startNextValue()
         case .broadcast(let node):
             (marksSelection, selectedNode) = (true, node ?? selectedNode)
             return broadcast()
-        case .killOrRestart, .pauseOrResume:
-            marksSelection = true
-            return changeNode(action)
+        case .killOrRestart: return changeNode(kills: true)
+        case .pauseOrResume: return changeNode(kills: false)
         case .toggleLink: return markOrToggleLink()
         case .addNode, .removeNode: return addOrRemoveNode(isAdded: action == .addNode)
-        default: return action
+        case .commands(let commands): return .commands(commands)
         }
     }
 
-    /// Returns the action for `commands`, and shows `notice`. If the commands are impossible or
+    /// Returns the effect for `commands`, and shows `notice`. If the commands are impossible or
     /// have no effect, shows the reason and returns nil.
-    mutating func change(by commands: [LiveCommand], notice: String) -> Action? {
-        let action = Action.commands(commands.filter { idleNode(of: $0) == nil })
-        if let reason = noOpReason(of: commands) ?? rejection(to: action) { return refuse(reason) }
+    mutating func change(by commands: [LiveCommand], notice: String) -> Effect? {
+        let effective = commands.filter { idleNode(of: $0) == nil }
+        if let reason = noOpReason(of: commands) ?? refusal(of: .cluster(.commands(effective))) {
+            return refuse(reason)
+        }
         self.notice = notice
-        return whileRunning(action)
+        return whileRunning(.commands(effective))
     }
 
-    mutating func broadcast() -> Action? {
+    mutating func broadcast() -> Effect? {
         let name = snapshot.names[selectedNode]
         let state = snapshot.nodeStates[selectedNode.index]
         if state == .down { return refuse("\(name) is down: it cannot broadcast") }
@@ -56,23 +57,16 @@ extension DashboardState {
                 ? "\(name) is paused: the broadcast waits" : "broadcast at \(name)")
     }
 
-    /// Starts the next value of a race at once.
-    mutating func startNextValue() -> Action? {
-        guard let node = race?.course?.nextOrigin(in: snapshot) else { return nil }
-        return change(
-            by: [.broadcast(at: node)],
-            notice: "the next value starts at \(snapshot.names[node])")
-    }
-
-    /// Kills, restarts, pauses or resumes the selected node.
-    private mutating func changeNode(_ action: Action) -> Action? {
+    /// Kills or restarts the selected node if `kills` is true; otherwise pauses or resumes it.
+    private mutating func changeNode(kills: Bool) -> Effect? {
+        marksSelection = true
         let node = selectedNode
         let name = snapshot.names[node]
         let target = NodeTarget.nodes(.nodes(NodeSet([node])))
-        switch (action, snapshot.nodeStates[node.index]) {
-        case (.killOrRestart, .down):
+        switch (kills, snapshot.nodeStates[node.index]) {
+        case (true, .down):
             return change(by: [.restart(node)], notice: "\(name) restarts without any values")
-        case (.killOrRestart, _):
+        case (true, _):
             return change(
                 by: [.strike(.kill(target))], notice: "\(name) is killed and loses its values")
         case (_, .running):
@@ -84,23 +78,23 @@ extension DashboardState {
     }
 
     /// Heals all partitions, or partitions the cluster in halves if there are none.
-    private mutating func toggleCut() -> Action? {
+    private mutating func toggleCut() -> Effect? {
         let healing = healCommands
         guard !snapshot.blockedLinks.isEmpty, !healing.isEmpty || snapshot.isHealable else {
             return cutInHalves()
         }
         return change(
             by: healing.isEmpty ? [.heal] : healing,
-            notice: "healed: \(keys.label(for: .toggleCut)) partitions again")
+            notice: "healed: \(keys.label(for: .cluster(.toggleCut))) partitions again")
     }
 
     /// Partitions the cluster in halves, replacing any other partition.
-    private mutating func cutInHalves() -> Action? {
+    private mutating func cutInHalves() -> Effect? {
         let (one, other) = snapshot.halves
         guard !other.isEmpty else { return refuse("a single node has no links to cut") }
         let words =
-            "partitioned: \(keys.label(for: .toggleCut)) heals, "
-            + "\(keys.label(for: .openPartitionMenu)) for other partitions"
+            "partitioned: \(keys.label(for: .cluster(.toggleCut))) heals, "
+            + "\(keys.label(for: .cluster(.openPartitionMenu))) for other partitions"
         let links = LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)
         if snapshot.faults.contains(.cut(links)) { return refuse(words) }
         return change(by: healCommands + [.strike(.cut(links))], notice: words)
@@ -121,7 +115,7 @@ extension DashboardState {
     }
 
     /// Switches to the next or the previous topology that allows this many nodes.
-    private mutating func setTopology(offset: Int) -> Action? {
+    private mutating func setTopology(offset: Int) -> Effect? {
         let next = snapshot.scenario.topology(offset: offset)
         var changed = snapshot
         changed.scenario.overlay = next
@@ -132,7 +126,7 @@ extension DashboardState {
     }
 
     /// Cycles from immediate sending through longer and longer batches.
-    private mutating func cycleBatchInterval() -> Action? {
+    private mutating func cycleBatchInterval() -> Effect? {
         if let inactiveReason = inactiveReason(of: .batchInterval) {
             return refuse("batches have no effect: \(inactiveReason)")
         }
@@ -161,76 +155,8 @@ extension PartitionKind {
     }
 }
 
-/// The reasons for rejecting actions.
+/// The reasons for refusing commands.
 extension DashboardState {
-    /// Returns the reason why `action` is not possible now; nil if it is.
-    func rejection(to action: Action) -> String? {
-        if case .commands(let commands) = action {
-            return commands.lazy.compactMap { rejection(to: $0.equivalentAction) }.first
-        }
-        return obstacle(to: action) ?? (race == nil ? nil : raceRejection(to: action))
-            ?? realNodes.flatMap { rejection(of: $0, to: action) }
-    }
-
-    /// Returns the reason why `action` never applies to this kind of node; nil if it can apply.
-    func obstacle(to action: Action) -> String? {
-        if case .message(let action) = action { return obstacle(toMessage: action) }
-        guard realNodes != nil else {
-            return action == .stopAtMistake
-                ? "this applies only to your own nodes: run 'gossip-tui test'" : nil
-        }
-        let spreadsValues = snapshot.answers == nil
-        switch action {
-        case .cycleBatchInterval, .searchFront, .runCombination:
-            return "your program decides how it sends values"
-        case .toggleRace, .race, .wave, .lesson, .openLesson:
-            return "this needs a simulated cluster: quit, and start 'gossip-tui'"
-        case .toggleValue, .follow, .slowestValue, .olderValue, .newerValue, .show(.value),
-            .show(.tradeOff), .histogram:
-            return spreadsValues ? nil : "the nodes of this workload spread no values"
-        case .broadcast:
-            return spreadsValues ? nil : "the clients of this workload do not broadcast"
-        case .addNode, .removeNode:
-            return "the number of real nodes is fixed: quit, and give '--topology'"
-        case .nextTopology, .previousTopology, .toggleLink, .saveTopology:
-            return spreadsValues
-                ? nil : "only the broadcast workload has a topology"
-        default: return nil
-        }
-    }
-
-    private func raceRejection(to action: Action) -> String? {
-        let end = "; \(keys.label(for: .toggleRace)) ends the race"
-        return switch action {
-        case .nextTopology, .previousTopology, .cycleBatchInterval, .toggleLink, .addNode,
-            .removeNode:
-            "in a race each cluster keeps its topology and protocol\(end)"
-        case .nextView, .previousView, .show, .zoom, .open(.messages), .open(.nodes), .open(.log),
-            .scroll,
-            .log, .searchFront:
-            "a race has no tabs\(end)"
-        default: nil
-        }
-    }
-
-    private func rejection(of nodes: RealNodes, to action: Action) -> String? {
-        let needsLiveNodes =
-            switch action {
-            case .stopAtMistake, .newSeed, .restart: true
-            default: action.changesCluster
-            }
-        if nodes.isRecording && needsLiveNodes {
-            return "this run is over, and only its recording is shown"
-        }
-        guard action.changesCluster else { return nil }
-        if action == .toggleLink, let own = snapshot.observedOverlay {
-            return "your nodes ignore the given topology, and form their own: \(own.title)"
-        }
-        if nodes.isStarting { return "the nodes are not ready yet" }
-        return isPast
-            ? "real nodes cannot go back: \(keys.label(for: .goLive)) returns to the present" : nil
-    }
-
     /// Returns the reason why `commands` would change nothing; nil if they would change something.
     private func noOpReason(of commands: [LiveCommand]) -> String? {
         let idle = commands.compactMap(idleNode)
@@ -273,7 +199,7 @@ extension DashboardState {
     }
 
     /// Shows `reason` as a notice, and returns nil.
-    mutating func refuse(_ reason: String) -> Action? {
+    mutating func refuse(_ reason: String) -> Effect? {
         notice = reason
         return nil
     }
@@ -281,39 +207,13 @@ extension DashboardState {
     /// Shows `text` as the response to an action.
     mutating func setNotice(_ text: String) { notice = text }
 
-    /// Returns `action`, or nil and a notice if the run is over.
-    mutating func whileRunning(_ action: Action) -> Action? {
-        // A move in a puzzle starts a new run.
-        if !isOver || lesson?.attempts != nil { return action }
+    /// Returns `effect`, or nil and a notice if the run is over.
+    mutating func whileRunning(_ effect: Effect) -> Effect? {
+        if !isOver || mode.traits.commandsAreMoves { return effect }
         let reason =
             isFull ? "the limit of \(maxValues) values is reached" : "the run is over"
         return refuse(
-            "\(reason): \(keys.label(for: .again)) runs it again, "
-                + "\(keys.label(for: .newSeed)) with a new seed")
-    }
-
-    /// The keys that work at the moment.
-    var activeBindings: [KeyBinding] {
-        keys.bindings(in: view).filter { binding in
-            let needsTime = binding.action == .togglePause || binding.action.changesCluster
-            return !(isOver && needsTime) && rejection(to: binding.action) == nil
-        }
-    }
-
-    /// The bound actions that never apply to this kind of node.
-    var inapplicableActions: [Action] {
-        keys.watching.map(\.action).filter { obstacle(to: $0) != nil }
-    }
-}
-
-extension LiveCommand {
-    /// The key action that changes the same part of the cluster.
-    fileprivate var equivalentAction: Action {
-        switch self {
-        case .broadcast(let node): .broadcast(at: node)
-        case .change(let change) where change.overlay != nil: .nextTopology
-        case .change(.broadcastProtocol): .cycleBatchInterval
-        default: .heal
-        }
+            "\(reason): \(keys.label(for: .run(.again))) runs it again, "
+                + "\(keys.label(for: .run(.newSeed))) with a new seed")
     }
 }

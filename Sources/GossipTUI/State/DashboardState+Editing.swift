@@ -7,14 +7,15 @@ import Lessons
 extension DashboardState {
     /// Marks the selected node as one end of a link, or adds or removes the link from the marked
     /// node to the selected one.
-    mutating func markOrToggleLink() -> Action? {
+    mutating func markOrToggleLink() -> Effect? {
         marksSelection = true
         guard let start = linkStart else {
             guard snapshot.neighbors.count > 1 else {
-                return refuse("a link needs two nodes: \(keys.label(for: .addNode)) adds one")
+                return refuse(
+                    "a link needs two nodes: \(keys.label(for: .cluster(.addNode))) adds one")
             }
-            guard whileRunning(.toggleLink) != nil else { return nil }
-            (linkStart, mode, mainPane) = (selectedNode, .watching, .cluster)
+            guard whileRunning(.commands([])) != nil else { return nil }
+            (linkStart, popup, mainPane) = (selectedNode, nil, .cluster)
             return nil
         }
         linkStart = nil
@@ -23,10 +24,10 @@ extension DashboardState {
     }
 
     /// Removes the link between two nodes, or adds it if there is none in either direction.
-    mutating func toggleLink(_ one: NodeID, _ other: NodeID) -> Action? {
-        if let reason = rejection(to: .toggleLink) { return refuse(reason) }
-        if lesson?.puzzle?.dragsDrop == true {
-            return .message(.alter(.drop, .next(from: one, to: other)))
+    mutating func toggleLink(_ one: NodeID, _ other: NodeID) -> Effect? {
+        if let reason = refusal(of: .cluster(.toggleLink)) { return refuse(reason) }
+        if mode.traits.drag == .drop {
+            return .message(.alter(MessageCommand(.drop, .next(from: one, to: other))))
         }
         let isNew = !snapshot.hasLink(between: one, and: other)
         do {
@@ -44,7 +45,7 @@ extension DashboardState {
 
     /// Starts a new run with a node that is linked to the selected node, or without the selected
     /// node.
-    mutating func addOrRemoveNode(isAdded: Bool) -> Action? {
+    mutating func addOrRemoveNode(isAdded: Bool) -> Effect? {
         let (node, name) = (selectedNode, snapshot.names[selectedNode])
         let edited: Scenario
         do {
@@ -63,7 +64,7 @@ extension DashboardState {
         let words =
             isAdded
             ? "with \(edited.overlay.nodeNames[last]), linked to \(name)" : "without \(name)"
-        notice = "new run \(words); \(keys.label(for: .popRun)) goes back" + warning
+        notice = "new run \(words); \(keys.label(for: .run(.back))) goes back" + warning
         return .restart(edited)
     }
 
@@ -97,22 +98,23 @@ extension DashboardState {
 
     /// The instruction while a link is being drawn; nil if none is.
     var linkPrompt: String? {
-        if lesson?.puzzle?.dragsDrop == true { return dropPrompt }
-        if let source = draggedNode, dragPointer != nil {
+        let meaning = mode.traits.drag
+        if meaning == .drop { return dropPrompt }
+        if let source = drag.node, drag.pointer != nil {
             let name = snapshot.names[source]
-            guard let node = dragTarget, node != source else {
+            guard let node = drag.target, node != source else {
                 return "drag from \(name) to another node"
-                    + (lesson == nil ? ", or across links to cut them" : "")
+                    + (meaning == .cutOrLink ? ", or across links to cut them" : "")
             }
             let ends = "\(name) and \(snapshot.names[node])"
             guard snapshot.hasLink(between: source, and: node) else {
                 return "release to link \(ends)"
             }
-            return lesson != nil || snapshot.overlay.hasAddedLink(between: source, and: node)
+            return meaning == .link || snapshot.overlay.hasAddedLink(between: source, and: node)
                 ? "release to unlink \(ends)" : "release to cut or heal the link between \(ends)"
         }
-        guard let start = linkStart, mode == .watching else { return nil }
-        let (key, name) = (keys.label(for: .toggleLink), snapshot.names[start])
+        guard let start = linkStart, popup == nil else { return nil }
+        let (key, name) = (keys.label(for: .cluster(.toggleLink)), snapshot.names[start])
         let cancel = "\(keys.label(for: .close)) cancels"
         guard start != selectedNode else {
             return
@@ -124,19 +126,19 @@ extension DashboardState {
 
     /// The instruction while a puzzle's message is being chosen; nil if none is.
     private var dropPrompt: String? {
-        guard let source = dragPointer == nil ? linkStart : draggedNode else { return nil }
-        let target = dragPointer == nil ? selectedNode : dragTarget ?? source
+        guard let source = drag.pointer == nil ? linkStart : drag.node else { return nil }
+        let target = drag.pointer == nil ? selectedNode : drag.target ?? source
         let start = "the first message from \(snapshot.names[source])"
         guard target != source else { return "\(start): choose its receiver" }
         let verb =
-            dragPointer == nil ? "press \(keys.label(for: .message(.alter(.drop))))" : "release"
+            drag.pointer == nil ? "press \(keys.label(for: .message(.alter(.drop))))" : "release"
         return "\(verb) to drop or restore \(start) to \(snapshot.names[target])"
     }
 
     /// The rubber band of the link that is being drawn; nil if none is.
     var linkDraft: LinkDraft? {
-        if let source = draggedNode, let dragPointer {
-            return LinkDraft(from: source, to: dragTarget, pointer: dragPointer)
+        if let source = drag.node, let pointer = drag.pointer {
+            return LinkDraft(from: source, to: drag.target, pointer: pointer)
         }
         return linkStart.map { LinkDraft(from: $0, to: selectedNode) }
     }

@@ -3,9 +3,8 @@ import Engine
 
 /// Everything that the screen shows: the user's choices and the latest snapshot of the cluster.
 struct DashboardState: Hashable {
-    /// The part of the screen that receives keys.
-    enum Mode: Hashable {
-        case watching
+    /// A part of the screen that takes the keys while it is open.
+    enum Popup: Hashable {
         case help
         case partitionMenu
         case menu
@@ -19,22 +18,27 @@ struct DashboardState: Hashable {
         case heading(Waypoint)
     }
 
+    /// A drag with the mouse. All members are nil while the button is up.
+    struct Drag: Hashable {
+        /// The node on which the button was pressed.
+        var node: NodeID?
+        /// The press, if it was in the cluster's picture.
+        var start: Mouse?
+        /// The pointer's cell in the picture while it is dragged from a node, and the node there.
+        var pointer: Point?
+        var target: NodeID?
+    }
+
+    var mode = Mode.playground(PlaygroundMode())
     var preferences: Preferences
     var display: Display
 
     @Indirect var snapshot: ClusterSnapshot
     @Indirect var details = RunDetails()
-    /// The facts about real nodes; nil for a simulated cluster.
-    @Indirect var realNodes: RealNodes?
-    /// True while the intro plays, until a key is pressed.
-    var isIntro = false
-    /// The progress in the lesson; nil outside of it.
-    @Indirect var lesson: ChapterState?
-    /// The other clusters; nil if there is no race.
-    @Indirect var race: Race?
     /// The run as a whole, not just the moment on the screen.
     var timeline = Timeline()
-    var mode = Mode.watching
+    /// The open popup; nil if there is none.
+    var popup: Popup?
     /// True briefly after the partition key, while a digit selects another kind of partition.
     var awaitsCut = false
     /// True if there is a previous run to return to.
@@ -43,12 +47,9 @@ struct DashboardState: Hashable {
     /// True if real nodes stop at their first mistake.
     var stopsAtMistake = false
     @Indirect var commandLine = CommandLine()
-    /// The search text in the help; nil if there is no search.
-    var helpSearch: String?
+    var helpBrowser = HelpBrowser()
     /// The selected line of the menu.
     var parameter = Parameter.topology
-    /// The number of lines scrolled away.
-    var helpOffset = 0
     /// The pane that has priority on the screen. It determines the view.
     var mainPane = PaneKind.cluster
     /// True if the main pane has the whole screen.
@@ -66,13 +67,7 @@ struct DashboardState: Hashable {
     var selectedValue: ValueID?
     /// True if the path stays on `selectedValue` instead of following the focus.
     var isValuePinned = false
-    /// The node on which the mouse button was pressed; nil while it is up.
-    var draggedNode: NodeID?
-    /// The press in the cluster's picture that began a drag; nil while the button is up.
-    var dragStart: Mouse?
-    /// The pointer's cell in the picture while it is dragged from a node, and the node there.
-    var dragPointer: Point?
-    var dragTarget: NodeID?
+    @Indirect var drag = Drag()
     /// The node that a key has marked as one end of a link; nil for none.
     var linkStart: NodeID?
     /// The end of a replayed session, where playback pauses once; nil for none.
@@ -81,8 +76,6 @@ struct DashboardState: Hashable {
     var morph: LayoutTransition?
     /// The Pareto search and its results so far.
     @Indirect var front = ParetoSearch()
-    /// The state of shrinking the user's failed run.
-    @Indirect var shortest = ShrinkState.idle
     /// The value that the cluster's picture follows; nil for none.
     var focus: ValueID?
     /// The value that shows the effect of the user's latest command; nil if there is none.
@@ -111,15 +104,14 @@ struct DashboardState: Hashable {
     /// Resets everything that belongs to the previous run. The next one has `nodeCount` nodes.
     mutating func reset(nodeCount: Int) {
         selectedNode = NodeID(min(selectedNode.index, nodeCount - 1))
-        (draggedNode, dragStart, dragPointer, dragTarget, linkStart) = (nil, nil, nil, nil, nil)
+        (drag, linkStart) = (Drag(), nil)
         (valuesEnd, selectedValue, focus) = (nil, nil, nil)
         (logOffset, logEnd) = (0, nil)
         messageBrowser = MessageBrowser()
         if let node = logFilter.node, node.index >= nodeCount { logFilter.node = nil }
         (morph, sessionEnd, answer, previousCluster) = (nil, nil, nil, nil)
-        (race, lesson, isIntro) = (nil, nil, false)
+        mode = .playground(PlaygroundMode(realNodes: realNodes))
         (topologies, defersAntiEntropy) = (TopologyTable(), false)
-        shortest = .idle
         playback = .playing
         keepPace()
     }
@@ -138,7 +130,7 @@ struct DashboardState: Hashable {
         self = earlier
         (preferences, display) = (current.preferences, current.display)
         (commandLine, front) = (current.commandLine, current.front)
-        (mode, awaitsCut) = (.watching, false)
+        (popup, awaitsCut) = (nil, false)
         commandLine.begin()
     }
 
@@ -171,17 +163,30 @@ struct DashboardState: Hashable {
     /// True if the run has as many values as memory allows.
     var isFull: Bool { snapshot.valueCount >= maxValues }
 
-    /// The latest snapshot of the cluster, or those of all clusters of a race.
-    var snapshots: [ClusterSnapshot] { [snapshot] + (race?.rivals ?? []) }
+    /// The latest snapshots of the clusters after the first; empty if there is only one.
+    var rivals: [ClusterSnapshot] { mode.behavior.rivals }
+
+    /// The latest snapshots of all clusters.
+    var snapshots: [ClusterSnapshot] { [snapshot] + rivals }
+
+    /// The facts about real nodes; nil for simulated clusters.
+    var realNodes: RealNodes? { mode.behavior.realNodes }
+
+    /// Returns a snapshot that stands for a cluster of `scenario` until the model has started it.
+    func placeholder(for scenario: Scenario) -> ClusterSnapshot {
+        var placeholder = snapshot
+        placeholder.scenario = scenario
+        return placeholder
+    }
 
     /// The phase of the run; in a race, of the cluster that is behind.
     var phase: RunPhase {
         guard snapshot.phase == .finished else { return snapshot.phase }
-        return race?.rivals.first { $0.phase != .finished }?.phase ?? .finished
+        return rivals.first { $0.phase != .finished }?.phase ?? .finished
     }
 
     /// The cluster's time; in a race, of the cluster that is ahead.
-    var now: Instant { (race?.rivals ?? []).reduce(snapshot.now) { max($0, $1.now) } }
+    var now: Instant { rivals.reduce(snapshot.now) { max($0, $1.now) } }
 
     /// True if the screen shows an earlier moment than the latest one.
     var isPast: Bool { !timeline.isLive }
@@ -196,5 +201,5 @@ struct DashboardState: Hashable {
     }
 
     /// True if the clusters change without a key.
-    var isMoving: Bool { playback != .paused && !isOver && !isHeldByLesson }
+    var isMoving: Bool { playback != .paused && !isOver && !mode.behavior.holdsClock(in: self) }
 }

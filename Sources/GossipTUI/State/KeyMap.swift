@@ -44,7 +44,7 @@ struct KeyMap: Hashable {
                     $0.action == action && !keys.contains($0.key)
                 }.map(\.key)
                 // The key that opens the menu closes it too.
-                if action == .openPartitionMenu {
+                if action == .cluster(.openPartitionMenu) {
                     partitionMenu[partitionMenu.count - 1].aliases = keys
                 }
             } else if let row, !named.contains(row) {

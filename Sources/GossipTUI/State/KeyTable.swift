@@ -6,50 +6,60 @@ import Engine
 enum KeyTable {
     /// The keys of the main screen, in the order of the help and the footer.
     static let watching: [KeyBinding] = [
-        .init("pause", [" "], "pause or resume", footer: "pause", .essential, .togglePause),
-        .init("step", ["."], "one step, then pause", footer: "step", .time, .step(nil)),
-        .init("step-back", [","], "one step back", footer: "back", .time, .stepBack(nil)),
-        .init("next-step-length", [";"], "next step length", .time, .nextStepUnit),
-        .init("second-back", ["["], "one second back", footer: "seek", .time, .skip(.seconds(-1))),
-        .init("second-on", ["]"], "one second forward", .time, .skip(.seconds(1))),
-        .init("ten-seconds-back", ["{"], "ten seconds back", .time, .skip(.seconds(-10))),
-        .init("ten-seconds-on", ["}"], "ten seconds forward", .time, .skip(.seconds(10))),
-        .init("live", ["0"], "jump to the latest moment", footer: "live", .time, .goLive),
-        .init("faster", ["+"], and: ["="], "faster", footer: "faster", .time, .faster),
-        .init("slower", ["-"], and: ["_"], "slower", footer: "slower", .time, .slower),
+        .init("pause", [" "], "pause or resume", footer: "pause", .essential, .time(.togglePause)),
+        .init("step", ["."], "one step, then pause", footer: "step", .time, .time(.step(nil))),
+        .init("step-back", [","], "one step back", footer: "back", .time, .time(.stepBack(nil))),
+        .init("next-step-length", [";"], "next step length", .time, .time(.nextStepUnit)),
         .init(
-            "stop-at-mistake", ["!"], "stop your nodes at the next mistake", .time, .stopAtMistake),
+            "second-back", ["["], "one second back", footer: "seek", .time,
+            .time(.skip(.seconds(-1)))),
+        .init("second-on", ["]"], "one second forward", .time, .time(.skip(.seconds(1)))),
+        .init("ten-seconds-back", ["{"], "ten seconds back", .time, .time(.skip(.seconds(-10)))),
+        .init("ten-seconds-on", ["}"], "ten seconds forward", .time, .time(.skip(.seconds(10)))),
+        .init("live", ["0"], "jump to the latest moment", footer: "live", .time, .time(.goLive)),
+        .init("faster", ["+"], and: ["="], "faster", footer: "faster", .time, .time(.faster)),
+        .init("slower", ["-"], and: ["_"], "slower", footer: "slower", .time, .time(.slower)),
         .init(
-            "next-topology", ["t"], "next topology", footer: "topology", .essential, .nextTopology),
-        .init("previous-topology", ["T"], "previous topology", .cluster, .previousTopology),
+            "stop-at-mistake", ["!"], "stop your nodes at the next mistake", .time,
+            .time(.stopAtMistake)),
+        .init(
+            "next-topology", ["t"], "next topology", footer: "topology", .essential,
+            .cluster(.nextTopology)),
+        .init(
+            "previous-topology", ["T"], "previous topology", .cluster, .cluster(.previousTopology)),
         .init(
             "next-batch-interval", ["i"], "next batch interval", footer: "batch", .essential,
-            .cycleBatchInterval),
+            .cluster(.cycleBatchInterval)),
         .init(
             "partition", ["p"], "partition in halves, or heal", footer: "partition", .essential,
-            .toggleCut),
-        .init("other-cuts", ["C"], "other partitions", .cluster, .openPartitionMenu),
+            .cluster(.toggleCut)),
+        .init("other-cuts", ["C"], "other partitions", .cluster, .cluster(.openPartitionMenu)),
         .init(
             "broadcast", ["b"], "broadcast at the selected node", footer: "broadcast", .essential,
-            .broadcast(at: nil)),
+            .cluster(.broadcast(at: nil))),
         .init(
             "kill-node", ["x"], "kill or restart selected node", footer: "kill", .cluster,
-            .killOrRestart),
+            .cluster(.killOrRestart)),
         .init(
             "pause-node", ["z"], "pause or resume selected node", footer: "stall", .cluster,
-            .pauseOrResume),
-        .init("link", ["a"], "add or remove a link", footer: "link", .essential, .toggleLink),
-        .init("add-node", ["A"], "add a node at the selected one", .topology, .addNode),
-        .init("remove-node", ["X"], "remove the selected node", .topology, .removeNode),
+            .cluster(.pauseOrResume)),
         .init(
-            "save", ["s"], "save the topology as DOT", footer: "save", .topology, .saveTopology(nil)
+            "link", ["a"], "add or remove a link", footer: "link", .essential, .cluster(.toggleLink)
         ),
-        .init("follow-value", ["v"], "follow the newest value, or stop", .cluster, .toggleValue),
+        .init("add-node", ["A"], "add a node at the selected one", .topology, .cluster(.addNode)),
+        .init("remove-node", ["X"], "remove the selected node", .topology, .cluster(.removeNode)),
+        .init(
+            "save", ["s"], "save the topology as DOT", footer: "save", .topology,
+            .output(.saveTopology(nil))
+        ),
+        .init(
+            "follow-value", ["v"], "follow the newest value, or stop", .cluster,
+            .selection(.toggleValue)),
         .init(
             "slowest-value", ["V"], "follow the slowest value", footer: "slowest value", .cluster,
-            .slowestValue),
-        .init("older-value", ["<"], "follow the previous value", .cluster, .olderValue),
-        .init("newer-value", [">"], "follow the next value", .cluster, .newerValue),
+            .selection(.slowestValue)),
+        .init("older-value", ["<"], "follow the previous value", .cluster, .selection(.olderValue)),
+        .init("newer-value", [">"], "follow the next value", .cluster, .selection(.newerValue)),
         .init(
             "next-message", ["o"], "select the next message", footer: "open", .essential,
             .message(.move(1))),
@@ -64,59 +74,71 @@ enum KeyTable {
         .init(
             "delay", ["W"], "delay the selected message", footer: "delay", .cluster,
             .message(.delay)),
-        .init("select-up", [.up, "k"], "select the node above", .cluster, .select(.up)),
-        .init("select-down", [.down, "j"], "select the node below", .cluster, .select(.down)),
+        .init("select-up", [.up, "k"], "select the node above", .cluster, .selection(.move(.up))),
         .init(
-            "select-left", [.left, "h"], "select the node to the left", .cluster, .select(.left)),
-        .init(
-            "select-right", [.right, "l"], "select the node to the right", .cluster, .select(.right)
+            "select-down", [.down, "j"], "select the node below", .cluster, .selection(.move(.down))
         ),
-        .init("race", ["r"], "start or end a race", footer: "race", .essential, .toggleRace),
-        .init("wave", ["w"], "a wave through 1,024 nodes", footer: "wave", .time, .wave),
-        .init("lesson", ["L"], "open or leave the lesson", footer: "lesson", .time, .lesson(nil)),
-        .init("again", ["R"], "run again with the same seed", footer: "again", .time, .again),
-        .init("new-seed", ["N"], "run again with a new seed", footer: "new seed", .time, .newSeed),
-        .init("shortest-run", ["S"], "shrink to a minimal run", .time, .shrinkRun),
-        .init("take-back", ["u"], "back to the previous run", .time, .popRun),
-        .init("menu", [.enter], "menu of all settings", footer: "menu", .essential, .openMenu),
+        .init(
+            "select-left", [.left, "h"], "select the node to the left", .cluster,
+            .selection(.move(.left))),
+        .init(
+            "select-right", [.right, "l"], "select the node to the right", .cluster,
+            .selection(.move(.right))
+        ),
+        .init("race", ["r"], "start or end a race", footer: "race", .essential, .run(.toggleRace)),
+        .init("wave", ["w"], "a wave through 1,024 nodes", footer: "wave", .time, .run(.wave)),
+        .init(
+            "lesson", ["L"], "open or leave the lesson", footer: "lesson", .time,
+            .lesson(.chapter(nil))),
+        .init("again", ["R"], "run again with the same seed", footer: "again", .time, .run(.again)),
+        .init(
+            "new-seed", ["N"], "run again with a new seed", footer: "new seed", .time,
+            .run(.newSeed)),
+        .init("shortest-run", ["S"], "shrink to a minimal run", .time, .run(.shrink)),
+        .init("take-back", ["u"], "back to the previous run", .time, .run(.back)),
+        .init("menu", [.enter], "menu of all settings", footer: "menu", .essential, .menu(.open)),
         .init(
             "command-line", [":"], "command line, Tab completes", footer: "command", .essential,
-            .type("")),
+            .input(.type(""))),
         .init(
-            "next-tab", [.control("i")], "next view", footer: "view", .essential, .nextView),
-        .init("previous-tab", [.backTab], "previous view", .views, .previousView),
-        .init("tab-flight", ["1"], "messages", .views, .show(.messages)),
-        .init("tab-node", ["2"], "nodes: the selected node", .views, .show(.node)),
-        .init("tab-value", ["3"], "statistics: path of a value", .views, .show(.value)),
-        .init("tab-load", ["4"], "nodes: load of each node", .views, .show(.load)),
-        .init("tab-trade", ["5"], "statistics: trade-off", .views, .show(.tradeOff)),
+            "next-tab", [.control("i")], "next view", footer: "view", .essential, .view(.next)),
+        .init("previous-tab", [.backTab], "previous view", .views, .view(.previous)),
+        .init("tab-flight", ["1"], "messages", .views, .view(.show(.messages))),
+        .init("tab-node", ["2"], "nodes: the selected node", .views, .view(.show(.node))),
+        .init("tab-value", ["3"], "statistics: path of a value", .views, .view(.show(.value))),
+        .init("tab-load", ["4"], "nodes: load of each node", .views, .view(.show(.load))),
+        .init("tab-trade", ["5"], "statistics: trade-off", .views, .view(.show(.tradeOff))),
         .init(
-            "front", ["F"], "find the best settings", footer: "best settings", .views, .searchFront),
-        .init("tab-log", ["6"], "log", .views, .show(.log)),
+            "front", ["F"], "find the best settings", footer: "best settings", .views,
+            .front(.toggleSearch)),
+        .init("tab-log", ["6"], "log", .views, .view(.show(.log))),
         .init(
             "next-latency-scale", ["y"], "linear or logarithmic axis", footer: "axis", .screen,
-            .nextLatencyScale),
+            .display(.nextLatencyScale)),
         .init(
             "histogram", ["H"], "next measure of the histogram", footer: "measure", .screen,
-            .histogram(nil)),
+            .display(.histogram(nil))),
         .init(
-            "next-log-filter", ["/"], "next filter of the log", footer: "filter", .views, .log(nil)),
+            "next-log-filter", ["/"], "next filter of the log", footer: "filter", .views,
+            .view(.filterLog(nil))),
         .init(
             "full-details", ["f"], "main pane on the whole screen", footer: "zoom", .views,
-            .zoom(nil)),
-        .init("projector", ["P"], "statistics, or the map", .views, .toggleStatistics),
+            .view(.zoom(nil))),
+        .init("projector", ["P"], "statistics, or the map", .views, .view(.toggleStatistics)),
         .init(
             "scroll-back", [.pageUp], "scroll log or values back", footer: "scroll", .views,
-            .scroll(-10)),
-        .init("scroll-forward", [.pageDown], "scroll log or values forward", .views, .scroll(10)),
-        .init("mouse", ["m"], "mouse on, or off to copy text", .screen, .toggleMouse),
-        .init("next-theme", ["c"], "next colour theme", .screen, .theme(nil)),
-        .init("next-glyphs", ["g"], "next set of symbols", .screen, .glyphs(nil)),
+            .view(.scroll(-10))),
+        .init(
+            "scroll-forward", [.pageDown], "scroll log or values forward", .views,
+            .view(.scroll(10))),
+        .init("mouse", ["m"], "mouse on, or off to copy text", .screen, .display(.toggleMouse)),
+        .init("next-theme", ["c"], "next colour theme", .screen, .display(.theme(nil))),
+        .init("next-glyphs", ["g"], "next set of symbols", .screen, .display(.glyphs(nil))),
         .init(
             "export", ["e"], "export screen, session, statistics", footer: "export", .screen,
-            .export(nil)),
-        .init("redraw", [.control("l")], "redraw the screen", .screen, .redraw),
-        .init("help", ["?"], "this help", footer: "help", .screen, .toggleHelp),
+            .output(.export(nil))),
+        .init("redraw", [.control("l")], "redraw the screen", .screen, .display(.redraw)),
+        .init("help", ["?"], "this help", footer: "help", .screen, .help(.toggle)),
         .init("close", [.escape], "close, or hide the earlier run", .screen, .close),
         .init(
             "quit", ["q"], and: [.control("c")], "quit (or Ctrl-C)", footer: "quit", .essential,
@@ -125,25 +147,25 @@ enum KeyTable {
 
     /// The keys of the menu of parameters, for the footer.
     static let menu: [KeyBinding] = [
-        .init(nil, [.up, .down], "choose a line", footer: "choose", .screen, .chooseParameter(1)),
-        .init(nil, [.left, .right], "change it", footer: "change", .screen, .changeParameter(1)),
-        .init(nil, [.enter], "type a value", footer: "type", .screen, .typeParameter),
+        .init(nil, [.up, .down], "choose a line", footer: "choose", .screen, .menu(.choose(1))),
+        .init(nil, [.left, .right], "change it", footer: "change", .screen, .menu(.change(1))),
+        .init(nil, [.enter], "type a value", footer: "type", .screen, .menu(.typeValue)),
         .init(nil, [.escape], "close the menu", footer: "close", .screen, .close),
     ]
 
     /// The keys of the partition menu, in the order of its entries.
     static let partitionMenu: [KeyBinding] = [
-        .init(nil, ["1"], "one: isolate a random node", .partition, .partition(.one)),
+        .init(nil, ["1"], "one: isolate a random node", .partition, .cluster(.partition(.one))),
         .init(
             nil, ["2"], "third: isolate less than a third", .partition,
-            .partition(.minorityThird)),
-        .init(nil, ["3"], "half: neighbours stay together", .partition, .cutInHalves),
+            .cluster(.partition(.minorityThird))),
+        .init(nil, ["3"], "half: neighbours stay together", .partition, .cluster(.cutInHalves)),
         .init(
             nil, ["4"], "ring: overlapping majorities", .partition,
-            .partition(.majoritiesRing)),
+            .cluster(.partition(.majoritiesRing))),
         .init(
-            nil, ["5"], "mixed: two random halves", .partition, .partition(.majority)),
-        .init(nil, ["0"], "heal: all links work again", .partition, .heal),
+            nil, ["5"], "mixed: two random halves", .partition, .cluster(.partition(.majority))),
+        .init(nil, ["0"], "heal: all links work again", .partition, .cluster(.heal)),
         .init(nil, [.escape], and: ["C"], "close this menu", .partition, .close),
     ]
 }

@@ -48,9 +48,6 @@ enum MessageAction: Hashable {
     case export(String?)
 
     static let delay = MessageAction.alter(.delay(MessageCommand.defaultDelay))
-
-    /// True for an action that changes the run.
-    var altersMessage: Bool { if case .alter = self { true } else { false } }
 }
 
 /// The words after `:`.
@@ -127,15 +124,5 @@ extension DashboardState {
     /// The selected message; nil if there is none, or if it has not been sent by the moment shown.
     var selectedMessage: MessageRecord? {
         messageBrowser.selection == nil ? nil : details.messageWindow.selected
-    }
-
-    /// Returns the reason why `action` is not possible in this kind of run; nil if it is.
-    func obstacle(toMessage action: MessageAction) -> String? {
-        if race != nil {
-            return "each cluster of a race has its own messages; "
-                + "\(keys.label(for: .toggleRace)) ends the race"
-        }
-        guard realNodes != nil, action.altersMessage else { return nil }
-        return "real nodes cannot go back to a sending: use a fault of the link, such as :cut n0>n1"
     }
 }

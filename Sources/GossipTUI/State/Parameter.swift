@@ -97,7 +97,7 @@ struct Parameter: Hashable {
 }
 
 extension Parameter {
-    fileprivate init(_ setting: Setting) {
+    init(_ setting: Setting) {
         self.init(
             name: setting.name, group: setting.group.rawValue, steps: setting.steps,
             restartsRun: !setting.isLive)
@@ -112,13 +112,12 @@ extension String {
 }
 
 extension DashboardState {
-    /// The parameters that apply to this kind of node. Real nodes have no protocol settings, and a
-    /// puzzle has only those that it allows.
-    var parameters: [Parameter] {
-        if let puzzle = lesson?.puzzle {
-            return puzzle.changes.compactMap { Setting.named($0.name) }.map(Parameter.init)
-        }
-        guard realNodes != nil else { return Parameter.allCases }
+    /// The parameters of the menu.
+    var parameters: [Parameter] { mode.behavior.parameters(in: self) }
+
+    /// The parameters that apply to this kind of node. Real nodes have no protocol settings.
+    var usualParameters: [Parameter] {
+        guard refusal(of: .protocolSettings) != nil else { return Parameter.allCases }
         return Parameter.allCases.filter { parameter in
             !["spreading", "repair"].contains(parameter.group)
                 && !["preset", "durable"].contains(parameter.name)

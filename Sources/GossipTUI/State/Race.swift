@@ -9,19 +9,14 @@ struct Race: Hashable {
     let names: [String]
     /// The latest snapshots of the clusters after the first.
     var rivals: [ClusterSnapshot]
-    /// The values that start in all clusters at the same moment; nil in a chapter of the lesson,
-    /// which has its own.
-    var course: RaceCourse?
-    /// The scenarios of the load test; empty in a chapter.
+    /// The values that start in all clusters at the same moment.
+    var course = RaceCourse()
+    /// The scenarios of the load test.
     var scenarios: [Scenario] = []
     /// The snapshots of the load test; empty until its statistics are shown.
     var trials: [ClusterSnapshot] = []
     /// The time at which the latest value was given to a client.
     var latestStart: Instant?
-
-    /// The number of the current value, which the header shows instead of the time; nil in a
-    /// chapter.
-    var headerClock: String? { course.map { "value \($0.heats.count)" } }
 
     /// The word for all clusters together: `both` or `all`.
     var everyone: String { names.count == 2 ? "both" : "all" }
@@ -51,55 +46,6 @@ struct Race: Hashable {
             return names.joined(separator: " against ")
         }
         return names.dropLast().joined(separator: ", ") + " and " + last
-    }
-}
-
-extension DashboardState {
-    /// True if the screen shows the statistics of a race's load test.
-    var showsRaceMetrics: Bool { race?.course != nil && view == .statistics }
-
-    /// Returns the word for a key in the footer of a race; nil to leave it out there.
-    func raceWord(for binding: KeyBinding) -> String? {
-        // A narrow screen drops some keys, but keeps the key that ends the race.
-        let isNarrow = columns < 100
-        return switch binding.action {
-        case .broadcast: isNarrow ? "next" : "next value"
-        case .toggleStatistics: showsRaceMetrics ? "the race" : "statistics"
-        case .toggleRace: "end the race"
-        case .faster, .slower: isNarrow ? nil : binding.footer
-        case .step, .stepBack, .skip, .openMenu, .lesson, .wave, .again, .newSeed: nil
-        case .goLive: timeline.isLive ? nil : binding.footer
-        default: binding.footer
-        }
-    }
-
-    /// True while the load test is still running.
-    var isMeasuringRace: Bool {
-        guard showsRaceMetrics, let trials = race?.trials else { return false }
-        return trials.isEmpty || trials.contains { $0.phase != .finished }
-    }
-
-    /// The time at which the next value of a race starts; nil if something else comes first.
-    var nextHeat: Instant? {
-        // A client may still have a value that its node has not taken.
-        guard let race, let course = race.course, timeline.isLive, !isOver,
-            race.latestStart != now
-        else { return nil }
-        guard let heat = course.heats.last else {
-            return speed.commandTime(
-                at: .zero + min(speed.clusterTime(of: .seconds(1)), .seconds(1)))
-        }
-        let rest = min(speed.clusterTime(of: .seconds(4)), .seconds(1))
-        if heat.isOver { return speed.commandTime(at: heat.latest + rest) }
-        let isUnderWay = snapshots.contains { cluster in
-            cluster.messages.contains {
-                $0.role != .redundant && $0.fate != .cut && $0.fate != .lost
-                    && $0.content.carries(heat.value)
-            }
-        }
-        return isUnderWay
-            ? nil
-            : speed.commandTime(at: heat.latest + snapshots.map(\.stallTimeout).reduce(rest, max))
     }
 }
 

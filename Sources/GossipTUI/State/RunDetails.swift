@@ -61,7 +61,7 @@ extension DashboardState {
     /// The path of the shown value in each cluster; nil where it is unknown.
     var shownArrivals: [ValueArrivals?] {
         let known = [details.arrivals] + details.rivalArrivals
-        return (0...(race?.rivals.count ?? 0)).map { side in
+        return (0...rivals.count).map { side in
             side < known.count && known[side]?.value == shownValue ? known[side] : nil
         }
     }
@@ -76,10 +76,10 @@ extension DashboardState {
             ? zip(snapshots, paths).map { snapshot, arrivals in
                 let stepCount = arrivals.map { snapshot.stepCount(from: $0.origin) }
                 let time = ArrivalMap.expectedTime(in: snapshot.scenario, stepCount: stepCount ?? 0)
-                return race == nil ? time : max(time, snapshot.scenario.gossipTime)
+                return paths.count == 1 ? time : max(time, snapshot.scenario.gossipTime)
             }.reduce(.zero, max)
             : ArrivalMap.expectedTime(ofRealNodes: snapshot, paths[0])
-        let rivals = race == nil ? [] : paths.compactMap(\.self)
+        let rivals = paths.count == 1 ? [] : paths.compactMap(\.self)
         return paths.map { arrivals in
             arrivals.map {
                 ArrivalMap($0, nodeCount: snapshot.neighbors.count, usual: usual, rivals: rivals)

@@ -22,10 +22,7 @@ extension MinimalRun {
 enum ShrinkState: Hashable {
     case idle
     case searching(Progress)
-    /// The minimal run is known, but is not on the screen.
     indirect case found(MinimalRun)
-    /// The run is on the screen.
-    indirect case shown(MinimalRun)
 
     /// The progress of a search.
     struct Progress: Hashable {
@@ -39,17 +36,6 @@ enum ShrinkState: Hashable {
             return runCount.map { "\($0.grouped("run")) in \(time)" } ?? time
         }
     }
-
-    /// The minimal run; nil if it is not known.
-    var run: MinimalRun? {
-        switch self {
-        case .idle, .searching: nil
-        case .found(let run), .shown(let run): run
-        }
-    }
-
-    /// The minimal run if it is on the screen; nil otherwise.
-    var shownRun: MinimalRun? { if case .shown(let run) = self { run } else { nil } }
 
     var isSearching: Bool { if case .searching = self { true } else { false } }
 }

@@ -12,7 +12,7 @@ extension TypedCommand {
             let scenarios = [present, try present.changed(by: words).seeded(present.seed)]
             try Contenders.checkFairness(
                 of: scenarios, called: ["this cluster", words.joined(separator: " ")])
-            return .race(scenarios, names: Race.names(of: scenarios, given: [nil, nil]))
+            return .run(.race(scenarios, names: Race.names(of: scenarios, given: [nil, nil])))
         }
         var rivals = try words.map { (word: $0, rival: try rival(of: present, called: $0)) }
         // The present cluster takes part anyway, and may be named with the others.
@@ -29,7 +29,7 @@ extension TypedCommand {
         let hasPreset = words.contains { NamedScenario.named($0) != nil }
         let own: String? = hasPreset ? nil : Contenders.name(of: present) ?? present.overlay.title
         let given: [String?] = [own] + rivals.map { $0.rival.name }
-        return .race(scenarios, names: Race.names(of: scenarios, given: given))
+        return .run(.race(scenarios, names: Race.names(of: scenarios, given: given)))
     }
 
     /// Returns `present` with the preset, the kind of gossip or the topology called `word`.

@@ -39,7 +39,8 @@ struct TypedCommand: Sendable {
 
     /// The words after `view` that released versions know.
     private static let formerViews: [String: Action] = [
-        "projector": .open(.map), "everything": .open(.statistics), "details": .zoom(true),
+        "projector": .view(.open(.map)), "everything": .view(.open(.statistics)),
+        "details": .view(.zoom(true)),
     ]
 
     private static let commands: [TypedCommand] = [
@@ -52,27 +53,30 @@ struct TypedCommand: Sendable {
         fault("heal", example: "n3|n7, or Enter for all"),
         fault("kill", example: "n3, n0-n4, one, minority"),
         fault("restart", example: "n3, or Enter for all nodes that are down"),
-        fault("pause", .pause(true), example: "n3, or Enter to pause the clock"),
+        fault("pause", .time(.pause(true)), example: "n3, or Enter to pause the clock"),
         fault("resume", example: "n3, or Enter for all nodes"),
-        edit("link", .toggleLink, example: "n0 n24, or n0>n24 for one direction"),
+        edit("link", .cluster(.toggleLink), example: "n0 n24, or n0>n24 for one direction"),
         edit("unlink", example: "n0 n1, or n0>n1 for one direction"),
         edit("add-node", example: "n3 n4, the nodes to link it to"),
-        edit("remove-node", .removeNode, example: "n7, or Enter for the selected node"),
-        command("save", .saveTopology(nil), example: "mine.dot, mine.json") { .saveTopology($0) },
-        command("play", .pause(false)),
-        command("again", .again),
-        command("shortest", .shrinkRun),
-        command("step", .step(nil), choices: StepUnit.all.map(\.name)) {
-            .step(try StepUnit(text: $0))
+        edit("remove-node", .cluster(.removeNode), example: "n7, or Enter for the selected node"),
+        command("save", .output(.saveTopology(nil)), example: "mine.dot, mine.json") {
+            .output(.saveTopology($0))
         },
-        command("back", .stepBack(nil), choices: StepUnit.all.map(\.name)) {
-            .stepBack(try StepUnit(text: $0))
+        command("play", .time(.pause(false))),
+        command("again", .run(.again)),
+        command("shortest", .run(.shrink)),
+        command("step", .time(.step(nil)), choices: StepUnit.all.map(\.name)) {
+            .time(.step(try StepUnit(text: $0)))
+        },
+        command("back", .time(.stepBack(nil)), choices: StepUnit.all.map(\.name)) {
+            .time(.stepBack(try StepUnit(text: $0)))
         },
         command("seek", example: "8.2, 1:08, or live") {
-            $0 == "live" ? .goLive : .seek(try Instant(text: $0))
+            $0 == "live" ? .time(.goLive) : .time(.seek(try Instant(text: $0)))
         },
-        command("value", .toggleValue, example: "124, slowest, or Enter for the newest") {
-            $0 == "slowest" ? .slowestValue : .follow(try ValueID(text: $0))
+        command("value", .selection(.toggleValue), example: "124, slowest, or Enter for the newest")
+        {
+            $0 == "slowest" ? .selection(.slowestValue) : .selection(.follow(try ValueID(text: $0)))
         },
         TypedCommand(name: "messages", choices: MessageAction.scopeWords, example: "all, or n1 n4")
         {
@@ -82,42 +86,45 @@ struct TypedCommand: Sendable {
             .message(try MessageAction(selecting: $0))
         },
         TypedCommand(name: "log", choices: ["all"] + Journal.Kind.allCases.map(\.word)) {
-            .log(try LogFilter(words: $0, nodeCount: $1.nodeCount))
+            .view(.filterLog(try LogFilter(words: $0, nodeCount: $1.nodeCount)))
         },
         command("view", choices: ViewKind.allCases.map(\.rawValue), example: "nodes") {
-            try formerViews[$0] ?? .open(choice($0, of: "view"))
+            try formerViews[$0] ?? .view(.open(choice($0, of: "view")))
         },
         command("tab", choices: PaneKind.shortcuts.map(\.name), example: "load") { name in
             guard let shortcut = PaneKind.shortcuts.first(where: { $0.name == name }) else {
                 throw unknown(name, of: "tab", among: PaneKind.shortcuts.map(\.name))
             }
-            return .show(shortcut.pane)
+            return .view(.show(shortcut.pane))
         },
-        command("zoom", .zoom(nil)),
-        command("histogram", .histogram(nil), choices: LatencyMeasure.allCases.map(\.rawValue)) {
-            .histogram(try choice($0, of: "measure"))
+        command("zoom", .view(.zoom(nil))),
+        command(
+            "histogram", .display(.histogram(nil)), choices: LatencyMeasure.allCases.map(\.rawValue)
+        ) {
+            .display(.histogram(try choice($0, of: "measure")))
         },
         command("speed", choices: Speed.all.map(\.label), example: "x0.5") {
-            .speed(try Speed(text: $0))
+            .time(.speed(try Speed(text: $0)))
         },
         command("theme", choices: Theme.allCases.map(\.rawValue), example: "monochrome") {
-            .theme(try choice($0, of: "theme"))
+            .display(.theme(try choice($0, of: "theme")))
         },
         command("glyphs", choices: GlyphSet.allCases.map(\.rawValue), example: "blocks") {
-            .glyphs(try choice($0, of: "set of symbols"))
+            .display(.glyphs(try choice($0, of: "set of symbols")))
         },
         TypedCommand(name: "race", choices: Contenders.names) { try race(of: $1, against: $0) },
         command(
-            "broadcast", .broadcast(at: nil), example: "n3, or Enter for the selected node",
-            node: Action.broadcast),
-        command("select", example: "n3", node: Action.selectNode),
+            "broadcast", .cluster(.broadcast(at: nil)),
+            example: "n3, or Enter for the selected node",
+            node: { .cluster(.broadcast(at: $0)) }),
+        command("select", example: "n3", node: { .selection(.node($0)) }),
         TypedCommand(name: "lesson", choices: Lesson.completions) { words, _ in
-            guard let word = words.first else { return .lesson(nil) }
+            guard let word = words.first else { return .lesson(.chapter(nil)) }
             guard words.count <= 2 else {
                 throw ValidationError("'lesson' does not need '\(words[2])': leave it out")
             }
             let (lesson, index) = try Lesson.find(word, chapter: words.dropFirst().first)
-            return .openLesson(lesson, chapter: index)
+            return .lesson(.open(lesson, chapter: index))
         },
         TypedCommand(
             name: "export", choices: [],
@@ -131,13 +138,13 @@ struct TypedCommand: Sendable {
                 throw ValidationError("'export' does not need '\(words.last ?? "")': leave it out")
             }
             if let path = words.first, path.hasSuffix(".dot") || path.hasSuffix(".gv") {
-                return .saveTopology(path)
+                return .output(.saveTopology(path))
             }
             let isMermaid = words.first?.hasSuffix(".mmd") ?? false
-            return isMermaid ? .message(.export(words.first)) : .export(words.first)
+            return isMermaid ? .message(.export(words.first)) : .output(.export(words.first))
         },
-        command("share", .share),
-        command("help", .toggleHelp),
+        command("share", .output(.share)),
+        command("help", .help(.toggle)),
         command("quit", .quit),
     ]
 
@@ -165,8 +172,10 @@ struct TypedCommand: Sendable {
         TypedCommand(name: name, choices: [], example: example) { words, scenario in
             if words.isEmpty, let alone { return alone }
             let edited = try scenario.edited(by: [name] + words)
-            return edited.liveChanges(from: scenario).map { .commands($0.map(LiveCommand.change)) }
-                ?? .restart(edited)
+            return edited.liveChanges(from: scenario).map {
+                .cluster(.commands($0.map(LiveCommand.change)))
+            }
+                ?? .run(.restart(edited))
         }
     }
 
@@ -247,15 +256,17 @@ extension TypedCommand {
         }
         if let action = try command.action(Array(words.dropFirst()), scenario) { return action }
         if LiveCommand.isFault(words) {
-            return .commands(try ImmediateFault.commands(in: line, over: scenario))
+            return .cluster(.commands(try ImmediateFault.commands(in: line, over: scenario)))
         }
         let changed = try scenario.changed(by: words)
         guard changed != scenario else {
             throw ValidationError(
                 "nothing to change: \(words.joined(separator: " ")) is set already")
         }
-        return changed.liveChanges(from: scenario).map { .commands($0.map(LiveCommand.change)) }
-            ?? .restart(changed)
+        return changed.liveChanges(from: scenario).map {
+            .cluster(.commands($0.map(LiveCommand.change)))
+        }
+            ?? .run(.restart(changed))
     }
 }
 

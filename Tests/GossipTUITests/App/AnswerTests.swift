@@ -162,7 +162,7 @@ struct AnswerTests {
             player.press(second)
             #expect(player.state.snapshot.faults.count == kinds)
             // Later, the digit has its own meaning again.
-            #expect(player.state.action(for: "3") == .show(.value))
+            #expect(player.state.action(for: "3") == .view(.show(.value)))
         }
     }
 

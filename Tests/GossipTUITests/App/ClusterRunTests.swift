@@ -131,17 +131,17 @@ extension ClusterRun {
     @Test func aNewRunForgetsWhatOnlyTheOneBeforeHad() {
         for line in [nil, "node-count 5"] {
             var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
-            _ = state.apply(.toggleValue)
-            state.draggedNode = NodeID(20)
+            _ = state.apply(.selection(.toggleValue))
+            state.drag.node = NodeID(20)
             state.selectedNode = NodeID(20)
             state.valuesEnd = 40
             (state.logOffset, state.logEnd) = (60, 4_000)
-            let effect = line.map { state.run($0) } ?? state.apply(.again)
+            let effect = line.map { state.run($0) } ?? state.apply(.run(.again))
             guard case .restart = effect else { return #expect(Bool(false), "no new run") }
             #expect(
                 state.selectedValue == nil && state.valuesEnd == nil && state.logOffset == 0
                     && state.logEnd == nil)
-            #expect(state.draggedNode == nil && state.focus == nil)
+            #expect(state.drag.node == nil && state.focus == nil)
             #expect(state.selectedNode == NodeID(line == nil ? 20 : 4))
         }
     }

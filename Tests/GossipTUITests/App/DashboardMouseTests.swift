@@ -63,7 +63,7 @@ import Testing
         try #require(positions.count == 2)
         for position in positions {
             state.selectedNode = NodeID(0)
-            func act(_ action: Mouse.Gesture) -> Action? {
+            func act(_ action: Mouse.Gesture) -> Effect? {
                 state.apply(
                     .point(Mouse(action: action, column: position.column, row: position.row)))
             }
@@ -93,11 +93,12 @@ import Testing
             return state.action(for: .mouse(Mouse(action: .press, column: column, row: 39)))
         }
         for (word, expected) in [
-            ("space", Action.togglePause), ("topology", .nextTopology), ("quit", .quit),
+            ("space", Action.time(.togglePause)), ("topology", .cluster(.nextTopology)),
+            ("quit", .quit),
         ] { #expect(try action(word) == expected) }
         // A notice does not hide the keys.
         state.notice = "topology ring"
-        #expect(try action("topology") == .nextTopology)
+        #expect(try action("topology") == .cluster(.nextTopology))
     }
 
     @Test func whereTheNodeIsDrawnIsWhereItIsClicked() {
@@ -142,7 +143,7 @@ import Testing
         #expect(healed.isSame(as: link))
     }
 
-    private func drag(from start: Point, to end: Point) -> Action? {
+    private func drag(from start: Point, to end: Point) -> Effect? {
         var state = state
         _ = state.apply(
             .point(Mouse(action: .press, column: start.column, row: start.row)))
@@ -217,8 +218,8 @@ import Testing
         var state = state
         let key = Key.mouse(Mouse(action: .press, column: 3, row: 3))
         #expect(state.action(for: key) != nil)
-        for mode in [DashboardState.Mode.help, .commandLine] {
-            state.mode = mode
+        for mode in [DashboardState.Popup.help, .commandLine] {
+            state.popup = mode
             #expect(state.action(for: key) == nil)
         }
     }

@@ -28,24 +28,24 @@ struct DashboardStateTests {
 
     @Test func thePartitionMenuHasKeysOfItsOwnAndClosesAfterAChoice() throws {
         var state = state()
-        #expect(state.apply(.openPartitionMenu) == nil)
-        #expect(state.mode == .partitionMenu)
-        #expect(state.action(for: "2") == .partition(.minorityThird))
-        #expect(state.action(for: "t") == .nextTopology)
+        #expect(state.apply(.cluster(.openPartitionMenu)) == nil)
+        #expect(state.popup == .partitionMenu)
+        #expect(state.action(for: "2") == .cluster(.partition(.minorityThird)))
+        #expect(state.action(for: "t") == .cluster(.nextTopology))
         #expect(state.action(for: "C") == .close)
         #expect(state.action(for: "q") == .close)
         #expect(state.action(for: .control("c")) == .quit)
         let action = try #require(state.action(for: "5"))
         #expect(state.apply(action) == .commands([.partition(.majority)]))
-        #expect(state.mode == .watching)
+        #expect(state.popup == nil)
     }
 
     @Test func escapeClosesTheMenuAndTheHelpWithoutAnyEffect() {
-        for opening in [Action.openPartitionMenu, .toggleHelp] {
+        for opening in [Action.cluster(.openPartitionMenu), .help(.toggle)] {
             var state = state()
             _ = state.apply(opening)
             #expect(state.apply(.close) == nil)
-            #expect(state.mode == .watching)
+            #expect(state.popup == nil)
         }
     }
 
@@ -55,7 +55,7 @@ struct DashboardStateTests {
         var state = state(scenario)
         var seen: [Overlay] = []
         for _ in Overlay.all {
-            guard case .commands(let commands) = state.apply(.nextTopology),
+            guard case .commands(let commands) = state.apply(.cluster(.nextTopology)),
                 case .change(let change)? = commands.first
             else { break }
             change.apply(to: &state.snapshot.scenario)
@@ -67,27 +67,29 @@ struct DashboardStateTests {
     @Test func aRingOfTooManyNodesIsRefused() {
         var state = state()
         state.snapshot.scenario.nodeCount = 5_001
-        #expect(state.apply(.partition(.majoritiesRing)) == nil)
+        #expect(state.apply(.cluster(.partition(.majoritiesRing))) == nil)
         #expect(state.notice == "this partition works with at most 5000 nodes")
     }
 
     @Test func topologiesComeInTurnBothWays() {
         var state = state()
-        #expect(state.apply(.nextTopology) == .commands([.change(.topology(.heap))]))
+        #expect(state.apply(.cluster(.nextTopology)) == .commands([.change(.topology(.heap))]))
         #expect(state.notice == "topology heap")
         state.snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(fanout: 3)
-        #expect(state.apply(.nextTopology) != nil)
+        #expect(state.apply(.cluster(.nextTopology)) != nil)
         #expect(state.notice?.hasSuffix(": the nodes do not use its links") == true)
         var last = state.snapshot.scenario
         last.overlay = Scenario.topologyOrder[Scenario.topologyOrder.count - 1]
-        #expect(state.apply(.previousTopology) == .commands([.change(.overlay(last.overlay))]))
+        #expect(
+            state.apply(.cluster(.previousTopology)) == .commands([.change(.overlay(last.overlay))])
+        )
     }
 
     @Test func whereNoValuesAreSentThereAreNoBatches() {
         var snapshot = Scene.quiet()
         snapshot.scenario.broadcastProtocol.dissemination = .none
         var state = Scene.state(snapshot, columns: 120, rows: 40)
-        #expect(state.apply(.cycleBatchInterval) == nil)
+        #expect(state.apply(.cluster(.cycleBatchInterval)) == nil)
         #expect(state.notice == "batches have no effect: no dissemination")
     }
 
@@ -96,7 +98,7 @@ struct DashboardStateTests {
         var state = state()
         var seen: [TimeSpan?] = []
         for _ in 0..<6 {
-            guard case .commands(let commands) = state.apply(.cycleBatchInterval),
+            guard case .commands(let commands) = state.apply(.cluster(.cycleBatchInterval)),
                 let command = commands.first
             else { break }
             run.apply(command)
@@ -109,13 +111,13 @@ struct DashboardStateTests {
 
     @Test func nodesThatAlwaysBatchGoBackToTheShortestInterval() throws {
         var state = state(try #require(NamedScenario.named("memberlist-wan")))
-        #expect(state.apply(.cycleBatchInterval) != nil)
+        #expect(state.apply(.cluster(.cycleBatchInterval)) != nil)
         #expect(state.notice == "a batch every 20ms")
     }
 
     @Test func emptyBatchesStayAsTheScenarioHadThem() {
         var state = state(Preset.blogHeapBatched.scenario)
-        guard case .commands(let commands) = state.apply(.cycleBatchInterval),
+        guard case .commands(let commands) = state.apply(.cluster(.cycleBatchInterval)),
             case .change(.broadcastProtocol(let changed))? = commands.first
         else {
             Issue.record("no change of protocol")
@@ -125,7 +127,7 @@ struct DashboardStateTests {
         // The next interval depends on the current one, whatever has set it.
         state.snapshot.scenario.broadcastProtocol.batching =
             .every(.milliseconds(200), sendsEmpty: false)
-        guard case .commands(let commands) = state.apply(.cycleBatchInterval),
+        guard case .commands(let commands) = state.apply(.cluster(.cycleBatchInterval)),
             case .change(.broadcastProtocol(let longer))? = commands.first
         else {
             Issue.record("the key changes the protocol")
@@ -142,16 +144,16 @@ struct DashboardStateTests {
         state.snapshot = run.snapshot(columns: 80)
         var expected = Scenario.opening
         expected.topology = .tree4
-        #expect(state.apply(.again) == .restart(expected))
+        #expect(state.apply(.run(.again)) == .restart(expected))
         expected.seed = 43
-        #expect(state.apply(.newSeed) == .restart(expected))
+        #expect(state.apply(.run(.newSeed)) == .restart(expected))
     }
 
     @Test func steppingPauses() {
         var state = state()
-        #expect(state.apply(.step(nil)) == .step(.wave))
+        #expect(state.apply(.time(.step(nil))) == .step(.wave))
         #expect(state.playback == .paused)
-        _ = state.apply(.togglePause)
+        _ = state.apply(.time(.togglePause))
         #expect(state.playback == .playing)
     }
 
@@ -162,30 +164,30 @@ struct DashboardStateTests {
         run.advance(to: Instant(microseconds: 60_000_000))
         var state = state(scenario)
         state.snapshot = run.snapshot(columns: 80)
-        #expect(state.apply(.broadcast(at: nil)) == nil)
+        #expect(state.apply(.cluster(.broadcast(at: nil))) == nil)
         #expect(state.notice?.contains("R runs it again") == true)
-        #expect(state.apply(.again) == .restart(scenario))
+        #expect(state.apply(.run(.again)) == .restart(scenario))
     }
 
     @Test func aBroadcastAtAPausedNodeWaitsAndAtOneThatIsDownThereIsNone() {
         var state = state()
-        let broadcast = Action.commands([.broadcast(at: NodeID(12))])
-        #expect(state.apply(.broadcast(at: nil)) == broadcast)
+        let broadcast = Effect.commands([.broadcast(at: NodeID(12))])
+        #expect(state.apply(.cluster(.broadcast(at: nil))) == broadcast)
         #expect(state.notice == "broadcast at n12")
         state.snapshot.nodeStates[12] = .paused
-        #expect(state.apply(.broadcast(at: nil)) == broadcast)
+        #expect(state.apply(.cluster(.broadcast(at: nil))) == broadcast)
         #expect(state.notice == "n12 is paused: the broadcast waits")
         state.snapshot.nodeStates[12] = .down
-        #expect(state.apply(.broadcast(at: nil)) == nil)
+        #expect(state.apply(.cluster(.broadcast(at: nil))) == nil)
         #expect(state.notice == "n12 is down: it cannot broadcast")
     }
 
     @Test func theSelectionMovesOverTheGridAsItIsDrawn() {
         var state = state()
         #expect(state.selectedNode == NodeID(12))
-        _ = state.apply(.select(.right))
+        _ = state.apply(.selection(.move(.right)))
         #expect(state.selectedNode == NodeID(13))
-        _ = state.apply(.select(.up))
+        _ = state.apply(.selection(.move(.up)))
         #expect(state.selectedNode == NodeID(8))
     }
 
@@ -200,9 +202,9 @@ struct DashboardStateTests {
     }
 
     /// Types `:`, `line` and Enter, and returns the effect.
-    private func type(_ line: String, in state: inout DashboardState) throws -> Action? {
-        #expect(state.action(for: ":") == .type(""))
-        _ = state.apply(.type(""))
+    private func type(_ line: String, in state: inout DashboardState) throws -> Effect? {
+        #expect(state.action(for: ":") == .input(.type("")))
+        _ = state.apply(.input(.type("")))
         for character in line {
             let action = try #require(state.action(for: .character(character)))
             #expect(state.apply(action) == nil)
@@ -213,7 +215,7 @@ struct DashboardStateTests {
     @Test func aTypedLineIsCarriedOutAndAnsweredAndRemembered() throws {
         var state = state()
         #expect(try type("topology ring", in: &state) == .commands([.change(.topology(.ring))]))
-        #expect((state.mode, state.notice) == (.watching, "topology ring"))
+        #expect((state.popup, state.notice) == (nil, "topology ring"))
         #expect(try type("quit", in: &state) == .quit)
         #expect(try type("speed x100", in: &state) == nil)
         #expect(state.speed.label == "x100")
@@ -251,46 +253,46 @@ struct DashboardStateTests {
 
     @Test func whileALineIsTypedKeysAreLettersAndTheLineCanBeLeft() {
         var state = state()
-        _ = state.apply(.type(""))
-        #expect(state.action(for: "q") == .edit("q"))
+        _ = state.apply(.input(.type("")))
+        #expect(state.action(for: "q") == .input(.edit("q")))
         #expect(state.action(for: .control("c")) == .quit)
         #expect(state.action(for: .backspace) == .close)
-        _ = state.apply(.edit("q"))
-        #expect(state.action(for: .backspace) == .edit(.backspace))
+        _ = state.apply(.input(.edit("q")))
+        #expect(state.action(for: .backspace) == .input(.edit(.backspace)))
         #expect(state.action(for: .escape) == .close)
         #expect(state.apply(.close) == nil)
-        #expect((state.mode, state.commandLine.text) == (.watching, ""))
+        #expect((state.popup, state.commandLine.text) == (nil, ""))
     }
 
     @Test func theSelectedNodeIsKilledAndPausedAndBroughtBack() {
         var state = state()
         let node = state.selectedNode
         let group = NodeTarget.nodes(.nodes(NodeSet([node])))
-        #expect(state.apply(.killOrRestart) == .commands([.strike(.kill(group))]))
-        #expect(state.apply(.pauseOrResume) == .commands([.strike(.pause(group))]))
+        #expect(state.apply(.cluster(.killOrRestart)) == .commands([.strike(.kill(group))]))
+        #expect(state.apply(.cluster(.pauseOrResume)) == .commands([.strike(.pause(group))]))
         state.snapshot.nodeStates[node.index] = .paused
-        #expect(state.apply(.pauseOrResume) == .commands([.resume(node)]))
+        #expect(state.apply(.cluster(.pauseOrResume)) == .commands([.resume(node)]))
         state.snapshot.nodeStates[node.index] = .down
-        #expect(state.apply(.killOrRestart) == .commands([.restart(node)]))
-        #expect(state.apply(.pauseOrResume) == nil)
+        #expect(state.apply(.cluster(.killOrRestart)) == .commands([.restart(node)]))
+        #expect(state.apply(.cluster(.pauseOrResume)) == nil)
         #expect(state.notice == "\(node) is down: it cannot be paused")
     }
 
     @Test func themesAndSignsComeInTurnWhereTheTerminalHasThem() {
         var state = state()
         for theme in Theme.allCases.dropFirst() + [.terminal] {
-            #expect(state.apply(.theme(nil)) == nil)
+            #expect(state.apply(.display(.theme(nil))) == nil)
             #expect((state.preferences.theme, state.notice) == (theme, "theme: \(theme.rawValue)"))
         }
         for glyphs in GlyphSet.allCases.dropFirst() + [.braille] {
-            #expect(state.apply(.glyphs(nil)) == nil)
+            #expect(state.apply(.display(.glyphs(nil))) == nil)
             #expect(state.glyphs == glyphs)
         }
         state.display.hasColor = false
         state.display.hasUnicode = false
-        _ = state.apply(.theme(nil))
+        _ = state.apply(.display(.theme(nil)))
         #expect((state.preferences.theme, state.notice?.contains("NO_COLOR")) == (.terminal, true))
-        _ = state.apply(.glyphs(nil))
+        _ = state.apply(.display(.glyphs(nil)))
         #expect((state.glyphs, state.notice?.contains("ASCII")) == (.braille, true))
     }
 }

@@ -12,7 +12,7 @@ import Testing
         var state = state()
         for (detail, key) in zip(PaneKind.shortcuts.map(\.pane), "123456") {
             let action = state.action(for: .character(key))
-            #expect(action == .show(detail))
+            #expect(action == .view(.show(detail)))
             _ = action.map { state.apply($0) }
             #expect(state.shows(detail))
         }
@@ -21,16 +21,16 @@ import Testing
     @Test func aValueIsFollowedAndLetGo() {
         var state = state()
         let newest = state.snapshot.recentValues.last?.value
-        _ = state.apply(.toggleValue)
+        _ = state.apply(.selection(.toggleValue))
         #expect(state.selectedValue == newest && state.view == .map)
-        _ = state.apply(.olderValue)
+        _ = state.apply(.selection(.olderValue))
         #expect(state.selectedValue?.index == newest.map { $0.index - 1 })
-        for _ in 0..<3 { _ = state.apply(.newerValue) }
+        for _ in 0..<3 { _ = state.apply(.selection(.newerValue)) }
         #expect(state.selectedValue == newest)
-        _ = state.apply(.toggleValue)
+        _ = state.apply(.selection(.toggleValue))
         #expect(state.selectedValue == nil)
         state.snapshot.recentValues = []
-        _ = state.apply(.toggleValue)
+        _ = state.apply(.selection(.toggleValue))
         #expect(state.selectedValue == nil && state.notice == "no value yet")
     }
 
@@ -46,7 +46,7 @@ import Testing
         var state = state()
         #expect(state.run("heal") == nil)
         #expect(state.notice == "there is nothing to heal")
-        #expect(state.apply(.heal) == nil && state.notice == "there is nothing to heal")
+        #expect(state.apply(.cluster(.heal)) == nil && state.notice == "there is nothing to heal")
         state.snapshot.nodeStates[3] = .down
         state.snapshot.nodeStates[7] = .paused
         state.snapshot.faults = [
@@ -62,19 +62,19 @@ import Testing
         #expect(state.notice?.contains("end by themselves") == true)
         state.snapshot.isHealable = true
         #expect(state.run("heal") == .commands([.heal]))
-        #expect(state.apply(.heal) == .commands([.heal]))
+        #expect(state.apply(.cluster(.heal)) == .commands([.heal]))
     }
 
     @Test func theSlowestValueIsFollowed() {
         var state = state()
         state.view = .statistics
-        #expect(state.action(for: "V") == .slowestValue)
+        #expect(state.action(for: "V") == .selection(.slowestValue))
         state.snapshot.statistics.slowestValue = nil
-        _ = state.apply(.slowestValue)
+        _ = state.apply(.selection(.slowestValue))
         #expect(state.selectedValue == nil && state.notice == "no value has reached every node yet")
         let slowest = state.snapshot.recentValues[2].value
         state.snapshot.statistics.slowestValue = slowest
-        _ = state.run("value slowest").flatMap { _ in state.apply(.slowestValue) }
+        _ = state.run("value slowest").flatMap { _ in state.apply(.selection(.slowestValue)) }
         #expect(state.selectedValue == slowest && state.mainPane == .value)
     }
 
@@ -83,7 +83,7 @@ import Testing
         state.logFilter.node = NodeID(3)
         var words: [String] = []
         for _ in LogFilter.ladder {
-            _ = state.apply(.log(nil))
+            _ = state.apply(.view(.filterLog(nil)))
             words.append(state.logFilter.words)
         }
         #expect(
@@ -97,49 +97,53 @@ import Testing
     @Test func theLengthOfAStepGoesRound() {
         var state = state()
         for unit in StepUnit.all.dropFirst() + [.wave] {
-            _ = state.apply(.nextStepUnit)
-            #expect(state.apply(.step(nil)) == .step(unit))
+            _ = state.apply(.time(.nextStepUnit))
+            #expect(state.apply(.time(.step(nil))) == .step(unit))
         }
     }
 
     @Test func pagesScrollTheLogWhereItIsShownAndElseTheValues() {
         var state = state()
-        _ = state.apply(.scroll(-10))
+        _ = state.apply(.view(.scroll(-10)))
         #expect(state.valuesEnd == state.snapshot.valueCount - 10)
-        _ = state.apply(.scroll(20))
+        _ = state.apply(.view(.scroll(20)))
         #expect(state.valuesEnd == nil)
         state.mainPane = .log
         state.details.eventCount = 5_000
-        _ = state.apply(.scroll(-10))
+        _ = state.apply(.view(.scroll(-10)))
         #expect(state.logOffset == 10 && state.valuesEnd == nil)
         // From here on the log stays where it is, even if more events come.
         state.details.eventCount = 6_000
-        _ = state.apply(.scroll(-10))
+        _ = state.apply(.view(.scroll(-10)))
         #expect(state.logOffset == 20 && state.logEnd == 5_000)
-        _ = state.apply(.scroll(40))
+        _ = state.apply(.view(.scroll(40)))
         #expect(state.logOffset == 0 && state.logEnd == nil)
     }
 
     @Test func theDetailsTakeTheWholeScreenAndGiveItBack() {
         var state = state()
         let before = render(state).text
-        _ = state.apply(.zoom(nil))
+        _ = state.apply(.view(.zoom(nil)))
         let layout = ScreenLayout(state)
         #expect(layout.slots.map(\.pane) == [.cluster])
         #expect(layout.slots[0].frame == layout.body)
-        _ = state.apply(.zoom(nil))
+        _ = state.apply(.view(.zoom(nil)))
         state.notice = nil
         #expect(render(state).text == before)
     }
 
     @Test(arguments: [
-        ("step batch", Action.step(.batch)),
-        ("step 50ms", .step(.time(.milliseconds(50)))), ("value 12", .follow(ValueID(12))),
-        ("value", .toggleValue), ("tab load", .show(.load)),
-        ("view details", .zoom(true)), ("view nodes", .open(.nodes)),
-        ("view projector", .open(.map)), ("view everything", .open(.statistics)),
-        ("tab flight", .show(.messages)), ("log", .log(LogFilter())),
-        ("log losses faults n3", .log(LogFilter(kinds: [.faults, .losses], node: NodeID(3)))),
+        ("step batch", Action.time(.step(.batch))),
+        ("step 50ms", .time(.step(.time(.milliseconds(50))))),
+        ("value 12", .selection(.follow(ValueID(12)))),
+        ("value", .selection(.toggleValue)), ("tab load", .view(.show(.load))),
+        ("view details", .view(.zoom(true))), ("view nodes", .view(.open(.nodes))),
+        ("view projector", .view(.open(.map))), ("view everything", .view(.open(.statistics))),
+        ("tab flight", .view(.show(.messages))), ("log", .view(.filterLog(LogFilter()))),
+        (
+            "log losses faults n3",
+            .view(.filterLog(LogFilter(kinds: [.faults, .losses], node: NodeID(3))))
+        ),
     ])
     func aLineIsUnderstood(line: String, expected: Action) throws {
         #expect(try TypedCommand.action(in: line, over: Scenario()) == expected)
@@ -165,13 +169,13 @@ import Testing
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
         state.snapshot.valueCount = state.maxValues - 1
         #expect(!state.isOver)
-        #expect(state.apply(.step(nil)) == .step(.wave))
+        #expect(state.apply(.time(.step(nil))) == .step(.wave))
         state.snapshot.valueCount += 1
         #expect(state.isOver)
         #expect(render(state).text.contains("R again · N new seed  value limit reached"))
-        #expect(state.apply(.step(nil)) == nil)
+        #expect(state.apply(.time(.step(nil))) == nil)
         #expect(state.notice?.hasSuffix("R runs it again, N with a new seed") == true)
-        #expect(state.apply(.again) != nil)
+        #expect(state.apply(.run(.again)) != nil)
     }
 
     @Test func theMoreNodesTheFewerValues() {

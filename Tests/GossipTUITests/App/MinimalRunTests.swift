@@ -14,10 +14,10 @@ import Testing
         var snapshot = ClusterSnapshot.example(.grid, nodeCount: 5)
         snapshot.phase = .finished
         var state = DashboardState(snapshot: snapshot, columns: 120, rows: 40)
-        state.realNodes = RealNodes(
+        state.playground.realNodes = RealNodes(
             words: ["broadcast", "node.py"], briefPhrases: ["broadcast"], isRecording: false)
-        state.realNodes?.hasFailed = hasFailed
-        state.realNodes?.verdict = Outcome(
+        state.playground.realNodes?.hasFailed = hasFailed
+        state.playground.realNodes?.verdict = Outcome(
             hasFailed ? "INVALID" : "VALID", "lost values.", hasFailed ? .broken : .kept)
         return state
     }
@@ -31,7 +31,7 @@ import Testing
         return Scene.state(snapshot, columns: 120, rows: 40)
     }
 
-    private func press(_ key: Key, in state: inout DashboardState) -> Action? {
+    private func press(_ key: Key, in state: inout DashboardState) -> Effect? {
         state.action(for: key).flatMap { state.apply($0) }
     }
 
@@ -40,16 +40,16 @@ import Testing
     @Test func `S starts the search after a failed run, and stops it`() {
         var state = state()
         #expect(press("S", in: &state) == nil)
-        #expect(state.shortest.isSearching && state.notice == nil)
+        #expect(state.playground.shrinking.isSearching && state.notice == nil)
         #expect(press("S", in: &state) == nil)
-        #expect(state.shortest == .idle)
+        #expect(state.playground.shrinking == .idle)
         #expect(state.notice == "the search has stopped; S starts it again")
     }
 
     @Test func `The command does the same as the key`() {
         var state = state()
         #expect(state.run("shortest") == nil)
-        #expect(state.shortest.isSearching)
+        #expect(state.playground.shrinking.isSearching)
         #expect(TypedCommand.candidates(after: "shor") == ["shortest"])
     }
 
@@ -60,7 +60,7 @@ import Testing
         for (reason, number) in [("has failed", 0), ("lost values", 1), (":time-limit 20", 2)] {
             var state = [valid, whole, endless][number]
             #expect(press("S", in: &state) == nil)
-            #expect(state.shortest == .idle)
+            #expect(state.playground.shrinking == .idle)
             #expect(state.notice?.contains(reason) == true, "\(state.notice ?? "")")
             #expect(!render(state).text.contains("╭ minimal"))
         }
@@ -70,10 +70,10 @@ import Testing
         }
     }
 
-    @Test func `A simulated run that lost values has a shortest one, too`() {
+    @Test func `A simulated run that lost values has a minimal run, too`() {
         var state = simulated(missing: 3)
         #expect(press("S", in: &state) == nil)
-        #expect(state.shortest.isSearching)
+        #expect(state.playground.shrinking.isSearching)
     }
 
     @Test func `A new run ends the search`() {
@@ -83,7 +83,7 @@ import Testing
             Issue.record("R runs the program again")
             return
         }
-        #expect(state.shortest == .idle)
+        #expect(state.playground.shrinking == .idle)
     }
 
     // MARK: On the screen
@@ -102,19 +102,19 @@ import Testing
         for columns in [80, 120] {
             var state = state()
             state.display.columns = columns
-            state.shortest = .searching(ShrinkState.Progress(runCount: 24, seconds: 35))
+            state.playground.shrinking = .searching(ShrinkState.Progress(runCount: 24, seconds: 35))
             let last = render(state).text.split(separator: "\n").last ?? ""
             #expect(last.contains("S stop: 24 runs in 35 s of up to 2 min"), "\(last)")
             #expect(last.contains("? help") && last.contains("q quit"))
         }
         var state = state()
         state.display.columns = 40
-        state.shortest = .searching(ShrinkState.Progress(runCount: 24, seconds: 35))
+        state.playground.shrinking = .searching(ShrinkState.Progress(runCount: 24, seconds: 35))
         #expect(render(state).text.contains("S stop: 35 s"))
     }
 
     @Test func `The latest event is marked, and later ones are faint`() throws {
-        let canvas = render(Scene.shortest(columns: 120, rows: 40))
+        let canvas = render(Scene.minimalRun(columns: 120, rows: 40))
         let lines = canvas.text.split(separator: "\n")
         let marked = try #require(lines.firstIndex { $0.contains("▶  0.229 s  n1 asks seq-kv") })
         let column = try #require(lines[marked + 1].firstRange(of: "n1 asks seq-kv: write"))
@@ -127,7 +127,7 @@ import Testing
     }
 
     @Test func `The end is in sight when the run is over`() {
-        var state = Scene.shortest(columns: 80, rows: 24)
+        var state = Scene.minimalRun(columns: 80, rows: 24)
         state.snapshot.phase = .finished
         #expect(render(state).text.contains("./counter.py"))
     }
@@ -163,16 +163,16 @@ import Testing
     }
 
     @Test func `Time is paused after each line, unless the user wants more speed`() {
-        var state = Scene.shortest(columns: 120, rows: 40)
+        var state = Scene.minimalRun(columns: 120, rows: 40)
         // Two lines of the same millisecond are read together.
         for (now, stop) in [(0, 161_999), (161_999, 167_999), (167_999, 227_999)]
             as [(Int64, Int64)]
         {
             state.snapshot.now = Instant(microseconds: now)
-            #expect(state.readingStop == Instant(microseconds: stop))
+            #expect(state.mode.behavior.nextStop(in: state)?.instant == Instant(microseconds: stop))
         }
-        _ = state.apply(.faster)
-        #expect(state.readingStop == nil)
+        _ = state.apply(.time(.faster))
+        #expect(state.mode.behavior.nextStop(in: state)?.instant == nil)
     }
 
     @Test func `The command of a simulated run repeats it on the dashboard`() throws {
@@ -189,27 +189,30 @@ import Testing
     }
 
     @Test func `Quiet time after the clients have stopped is skipped`() {
-        var state = Scene.shortest(columns: 120, rows: 40)
-        #expect(state.endOfQuiet == nil)
+        var state = Scene.minimalRun(columns: 120, rows: 40)
+        #expect(state.mode.behavior.shortcut(in: state) == nil)
         state.snapshot.phase = .recovering
         state.snapshot.now = .zero + .milliseconds(510)
         // It slows down again before the next line.
         let end = Instant(microseconds: 10_480_999)
-        #expect(state.endOfQuiet == Waypoint(limit: end, resumesPlayback: true))
+        #expect(
+            state.mode.behavior.shortcut(in: state) == Waypoint(limit: end, resumesPlayback: true))
         state.snapshot.now = .zero + .milliseconds(10_490)
-        #expect(state.endOfQuiet == nil)
+        #expect(state.mode.behavior.shortcut(in: state) == nil)
         state.snapshot.now = .zero + .milliseconds(10_520)
-        #expect(state.endOfQuiet == Waypoint(limit: .distantFuture, resumesPlayback: true))
+        #expect(
+            state.mode.behavior.shortcut(in: state)
+                == Waypoint(limit: .distantFuture, resumesPlayback: true))
         state.playback = .paused
-        #expect(state.endOfQuiet == nil)
+        #expect(state.mode.behavior.shortcut(in: state) == nil)
     }
 
     @Test func `R repeats the user's own run, and u and Esc return to it`() {
-        var state = Scene.shortest(columns: 120, rows: 40)
-        #expect(press("R", in: &state) == .again)
-        #expect(press("N", in: &state) == .newSeed)
-        #expect(press("u", in: &state) == .popRun)
-        #expect(press(.escape, in: &state) == .popRun)
-        #expect(press("S", in: &state) == .shrinkRun)
+        var state = Scene.minimalRun(columns: 120, rows: 40)
+        #expect(press("R", in: &state) == .popRun(then: .again))
+        #expect(press("N", in: &state) == .popRun(then: .newSeed))
+        #expect(press("u", in: &state) == .popRun())
+        #expect(press(.escape, in: &state) == .popRun())
+        #expect(press("S", in: &state) == .showMinimalRun(.example))
     }
 }

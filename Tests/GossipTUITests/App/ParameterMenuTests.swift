@@ -10,18 +10,18 @@ import Text
 @Suite struct ParameterMenuTests {
     private func state() -> DashboardState {
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
-        _ = state.apply(.openMenu)
+        _ = state.apply(.menu(.open))
         return state
     }
 
-    private func press(_ keys: [Key], in state: inout DashboardState) -> Action? {
-        var effect: Action?
+    private func press(_ keys: [Key], in state: inout DashboardState) -> Effect? {
+        var effect: Effect?
         for key in keys { effect = state.action(for: key).flatMap { state.apply($0) } ?? effect }
         return effect
     }
 
     /// Returns the effect of `line`, typed in the command line.
-    private func effect(of line: String, in state: DashboardState) throws -> Action {
+    private func effect(of line: String, in state: DashboardState) throws -> Effect {
         var state = state
         let effect = state.run(line)
         return try #require(effect)
@@ -130,10 +130,10 @@ import Text
         #expect(press(Parameter.allCases.map { _ in .down }, in: &state) == nil)
         #expect(state.parameter == Parameter.allCases.last)
         #expect(press([.escape], in: &state) == nil)
-        #expect(state.mode == .watching)
+        #expect(state.popup == nil)
         #expect(press([.enter], in: &state) == nil)
-        #expect(state.mode == .menu)
-        #expect(press(["q"], in: &state) == nil && state.mode == .watching)
+        #expect(state.popup == .menu)
+        #expect(press(["q"], in: &state) == nil && state.popup == nil)
         _ = press([.enter], in: &state)
         #expect(press([" "], in: &state) == nil && state.playback == .paused)
         #expect(press([.control("c")], in: &state) == .quit)
@@ -155,7 +155,7 @@ import Text
         var state = state()
         state.parameter = .named("rate")
         _ = press([.enter], in: &state)
-        #expect(state.mode == .commandLine)
+        #expect(state.popup == .commandLine)
         #expect(state.commandLine.text == "rate ")
         _ = press(["7", "5"], in: &state)
         #expect(try press([.enter], in: &state) == effect(of: "rate 75", in: state))
@@ -216,12 +216,12 @@ import Text
             press([.mouse(Mouse(action: .wheelUp, column: menu, row: row))], in: &state) == nil)
         #expect(state.parameter == .named("nemesis"))
         #expect(press(click(30, 30), in: &state) == nil)
-        #expect(state.mode == .watching)
+        #expect(state.popup == nil)
     }
 
     @Test func aClickInThePartitionMenuDoesWhatTheEntrySays() throws {
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
-        _ = state.apply(.openPartitionMenu)
+        _ = state.apply(.cluster(.openPartitionMenu))
         let menu = PartitionMenu(
             bindings: state.keys.partitionMenu, in: state.menuArea)
         let first = menu.area.inner
@@ -229,18 +229,18 @@ import Text
             [.mouse(Mouse(action: .press, column: first.column + 3, row: first.row + 4))],
             in: &state)
         #expect(effect == .commands([.partition(.majority)]))
-        #expect(state.mode == .watching)
+        #expect(state.popup == nil)
     }
 
     @Test func theMenuShowsValuesEvenOnASmallScreen() {
         var state = Scene.state(Scene.busy(), columns: 20, rows: 5)
-        _ = state.apply(.openMenu)
+        _ = state.apply(.menu(.open))
         #expect(render(state).text.contains("node-count".shortened(to: 5) + " 25"))
     }
 
     @Test func thePartitionMenuHasAllItsEntriesOnASmallScreen() {
         var state = Scene.state(Scene.busy(), columns: 20, rows: 5)
-        _ = state.apply(.openPartitionMenu)
+        _ = state.apply(.cluster(.openPartitionMenu))
         let text = render(state).text
         for entry in ["1 one", "2 third", "3 half", "4 ring", "5 mixed", "0 heal"] {
             #expect(text.contains(entry), "\(entry)")
@@ -251,7 +251,7 @@ import Text
 
     private func help(_ keys: [Key]) -> String {
         var state = Scene.state(Scene.busy(), columns: 80, rows: 40)
-        _ = state.apply(.toggleHelp)
+        _ = state.apply(.help(.toggle))
         _ = press(keys, in: &state)
         return render(state).text
     }
@@ -271,13 +271,13 @@ import Text
 
     @Test func escapeEndsTheSearchFirstAndThenTheHelp() {
         var state = Scene.state(Scene.busy(), columns: 80, rows: 24)
-        _ = state.apply(.toggleHelp)
+        _ = state.apply(.help(.toggle))
         _ = press(["/", "q", .backspace], in: &state)
-        #expect(state.helpSearch == "")
+        #expect(state.helpBrowser.search == "")
         _ = press(["z", .escape], in: &state)
-        #expect(state.helpSearch == nil && state.mode == .help)
+        #expect(state.helpBrowser.search == nil && state.popup == .help)
         _ = press([.escape], in: &state)
-        #expect(state.mode == .watching)
+        #expect(state.popup == nil)
         #expect(press(["?", "/", .control("c")], in: &state) == .quit)
     }
 }

@@ -17,7 +17,7 @@ import Testing
         return state
     }
 
-    private func press(_ key: Key, in state: inout DashboardState) -> Action? {
+    private func press(_ key: Key, in state: inout DashboardState) -> Effect? {
         state.action(for: key).flatMap { state.apply($0) }
     }
 
@@ -39,22 +39,22 @@ import Testing
 
     @Test func `Arrows and Enter are for the front only while it is on the screen`() {
         var state = choosing()
-        #expect(state.action(for: .left) == .chooseCombination(-1))
-        #expect(state.action(for: .right) == .chooseCombination(1))
-        #expect(state.action(for: .enter) == .runCombination)
-        #expect(state.action(for: .up) == .select(.up))
+        #expect(state.action(for: .left) == .front(.choose(-1)))
+        #expect(state.action(for: .right) == .front(.choose(1)))
+        #expect(state.action(for: .enter) == .front(.run))
+        #expect(state.action(for: .up) == .selection(.move(.up)))
         #expect(!render(state).text.contains("Enter menu"))
-        state.mode = .menu
-        #expect(state.action(for: .left) == .changeParameter(-1))
-        state.mode = .watching
+        state.popup = .menu
+        #expect(state.action(for: .left) == .menu(.change(-1)))
+        state.popup = nil
         for hide in [
             { $0.view = .log }, { $0.view = .map }, { $0.front = ParetoSearch() },
             { $0.display.rows = 4 },
         ] as [(inout DashboardState) -> Void] {
             var other = state
             hide(&other)
-            #expect(other.action(for: .left) == .select(.left))
-            #expect(other.action(for: .enter) == .openMenu)
+            #expect(other.action(for: .left) == .selection(.move(.left)))
+            #expect(other.action(for: .enter) == .menu(.open))
         }
     }
 
@@ -76,7 +76,7 @@ import Testing
         state.snapshot.scenario.workload.rate = 100
         state.snapshot.scenario.broadcastProtocol = choice.scenario.broadcastProtocol
         #expect(state.isCombination)
-        #expect(press("u", in: &state) == .popRun)
+        #expect(press("u", in: &state) == .popRun())
         #expect(press(.enter, in: &state) == nil)
         #expect(state.notice == "the cluster is tree4, 100 ms already")
     }

@@ -43,7 +43,7 @@ struct Player {
     }
 
     mutating func type(_ line: String) {
-        model.perform(.type(line))
+        model.perform(.input(.type(line)))
         press(.enter)
     }
 

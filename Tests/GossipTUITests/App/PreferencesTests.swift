@@ -26,7 +26,7 @@ struct PreferencesTests {
         var player = Player()
         if let opener { player.press(opener) }
         let before = player.state
-        #expect(before.action(for: .control("l")) == .redraw)
+        #expect(before.action(for: .control("l")) == .display(.redraw))
         player.press(.control("l"))
         #expect(player.state == before)
     }
@@ -34,7 +34,7 @@ struct PreferencesTests {
     @Test func `A configuration may give Ctrl-L to another action`() {
         var player = Player()
         player.state.preferences.keys.bind("lesson", to: [.control("l")])
-        #expect(player.state.action(for: .control("l")) == .lesson(nil))
+        #expect(player.state.action(for: .control("l")) == .lesson(.chapter(nil)))
     }
 
     @Test(arguments: [nil, "L", Key.enter], ["й", "ت", "あ", "ｑ"] as [Key])

@@ -15,7 +15,7 @@ struct RaceCourseTests {
             rows: Int = 40
         ) {
             player = Player(ClusterRun(first), columns: columns, rows: rows)
-            player.model.begin(with: .race([first, second], names: names))
+            player.model.begin(with: .run(.race([first, second], names: names)))
             player.state.notice = nil
         }
 
@@ -25,7 +25,9 @@ struct RaceCourseTests {
         mutating func play(until isDone: (DashboardState) -> Bool) throws {
             for _ in 0..<20_000 {
                 if isDone(state) { return }
-                let end = min(player.now + .milliseconds(10), state.nextHeat ?? .distantFuture)
+                let end = min(
+                    player.now + .milliseconds(10),
+                    state.mode.behavior.nextStop(in: state)?.instant ?? .distantFuture)
                 _ = player.model.clusters.advance(to: Waypoint(limit: end)) { true }
                 player.model.state.startHeat(in: &player.model.clusters)
                 player.model.updateState()
@@ -33,9 +35,9 @@ struct RaceCourseTests {
             Issue.record("the race takes too long")
         }
 
-        var heats: [RaceCourse.Heat] { state.race?.course?.heats ?? [] }
+        var heats: [RaceCourse.Heat] { state.race?.course.heats ?? [] }
         var outcomes: [RaceCourse.Outcome] {
-            state.race?.course?.outcomes(at: state.now) ?? []
+            state.race?.course.outcomes(at: state.now) ?? []
         }
         /// The sentence below the score.
         var sentence: String {
@@ -73,7 +75,7 @@ struct RaceCourseTests {
 
     @Test func `Each value starts in both clusters at once, and each node has its turn`() throws {
         var stage = gridAgainstHeap()
-        try stage.play { $0.race?.course?.heats.count == 26 }
+        try stage.play { $0.race?.course.heats.count == 26 }
         let heats = stage.heats.prefix(25)
         #expect(Set(heats.map(\.origin)).count == 25)
         for heat in heats {
@@ -101,7 +103,7 @@ struct RaceCourseTests {
     @Test func `The first clock to stop turns green, and the other runs on`() throws {
         for (columns, rows) in [(120, 40), (80, 24), (160, 50)] {
             var stage = gridAgainstHeap(columns: columns, rows: rows)
-            try stage.play { $0.race?.course?.heats.first?.runs[1].time != nil }
+            try stage.play { $0.race?.course.heats.first?.runs[1].time != nil }
             try stage.play { [end = stage.state.now + .milliseconds(50)] in $0.now >= end }
             let picture = render(stage.state)
             let green = picture.cells(styled: .informed).filter {
@@ -111,15 +113,15 @@ struct RaceCourseTests {
             #expect(picture.text.contains("heap ── first!"))
             #expect(picture.text.contains("grid ── running"))
             #expect(picture.text.contains("25 of 25"))
-            try stage.play { $0.race?.course?.heats.first?.isOver == true }
+            try stage.play { $0.race?.course.heats.first?.isOver == true }
             #expect(render(stage.state).text.contains("grid ── 0.20 s later"))
         }
     }
 
     @Test func `If the middle of the grid wins, the sentence says so`() throws {
         var stage = gridAgainstHeap()
-        try stage.play { $0.race?.course?.heats.count == 2 }
-        try stage.play { $0.race?.course?.heats.last?.isOver == true }
+        try stage.play { $0.race?.course.heats.count == 2 }
+        try stage.play { $0.race?.course.heats.last?.isOver == true }
         #expect(
             stage.sentence
                 == "From n12, in the middle of the grid, grid is first by 0.10 s: 4 hops instead of 5."
@@ -131,7 +133,7 @@ struct RaceCourseTests {
         var slow = Self.scenario(.grid)
         slow.network.latency.meanMilliseconds = 150
         var stage = Stage(Self.scenario(.grid), slow, names: ["near", "far"])
-        try stage.play { $0.race?.course?.heats.first?.isOver == true }
+        try stage.play { $0.race?.course.heats.first?.isOver == true }
         #expect(
             stage.sentence
                 == "near: 0.70 s at most. far: 1.05 s. A hop takes less time: 0.10 s instead of 0.15."
@@ -142,29 +144,29 @@ struct RaceCourseTests {
         throws
     {
         var stage = gridAgainstHeap()
-        stage.player.model.perform(.cutInHalves)
+        stage.player.model.perform(.cluster(.cutInHalves))
         let sides = stage.state.snapshots.map(\.sides)
         #expect(sides.map { sides in sides.count { $0 == sides[0] } } == [10, 10])
-        try stage.play { $0.race?.course?.heats.count == 1 }
+        try stage.play { $0.race?.course.heats.count == 1 }
         try stage.play { [end = stage.state.now + .milliseconds(600)] in $0.now >= end }
         #expect(
             stage.sentence
                 == "The cut stops the value: 10 of 25 nodes know it in grid, 15 of 25 nodes know it in "
                 + "heap.")
         // The next value comes all the same.
-        try stage.play { $0.race?.course?.heats.count == 2 }
+        try stage.play { $0.race?.course.heats.count == 2 }
         #expect(stage.outcomes.isEmpty)
     }
 
     @Test func `Going back takes the score back, and forward again`() throws {
         var stage = gridAgainstHeap()
-        try stage.play { $0.race?.course?.heats.count == 4 }
+        try stage.play { $0.race?.course.heats.count == 4 }
         let (now, outcomes) = (stage.state.now, stage.outcomes)
         #expect(outcomes.count == 3)
-        stage.player.model.perform(.seek(stage.heats[1].start + .milliseconds(50)))
+        stage.player.model.perform(.time(.seek(stage.heats[1].start + .milliseconds(50))))
         #expect(stage.heats.count == 2 && stage.outcomes == Array(outcomes.prefix(1)))
-        #expect(stage.state.nextHeat == nil)
-        stage.player.model.perform(.seek(now))
+        #expect(stage.state.mode.behavior.nextStop(in: stage.state)?.instant == nil)
+        stage.player.model.perform(.time(.seek(now)))
         #expect(stage.outcomes == outcomes)
     }
 
@@ -174,10 +176,10 @@ struct RaceCourseTests {
         throws
     {
         var stage = gridAgainstHeap()
-        try stage.play { $0.race?.course?.heats.count == 3 }
+        try stage.play { $0.race?.course.heats.count == 3 }
         #expect(!stage.player.clusters.first.hasUserCommands)
         #expect(stage.state.race?.scenarios.map(\.workload.rate) == [100, 100])
-        stage.player.model.perform(.newSeed)
+        stage.player.model.perform(.run(.newSeed))
         let scenarios = try #require(stage.state.race?.scenarios)
         #expect(scenarios.allSatisfy { $0.workload == Workload() })
         var trial = RaceTrial(scenarios)
@@ -188,7 +190,7 @@ struct RaceCourseTests {
     @Test func `A small screen has the times in words`() throws {
         for (columns, rows) in [(59, 30), (80, 12), (30, 10), (10, 3), (1, 1)] {
             var stage = gridAgainstHeap(columns: columns, rows: rows)
-            try stage.play { $0.race?.course?.heats.first?.isOver == true }
+            try stage.play { $0.race?.course.heats.first?.isOver == true }
             let text = render(stage.state).text
             if columns >= 30 { #expect(text.contains("heap  0.50 s  first!"), "\(text)") }
         }

@@ -71,23 +71,23 @@ import Testing
     @Test func theKeyAsksForARivalAndEndsTheRace() throws {
         var state = state()
         #expect(state.action(for: "r").flatMap { state.apply($0) } == nil)
-        #expect(state.mode == .commandLine && state.commandLine.text == "race ")
+        #expect(state.popup == .commandLine && state.commandLine.text == "race ")
         state = try racing()
-        #expect(state.action(for: "r").flatMap { state.apply($0) } == .toggleRace)
+        #expect(state.action(for: "r").flatMap { state.apply($0) } == .endRace)
         #expect(state.race == nil)
         state = try racing()
-        #expect(state.apply(.close) == .toggleRace)
+        #expect(state.apply(.close) == .endRace)
     }
 
     @Test func aRaceStartsAgainAsARaceAndRefusesWhatWouldEndTheDifference() throws {
         var state = try racing()
-        #expect(state.apply(.nextTopology) == nil)
+        #expect(state.apply(.cluster(.nextTopology)) == nil)
         #expect(state.notice?.hasPrefix("in a race each cluster keeps its topology") == true)
         #expect(state.run("batch-interval 50ms") == nil)
         state.race?.rivals[0].isHealable = true
-        #expect(state.apply(.heal) == .commands([.heal]))
+        #expect(state.apply(.cluster(.heal)) == .commands([.heal]))
         #expect(state.run("kill n3")?.isCommands == true)
-        #expect(state.apply(.newSeed) != nil)
+        #expect(state.apply(.run(.newSeed)) != nil)
         let seed = Scene.busy().scenario.seed + 1
         #expect(state.race?.scenarios.map(\.seed) == [seed, seed])
         #expect(state.race?.names == ["grid", "heap"])
@@ -241,7 +241,7 @@ import Testing
     }
 }
 
-extension Action {
+extension Effect {
     fileprivate var isCommands: Bool {
         if case .commands = self { true } else { false }
     }

@@ -20,23 +20,25 @@ struct RealNodesTests {
             words: ["challenge 3c", "node.py"], briefPhrases: ["3c"], isRecording: isRecording)
         nodes.names = ["n0", "n1", "n2", "n3", "n4"]
         change(&nodes)
-        state.realNodes = nodes
+        state.playground.realNodes = nodes
         return state
     }
 
     @Test func commandsReachTheNodesOrSayWhyNot() {
         var live = state()
-        #expect(live.apply(.broadcast(at: nil)) == .commands([.broadcast(at: live.selectedNode)]))
-        #expect(live.apply(.cycleBatchInterval) == nil)
+        #expect(
+            live.apply(.cluster(.broadcast(at: nil)))
+                == .commands([.broadcast(at: live.selectedNode)]))
+        #expect(live.apply(.cluster(.cycleBatchInterval)) == nil)
         #expect(live.notice == "your program decides how it sends values")
         #expect(live.run("batch-interval 50ms") == nil)
         #expect(live.notice == "your program decides how it sends values")
         live.timeline.isLive = false
-        #expect(live.apply(.killOrRestart) == nil)
+        #expect(live.apply(.cluster(.killOrRestart)) == nil)
         #expect(live.notice?.hasPrefix("real nodes cannot go back") ?? false)
         for (change, reason) in [(false, "not ready"), (true, "over")] {
             var other = state({ $0.isStarting = !change }, isRecording: change)
-            #expect(other.apply(.nextTopology) == nil)
+            #expect(other.apply(.cluster(.nextTopology)) == nil)
             #expect(other.notice?.contains(reason) ?? false)
         }
     }
@@ -45,37 +47,37 @@ struct RealNodesTests {
         var live = state { $0.isPaced = true }
         live.speed = .opening
         #expect(live.speedOfNodes == 250)
-        #expect(live.apply(.slower) == nil && live.speedOfNodes == 100 && live.notice == nil)
+        #expect(live.apply(.time(.slower)) == nil && live.speedOfNodes == 100 && live.notice == nil)
         live.timeline.isLive = false
         #expect(live.speedOfNodes == 0)
         live.timeline.isLive = true
-        #expect(live.apply(.togglePause) == nil && live.speedOfNodes == 0)
+        #expect(live.apply(.time(.togglePause)) == nil && live.speedOfNodes == 0)
         live.playback = .heading(Waypoint(milestone: .wave, limit: .zero + .seconds(30)))
         #expect(live.speedOfNodes == nil)
         // A new run is as slow as this one.
-        #expect(live.apply(.again) != nil && live.speedOfNodes == 100)
+        #expect(live.apply(.run(.again)) != nil && live.speedOfNodes == 100)
     }
 
     @Test func nodesStopAtAMistakeIfTheyCan() {
         var live = state { $0.isPaced = true }
-        #expect(live.apply(.stopAtMistake) == nil && live.stopsAtMistake)
+        #expect(live.apply(.time(.stopAtMistake)) == nil && live.stopsAtMistake)
         #expect(live.wordsAfterStop.hasSuffix(": . steps, space resumes"))
-        #expect(live.apply(.stopAtMistake) == nil && !live.stopsAtMistake)
-        live.realNodes?.realTimeReason = "--real-time asks for it"
-        #expect(live.apply(.stopAtMistake) == nil && !live.stopsAtMistake)
+        #expect(live.apply(.time(.stopAtMistake)) == nil && !live.stopsAtMistake)
+        live.playground.realNodes?.realTimeReason = "--real-time asks for it"
+        #expect(live.apply(.time(.stopAtMistake)) == nil && !live.stopsAtMistake)
         #expect(live.notice?.hasPrefix("the nodes cannot stop") == true)
-        live.realNodes = nil
-        #expect(live.apply(.stopAtMistake) == nil && !live.stopsAtMistake)
-        #expect(!live.activeBindings.map(\.action).contains(.stopAtMistake))
+        live.playground.realNodes = nil
+        #expect(live.apply(.time(.stopAtMistake)) == nil && !live.stopsAtMistake)
+        #expect(!live.activeBindings.map(\.action).contains(.time(.stopAtMistake)))
     }
 
     @Test func inRealTimeOnlyTheScreenSlowsDown() {
         var live = state { $0.realTimeReason = "'node' talks to another program over a socket" }
-        for action in [Action.slower, .togglePause, .step(nil)] {
+        for action in [Action.time(.slower), .time(.togglePause), .time(.step(nil))] {
             _ = live.apply(action)
             #expect(live.notice?.hasSuffix("another program over a socket") == true)
         }
-        #expect(live.apply(.again) != nil && live.speed == .real)
+        #expect(live.apply(.run(.again)) != nil && live.speed == .real)
     }
 
     @Test func aStepEndsWithNews() {
@@ -93,9 +95,11 @@ struct RealNodesTests {
 
     @Test func keysWithoutAnEffectAreNotOffered() {
         let offered = state().activeBindings.map(\.action)
-        #expect(offered.contains(.broadcast(at: nil)) && !offered.contains(.toggleRace))
         #expect(
-            !state(isRecording: true).activeBindings.map(\.action).contains(.broadcast(at: nil)))
+            offered.contains(.cluster(.broadcast(at: nil))) && !offered.contains(.run(.toggleRace)))
+        #expect(
+            !state(isRecording: true).activeBindings.map(\.action).contains(
+                .cluster(.broadcast(at: nil))))
     }
 
     @Test func theFirstMistakeIsMarkedAtItsNodeAndExplained() {
@@ -127,9 +131,9 @@ struct RealNodesTests {
         state.view = .statistics
         #expect(!state.shows(.value) && !state.shows(.tradeOff))
         #expect(!names(state).contains("topology") && names(state).contains("latency"))
-        #expect(state.apply(.show(.value)) == nil)
+        #expect(state.apply(.view(.show(.value))) == nil)
         #expect(state.notice == "the nodes of this workload spread no values")
-        _ = state.apply(.openMenu)
+        _ = state.apply(.menu(.open))
         #expect(state.parameters.contains(state.parameter))
         let keys = state.help.sections.flatMap(\.entries).map(\.summary)
         #expect(!keys.contains("statistics: path of a value") && keys.contains("log"))

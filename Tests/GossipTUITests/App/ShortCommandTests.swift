@@ -20,9 +20,11 @@ struct ShortCommandTests {
     @Test func tenActionsFitIntoAMessageThatRepeatsThemToTheBit() throws {
         var player = Player(ClusterRun(Scenario.opening))
         let actions: [Action] = [
-            .cutInHalves, .heal, .nextTopology, .nextTopology, .broadcast(at: nil),
-            .cycleBatchInterval,
-            .killOrRestart, .killOrRestart, .pauseOrResume, .pauseOrResume,
+            .cluster(.cutInHalves), .cluster(.heal), .cluster(.nextTopology),
+            .cluster(.nextTopology), .cluster(.broadcast(at: nil)),
+            .cluster(.cycleBatchInterval),
+            .cluster(.killOrRestart), .cluster(.killOrRestart), .cluster(.pauseOrResume),
+            .cluster(.pauseOrResume),
         ]
         for (step, action) in actions.enumerated() {
             // A frame ends at any microsecond.
@@ -62,7 +64,7 @@ struct ShortCommandTests {
             }
             let line = TypedLine.random(nodeCount: scenario.nodeCount, &random)
             guard
-                case .commands(let commands)? = try? TypedCommand.action(
+                case .cluster(.commands(let commands))? = try? TypedCommand.action(
                     in: line.text, over: run.scenario)
             else { continue }
             for command in commands { run.apply(command) }

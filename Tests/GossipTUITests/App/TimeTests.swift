@@ -21,7 +21,7 @@ import Text
 
     @Test func keysSeek() {
         var state = scene(isLive: false)
-        func effect(of key: Key) -> Action? {
+        func effect(of key: Key) -> Effect? {
             state.action(for: key).flatMap { state.apply($0) }
         }
         #expect(effect(of: "[") == .seek(seconds(11)))
@@ -62,7 +62,7 @@ import Text
         let line = Array(render(state).text.split(separator: "\n")[row])
         let start = try #require(line.firstIndex(of: "◀"))
         let end = try #require(line.lastIndex(of: "▶"))
-        func click(_ column: Int) -> Action? {
+        func click(_ column: Int) -> Effect? {
             state.apply(.point(Mouse(action: .press, column: column, row: row)))
         }
         #expect(click(start + 1) == .seek(.zero))
@@ -126,7 +126,7 @@ import Text
         #expect(render(state).text.contains("╭╮ earlier median 300 max 700, Esc hides"))
         (state.display.columns, state.display.rows) = (80, 24)
         #expect(render(state).text.contains("╭╮ earlier median 300 max 700"))
-        #expect(state.apply(.close) == .close)
+        #expect(state.apply(.close) == .hideEarlierRun)
         run.hideEarlierRun()
         #expect(run.details(for: state).earlierRun == nil)
     }

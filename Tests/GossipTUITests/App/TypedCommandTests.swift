@@ -34,37 +34,45 @@ extension Scenario {
     }
 
     static let understood: [(String, Action)] = [
-        ("quit", .quit), ("q", .quit), (" step ", .step(nil)),
-        ("help", .toggleHelp), ("again", .again),
-        ("pause", .pause(true)), ("play", .pause(false)),
-        ("broadcast", .broadcast(at: nil)), ("broadcast n3", .broadcast(at: NodeID(3))),
-        ("select n24", .selectNode(NodeID(24))), ("speed x0.25", .speed(.opening)),
-        ("speed 1", .speed(.real)),
-        ("kill n3", .commands([.strike(.kill(.nodes(nodes(3))))])),
-        ("kill one", .commands([.strike(.kill(.one))])),
-        ("pause n1,n2", .commands([.strike(.pause(.nodes(nodes(1, 2))))])),
-        ("restart n3,n5", .commands([.restart(NodeID(3)), .restart(NodeID(5))])),
-        ("resume n3", .commands([.resume(NodeID(3))])), ("heal", .commands([.heal])),
+        ("quit", .quit), ("q", .quit), (" step ", .time(.step(nil))),
+        ("help", .help(.toggle)), ("again", .run(.again)),
+        ("pause", .time(.pause(true))), ("play", .time(.pause(false))),
+        ("broadcast", .cluster(.broadcast(at: nil))),
+        ("broadcast n3", .cluster(.broadcast(at: NodeID(3)))),
+        ("select n24", .selection(.node(NodeID(24)))), ("speed x0.25", .time(.speed(.opening))),
+        ("speed 1", .time(.speed(.real))),
+        ("kill n3", .cluster(.commands([.strike(.kill(.nodes(nodes(3))))]))),
+        ("kill one", .cluster(.commands([.strike(.kill(.one))]))),
+        ("pause n1,n2", .cluster(.commands([.strike(.pause(.nodes(nodes(1, 2))))]))),
+        ("restart n3,n5", .cluster(.commands([.restart(NodeID(3)), .restart(NodeID(5))]))),
+        ("resume n3", .cluster(.commands([.resume(NodeID(3))]))),
+        ("heal", .cluster(.commands([.heal]))),
         (
             "heal n3|n7",
-            .commands([.healLinks(LinkGroup(from: nodes(3), to: nodes(7), isMutual: true))])
+            .cluster(
+                .commands([.healLinks(LinkGroup(from: nodes(3), to: nodes(7), isMutual: true))]))
         ),
-        ("partition majority", .commands([.partition(.majority)])),
+        ("partition majority", .cluster(.commands([.partition(.majority)]))),
         (
             "cut n3 n7",
-            .commands([.strike(.cut(LinkGroup(from: nodes(3), to: nodes(7), isMutual: true)))])
+            .cluster(
+                .commands([.strike(.cut(LinkGroup(from: nodes(3), to: nodes(7), isMutual: true)))]))
         ),
         (
             "cut n3>n7",
-            .commands([.strike(.cut(LinkGroup(from: nodes(3), to: nodes(7), isMutual: false)))])
+            .cluster(
+                .commands([.strike(.cut(LinkGroup(from: nodes(3), to: nodes(7), isMutual: false)))])
+            )
         ),
         (
             "loss 0.5 n0|*",
-            .commands([
-                .strike(.loss(LinkGroup(from: nodes(0), to: .everyone, isMutual: true), share: 0.5))
-            ])
+            .cluster(
+                .commands([
+                    .strike(
+                        .loss(LinkGroup(from: nodes(0), to: .everyone, isMutual: true), share: 0.5))
+                ]))
         ),
-        ("topology tree4", .commands([.change(.topology(.tree4))])),
+        ("topology tree4", .cluster(.commands([.change(.topology(.tree4))]))),
     ]
 
     @Test(arguments: understood)
@@ -73,12 +81,12 @@ extension Scenario {
     }
 
     @Test func everyNodeGoesOnUnlessSomeAreNamed() throws {
-        #expect(try command("resume") == .commands((0..<25).map { .resume(NodeID($0)) }))
+        #expect(try command("resume") == .cluster(.commands((0..<25).map { .resume(NodeID($0)) })))
     }
 
     @Test func theProtocolChangesInTheRunningCluster() throws {
         guard
-            case .commands(let commands) = try command(
+            case .cluster(.commands(let commands)) = try command(
                 "topology heap batch-interval 50ms gossip-mode none"),
             case .change(.broadcastProtocol(let new)) = commands.last
         else { return #expect(Bool(false), "no change of a running cluster") }
@@ -89,7 +97,7 @@ extension Scenario {
 
     @Test func networkRateAndNemesisChangeInTheRunningCluster() throws {
         guard
-            case .commands(let commands) = try command(
+            case .cluster(.commands(let commands)) = try command(
                 "latency 10 latency-dist uniform loss 0.1 rate 50 nemesis kill,pause"),
             case .change(.network(let network)) = commands.first,
             case .change(.nemesis(let nemesis)) = commands.last
@@ -101,7 +109,8 @@ extension Scenario {
     }
 
     @Test func whatMakesAnotherClusterAsksForANewRun() throws {
-        guard case .restart(let new) = try command("node-count 9 loss 0.1 topology ring") else {
+        guard case .run(.restart(let new)) = try command("node-count 9 loss 0.1 topology ring")
+        else {
             return #expect(Bool(false), "no new run")
         }
         var expected = Self.scenario
@@ -146,7 +155,8 @@ extension Scenario {
         #expect(error.map { "\($0)" }?.contains("n0 to n8") == true)
         var smaller = scenario
         smaller.nodeCount = 10
-        #expect(try TypedCommand.action(in: "node-count 10", over: scenario) == .restart(smaller))
+        #expect(
+            try TypedCommand.action(in: "node-count 10", over: scenario) == .run(.restart(smaller)))
     }
 
     @Test func anEmptyLineAsksForNothing() throws { #expect(try command("  ") == nil) }

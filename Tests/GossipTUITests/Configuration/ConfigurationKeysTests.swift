@@ -12,13 +12,13 @@ struct ConfigurationKeysTests {
     @Test func `A key of the file takes the place of the usual ones`() throws {
         let keys = try keys("faster = \"f\"", "slower = [\"s\", \"Left\"]", "select-left = \"h\"")
         let action = { KeyMap.action(for: $0, in: keys.watching) }
-        #expect(action("f") == .faster)
+        #expect(action("f") == .time(.faster))
         #expect(action("+") == nil)
         #expect(action("=") == nil)
-        #expect(action("s") == .slower)
-        #expect(action(.left) == .slower)
-        #expect(action("h") == .select(.left))
-        #expect(action("t") == .nextTopology)
+        #expect(action("s") == .time(.slower))
+        #expect(action(.left) == .time(.slower))
+        #expect(action("h") == .selection(.move(.left)))
+        #expect(action("t") == .cluster(.nextTopology))
         #expect(keys.watching.map(\.action) == KeyTable.watching.map(\.action))
     }
 
@@ -116,14 +116,14 @@ struct ConfigurationKeysTests {
 
     @Test func `A key that the file gives away is missing where it was before`() throws {
         let keys = try keys("pause = \"p\"", "next-theme = \"Space\"")
-        #expect(KeyMap.action(for: "p", in: keys.watching) == .togglePause)
-        #expect(KeyMap.action(for: " ", in: keys.watching) == .theme(nil))
-        #expect(keys.label(for: .toggleCut).isEmpty)
+        #expect(KeyMap.action(for: "p", in: keys.watching) == .time(.togglePause))
+        #expect(KeyMap.action(for: " ", in: keys.watching) == .display(.theme(nil)))
+        #expect(keys.label(for: .cluster(.toggleCut)).isEmpty)
         #expect(KeyMap.action(for: .escape, in: keys.watching) == .close)
         var state = Scene.state(Scene.busy(), columns: 160, rows: 60)
         state.preferences.keys = keys
         #expect(!render(state).text.contains("partition "))
-        #expect(try self.keys("pause = \"k\"").label(for: .select(.up)) == "↑")
+        #expect(try self.keys("pause = \"k\"").label(for: .selection(.move(.up))) == "↑")
     }
 
     @Test func `Two lines for one key are named at the second`() {
@@ -143,25 +143,25 @@ struct ConfigurationKeysTests {
         state.preferences.keys = keys
         #expect(render(state).text.contains(" p pause "))
         #expect(render(state).text.contains(" P Ctrl-P partition "))
-        _ = state.apply(.toggleHelp)
+        _ = state.apply(.help(.toggle))
         let help = render(state).text
         #expect(help.contains("Partitions, after C"))
         #expect(help.contains("help ── Backspace closes"))
-        state.mode = .watching
+        state.popup = nil
         state.snapshot.phase = .finished
         #expect(render(state).text.contains("1 again · Ctrl-N new seed"))
-        _ = state.apply(.step(nil))
+        _ = state.apply(.time(.step(nil)))
         #expect(state.notice == "the run is over: 1 runs it again, Ctrl-N with a new seed")
     }
 
     @Test func `What opens the menu of cuts closes it, and Esc does`() throws {
         var state = Scene.state(Scene.busy(), columns: 80, rows: 24)
         state.preferences.keys = try keys("other-cuts = \"P\"", "pause = \"p\"")
-        #expect(state.action(for: "p") == .togglePause)
-        #expect(state.action(for: "P") == .openPartitionMenu)
-        state.mode = .partitionMenu
+        #expect(state.action(for: "p") == .time(.togglePause))
+        #expect(state.action(for: "P") == .cluster(.openPartitionMenu))
+        state.popup = .partitionMenu
         #expect(state.action(for: "P") == .close)
-        #expect(state.action(for: "p") == .togglePause)
+        #expect(state.action(for: "p") == .time(.togglePause))
         #expect(state.action(for: .escape) == .close)
         #expect(state.action(for: .control("c")) == .quit)
     }
@@ -170,11 +170,11 @@ struct ConfigurationKeysTests {
         var state = Scene.state(Scene.busy(), columns: 80, rows: 24)
         state.preferences.keys = try keys(
             "select-down = \"d\"", "faster = \"Down\"", "pause = \"j\"")
-        state.mode = .help
-        #expect(state.action(for: "d") == .scrollHelp(1))
-        #expect(state.action(for: .down) == .scrollHelp(1))
-        #expect(state.action(for: "k") == .scrollHelp(-1))
-        #expect(state.action(for: .pageDown) == .scrollHelp(10))
+        state.popup = .help
+        #expect(state.action(for: "d") == .help(.scroll(1)))
+        #expect(state.action(for: .down) == .help(.scroll(1)))
+        #expect(state.action(for: "k") == .help(.scroll(-1)))
+        #expect(state.action(for: .pageDown) == .help(.scroll(10)))
         // Actions that the help would hide do nothing.
         #expect(state.action(for: "j") == nil)
     }

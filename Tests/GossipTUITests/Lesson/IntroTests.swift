@@ -56,12 +56,12 @@ import Testing
     @Test func anyKeyEndsTheOpeningWithTheClusterForFreePlay() {
         var opening = Scene.state(
             Intro.scene.snapshot(at: .seconds(2)), columns: 80, rows: 24)
-        opening.isIntro = true
+        opening.mode = .intro(IntroMode())
         let mouse = Mouse(action: .press, column: 3, row: 3)
         for key in [Key.enter, .escape, " ", "t", "L", .up, .mouse(mouse)] {
             var state = opening
-            #expect(state.action(for: key) == .play)
-            #expect(state.apply(.play) == .restart(.playground.withoutAntiEntropy))
+            #expect(state.action(for: key) == .run(.play))
+            #expect(state.apply(.run(.play)) == .restart(.playground.withoutAntiEntropy))
             #expect(!state.isIntro && state.speed == .opening)
             #expect(state.notice?.contains("t changes topology") == true)
         }
@@ -72,7 +72,7 @@ import Testing
         let run = Intro.scene.snapshot(at: .seconds(10))
         for (columns, rows) in [(200, 60), (80, 24), (40, 12), (20, 8), (3, 2), (1, 1)] {
             var state = Scene.state(run, columns: columns, rows: rows)
-            state.isIntro = true
+            state.mode = .intro(IntroMode())
             let canvas = render(state)
             #expect((canvas.columns, canvas.rows) == (columns, rows))
             guard columns >= 40 else { continue }
@@ -87,8 +87,8 @@ import Testing
 
     @Test func theWaveHasAWallThatFallsAgain() {
         var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
-        #expect(state.action(for: "w") == .wave)
-        #expect(state.apply(.wave) == .start([Intro.wave]))
+        #expect(state.action(for: "w") == .run(.wave))
+        #expect(state.apply(.run(.wave)) == .start([Intro.wave]))
         func sides(at seconds: Int64) -> Int {
             Set(Intro.wave.snapshot(at: .seconds(seconds)).sides).count
         }

@@ -85,20 +85,20 @@ import Text
         func action(at words: String) throws -> Action? {
             room.state.action(for: try room.click(on: words))
         }
-        #expect(try action(at: "continue") == .lessonForward)
+        #expect(try action(at: "continue") == .lesson(.forward))
         #expect(try action(at: "flood the") == nil)
         room.press(.right)
-        #expect(try action(at: "after 800 ms") == .answer(1))
-        #expect(try action(at: "back") == .lesson(1))
-        #expect(try action(at: "? keys") == .lessonHelp)
-        #expect(try action(at: "Esc") == .popRun)
+        #expect(try action(at: "after 800 ms") == .lesson(.answer(1)))
+        #expect(try action(at: "back") == .lesson(.chapter(1)))
+        #expect(try action(at: "? keys") == .lesson(.toggleHelp))
+        #expect(try action(at: "Esc") == .run(.back))
     }
 
     @Test func digitsAnswerOnlyWhileTheLessonAsks() {
         var room = Classroom(chapter: 2)
         #expect(room.state.action(for: "2") == nil)
         room.press(.right)
-        #expect(room.state.action(for: "2") == .answer(1))
+        #expect(room.state.action(for: "2") == .lesson(.answer(1)))
         #expect(room.state.action(for: "4") == nil)
         room.press("2")
         #expect(room.state.action(for: "3") == nil)
@@ -110,7 +110,7 @@ import Text
 
     @Test func theLessonIsLeftForFreePlayOrForThePreviousCluster() {
         var room = Classroom(chapter: 3)
-        #expect(room.state.action(for: .escape) == .popRun)
+        #expect(room.state.action(for: .escape) == .run(.back))
         room.press("L")
         #expect(room.state.lesson == nil)
         // The chapter's cluster goes on.

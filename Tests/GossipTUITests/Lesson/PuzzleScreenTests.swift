@@ -65,7 +65,7 @@ import Testing
             room.player.type(String(input.dropFirst()))
         }
         #expect(room.state.notice?.contains("this puzzle lets you change only links") == true)
-        #expect(room.moves == "link n0 n24" && room.state.mode == .watching)
+        #expect(room.moves == "link n0 n24" && room.state.popup == nil)
         #expect(room.player.clusters.first.scenario.overlay.name == "grid+n0-n24")
     }
 
@@ -94,7 +94,7 @@ import Testing
         room.press(.enter)
         #expect(room.state.activeParameters.map(\.name) == ["batch-interval", "durable"])
         room.press(.right, .right, .down, .right, "w")
-        #expect(room.state.mode == .menu && room.moves == "batch-interval 20ms, durable")
+        #expect(room.state.popup == .menu && room.moves == "batch-interval 20ms, durable")
         room.press(.escape, .escape)
         #expect(room.state.lesson == nil)
     }
@@ -127,7 +127,7 @@ import Testing
         for index in rooms.indices { rooms[index].player.model.keepProgress(at: file.path) }
         rooms[0].player.type("link n0 n24, link n4 n20")
         rooms[1].player.type("link n0 n24, link n4 n20, link n2 n22")
-        rooms[1].player.model.perform(.lesson(0))
+        rooms[1].player.model.perform(.lesson(.chapter(0)))
         #expect(rooms[1].text.contains("added-links 3") && rooms[1].text.contains("your best 2"))
     }
 

@@ -143,7 +143,7 @@ import Testing
 
     @Test func `H goes through the measures`() {
         var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
-        _ = state.apply(.histogram(.delivery))
+        _ = state.apply(.display(.histogram(.delivery)))
         for words in ["to the last node", "as Maelstrom measures it", "of each delivery to a node"]
         {
             _ = state.action(for: "H").map { state.apply($0) }

@@ -129,7 +129,7 @@ import Text
         let footer = Footer(Scene.state(Scene.quiet(), columns: 80, rows: 24))
         for width in 14...200 {
             let actions = footer.fitting(within: width).map(\.action)
-            #expect(actions.suffix(2) == [.toggleHelp, .quit], "\(width)")
+            #expect(actions.suffix(2) == [.help(.toggle), .quit], "\(width)")
         }
     }
 
@@ -145,8 +145,8 @@ import Text
 
     private func typing(_ text: String, columns: Int) -> String {
         var state = Scene.state(Scene.quiet(), columns: columns, rows: 1)
-        _ = state.apply(.type(""))
-        for character in text { _ = state.apply(.edit(.character(character))) }
+        _ = state.apply(.input(.type("")))
+        for character in text { _ = state.apply(.input(.edit(.character(character)))) }
         return render(state).text
     }
 
@@ -161,12 +161,12 @@ import Text
 
     @Test func `Long completions and notices go above the line`() {
         var state = Scene.state(Scene.quiet(), columns: 40, rows: 12)
-        _ = state.apply(.type(""))
-        for character in "topology " { _ = state.apply(.edit(.character(character))) }
+        _ = state.apply(.input(.type("")))
+        for character in "topology " { _ = state.apply(.input(.edit(.character(character)))) }
         let typing = render(state).text.split(separator: "\n")
         #expect(typing.last == " :topology")
         #expect(typing.suffix(6).contains(" grid line total tree2 tree3 tree4 ring"))
-        state.mode = .watching
+        state.popup = nil
         state.notice = "a notice of many words " + String(repeating: "word ", count: 12) + "end"
         let notice = render(state).text.split(separator: "\n")
         #expect(notice.suffix(4).first == " a notice of many words word word word")

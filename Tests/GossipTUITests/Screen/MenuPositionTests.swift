@@ -27,7 +27,7 @@ struct MenuPositionTests {
 
     @Test func aClickFindsEntriesThatShareALine() throws {
         var state = Self.state(80, 24)
-        _ = state.apply(.openPartitionMenu)
+        _ = state.apply(.cluster(.openPartitionMenu))
         let lines = render(state).text.split(separator: "\n").map(String.init)
         for binding in state.keys.partitionMenu {
             let row = try #require(lines.firstIndex { $0.contains(binding.summary) })

@@ -52,10 +52,10 @@ struct ScreenPainterTests {
         #expect(picture(of: second, after: first, seconds: 0.03, isInvalid: true) == render(second))
         for change in [
             { (state: inout DashboardState) in state.playback = .paused },
-            { $0.snapshot.phase = .finished }, { $0.mode = .help }, { $0.mode = .partitionMenu },
+            { $0.snapshot.phase = .finished }, { $0.popup = .help }, { $0.popup = .partitionMenu },
             { $0.display.columns = 100 }, { $0.display.rows = 30 },
-            { $0.lesson = ChapterState(lesson: .first, index: 2) },
-            { $0.isIntro = true }, { ($0.display.columns, $0.display.rows) = (20, 6) },
+            { $0.mode = .lesson(LessonMode(shown: ChapterState(lesson: .first, index: 2))) },
+            { $0.mode = .intro(IntroMode()) }, { ($0.display.columns, $0.display.rows) = (20, 6) },
         ] {
             var other = second
             change(&other)

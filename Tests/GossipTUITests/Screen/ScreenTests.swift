@@ -16,11 +16,11 @@ import Text
         let small = (1...30).flatMap { columns in (1...10).map { (columns, $0) } }
         for (columns, rows) in small + Self.oddShapes {
             for (mode, snapshot) in [
-                (DashboardState.Mode.watching, Scene.busy()), (.help, Scene.quiet()),
+                (DashboardState.Popup?.none, Scene.busy()), (.help, Scene.quiet()),
                 (.partitionMenu, Scene.busy(nodeCount: 1)),
             ] {
                 var state = Scene.state(snapshot, columns: columns, rows: rows)
-                state.mode = mode
+                state.popup = mode
                 let canvas = render(state)
                 #expect(canvas.columns == columns && canvas.rows == rows)
                 #expect(canvas.text.contains { $0 != "\n" && $0 != " " }, "\(columns)x\(rows)")
@@ -34,12 +34,12 @@ import Text
 
     @Test func `ASCII screens hold nothing but ASCII, and no glyph without a stand-in`() {
         for (columns, rows) in [(80, 24), (120, 40), (200, 20)] {
-            for mode in [DashboardState.Mode.watching, .help, .partitionMenu] {
+            for mode in [DashboardState.Popup?.none, .help, .partitionMenu] {
                 for nodeCount in [25, 40, 300] {
                     var state = Scene.state(
                         Scene.busy(nodeCount: nodeCount), columns: columns, rows: rows)
                     // Both explain the same symbols.
-                    (state.mode, state.preferences.glyphs) = (mode, .blocks)
+                    (state.popup, state.preferences.glyphs) = (mode, .blocks)
                     let unicode = render(state).text
                     state.preferences.glyphs = .ascii
                     let ascii = render(state).text
@@ -54,8 +54,8 @@ import Text
     @Test func `The block set uses no braille and no partly filled circles or bars`() {
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
         state.preferences.glyphs = .blocks
-        for mode in [DashboardState.Mode.watching, .help] {
-            state.mode = mode
+        for mode in [DashboardState.Popup?.none, .help] {
+            state.popup = mode
             let glyphs = Set(render(state).text.unicodeScalars)
             #expect(glyphs.isDisjoint(with: Set("◔◑◕▰▱╭╮╰╯".unicodeScalars)))
             #expect(!glyphs.contains { (0x2800...0x28FF).contains($0.value) })
@@ -78,8 +78,8 @@ import Text
 
     private func help(rows: Int, offset: Int = 0) -> String {
         var state = Scene.state(Scene.busy(), columns: 80, rows: rows)
-        _ = state.apply(.toggleHelp)
-        for _ in 0..<offset { _ = state.apply(.scrollHelp(1)) }
+        _ = state.apply(.help(.toggle))
+        for _ in 0..<offset { _ = state.apply(.help(.scroll(1))) }
         return render(state).text
     }
 
@@ -90,11 +90,11 @@ import Text
         #expect(help(rows: 15, offset: 100) == help(rows: 15, offset: 200))
         #expect(help(rows: 90, offset: 5) == help(rows: 90))
         var state = Scene.state(Scene.busy(), columns: 80, rows: 15)
-        _ = state.apply(.toggleHelp)
-        #expect(state.action(for: .down) == .scrollHelp(1))
-        #expect(state.action(for: "k") == .scrollHelp(-1))
-        #expect(state.apply(.scrollHelp(-1)) == nil)
-        #expect(state.helpOffset == 0)
+        _ = state.apply(.help(.toggle))
+        #expect(state.action(for: .down) == .help(.scroll(1)))
+        #expect(state.action(for: "k") == .help(.scroll(-1)))
+        #expect(state.apply(.help(.scroll(-1))) == nil)
+        #expect(state.helpBrowser.offset == 0)
     }
 
     @Test func `The help names every key and what it does at 80x24`() {
@@ -116,7 +116,7 @@ import Text
 
     @Test func `The partition menu lies beside the cluster and lists its keys`() {
         var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
-        state.mode = .partitionMenu
+        state.popup = .partitionMenu
         let lines = render(state).text.split(separator: "\n").map(String.init)
         for binding in KeyTable.partitionMenu {
             #expect(lines.contains { $0.contains("│ \(binding.label)") })
@@ -144,7 +144,7 @@ import Text
 
     @Test(arguments: [(80, 24), (120, 40)])
     func `The minimal run looks as approved`(columns: Int, rows: Int) throws {
-        let state = Scene.shortest(columns: columns, rows: rows)
+        let state = Scene.minimalRun(columns: columns, rows: rows)
         try Golden.expect(render(state), matches: "shortest-\(columns)x\(rows)")
     }
 
@@ -156,7 +156,7 @@ import Text
 
     @Test func `The help looks as approved`() throws {
         var state = Scene.state(Scene.busy(), columns: 80, rows: 24)
-        state.mode = .help
+        state.popup = .help
         try Golden.expect(render(state), matches: "help-80x24")
     }
 
@@ -168,13 +168,13 @@ import Text
 
     @Test func `The opening looks as approved`() throws {
         var state = Scene.state(Intro.scene.snapshot(at: .seconds(6)), columns: 80, rows: 24)
-        state.isIntro = true
+        state.mode = .intro(IntroMode())
         try Golden.expect(render(state), matches: "opening-80x24")
     }
 
     @Test func `The partition menu looks as approved`() throws {
         var state = Scene.state(Scene.quiet(), columns: 80, rows: 24)
-        state.mode = .partitionMenu
+        state.popup = .partitionMenu
         try Golden.expect(render(state), matches: "partition-80x24")
     }
 }

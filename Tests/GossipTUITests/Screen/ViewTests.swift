@@ -42,7 +42,7 @@ import Text
     }
 
     @Test func `Bindings compete for a key unless a view keeps them apart`() {
-        let general = KeyBinding("one", [.up], "", .views, .faster)
+        let general = KeyBinding("one", [.up], "", .views, .time(.faster))
         #expect(general.competes(with: general))
         #expect(!general.competes(with: general.only(in: .log)))
         #expect(!general.only(in: .map).competes(with: general.only(in: .log)))
@@ -69,14 +69,14 @@ import Text
 
     @Test func `The first page of the help has the keys that matter`() {
         var state = state
-        _ = state.apply(.toggleHelp)
+        _ = state.apply(.help(.toggle))
         let essential = KeyTable.watching.filter { $0.group == .essential }
         #expect(essential.count == 13)
         let labels = Set(essential.map(\.label))
         #expect(labels.isSuperset(of: ["t", "p", "b", "i", "r", "a", "o", "d"]))
         let page = render(state).text
         for binding in essential { #expect(page.contains(binding.summary.prefix(20))) }
-        _ = state.apply(.searchHelp("theme of the screen"))
+        _ = state.apply(.help(.search("theme of the screen")))
         #expect(render(state).text.contains("/theme of the screen (Esc shows all) "))
     }
 

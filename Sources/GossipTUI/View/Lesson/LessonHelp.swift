@@ -21,22 +21,22 @@ struct LessonHelp {
             ] + common
         }
         let moves: [(change: Puzzle.Change, action: Action, words: String)] = [
-            (.links, .toggleLink, "at two nodes, or a drag: add or remove a link"),
+            (.links, .cluster(.toggleLink), "at two nodes, or a drag: add or remove a link"),
             (
                 .drops, .message(.alter(.drop)),
                 puzzle.dragsDrop
                     ? "at two nodes, or a drag: drop or restore a message"
                     : "drop the message that \(keys.label(for: .message(.move(1)))) selects"
             ),
-            (.crashes, .killOrRestart, "or a click: crash or restore a node"),
+            (.crashes, .cluster(.killOrRestart), "or a click: crash or restore a node"),
         ]
         let hasSettings = puzzle.changes.contains { if case .setting = $0 { true } else { false } }
         return [("arrows", "select a node")]
             + moves.filter { puzzle.changes.contains($0.change) }.map {
                 (keys.label(for: $0.action), $0.words)
             }
-            + (hasSettings ? [(keys.label(for: .openMenu), "the menu of settings")] : []) + [
-                (keys.label(for: .type("")), "type moves, separated by commas"),
+            + (hasSettings ? [(keys.label(for: .menu(.open)), "the menu of settings")] : []) + [
+                (keys.label(for: .input(.type(""))), "type moves, separated by commas"),
                 ("u R", "undo a move; take back all moves"), ("space", "play the run again"),
                 ("m", "a hint, or the proof of the optimum"), ("s", "show and copy your solution"),
             ] + common

@@ -3,7 +3,6 @@ import Lessons
 
 /// The parts of a lesson's screen.
 struct LessonLayout: Hashable {
-    let view: Chapter.View
     /// The text below the picture. The title and the footer have the same columns.
     let text: Rect
     let picture: Rect
@@ -11,8 +10,7 @@ struct LessonLayout: Hashable {
     let goal: Rect?
 
     /// Creates the layout for a puzzle with so many conditions, or for a chapter if that is 0.
-    init(columns: Int, rows: Int, view: Chapter.View, conditionCount: Int) {
-        self.view = view
+    init(columns: Int, rows: Int, conditionCount: Int) {
         let hasGoalPane = conditionCount > 0 && columns >= 120 && rows >= 30
         let hasBoard = conditionCount > 0 && !hasGoalPane
         let width = max(1, min(columns - 4, 96))
@@ -31,7 +29,7 @@ struct LessonLayout: Hashable {
 
     init(_ state: DashboardState, _ shown: ChapterState) {
         self.init(
-            columns: state.columns, rows: state.rows, view: shown.chapter.view,
+            columns: state.columns, rows: state.rows,
             conditionCount: shown.puzzle?.goal.count ?? 0)
     }
 

@@ -32,10 +32,8 @@ struct MessagesPane: Pane {
     /// Returns the parts of the pane. They do not depend on the messages, so that rows stay in
     /// place.
     func parts(of area: Rect) -> (names: Rect, rows: Rect, details: Rect) {
-        // No message can be selected in a chapter.
-        let isChapter = state.lesson != nil && state.lesson?.attempts == nil
-        let details =
-            isChapter ? 0 : area.rows >= 28 ? 7 : area.rows >= 15 ? 5 : area.rows >= 9 ? 4 : 0
+        let room = area.rows >= 28 ? 7 : area.rows >= 15 ? 5 : area.rows >= 9 ? 4 : 0
+        let details = state.mode.traits.selectsMessages ? room : 0
         let names = area.rows >= 6 ? 2 : area.rows >= 2 ? 1 : 0
         return (
             area.highest(names), area.droppingRows(names).highest(area.rows - names - details),
@@ -48,7 +46,7 @@ struct MessagesPane: Pane {
         drawDetails(on: &canvas, in: parts.details)
         let records = Array(window.rows.prefix(parts.rows.rows))
         guard !records.isEmpty else {
-            let hint = "\(state.keys.label(for: .log(nil))) changes the filter."
+            let hint = "\(state.keys.label(for: .view(.filterLog(nil)))) changes the filter."
             return canvas.write("No such messages at this moment. \(hint)", wrappedIn: area)
         }
         // The picture is clipped to the pane, however many lifelines it has.
@@ -70,7 +68,7 @@ struct MessagesPane: Pane {
         }
         let count = state.snapshot.scenario.nodeCount
         let hasClients =
-            state.lesson == nil || state.snapshot.scenario.workload.rate > 0
+            !state.mode.traits.isNarrated || state.snapshot.scenario.workload.rate > 0
             || state.snapshot.valueCount > 0
         return count > 100
             ? [] : (hasClients ? [.clients] : []) + (0..<count).map { .node(NodeID($0)) }

@@ -39,7 +39,7 @@ struct LogPane: Pane {
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard !entries.isEmpty else {
             return canvas.write(
-                "No such events yet. Press \(keys.label(for: .log(nil))) for other kinds, or type "
+                "No such events yet. Press \(keys.label(for: .view(.filterLog(nil)))) for other kinds, or type "
                     + ":log messages n3 for those of one node.", wrappedIn: area)
         }
         let lines = entries.suffix(max(0, area.rows)).map(line)

@@ -69,7 +69,7 @@ struct ValuePane: Pane {
     }
 
     private var placeholder: String {
-        let key = keys.label(for: .toggleValue)
+        let key = keys.label(for: .selection(.toggleValue))
         guard let value else {
             return "Press \(key) to follow the newest value, or click on another one. This tab "
                 + "then shows its path: the nodes of each hop, and those that lack it."

@@ -68,7 +68,7 @@ struct VerdictPane: Pane {
     private var remark: StyledText? {
         guard nodes.verdict != nil, !nodes.isRecording else { return nil }
         let start = nodes.changedProgram.map { "\($0) has changed: " } ?? ""
-        return .label(start) + StyledText(keys.label(for: .again), .key)
+        return .label(start) + StyledText(keys.label(for: .run(.again)), .key)
             + .label(" runs \(start.isEmpty ? "the program" : "it") again.")
     }
 

@@ -19,9 +19,9 @@ struct RaceCommentary {
     init(race: Race, own: ClusterSnapshot) {
         clusters = [own] + race.rivals
         everyone = race.everyone
-        heats = race.course?.heats ?? []
+        heats = race.course.heats
         now = race.rivals.reduce(own.now) { max($0, $1.now) }
-        outcomes = race.course?.outcomes(at: now) ?? []
+        outcomes = race.course.outcomes(at: now)
         names = race.names.map(\.inSentence)
     }
 

@@ -29,11 +29,11 @@ struct RaceScreen {
     /// Returns the areas of the clusters' pictures; empty if there is no room, or if the
     /// statistics are shown.
     func pictures(in area: Rect) -> [Rect] {
-        state.showsRaceMetrics ? [] : plan(in: area)?.pictures ?? []
+        state.view == .statistics ? [] : plan(in: area)?.pictures ?? []
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        if state.showsRaceMetrics {
+        if state.view == .statistics {
             return RaceMetrics(state: state, race: race).draw(on: &canvas, in: area)
         }
         let commentary = RaceCommentary(race: race, own: state.snapshot)
@@ -55,7 +55,7 @@ struct RaceScreen {
     /// Redraws only the moving parts: the clusters and the stopwatches. Returns false if the whole
     /// screen must be redrawn.
     func drawMotion(on canvas: inout Canvas, in area: Rect) -> Bool {
-        guard !state.showsRaceMetrics, let plan = plan(in: area) else { return false }
+        guard state.view != .statistics, let plan = plan(in: area) else { return false }
         for side in race.names.indices {
             clusterPane(side).drawPicture(on: &canvas, in: plan.pictures[side])
             canvas.fill(plan.clocks[side], with: .blank)
@@ -64,7 +64,7 @@ struct RaceScreen {
         return true
     }
 
-    private var heat: RaceCourse.Heat? { race.course?.heats.last }
+    private var heat: RaceCourse.Heat? { race.course.heats.last }
 
     /// True if the cluster won or tied the current heat.
     private func hasWon(_ side: Int) -> Bool {

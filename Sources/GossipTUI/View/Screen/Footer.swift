@@ -91,92 +91,13 @@ struct Footer {
 
 extension Footer {
     init(_ state: DashboardState) {
-        let bindings = state.footerBindings
+        guard state.popup != .menu else {
+            self.init(bindings: KeyTable.menu, priorities: KeyTable.menu.map(\.action))
+            return
+        }
+        let keys = state.mode.behavior.footer(in: state)
         self.init(
-            bindings: bindings, priorities: state.footerPriorities(among: bindings),
-            commandLine: state.mode == .commandLine ? state.commandLine : nil)
-    }
-}
-
-extension DashboardState {
-    /// Returns the actions for the footer, most important first.
-    fileprivate func footerPriorities(among bindings: [KeyBinding]) -> [Action] {
-        let first: [Action] = [.quit, .toggleHelp, .popRun, .shrinkRun]
-        if mode == .menu || race != nil {
-            let next: [Action] = [.togglePause, .toggleRace, .toggleStatistics, .toggleCut]
-            return first + next + Self.clusterActions
-                + bindings.map(\.action)
-                .filter { mode == .menu || race?.course != nil || Self.commonActions.contains($0) }
-        }
-        let faults: [Action] = [.killOrRestart, .pauseOrResume]
-        let limited = bindings.filter { $0.views != nil }.map(\.action)
-        let editActions: [Action] =
-            snapshot.overlay.edits.isEmpty ? [.toggleLink] : [.toggleLink, .saveTopology(nil)]
-        // The actions on a message need a selection, and the diagram scrolls until it is paused.
-        let browsing: [Action] =
-            selectedMessage == nil
-            ? [.togglePause, .log(nil)] + Self.messageActions : Self.messageActions + [.togglePause]
-        let own: [Action] =
-            switch view {
-            case .map:
-                (hasMembership ? faults : [])
-                    + Self.clusterActions + [.nextView, .togglePause, .message(.move(1))]
-                    + editActions
-            case .messages:
-                [.nextView, .message(.move(1))] + browsing + limited + [.log(nil), .step(nil)]
-            case .nodes: [.nextView] + faults + [.broadcast(at: nil), .toggleCut, .zoom(nil)]
-            case .statistics:
-                [.nextView, .nextTopology, .cycleBatchInterval, .searchFront] + limited
-                    + [.histogram(nil), .slowestValue, .nextLatencyScale]
-            case .log: [.nextView, .log(nil), .scroll(-10), .togglePause, .step(nil)]
-            }
-        let selected = view == .map && selectedMessage != nil ? Self.messageActions : []
-        let rest: [Action] = [.togglePause, .openMenu] + limited + Self.commonActions
-        return first + selected + own + rest
-    }
-
-    /// The experiments with a cluster.
-    private static let clusterActions: [Action] = [
-        .nextTopology, .toggleCut, .broadcast(at: nil), .cycleBatchInterval, .toggleRace,
-    ]
-
-    /// The actions on the selected message.
-    private static let messageActions: [Action] = [
-        .message(.alter(.drop)), .message(.alter(.duplicate)), .message(.delay),
-    ]
-
-    /// The actions that fill a wide footer in any view.
-    private static let commonActions: [Action] = [
-        .togglePause, .openMenu, .lesson(nil), .step(nil), .stepBack(nil), .type(""), .faster,
-        .slower, .skip(.seconds(-1)), .goLive, .again, .export(nil),
-    ]
-
-    /// The key bindings that apply now. Enter is omitted while it selects from the Pareto front.
-    var footerBindings: [KeyBinding] {
-        if mode == .menu { return KeyTable.menu }
-        return activeBindings.compactMap { binding in
-            if race?.course != nil { return binding.called(raceWord(for: binding)) }
-            switch binding.action {
-            case .openMenu: return isFrontOpen ? nil : binding
-            case .popRun:
-                let word = shortest.shownRun == nil ? "undo" : "your run"
-                return binding.called(hasPreviousRun || shortest.shownRun != nil ? word : nil)
-            // Protocols that choose their own peers ignore the topology.
-            case .nextTopology where snapshot.ignoresLinks, .toggleLink where snapshot.ignoresLinks:
-                return nil
-            case .shrinkRun: return binding.called(shortestWord)
-            case .togglePause where playback == .paused: return binding.called("resume")
-            default: return binding
-            }
-        }
-    }
-}
-
-extension KeyBinding {
-    /// Returns the binding with a different footer label.
-    fileprivate func called(_ word: String?) -> KeyBinding {
-        var binding = self
-        binding.footer = word
-        return binding
+            bindings: keys.naming(state.activeBindings), priorities: keys.actions,
+            commandLine: state.popup == .commandLine ? state.commandLine : nil)
     }
 }

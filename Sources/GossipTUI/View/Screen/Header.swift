@@ -16,7 +16,7 @@ struct Header {
 
     func draw(on canvas: inout Canvas) {
         let width = canvas.columns
-        let clock = StyledText.metric(state.race?.headerClock ?? state.now.fineClock)
+        let clock = StyledText.metric(state.mode.traits.headerClock ?? state.now.fineClock)
         let title = StyledText("GossipTUI", .title)
         let parts = state.realNodes?.words ?? parts(in: \.words)
         let topology = StyledText.label(parts.first ?? "")
@@ -50,23 +50,13 @@ struct Header {
     }
 
     /// Returns the phrases that describe the scenario, omitting a topology whose links are unused.
-    /// In a race, returns only the phrases that all clusters share.
     private func parts(in words: (Scenario) -> [String]) -> [String] {
         let snapshot = state.snapshot
         var parts = words(snapshot.scenario)
         if snapshot.ignoresLinks && parts.first == snapshot.scenario.overlay.title {
             parts.removeFirst()
         }
-        guard let race = state.race else { return parts }
-        let others = race.rivals.map { words($0.scenario) }
-        var shared = parts.filter { part in others.allSatisfy { $0.contains(part) } }
-        if let round = state.snapshots.commonRound, let index = shared.firstIndex(of: "gossip only")
-        {
-            shared[index] = "\(round.spaced) rounds"
-        }
-        guard race.course != nil else { return ["race"] + shared }
-        return ["race", "the same value in \(race.everyone)"]
-            + shared.filter { !$0.hasSuffix("/s") }
+        return state.mode.behavior.headerPhrases(parts, from: words, in: state)
     }
 
     /// The playback state, with the speed unless the run is over.
@@ -106,8 +96,8 @@ struct Header {
 
     /// The keys that start another run.
     private var again: StyledText {
-        let again = StyledText.key(state.keys.label(for: .again), "again")
-        guard state.rejection(to: .newSeed) == nil else { return again }
-        return again + .label(" · ") + .key(state.keys.label(for: .newSeed), "new seed")
+        let again = StyledText.key(state.keys.label(for: .run(.again)), "again")
+        guard state.refusal(of: .run(.newSeed)) == nil else { return again }
+        return again + .label(" · ") + .key(state.keys.label(for: .run(.newSeed)), "new seed")
     }
 }

@@ -44,7 +44,7 @@ struct HelpOverlay {
 
     private func title(isLong: Bool) -> String {
         let scrolling = isLong ? ", ↑ ↓ scroll" : ""
-        guard let search = state.helpSearch else {
+        guard let search = state.helpBrowser.search else {
             return "help ── \(keys.label(for: .close)) closes, / searches\(scrolling)"
         }
         return "help ── /\(search) (Esc shows all)\(scrolling)"
@@ -66,7 +66,7 @@ struct HelpOverlay {
             [StyledText(section.heading, .title)] + Self.lines(of: section.entries, width: width)
         }
         var texts = Self.balanced(blocks, over: columnCount)
-        if columnCount == 2, blocks.count > 3, state.helpSearch == nil {
+        if columnCount == 2, blocks.count > 3, state.helpBrowser.search == nil {
             // The first page of a small screen has the first two groups, and no rare keys.
             let height = max(blocks[0].count, blocks[1].count) + 1
             texts = zip(blocks, Self.balanced(Array(blocks[2...]), over: 2)).map { top, rest in
@@ -88,7 +88,7 @@ struct HelpOverlay {
         let groups = KeyBinding.Group.allCases.map { group in
             Section(
                 heading: group == .partition
-                    ? "\(group.rawValue), after \(keys.label(for: .openPartitionMenu))"
+                    ? "\(group.rawValue), after \(keys.label(for: .cluster(.openPartitionMenu)))"
                     : group.rawValue,
                 entries: bindings.filter { $0.group == group && !$0.keys.isEmpty }.map {
                     Entry(
@@ -97,7 +97,7 @@ struct HelpOverlay {
                 })
         }
         let legend = Section(heading: "Symbols", entries: ClusterLegend(state).entries)
-        let all = groups + [legend] + (state.helpSearch == nil ? [] : [commands])
+        let all = groups + [legend] + (state.helpBrowser.search == nil ? [] : [commands])
         let found = all.map { section in
             let entries = section.entries.filter(isFound)
             // Matches in the name come before matches in the description.
@@ -116,14 +116,14 @@ struct HelpOverlay {
 
     /// Other names of the action: in the footer, in a configuration file, and as a command.
     private static func keywords(for binding: KeyBinding) -> String {
-        let command: String? = if case .skip = binding.action { "seek" } else { nil }
+        let command: String? = if case .time(.skip) = binding.action { "seek" } else { nil }
         return [binding.footer, binding.name, command].compactMap(\.self).joined(separator: " ")
     }
 
     /// The commands and their arguments.
     private var commands: Section {
         Section(
-            heading: "Commands, after \(keys.label(for: .type("")))",
+            heading: "Commands, after \(keys.label(for: .input(.type(""))))",
             entries: TypedCommand.all.map { word in
                 Entry(
                     label: StyledText(word.name, .key),
@@ -141,7 +141,7 @@ struct HelpOverlay {
     }
 
     private func isSearched(_ text: String) -> Bool {
-        guard let search = state.helpSearch, !search.isEmpty else { return true }
+        guard let search = state.helpBrowser.search, !search.isEmpty else { return true }
         return text.lowercased().contains(search.lowercased())
     }
 

@@ -17,7 +17,7 @@ struct IntroScreen {
         var lines = words.map(StyledText.metric)
         if isHigh {
             let legend = pane.legend(ofPictureIn: screen.highest(top), within: screen.columns)
-            lines = [legend] + lines + [.empty, .faint("any key: try it yourself   q: quit")]
+            lines = [legend] + lines + [.empty, .faint(IntroMode.keysText)]
         }
         for (offset, line) in lines.enumerated() {
             canvas.write(line, centeredIn: screen.line(top + offset))

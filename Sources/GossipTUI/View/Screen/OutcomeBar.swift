@@ -77,7 +77,8 @@ extension LimitStatus {
 extension DashboardState {
     /// True if the run is judged: it has real nodes, or the challenge's limits apply to it.
     var hasOutcome: Bool {
-        race == nil && (realNodes != nil || ChallengeLimits.areMeant(for: snapshot.scenario))
+        mode.traits.isJudged
+            && (realNodes != nil || ChallengeLimits.areMeant(for: snapshot.scenario))
     }
 
     /// The results so far.

@@ -22,7 +22,7 @@ extension ClusterPane: Pane {
     /// Creates the picture of the value in focus, without marks for nodes that lack other values.
     /// Sides from 1 are the rivals in a race.
     init(_ state: DashboardState, side: Int = 0) {
-        let cluster = side == 0 ? state.snapshot : state.race?.rivals[side - 1] ?? state.snapshot
+        let cluster = side == 0 ? state.snapshot : state.rivals[side - 1]
         self.init(snapshot: cluster, glyphs: state.glyphs, focus: cluster.spread(of: state.focus))
         snapshot.outdatedNodes = NodeSet()
         (arrivalMap, scale) = (state.arrivalMaps[side], state.newsScale)

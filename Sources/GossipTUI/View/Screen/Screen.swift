@@ -32,24 +32,31 @@ struct Screen {
     /// The picture in Unicode.
     var drawing: Canvas {
         var canvas = Canvas(columns: state.columns, rows: state.rows)
-        if state.isIntro {
+        switch state.mode {
+        case .intro:
             IntroScreen(state: state).draw(on: &canvas)
             return canvas
+        case .lesson(let mode): LessonScreen(state: state, mode: mode).draw(on: &canvas)
+        case .playground(let mode):
+            drawMainScreen(on: &canvas, hint: mode.shrinkHint(in: state), body: drawPanes)
+        case .minimalRun: drawMainScreen(on: &canvas, body: drawPanes)
+        case .race(let mode):
+            drawMainScreen(on: &canvas) { layout, canvas in
+                RaceScreen(state: state, race: mode.race).draw(on: &canvas, in: layout.body)
+            }
         }
-        if let lesson = state.lesson {
-            LessonScreen(state: state, shown: lesson).draw(on: &canvas)
-            drawPopup(on: &canvas)
-            return canvas
-        }
+        drawPopup(on: &canvas)
+        return canvas
+    }
+
+    /// Draws `body` between the header and the footer. `hint` stands beside the outcome.
+    private func drawMainScreen(
+        on canvas: inout Canvas, hint: StyledText? = nil, body: (ScreenLayout, inout Canvas) -> Void
+    ) {
         let layout = ScreenLayout(state)
         Header(state: state).draw(on: &canvas)
-        OutcomeBar(outcomes: state.outcomes, hint: state.shortestHint)
-            .draw(on: &canvas, in: layout.outcome)
-        if let race = state.race {
-            RaceScreen(state: state, race: race).draw(on: &canvas, in: layout.body)
-        } else {
-            drawPanes(of: layout, on: &canvas)
-        }
+        OutcomeBar(outcomes: state.outcomes, hint: hint).draw(on: &canvas, in: layout.outcome)
+        body(layout, &canvas)
         var clearColumns = 0
         if let row = layout.timelineRow {
             let timeline = TimelineBar(state: state, columns: canvas.columns)
@@ -60,25 +67,27 @@ struct Screen {
             NoticeLine(text: notice)
                 .draw(on: &canvas, endingAt: layout.noticeRow, clearColumns: clearColumns)
         }
-        if let row = layout.footerRow ?? (state.mode == .commandLine ? canvas.rows - 1 : nil) {
+        if let row = layout.footerRow ?? (state.popup == .commandLine ? canvas.rows - 1 : nil) {
             Footer(state).draw(on: &canvas, row: row)
         }
-        drawPopup(on: &canvas)
-        return canvas
     }
 
     /// Redraws only the clusters on the previous frame's canvas. Returns false if the whole screen
     /// must be redrawn.
     func drawMotion(on canvas: inout Canvas) -> Bool {
-        guard !state.isIntro, state.lesson == nil, state.selectedMessage == nil,
-            state.mode == .watching || state.mode == .commandLine,
+        guard state.selectedMessage == nil,
+            state.popup == nil || state.popup == .commandLine,
             canvas.columns == state.columns, canvas.rows == state.rows,
             // A long notice lies over the picture.
             (state.notice?.columns ?? 0) < 2 * state.columns
         else { return false }
         let layout = ScreenLayout(state)
-        if let race = state.race {
-            return RaceScreen(state: state, race: race).drawMotion(on: &canvas, in: layout.body)
+        switch state.mode {
+        case .intro, .lesson: return false
+        case .race(let mode):
+            return RaceScreen(state: state, race: mode.race).drawMotion(
+                on: &canvas, in: layout.body)
+        case .playground, .minimalRun: break
         }
         guard let frame = layout.frame(of: .cluster) else { return false }
         // The caption is not redrawn, so that its numbers match the other panes.
@@ -137,10 +146,10 @@ struct Screen {
     }
 
     private func drawPopup(on canvas: inout Canvas) {
-        switch state.mode {
-        case .watching, .commandLine: break
+        switch state.popup {
+        case nil, .commandLine: break
         case .menu: ParameterMenuBox(state: state, in: state.menuArea).draw(on: &canvas)
-        case .help: state.help.draw(on: &canvas, skipping: state.helpOffset)
+        case .help: state.help.draw(on: &canvas, skipping: state.helpBrowser.offset)
         case .partitionMenu:
             PartitionMenu(bindings: state.keys.partitionMenu, in: state.menuArea)
                 .draw(on: &canvas)
@@ -157,7 +166,7 @@ struct Screen {
         pane.selectedMessage = state.selectedMessage?.number
         pane.arrivals = state.details.arrivals.flatMap { $0.value == focus?.value ? $0 : nil }
         (pane.followed, pane.losses) = (state.followed, state.details.losses)
-        pane.drops = state.lesson?.attempts?.current.attempt.drops ?? []
+        pane.drops = state.mode.traits.drops
         pane.misbehaving = state.realNodes?.misbehaving ?? NodeSet()
         (pane.glimpse, pane.morph) = (state.pictureSpeed.glimpse, state.morph)
         if let layout {
@@ -169,7 +178,7 @@ struct Screen {
             ).text(within: (layout.frame(of: .cluster)?.inner.columns ?? 0) - 2)
         }
         // A chapter has its own words for a cluster without values.
-        if state.lesson != nil, layout != nil, state.snapshot.valueCount == 0 {
+        if state.mode.traits.isNarrated, layout != nil, state.snapshot.valueCount == 0 {
             pane.caption = .empty
         }
         if let epidemic = pane.epidemic, let frame = layout?.frame(of: .cluster) {
@@ -260,9 +269,8 @@ struct Screen {
 
     /// The events of the minimal run; nil unless that run is on the screen.
     private var minimalRunPane: (any Pane)? {
-        state.shortest.shownRun.map { run in
-            MinimalRunPane(run: run, now: state.now, isOver: state.phase == .finished)
-        }
+        guard case .minimalRun(let mode) = state.mode else { return nil }
+        return MinimalRunPane(run: mode.run, now: state.now, isOver: state.phase == .finished)
     }
 
     private var valuesName: String {

@@ -11,7 +11,7 @@ extension ScreenLayout {
 
     mutating func layOutMap() {
         let smallest = Self.smallestCluster
-        if content.hasMinimalRun {
+        if content.filling == .minimalRun {
             layOutMinimalRun()
         } else if columns >= 76 && body.rows >= 16 {
             layOutTwoColumns()

@@ -18,6 +18,26 @@ struct ScreenLayout: Hashable {
         var row: Int
     }
 
+    /// The parts of the screen around the body.
+    enum Frame: Hashable {
+        /// The header, the outcome, the row of views, the timeline and the footer.
+        case main
+        /// A title and a text.
+        case lesson(LessonLayout)
+    }
+
+    /// The content of the body.
+    enum Filling: Hashable {
+        /// The panes of the current view.
+        case view
+        /// The same, with the events of the minimal run beside the map.
+        case minimalRun
+        /// The picture that a chapter asks for.
+        case chapter(Chapter.View)
+        /// Several clusters side by side, and no panes.
+        case clusters
+    }
+
     /// The facts about a run that decide which panes it has, and their sizes.
     struct Content: Hashable {
         var nodeCount: Int
@@ -34,14 +54,12 @@ struct ScreenLayout: Hashable {
         var answerRows: Int?
         /// True if the pane of values has a row for each key instead of each node.
         var hasKeys = false
-        /// True if a minimal failing run is shown.
-        var hasMinimalRun = false
         /// The rows that the whole table of topologies needs; 0 if there is no table.
         var topologyRows = 0
         /// True if the nodes keep member lists.
         var hasMembership = false
-        /// The parts of the screen in a lesson; nil outside of it.
-        var lesson: LessonLayout?
+        var frame = Frame.main
+        var filling = Filling.view
     }
 
     let columns: Int
@@ -52,10 +70,14 @@ struct ScreenLayout: Hashable {
 
     init(columns: Int, rows: Int, _ content: Content) {
         (self.columns, self.rows, self.content) = (columns, rows, content)
-        if let view = content.lesson?.view {
-            layOutLesson(view)
-            return
+        switch content.filling {
+        case .view, .minimalRun: layOutView()
+        case .chapter(let view): layOutLesson(view)
+        case .clusters: break
         }
+    }
+
+    private mutating func layOutView() {
         let main = content.mainPane
         guard columns >= 20 && body.rows >= 4 else {
             let others: [PaneKind] = [.latency, .traffic, .values, .messages, .cluster]
@@ -82,9 +104,13 @@ struct ScreenLayout: Hashable {
         content.hasKeys = state.snapshot.answers?.haveKeys ?? false
         content.hasMembership = state.hasMembership
         content.topologyRows = TopologiesPane.rows(for: state.topologies)
-        content.hasMinimalRun = state.shortest.shownRun != nil
-        if let progress = state.lesson {
-            (content.lesson, content.outcomeRows) = (LessonLayout(state, progress), 0)
+        switch state.mode {
+        case .intro, .playground: break
+        case .minimalRun: content.filling = .minimalRun
+        case .race: content.filling = .clusters
+        case .lesson(let mode):
+            content.frame = .lesson(LessonLayout(state, mode.shown))
+            content.filling = mode.rivals.isEmpty ? .chapter(mode.shown.chapter.view) : .clusters
         }
         self.init(columns: state.columns, rows: state.rows, content)
     }
@@ -92,7 +118,8 @@ struct ScreenLayout: Hashable {
     /// The area for menus, which hides as little of the cluster as possible: the panes beside it,
     /// or else the lower part of the screen.
     fileprivate var popupArea: Rect {
-        if content.lesson != nil, body.rows >= Self.minMenuRows {
+        if content.filling == .clusters { return lowerPart }
+        if content.frame != .main, body.rows >= Self.minMenuRows {
             return body.inset(columns: max(0, (body.columns - 80) / 2))
         }
         guard let cluster = frame(of: .cluster) else {
@@ -107,7 +134,7 @@ struct ScreenLayout: Hashable {
     }
 
     /// The lower part of the screen, without the timeline and the footer.
-    fileprivate var lowerPart: Rect { body.lowest(max(Self.minMenuRows, body.rows * 2 / 5)) }
+    private var lowerPart: Rect { body.lowest(max(Self.minMenuRows, body.rows * 2 / 5)) }
 
     private static let minMenuRows = 6
 
@@ -122,7 +149,7 @@ struct ScreenLayout: Hashable {
 
     /// The row of views; nil if the screen is too small for frames.
     var viewBar: ViewBar? {
-        guard content.lesson == nil else { return nil }
+        guard content.frame == .main else { return nil }
         return slots.last.map {
             ViewBar(
                 edge: Rect(row: $0.frame.endRow - 1, columns: columns, rows: 1),
@@ -134,7 +161,7 @@ struct ScreenLayout: Hashable {
     var footerRow: Int? { rows >= 4 ? rows - 1 : nil }
 
     /// The row of the timeline; nil if there is no room.
-    var timelineRow: Int? { rows >= 24 && columns >= 40 && content.lesson == nil ? rows - 2 : nil }
+    var timelineRow: Int? { rows >= 24 && columns >= 40 && content.frame == .main ? rows - 2 : nil }
 
     /// The last row of a notice.
     var noticeRow: Int { (footerRow ?? rows) - 1 }
@@ -144,7 +171,7 @@ struct ScreenLayout: Hashable {
 
     /// The area between the outcome and the timeline or footer.
     var body: Rect {
-        if let lesson = content.lesson { return lesson.picture }
+        if case .lesson(let lesson) = content.frame { return lesson.picture }
         let top = 1 + content.outcomeRows
         return Rect(
             row: top, columns: columns, rows: max(0, (timelineRow ?? footerRow ?? rows) - top))
@@ -175,10 +202,7 @@ struct ScreenLayout: Hashable {
 
 extension DashboardState {
     /// The area for menus.
-    var menuArea: Rect {
-        let layout = ScreenLayout(self)
-        return race == nil ? layout.popupArea : layout.lowerPart
-    }
+    var menuArea: Rect { ScreenLayout(self).popupArea }
 
     /// True if the nodes keep member lists and detect failures.
     var hasMembership: Bool {
@@ -186,5 +210,5 @@ extension DashboardState {
     }
 
     /// True if the screen has this pane, or its summary line. Only then are its details fetched.
-    func shows(_ pane: PaneKind) -> Bool { race == nil && ScreenLayout(self).includes(pane) }
+    func shows(_ pane: PaneKind) -> Bool { ScreenLayout(self).includes(pane) }
 }

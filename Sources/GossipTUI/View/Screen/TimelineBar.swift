@@ -23,7 +23,7 @@ struct TimelineBar {
             // terminal.
             ? .faint("live")
             : .metric(state.now.fineClock) + .label(" of \(end)  ")
-                + .key(state.keys.label(for: .goLive), "back to now")
+                + .key(state.keys.label(for: .time(.goLive)), "back to now")
         length = max(0, columns - start - words.columns - 4)
     }
 

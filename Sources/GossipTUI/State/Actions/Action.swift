@@ -4,42 +4,64 @@ import Lessons
 
 /// A user's request, from a key, a typed command or the mouse.
 ///
-/// `DashboardState.apply` updates the screen at once, and returns the follow-up action for the
-/// clusters, which may be slow: `toggleCut` becomes `commands`.
+/// `DashboardState.apply` updates the screen at once, and returns an `Effect` for the rest.
 enum Action: Hashable {
     case quit
-    /// Closes the open menu, overlay or mode, or returns to the previous run.
+    /// Closes the open popup or the selection, or leaves the mode.
     case close
+    /// A mouse event: a click on a node starts a value there, a drag adds or cuts links.
+    case point(Mouse)
+    case help(HelpAction)
+    case menu(MenuAction)
+    case input(InputAction)
+    case display(DisplayAction)
+    case view(ViewAction)
+    case selection(SelectionAction)
+    case message(MessageAction)
+    case time(TimeAction)
+    case cluster(ClusterAction)
+    case run(RunAction)
+    case lesson(LessonAction)
+    case puzzle(PuzzleAction)
+    case front(FrontAction)
+    case output(OutputAction)
+}
 
-    // MARK: Help, menus and the command line
+/// A request about the help.
+enum HelpAction: Hashable {
+    case toggle
+    /// Scrolls by this many lines, down if positive.
+    case scroll(Int)
+    /// Searches for this text; nil ends the search.
+    case search(String?)
+}
 
-    case toggleHelp
-    /// Scrolls the help by this many lines, down if positive.
-    case scrollHelp(Int)
-    /// Searches the help for this text; nil ends the search.
-    case searchHelp(String?)
-    case openPartitionMenu
-    case openMenu
-    /// Moves the selection in the menu by this many lines.
-    case chooseParameter(Int)
+/// A request about the menu of parameters.
+enum MenuAction: Hashable {
+    case open
+    /// Moves the selection by this many lines.
+    case choose(Int)
     /// Sets the selected parameter to its next value (1) or the previous one (-1).
-    case changeParameter(Int)
+    case change(Int)
     /// Opens the command line for the selected parameter.
-    case typeParameter
+    case typeValue
+}
+
+/// A request about typed or pasted text.
+enum InputAction: Hashable {
     /// Opens the command line with this text.
     case type(String)
     /// Edits the command line with a key.
     case edit(Key)
     case runLine
-    /// A mouse event: a click on a node starts a value there, a drag adds or cuts links.
-    case point(Mouse)
     /// Explains that pasted text is ignored outside the command line.
     case refusePaste
     /// Explains that a letter of another keyboard layout does nothing.
     case explainLayout(Character)
+}
 
-    // MARK: The screen
-
+/// A request about the look of the screen.
+enum DisplayAction: Hashable {
     /// Repaints the terminal, to which another program may have written.
     case redraw
     case toggleMouse
@@ -51,22 +73,31 @@ enum Action: Hashable {
     case nextLatencyScale
     /// Sets the measure of the latency histogram; nil for the next measure.
     case histogram(LatencyMeasure?)
-    case nextView
-    case previousView
+}
+
+/// A request about the views and their panes.
+enum ViewAction: Hashable {
+    case next
+    case previous
+    /// Opens a view with all its panes.
+    case open(ViewKind)
     /// Opens the view that has this pane, and makes it the main pane.
     case show(PaneKind)
     /// Switches between the map and the statistics.
     case toggleStatistics
     /// Gives the main pane the whole screen if true; nil toggles.
     case zoom(Bool?)
-    /// Opens a view with all its panes.
-    case open(ViewKind)
     /// Scrolls the log or the values by this many lines, down if positive.
     case scroll(Int)
     /// Shows these events in the log; nil for the next filter.
-    case log(LogFilter?)
-    case select(Direction)
-    case selectNode(NodeID)
+    case filterLog(LogFilter?)
+}
+
+/// A request about the selected node or the followed value.
+enum SelectionAction: Hashable {
+    /// Selects the next node in this direction.
+    case move(Direction)
+    case node(NodeID)
     /// Follows the newest value, or stops following.
     case toggleValue
     case follow(ValueID)
@@ -74,11 +105,10 @@ enum Action: Hashable {
     case slowestValue
     case olderValue
     case newerValue
-    /// Filters, selects, alters or exports messages.
-    case message(MessageAction)
+}
 
-    // MARK: Time
-
+/// A request about playback.
+enum TimeAction: Hashable {
     case togglePause
     /// Pauses if true, and resumes if false.
     case pause(Bool)
@@ -96,11 +126,10 @@ enum Action: Hashable {
     case seek(Instant)
     /// Jumps to the latest moment, and resumes.
     case goLive
-    /// Runs to the waypoint as fast as possible.
-    case advance(Waypoint)
+}
 
-    // MARK: The cluster
-
+/// A request that changes the cluster. Applied in the past, it replaces the rest of the run.
+enum ClusterAction: Hashable {
     case nextTopology
     case previousTopology
     case cycleBatchInterval
@@ -108,6 +137,7 @@ enum Action: Hashable {
     case toggleCut
     /// Partitions the cluster along a straight line through its picture.
     case cutInHalves
+    case openPartitionMenu
     case partition(PartitionKind)
     case heal
     /// Starts a value at a node; nil for the selected node.
@@ -124,64 +154,43 @@ enum Action: Hashable {
     case removeNode
     /// Applies commands, in order.
     case commands([LiveCommand])
+}
 
-    // MARK: Runs
-
+/// A request for another run.
+enum RunAction: Hashable {
     case again
     case newSeed
     indirect case restart(Scenario)
-    /// Starts one cluster, or several side by side.
-    case start([Chapter.Scene])
-    /// Prompts for a second cluster, or ends the race.
+    /// Prompts for rivals, or ends the race.
     case toggleRace
     case race([Scenario], names: [String])
-    /// Ends the intro.
+    case intro
+    /// Starts the playground's first cluster.
     case play
     /// Opens the cluster of a thousand nodes.
     case wave
-    /// Starts a chapter of the present lesson; nil to open or leave the lesson.
-    case lesson(Int?)
+    /// Returns to the previous run.
+    case back
+    /// Starts or stops shrinking the failure, or shows the minimal run.
+    case shrink
+}
+
+/// A request about lessons.
+enum LessonAction: Hashable {
+    /// Starts a chapter of the latest lesson; nil to resume or to leave that lesson.
+    case chapter(Int?)
     /// Starts the chapter with this index; nil for the chapter at which the user left off.
-    indirect case openLesson(Lesson, chapter: Int?)
+    indirect case open(Lesson, chapter: Int?)
     /// Shows the list of courses with this selection; nil closes it.
     case showContents(ContentsSelection?)
-    case puzzle(PuzzleAction)
     /// Answers the chapter's question with the choice at this index.
     case answer(Int)
     /// Goes to the question, to the answer or to the next chapter.
-    case lessonForward
+    case forward
     /// Shows or hides the chapter's further explanation.
-    case lessonMore
+    case toggleMore
     /// Shows or hides the keys of the lesson.
-    case lessonHelp
-    /// Returns to the previous run.
-    case popRun
-    /// Opens the trade-off pane and searches for the Pareto front, or stops the search.
-    case searchFront
-    /// Chooses the next combination of the front (1) or the previous one (-1).
-    case chooseCombination(Int)
-    /// Applies the chosen combination of settings to the cluster.
-    case runCombination
-    /// Starts or stops shrinking the failure, or shows the minimal run.
-    case shrinkRun
-    /// Writes a file of this name, or files of all kinds if nil.
-    case export(String?)
-    /// Writes the topology to a file of this name, or to a new file if nil.
-    case saveTopology(String?)
-    /// Shows and copies the command that repeats the run.
-    case share
-
-    /// True if the action changes the cluster. Applied in the past, it replaces the rest of the
-    /// run.
-    var changesCluster: Bool {
-        switch self {
-        case .nextTopology, .previousTopology, .cycleBatchInterval, .toggleCut, .cutInHalves,
-            .openPartitionMenu, .partition, .heal, .broadcast, .killOrRestart, .pauseOrResume,
-            .toggleLink, .addNode, .removeNode, .commands:
-            true
-        default: false
-        }
-    }
+    case toggleHelp
 }
 
 /// A request that only puzzles have.
@@ -195,4 +204,24 @@ enum PuzzleAction: Hashable {
     case reset
     /// Explains which moves the puzzle allows.
     case refuse
+}
+
+/// A request about the Pareto front.
+enum FrontAction: Hashable {
+    /// Opens the trade-off pane and searches for the front, or stops the search.
+    case toggleSearch
+    /// Chooses the next combination of the front (1) or the previous one (-1).
+    case choose(Int)
+    /// Applies the chosen combination of settings to the cluster.
+    case run
+}
+
+/// A request for a file or for the clipboard.
+enum OutputAction: Hashable {
+    /// Writes a file of this name, or files of all kinds if nil.
+    case export(String?)
+    /// Writes the topology to a file of this name, or to a new file if nil.
+    case saveTopology(String?)
+    /// Shows and copies the command that repeats the run.
+    case share
 }

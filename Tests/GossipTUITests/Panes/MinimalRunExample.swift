@@ -40,11 +40,11 @@ extension MinimalRun {
 
 extension Scene {
     /// Returns the screen of the minimal run 230 ms after its start.
-    static func shortest(columns: Int, rows: Int) -> DashboardState {
+    static func minimalRun(columns: Int, rows: Int) -> DashboardState {
         var snapshot = ClusterSnapshot.example(.line, nodeCount: 2)
         snapshot.now = .zero + .milliseconds(230)
         var state = state(snapshot, columns: columns, rows: rows)
-        state.realNodes = RealNodes(
+        state.playground.realNodes = RealNodes(
             words: ["g-counter", "counter.py"], briefPhrases: ["g-counter"], isRecording: true)
         state.show(.example, nodeCount: 2)
         state.notice = nil

@@ -1,0 +1,78 @@
+import Engine
+import Lessons
+import Search
+
+/// The work that an action leaves to the model, because it needs the clusters, a file or time.
+enum Effect: Hashable {
+    case quit
+
+    // MARK: The clusters
+
+    /// Shows a moment of the part of the run that has been simulated.
+    case seek(Instant)
+    case step(StepUnit)
+    case stepBack(StepUnit)
+    /// Runs to the waypoint as fast as possible.
+    case advance(Waypoint)
+    /// Applies commands, in order.
+    case commands([LiveCommand])
+    case message(MessageEffect)
+    /// Removes the run before the latest change in the past from the charts.
+    case hideEarlierRun
+
+    // MARK: Other runs
+
+    indirect case restart(Scenario)
+    /// Starts one cluster, or several side by side.
+    case start([Chapter.Scene])
+    /// Continues with the first cluster of a race.
+    case endRace
+    /// Starts the chapter with this index; nil for the chapter at which the user left off.
+    indirect case openLesson(Lesson, chapter: Int?)
+    case puzzle(PuzzleAction)
+    indirect case showMinimalRun(MinimalRun)
+    /// Returns to the previous run, and then performs the action there, if one is given.
+    case popRun(then: RunAction? = nil)
+
+    // MARK: Files and the clipboard
+
+    /// Writes a file of this name, or files of all kinds if nil.
+    case export(String?)
+    /// Writes the topology to a file of this name, or to a new file if nil.
+    case saveTopology(String?)
+    /// Shows and copies this command, or the command that repeats the run if nil.
+    case share(String?)
+
+    /// Returns true if the effect replaces the run on the screen, which is in the past if `isPast`.
+    func replacesRun(isPast: Bool) -> Bool {
+        switch self {
+        case .restart, .start, .openLesson, .showMinimalRun: true
+        case .commands: isPast
+        case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .endRace, .puzzle,
+            .popRun, .export, .saveTopology, .share:
+            false
+        }
+    }
+}
+
+/// The work on single messages, which only the model has.
+enum MessageEffect: Hashable {
+    /// Fetches the messages that pass a new filter.
+    case fetch
+    /// Moves the selection by this many rows of the diagram.
+    case move(Int)
+    /// Selects the message that this event sent.
+    case selectEvent(Int)
+    case selectNumber(Int)
+    case alter(MessageCommand)
+    /// Writes the diagram to a file; nil for files of both kinds.
+    case export(String?)
+}
+
+/// The result of offering an action to a mode or a view, which may give it a meaning of its own.
+enum Response {
+    /// The action has its usual meaning.
+    case ignored
+    /// The action is done, except for the effect.
+    case handled(Effect?)
+}

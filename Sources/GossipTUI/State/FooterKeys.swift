@@ -1,0 +1,108 @@
+import Drawing
+import Engine
+
+/// The keys that the footer offers.
+struct FooterKeys {
+    /// The actions to show, most important first.
+    var actions: [Action]
+    /// The words that replace those of the key table; nil leaves a key out.
+    var words: [Action: String?] = [:]
+
+    /// The actions that every footer begins with.
+    static let first: [Action] = [.quit, .help(.toggle), .run(.back), .run(.shrink)]
+
+    /// The experiments with a cluster.
+    static let experiments: [Action] = [
+        .cluster(.nextTopology), .cluster(.toggleCut), .cluster(.broadcast(at: nil)),
+        .cluster(.cycleBatchInterval), .run(.toggleRace),
+    ]
+
+    /// The faults of the selected node.
+    static let faults: [Action] = [.cluster(.killOrRestart), .cluster(.pauseOrResume)]
+
+    /// The actions on the selected message.
+    static let messageCommands: [Action] = [
+        .message(.alter(.drop)), .message(.alter(.duplicate)), .message(.delay),
+    ]
+
+    /// The actions that fill a wide footer in any view.
+    static let common: [Action] = [
+        .lesson(.chapter(nil)), .time(.step(nil)), .time(.stepBack(nil)), .input(.type("")),
+        .time(.faster), .time(.slower), .time(.skip(.seconds(-1))), .time(.goLive), .run(.again),
+        .output(.export(nil)),
+    ]
+
+    /// Returns the footer with `word` for the key of `action`; nil leaves the key out.
+    func calling(_ action: Action, _ word: String?) -> FooterKeys {
+        var footer = self
+        footer.words.updateValue(word, forKey: action)
+        return footer
+    }
+
+    /// Returns the bindings with the footer's words.
+    func naming(_ bindings: [KeyBinding]) -> [KeyBinding] {
+        bindings.map { binding in
+            var named = binding
+            if let word = words[binding.action] { named.footer = word }
+            return named
+        }
+    }
+}
+
+extension DashboardState {
+    /// The footer of the current view and protocol.
+    var usualFooter: FooterKeys {
+        var footer = FooterKeys(
+            actions: FooterKeys.first + viewActions + [.time(.togglePause), .menu(.open)]
+                + limitedActions + FooterKeys.common)
+        if hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
+        if playback == .paused { footer = footer.calling(.time(.togglePause), "resume") }
+        // Enter selects from the Pareto front.
+        if isFrontOpen { footer = footer.calling(.menu(.open), nil) }
+        // Protocols that choose their own peers ignore the topology.
+        guard snapshot.ignoresLinks else { return footer }
+        return footer.calling(.cluster(.nextTopology), nil).calling(.cluster(.toggleLink), nil)
+    }
+
+    /// The actions of the keys that work only in some views, such as the current one.
+    var limitedActions: [Action] {
+        keys.watching.filter { $0.views?.contains(view) ?? false }.map(\.action)
+    }
+
+    private var viewActions: [Action] {
+        let editActions: [Action] =
+            [.cluster(.toggleLink)]
+            + (snapshot.overlay.edits.isEmpty ? [] : [.output(.saveTopology(nil))])
+        let browsing: [Action] =
+            selectedMessage == nil
+            ? [.time(.togglePause), .view(.filterLog(nil))] + FooterKeys.messageCommands
+            : FooterKeys.messageCommands + [.time(.togglePause)]
+        switch view {
+        case .map:
+            let more: [Action] = [.view(.next), .time(.togglePause), .message(.move(1))]
+            let selected = selectedMessage == nil ? [] : FooterKeys.messageCommands
+            return selected + (hasMembership ? FooterKeys.faults : []) + FooterKeys.experiments
+                + more + editActions
+        case .messages:
+            let last: [Action] = [.view(.filterLog(nil)), .time(.step(nil))]
+            return [.view(.next), .message(.move(1))] + browsing + limitedActions + last
+        case .nodes:
+            return [.view(.next)] + FooterKeys.faults + [
+                .cluster(.broadcast(at: nil)), .cluster(.toggleCut), .view(.zoom(nil)),
+            ]
+        case .statistics:
+            let last: [Action] = [
+                .display(.histogram(nil)), .selection(.slowestValue), .display(.nextLatencyScale),
+            ]
+            return [
+                .view(.next), .cluster(.nextTopology), .cluster(.cycleBatchInterval),
+                .front(.toggleSearch),
+            ] + limitedActions + last
+        case .log:
+            return [
+                .view(.next), .view(.filterLog(nil)), .view(.scroll(-10)), .time(.togglePause),
+                .time(.step(nil)),
+            ]
+        }
+    }
+}

@@ -1,0 +1,22 @@
+import Engine
+
+/// The opening animation. Any key ends it, and starts the playground.
+struct IntroMode: ModeBehavior, Hashable {
+    /// The line below the caption.
+    static let keysText = "any key: try it yourself   q: quit"
+
+    var traits: ModeTraits { ModeTraits(hasMainKeys: false) }
+
+    func action(for key: Key, in state: DashboardState) -> Action? {
+        key == .control("c") || key == "q" ? .quit : .run(.play)
+    }
+
+    func action(for mouse: Mouse, in state: DashboardState) -> Action? { .run(.play) }
+
+    func close(in state: inout DashboardState) -> Effect? { state.play() }
+
+    func isKept(after effect: Effect) -> Bool { false }
+
+    /// The final picture stays until a key is pressed.
+    func holdsClock(in state: DashboardState) -> Bool { state.now >= Intro.end }
+}

@@ -1,0 +1,64 @@
+import Engine
+import Lessons
+
+/// The footer of a lesson, whose keys are not in the key table.
+extension LessonMode {
+    /// An entry of the footer; one for several keys has no key.
+    typealias Entry = (key: Key?, label: String, word: String)
+
+    /// Returns the entries of the footer, most important first.
+    func footerEntries(in state: DashboardState, isNarrow: Bool) -> [Entry] {
+        guard shown.contents == nil else {
+            return [
+                (nil, "↑ ↓", "choose"), (nil, "← →", "course or chapter"),
+                (.enter, "Enter", "open"), (.escape, "Esc", "close"), ("q", "q", "quit"),
+            ]
+        }
+        let all =
+            shown.puzzle.map { entries(at: $0, in: state) }
+            ?? chapterEntries(in: state, isNarrow: isNarrow)
+        return all.compactMap(\.self)
+    }
+
+    private func chapterEntries(in state: DashboardState, isNarrow: Bool) -> [Entry?] {
+        let (stage, chapter) = (shown.stage(at: state.now), shown.chapter)
+        let isAnswered = stage == .answered
+        return [
+            stage == .asking ? (nil, "1-\(chapter.question?.choices.count ?? 0)", "choose") : nil,
+            isAnswered && shown.isLast ? nil : (.right, "→", isAnswered ? "next" : "continue"),
+            shown.index == 0 ? nil : (.left, "←", "back"),
+            isAnswered && !chapter.more.isEmpty
+                ? ("m", "m", shown.showsMore ? "less" : "more") : nil,
+            stage == .asking ? ("m", "m", shown.showsMore ? "question" : "text") : nil,
+            ("c", "c", "courses"), (.escape, "Esc", "leave"), ("R", "R", "again"),
+            ("L", "L", isNarrow ? "keep" : "keep this cluster"),
+        ]
+    }
+
+    private func entries(at puzzle: Puzzle, in state: DashboardState) -> [Entry?] {
+        func entry(_ action: Action, _ word: String, if isShown: Bool) -> Entry? {
+            let key = state.keys.watching.first { $0.action == action }?.keys.first
+            return isShown ? key.map { ($0, $0.label, word) } : nil
+        }
+        let hasMoves = shown.attempts?.current.attempt.moves.isEmpty == false
+        let isSolved = shown.attempts?.current.isSolved ?? false
+        let more: String? =
+            shown.hasBestScore && shown.proof != nil
+            ? "proof" : shown.chapter.more.isEmpty ? nil : "hint"
+        return [
+            entry(.cluster(.toggleLink), "or drag: link", if: puzzle.changes.contains(.links)),
+            entry(
+                .message(.alter(.drop)), puzzle.dragsDrop ? "or drag: drop" : "drop",
+                if: puzzle.changes.contains(.drops)),
+            entry(
+                .cluster(.killOrRestart), "or click: crash", if: puzzle.changes.contains(.crashes)),
+            entry(.menu(.open), "settings", if: !state.parameters.isEmpty),
+            isSolved ? ("s", "s", "share") : nil, hasMoves ? ("u", "u", "undo") : nil,
+            more.map { ("m", "m", shown.showsMore ? "back" : $0) },
+            shown.isLast ? nil : ("n", "n", "next"), ("c", "c", "courses"),
+            (.escape, "Esc", "leave"), hasMoves ? ("R", "R", "reset") : nil,
+            (" ", "space", "replay"),
+            shown.index == 0 ? nil : ("p", "p", "previous"),
+        ]
+    }
+}

@@ -1,0 +1,112 @@
+import Engine
+import Lessons
+
+/// The keys of a chapter, of a puzzle and of the list of courses.
+extension LessonMode {
+    func action(for key: Key, in state: DashboardState) -> Action? {
+        if key == .control("c") { return .quit }
+        if shown.showsHelp { return .lesson(.toggleHelp) }
+        if key == "q" { return .quit }
+        if let selection = shown.contents { return action(for: key, at: selection, in: state) }
+        if let puzzle = shown.puzzle, let action = action(for: key, at: puzzle, in: state) {
+            return action
+        }
+        let stage = shown.stage(at: state.now)
+        let next: Action? = shown.isLast ? nil : .lesson(.chapter(shown.index + 1))
+        switch key {
+        case "?": return .lesson(.toggleHelp)
+        case .escape where shown.showsMore: return .lesson(.toggleMore)
+        case .enter where shown.attempts != nil:
+            return shown.attempts?.current.isSolved == true ? next : nil
+        case .right, .enter, " ": return .lesson(.forward)
+        case .left, .backspace, .pageUp, "p": return .lesson(.chapter(max(0, shown.index - 1)))
+        case .pageDown, "n": return next
+        case .escape, "u": return .run(.back)
+        case "R": return .lesson(.chapter(shown.index))
+        case "m" where stage == .answered && !shown.chapter.more.isEmpty:
+            return .lesson(.toggleMore)
+        case "m" where stage == .asking: return .lesson(.toggleMore)
+        case "c":
+            let index = state.preferences.catalog.lessons.firstIndex { $0.id == shown.lesson.id }
+            return .lesson(.showContents(ContentsSelection(lesson: index ?? 0)))
+        case "L": return .lesson(.chapter(nil))
+        case .character(let character) where stage == .asking:
+            let choice = (character.wholeNumberValue ?? 0) - 1
+            let count = shown.chapter.question?.choices.count ?? 0
+            return (0..<count).contains(choice) ? .lesson(.answer(choice)) : nil
+        default: return nil
+        }
+    }
+
+    /// Returns the action of `key` in a puzzle; nil if it has the same meaning as in any chapter.
+    private func action(for key: Key, at puzzle: Puzzle, in state: DashboardState) -> Action? {
+        let usual = KeyMap.action(for: key, in: state.keys.bindings(in: .map))
+        if let usual, let move = move(for: usual, at: puzzle, in: state) { return move }
+        switch key {
+        case .escape where state.linkStart != nil || state.selectedMessage != nil: return .close
+        case " ": return .puzzle(.replay)
+        case "u", .backspace: return .puzzle(.undo)
+        case "R": return .puzzle(.reset)
+        case "s": return .output(.share)
+        case "m" where puzzle.proof != nil || !shown.chapter.more.isEmpty:
+            return .lesson(.toggleMore)
+        default: return nil
+        }
+    }
+
+    /// Returns the meaning of an action of the main screen in a puzzle; nil if it has none.
+    private func move(for action: Action, at puzzle: Puzzle, in state: DashboardState) -> Action? {
+        switch action {
+        case .menu(.open) where state.linkStart != nil: .cluster(.toggleLink)
+        case .menu(.open) where state.parameters.isEmpty: nil
+        case .message(.alter(.drop, nil)) where puzzle.dragsDrop && state.selectedMessage == nil:
+            .cluster(.toggleLink)
+        case .cluster(.toggleLink) where !puzzle.dragsDrop && !puzzle.changes.contains(.links):
+            .puzzle(.refuse)
+        case .cluster(.toggleLink), .cluster(.killOrRestart), .cluster(.nextTopology),
+            .cluster(.previousTopology), .cluster(.cycleBatchInterval), .selection(.move), .message,
+            .menu(.open), .input(.type):
+            action
+        case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .time,
+            .cluster, .run, .lesson, .puzzle, .front, .output:
+            nil
+        }
+    }
+
+    private func action(for key: Key, at selection: ContentsSelection, in state: DashboardState)
+        -> Action?
+    {
+        let lessons = state.preferences.catalog.lessons
+        let shown = lessons[selection.lesson]
+        var next = selection
+        switch key {
+        case .escape, "c": return .lesson(.showContents(nil))
+        case .enter, " ": return opening(selection, in: state)
+        case .left, "h": next.chapter = nil
+        case .right, "l", .control("i"):
+            next.chapter =
+                selection.chapter ?? state.preferences.catalog.progress.resumption(of: shown)
+        case .up, "k", .down, "j":
+            let step = key == .up || key == "k" ? -1 : 1
+            if let chapter = selection.chapter {
+                next.chapter = min(max(0, chapter + step), shown.chapters.count - 1)
+            } else {
+                next.lesson = min(max(0, selection.lesson + step), lessons.count - 1)
+            }
+        default: return nil
+        }
+        return .lesson(.showContents(next))
+    }
+
+    func opening(_ selection: ContentsSelection, in state: DashboardState) -> Action {
+        .lesson(
+            .open(state.preferences.catalog.lessons[selection.lesson], chapter: selection.chapter))
+    }
+
+    /// Returns true if `action` leaves the chapter on the screen, or starts it again.
+    static func leavesChapter(_ action: Action) -> Bool {
+        if case .lesson(.chapter) = action { return true }
+        if case .lesson(.open) = action { return true }
+        return action == .run(.back)
+    }
+}

@@ -1,0 +1,112 @@
+import Engine
+import Formats
+import Lessons
+
+/// A chapter of a lesson, which may be a puzzle or show several clusters.
+///
+/// In a puzzle, the usual actions on the cluster are moves, which the model grades.
+struct LessonMode: ModeBehavior, Hashable {
+    @Indirect var shown: ChapterState
+    var rivals: [ClusterSnapshot] = []
+
+    var clusterNames: [String] { rivals.isEmpty ? [] : shown.scenes.map(\.name) }
+
+    var traits: ModeTraits {
+        var traits = ModeTraits(
+            hasMainKeys: false, click: .nothing, drag: .link, demonstratesCommands: false,
+            isUserRun: false, isJudged: false, isNarrated: true, selectsMessages: false)
+        guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return traits }
+        (traits.commandsAreMoves, traits.selectsMessages) = (true, true)
+        traits.click = puzzle.changes.contains(.crashes) ? .crash : .nothing
+        traits.drag = puzzle.dragsDrop ? .drop : .link
+        traits.cutsAcrossLinks = puzzle.changes.contains(.links)
+        traits.drops = attempts.current.attempt.drops
+        return traits
+    }
+
+    func respond(to action: Action, in state: inout DashboardState) -> Response {
+        switch action {
+        case .lesson(let action): return .handled(apply(action, in: &state))
+        case .help(.toggle): return .handled(apply(.toggleHelp, in: &state))
+        case .input(.runLine) where shown.puzzle != nil && state.commandLine.text.contains(","):
+            state.popup = nil
+            return .handled(.puzzle(.add(state.commandLine.take())))
+        case .menu(.change)
+        where state.parameter.steps.isEmpty && state.inactiveReason(of: state.parameter) == nil:
+            return .handled(state.apply(.menu(.typeValue)))
+        case .run(.shrink):
+            return .handled(
+                state.refuse("a lesson cannot be shrunk; L leaves it, and keeps its cluster"))
+        case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
+            .time, .cluster, .run, .puzzle, .front, .output:
+            return .ignored
+        }
+    }
+
+    private func apply(_ action: LessonAction, in state: inout DashboardState) -> Effect? {
+        var next = self
+        switch action {
+        case .chapter(nil): return leave(in: &state)
+        case .chapter(let index?): return .openLesson(shown.lesson, chapter: index)
+        case .open(let lesson, let index): return .openLesson(lesson, chapter: index)
+        case .showContents(let selection): next.shown.contents = selection
+        case .answer(let choice): next.shown.answer(choice)
+        case .toggleMore: next.shown.showsMore.toggle()
+        case .toggleHelp: next.shown.showsHelp.toggle()
+        case .forward:
+            switch shown.stage(at: state.now) {
+            case .watching, .answering:
+                return .advance(Waypoint(limit: shown.stop, resumesPlayback: true))
+            case .asking: next.shown.answer(nil)
+            case .answered:
+                return shown.isLast ? nil : .openLesson(shown.lesson, chapter: shown.index + 1)
+            }
+        }
+        state.mode = .lesson(next)
+        return nil
+    }
+
+    /// Keeps the chapter's cluster running in the playground, or races its clusters.
+    private func leave(in state: inout DashboardState) -> Effect? {
+        guard rivals.isEmpty else {
+            return state.start(race: shown.scenes.map(\.scenario), names: clusterNames)
+        }
+        (state.mode, state.linkStart) = (.playground(PlaygroundMode()), nil)
+        state.notice =
+            "Try anything. \(state.keys.label(for: .lesson(.chapter(nil)))) opens the lesson again."
+        return nil
+    }
+
+    func close(in state: inout DashboardState) -> Effect? { .popRun() }
+
+    /// A puzzle has only the settings that it allows.
+    func parameters(in state: DashboardState) -> [Parameter] {
+        (shown.puzzle?.changes ?? []).compactMap { Setting.named($0.name) }.map(Parameter.init)
+    }
+
+    /// All chapters return to the run before the lesson.
+    func isKept(after effect: Effect) -> Bool {
+        if case .openLesson = effect { false } else { true }
+    }
+
+    /// The clock stops at a question, at the end, and behind the list of courses.
+    func holdsClock(in state: DashboardState) -> Bool {
+        shown.contents != nil || [.asking, .answered].contains(shown.stage(at: state.now))
+    }
+
+    func nextStop(in state: DashboardState) -> PlaybackStop? { PlaybackStop(instant: shown.stop) }
+}
+
+extension DashboardState {
+    /// Shows a chapter, or another attempt at its puzzle, from the start of its run.
+    mutating func show(_ shown: ChapterState) {
+        let scenarios = shown.scenes.map(\.scenario)
+        reset(nodeCount: scenarios[0].nodeCount)
+        var lesson = LessonMode(shown: shown, rivals: scenarios.dropFirst().map(placeholder))
+        lesson.shown.hasEnded = false
+        mode = .lesson(lesson)
+        speed = preferences.lessonSpeed ?? shown.speed
+        view = ViewKind(rawValue: shown.chapter.view.rawValue) ?? .map
+        messageBrowser.scope = .all
+    }
+}

@@ -1,0 +1,131 @@
+import Engine
+
+/// What the dashboard is doing. Each case has the state that exists only in that mode.
+///
+/// Real nodes take the place of the simulated cluster in the playground and in the minimal run. A
+/// puzzle is a chapter of a lesson, and so is a comparison of clusters that a lesson shows.
+///
+/// Code that works in several modes asks `behavior` or `traits` for the fact that it needs.
+enum Mode: Hashable {
+    case intro(IntroMode)
+    case playground(PlaygroundMode)
+    case race(RaceMode)
+    case lesson(LessonMode)
+    case minimalRun(MinimalRunMode)
+
+    var behavior: any ModeBehavior {
+        switch self {
+        case .intro(let mode): mode
+        case .playground(let mode): mode
+        case .race(let mode): mode
+        case .lesson(let mode): mode
+        case .minimalRun(let mode): mode
+        }
+    }
+
+    var traits: ModeTraits { behavior.traits }
+}
+
+/// The keys, refusals, footer and clock of a mode. The defaults are those of the main screen.
+///
+/// The methods get the state that holds the mode, and change the mode by assigning `state.mode`.
+protocol ModeBehavior {
+    var traits: ModeTraits { get }
+    /// The latest snapshots of the clusters after the first.
+    var rivals: [ClusterSnapshot] { get }
+    /// The names of all clusters; empty if there is only one.
+    var clusterNames: [String] { get }
+    /// The facts about real nodes; nil for simulated clusters.
+    var realNodes: RealNodes? { get }
+
+    // MARK: Keys and actions
+
+    /// Returns the action of a key while no popup is open; nil if it has none.
+    func action(for key: Key, in state: DashboardState) -> Action?
+    /// Returns the action of a mouse event; nil if it has none.
+    func action(for mouse: Mouse, in state: DashboardState) -> Action?
+    /// Handles the actions that have a meaning of their own in this mode.
+    func respond(to action: Action, in state: inout DashboardState) -> Response
+    /// Handles `Action.close` when nothing is open or selected.
+    func close(in state: inout DashboardState) -> Effect?
+    /// Returns the reason why the mode lacks `feature`; nil if it has it.
+    func refusal(of feature: Feature, in state: DashboardState) -> String?
+    /// Returns the parameters of the menu.
+    func parameters(in state: DashboardState) -> [Parameter]
+
+    // MARK: Runs
+
+    /// Starts the new run that the typed `line` asks for, or throws an error for the user.
+    func restart(as scenario: Scenario, typed line: String, in state: inout DashboardState) throws
+        -> Effect?
+    /// Returns true if the user can return to this run after `effect` has replaced it.
+    func isKept(after effect: Effect) -> Bool
+    /// Reacts to a command that changes the cluster.
+    func noteCommand(in state: inout DashboardState)
+
+    // MARK: The screen and the clock
+
+    func footer(in state: DashboardState) -> FooterKeys
+    /// Returns the header's phrases, given those of the first cluster and the function that made
+    /// them.
+    func headerPhrases(
+        _ first: [String], from words: (Scenario) -> [String], in state: DashboardState
+    )
+        -> [String]
+    /// Returns the value that the map follows unless the user has selected one.
+    func focus(in state: DashboardState) -> ValueID?
+    /// Returns true while the mode stops the clock.
+    func holdsClock(in state: DashboardState) -> Bool
+    /// Returns the next time that playback must not step over; nil if there is none.
+    func nextStop(in state: DashboardState) -> PlaybackStop?
+    /// Returns the waypoint to which playback skips now; nil to play on.
+    func shortcut(in state: DashboardState) -> Waypoint?
+}
+
+extension ModeBehavior {
+    var traits: ModeTraits { ModeTraits() }
+    var rivals: [ClusterSnapshot] { [] }
+    var clusterNames: [String] { [] }
+    var realNodes: RealNodes? { nil }
+
+    func action(for key: Key, in state: DashboardState) -> Action? { state.usualAction(for: key) }
+
+    func action(for mouse: Mouse, in state: DashboardState) -> Action? {
+        state.footerAction(at: mouse) ?? (state.popup == .help ? nil : .point(mouse))
+    }
+
+    func respond(to action: Action, in state: inout DashboardState) -> Response { .ignored }
+    func refusal(of feature: Feature, in state: DashboardState) -> String? { nil }
+    func parameters(in state: DashboardState) -> [Parameter] { state.usualParameters }
+
+    func restart(as scenario: Scenario, typed line: String, in state: inout DashboardState) throws
+        -> Effect?
+    {
+        state.restart(as: scenario, typed: line)
+    }
+
+    func isKept(after effect: Effect) -> Bool { true }
+    func noteCommand(in state: inout DashboardState) {}
+
+    func footer(in state: DashboardState) -> FooterKeys { state.usualFooter }
+
+    func headerPhrases(
+        _ first: [String], from words: (Scenario) -> [String], in state: DashboardState
+    )
+        -> [String]
+    {
+        first
+    }
+
+    func focus(in state: DashboardState) -> ValueID? { state.focus }
+    func holdsClock(in state: DashboardState) -> Bool { false }
+    func nextStop(in state: DashboardState) -> PlaybackStop? { nil }
+    func shortcut(in state: DashboardState) -> Waypoint? { nil }
+}
+
+/// A time at which playback ends a frame.
+struct PlaybackStop {
+    let instant: Instant
+    /// The wall time for which the clock then stands still; nil to continue at once.
+    var readingTime: Duration?
+}

@@ -1,0 +1,217 @@
+import Drawing
+import Engine
+import Formats
+import Lessons
+import Text
+
+/// A race: the same values start in several clusters, one at a time. The statistics view shows a
+/// load test of the clusters instead.
+struct RaceMode: ModeBehavior, Hashable {
+    @Indirect var race: Race
+
+    var traits: ModeTraits {
+        ModeTraits(
+            demonstratesCommands: false, isJudged: false,
+            headerClock: "value \(race.course.heats.count)")
+    }
+
+    var rivals: [ClusterSnapshot] { race.rivals }
+    var clusterNames: [String] { race.names }
+
+    // MARK: Actions
+
+    func respond(to action: Action, in state: inout DashboardState) -> Response {
+        let seed = state.snapshot.scenario.seed
+        switch action {
+        case .run(.toggleRace): return .handled(close(in: &state))
+        case .run(.again): return .handled(again(seed: seed, in: &state))
+        case .run(.newSeed): return .handled(again(seed: seed &+ 1, in: &state))
+        case .run(.race(let scenarios, let names)):
+            return .handled(start(scenarios, names, in: &state))
+        case .run(.shrink):
+            let key = state.keys.label(for: .run(.toggleRace))
+            return .handled(state.refuse("a race cannot be shrunk; \(key) ends it"))
+        // Once the user has chosen a node, a broadcast starts there.
+        case .cluster(.broadcast(at: nil)) where !state.marksSelection,
+            .time(.step(nil)) where race.course.heats.last?.isOver ?? true:
+            return .handled(startNextValue(in: &state))
+        case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
+            .time, .cluster, .run, .lesson, .puzzle, .front, .output:
+            return .ignored
+        }
+    }
+
+    /// Ends the race: its first cluster continues alone.
+    func close(in state: inout DashboardState) -> Effect? {
+        state.notice = "the race is over; \(race.names[0]) continues"
+        (state.mode, state.speed) = (.playground(PlaygroundMode()), .opening)
+        return .endRace
+    }
+
+    func refusal(of feature: Feature, in state: DashboardState) -> String? {
+        let reason: String? =
+            switch feature {
+            case .clusterSettings: "in a race each cluster keeps its topology and protocol"
+            case .panes: "a race has no tabs"
+            case .messages, .messageCommands: "each cluster of a race has its own messages"
+            case .simulator, .realNodes, .protocolSettings, .values, .broadcasts, .topology,
+                .nodeCount, .liveNodes, .givenLinks, .commands:
+                nil
+            }
+        return reason.map { "\($0); \(state.keys.label(for: .run(.toggleRace))) ends the race" }
+    }
+
+    /// A typed setting restarts all clusters.
+    func restart(as scenario: Scenario, typed line: String, in state: inout DashboardState) throws
+        -> Effect?
+    {
+        let words = LiveCommand.words(of: line)
+        if Scenario.editVerbs.contains(words.first ?? ""),
+            let reason = refusal(of: .clusterSettings, in: state)
+        {
+            return state.refuse(reason)
+        }
+        let scenarios = try [scenario] + race.rivals.map { try $0.scenario.changed(by: words) }
+        try Contenders.checkFairness(of: scenarios, called: race.names)
+        let unnamed: [String?] = scenarios.map { _ in nil }
+        let usual = Race.names(of: state.snapshots.map(\.scenario), given: unnamed)
+        let names = race.names == usual ? Race.names(of: scenarios, given: unnamed) : race.names
+        return start(scenarios, names, in: &state)
+    }
+
+    private func again(seed: UInt64, in state: inout DashboardState) -> Effect {
+        start(state.snapshots.map { $0.scenario.seeded(seed) }, race.names, in: &state)
+    }
+
+    /// Starts another race, which keeps the workload of the load test.
+    private func start(_ scenarios: [Scenario], _ names: [String], in state: inout DashboardState)
+        -> Effect
+    {
+        state.start(
+            race: scenarios, names: names, workload: race.scenarios.first?.workload ?? Workload())
+    }
+
+    private func startNextValue(in state: inout DashboardState) -> Effect? {
+        let node = race.course.nextOrigin(in: state.snapshot)
+        return state.change(
+            by: [.broadcast(at: node)],
+            notice: "the next value starts at \(state.snapshot.names[node])")
+    }
+
+    // MARK: The screen
+
+    func footer(in state: DashboardState) -> FooterKeys {
+        let next: [Action] = [
+            .time(.togglePause), .run(.toggleRace), .view(.toggleStatistics), .cluster(.toggleCut),
+        ]
+        // A narrow screen drops some keys, but keeps the key that ends the race.
+        let isNarrow = state.columns < 100
+        var omitted: [Action] = [
+            .time(.step(nil)), .time(.stepBack(nil)), .time(.skip(.seconds(-1))), .menu(.open),
+            .lesson(.chapter(nil)), .run(.wave), .run(.again), .run(.newSeed),
+        ]
+        if isNarrow { omitted += [.time(.faster), .time(.slower)] }
+        if state.timeline.isLive { omitted.append(.time(.goLive)) }
+        let footer = FooterKeys(
+            actions: FooterKeys.first + next + FooterKeys.experiments
+                + state.keys.watching.map(\.action),
+            words: [
+                .cluster(.broadcast(at: nil)): isNarrow ? "next" : "next value",
+                .view(.toggleStatistics): state.view == .statistics ? "the race" : "statistics",
+                .run(.toggleRace): "end the race",
+            ])
+        return omitted.reduce(footer) { $0.calling($1, nil) }
+    }
+
+    /// The header has only the phrases that all clusters share.
+    func headerPhrases(
+        _ first: [String], from words: (Scenario) -> [String], in state: DashboardState
+    )
+        -> [String]
+    {
+        let others = race.rivals.map { words($0.scenario) }
+        var shared = first.filter { part in others.allSatisfy { $0.contains(part) } }
+        if let round = state.snapshots.commonRound, let index = shared.firstIndex(of: "gossip only")
+        {
+            shared[index] = "\(round.spaced) rounds"
+        }
+        return ["race", "the same value in \(race.everyone)"]
+            + shared.filter { !$0.hasSuffix("/s") }
+    }
+
+    func focus(in state: DashboardState) -> ValueID? { race.course.heats.last?.value }
+
+    // MARK: The clock
+
+    /// Returns true while the load test is on the screen and still running.
+    func isMeasuring(in state: DashboardState) -> Bool {
+        state.view == .statistics
+            && (race.trials.isEmpty || race.trials.contains { $0.phase != .finished })
+    }
+
+    func nextStop(in state: DashboardState) -> PlaybackStop? {
+        nextStart(in: state).map { PlaybackStop(instant: $0) }
+    }
+
+    /// Returns the time at which the next value starts; nil if something else comes first.
+    func nextStart(in state: DashboardState) -> Instant? {
+        let (speed, snapshots) = (state.speed, state.snapshots)
+        // A client may still have a value that its node has not taken.
+        guard state.timeline.isLive, !state.isOver, race.latestStart != state.now else {
+            return nil
+        }
+        guard let heat = race.course.heats.last else {
+            return speed.commandTime(
+                at: .zero + min(speed.clusterTime(of: .seconds(1)), .seconds(1)))
+        }
+        let rest = min(speed.clusterTime(of: .seconds(4)), .seconds(1))
+        if heat.isOver { return speed.commandTime(at: heat.latest + rest) }
+        let isUnderWay = snapshots.contains { cluster in
+            cluster.messages.contains {
+                $0.role != .redundant && $0.fate != .cut && $0.fate != .lost
+                    && $0.content.carries(heat.value)
+            }
+        }
+        return isUnderWay
+            ? nil
+            : speed.commandTime(at: heat.latest + snapshots.map(\.stallTimeout).reduce(rest, max))
+    }
+}
+
+extension DashboardState {
+    /// Starts a race in slow motion. In the load test, `workload` replaces a workload without
+    /// clients or without a time limit.
+    mutating func start(
+        race scenarios: [Scenario], names: [String], workload: Workload = Workload()
+    ) -> Effect {
+        let scenarios = scenarios.map { given in
+            var scenario = given
+            if given.workload.rate == 0 || given.workload.timeLimit == nil {
+                scenario.workload = workload
+            }
+            return scenario
+        }
+        resetKeepingChoices(nodeCount: scenarios[0].nodeCount)
+        (popup, view) = (nil, .map)
+        let times = scenarios.map { max(ArrivalMap.expectedTime(in: $0), $0.gossipTime) }
+        speed = .slowMotion(of: times.reduce(.zero, max))
+        let race = Race(
+            names: names, rivals: scenarios.dropFirst().map(placeholder), scenarios: scenarios)
+        mode = .race(RaceMode(race: race))
+        notice =
+            "\(Race.title(of: names)): the same value starts in \(race.everyone). "
+            + "\(keys.label(for: .run(.toggleRace))) ends the race"
+        return .start(scenarios.map { Chapter.Scene(name: "", scenario: $0.forRace) })
+    }
+}
+
+extension Scenario {
+    /// The scenario for a cluster in a race, which supplies the values. Clients are silent until
+    /// the race ends, and then send one value at a time.
+    var forRace: Scenario {
+        var scenario = self
+        (scenario.workload.rate, scenario.workload.rest) = (0, Scenario.playground.workload.rest)
+        scenario.workload.timeLimit = .seconds(86_400)
+        return scenario
+    }
+}

@@ -1,0 +1,36 @@
+import Engine
+import Search
+
+@testable import GossipTUI
+
+/// Short ways to read and to set up the state of a mode.
+extension DashboardState {
+    var isIntro: Bool {
+        get { mode == .intro(IntroMode()) }
+        set { mode = newValue ? .intro(IntroMode()) : .playground(PlaygroundMode()) }
+    }
+
+    /// The race; nil in other modes. Setting it starts or ends the mode.
+    var race: Race? {
+        get { if case .race(let mode) = mode { mode.race } else { nil } }
+        set { mode = newValue.map { .race(RaceMode(race: $0)) } ?? .playground(PlaygroundMode()) }
+    }
+
+    /// The playground's state; a new one in other modes. Setting it enters the playground.
+    var playground: PlaygroundMode {
+        get { if case .playground(let mode) = mode { mode } else { PlaygroundMode() } }
+        set { mode = .playground(newValue) }
+    }
+
+    /// The minimal run if it is on the screen; nil otherwise.
+    var minimalRun: MinimalRun? { if case .minimalRun(let mode) = mode { mode.run } else { nil } }
+}
+
+extension Action {
+    static let togglePause = Action.time(.togglePause)
+    static let toggleCut = Action.cluster(.toggleCut)
+
+    static func race(_ scenarios: [Scenario], names: [String]) -> Action {
+        .run(.race(scenarios, names: names))
+    }
+}
