@@ -97,7 +97,7 @@ import Text
         ("ask: 1", "4: 'ask' needs a question"),
         ("name: 12", "4: a chapter's name has letters"),
         ("change: links", "4: this line is for puzzles"),
-        ("check: diamter = 8", "4: there is no measure 'diamter'; did you mean 'diameter'?"),
+        ("check: diamter = 8", "4: there is no metric 'diamter'; did you mean 'diameter'?"),
         (
             "check: max < 800",
             "4: 'max < 800' must end with a value with its unit, as in 'max < 800ms'"
@@ -128,7 +128,7 @@ import Text
         ("max < 800ms", "detect < 1s", "8: the run has no value for 'detect'"),
         ("[x]", "[ ]", "8: mark exactly one answer"),
         ("### When?\n", "", "7: put the question above its answers"),
-        ("{max}", "{maxx}", "11: there is no measure 'maxx'"),
+        ("{max}", "{maxx}", "11: there is no metric 'maxx'"),
         ("{max}", "{max", "11: the placeholder has no end"),
         ("{max}", "{max of ring}", "11: 'max of ring' must be 'max' or 'max at 1.5'"),
         ("{max}", "{error}", "11: the run has no value for 'error'"),

@@ -143,7 +143,7 @@ struct OptimaTests {
 
     /// Returns the number with which the goal compares `measure`.
     private func limit(of measure: String, in puzzle: Puzzle) throws -> Int {
-        let condition = puzzle.goal.first { $0.quantity.measure.name == measure }
+        let condition = puzzle.goal.first { $0.quantity.metric.name == measure }
         let value: Double? = condition?.limit(in: [:])
         let number: Double = try #require(value)
         return Int(number)

@@ -1,6 +1,6 @@
-import Engine
 import Testing
 
+@testable import Engine
 @testable import Lessons
 
 /// The limit on work. The budgets are small, so that the tests are cheap.
@@ -77,7 +77,7 @@ import Testing
         #expect((250...350).contains(work[0]) && work[1] > 500, "\(work)")
     }
 
-    @Test func `Each time at which a measure is taken counts`() throws {
+    @Test func `Each time at which a metric is taken counts`() throws {
         let text = (1...400).map { "{nodes at \($0)ms}" }.joined(separator: " ")
         #expect(try message("scenario: --node-count 100", "{nodes}") == nil)
         #expect(try message("scenario: --node-count 100", text) == Self.refusal)

@@ -50,6 +50,7 @@ public struct ChallengeLimits: Hashable, Sendable {
 
     /// Returns the metrics that are not below their limits. A metric for which `value` returns nil
     /// was not measured, and exceeds no limit.
+    @_disfavoredOverload
     package func excesses(measuring value: (Metric) -> Double?) -> [Excess] {
         let limits: [(Metric, Double)] = [
             (.messagesPerOperation, messagesPerOperation), (.stable(0.5), median.inMilliseconds),

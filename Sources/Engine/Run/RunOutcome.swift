@@ -13,6 +13,7 @@ public struct RunOutcome: Hashable, Sendable {
     package var readings = Readings()
 
     /// Creates an outcome. `value` returns each metric that a report has.
+    @_disfavoredOverload
     package init(seed: UInt64, digest: UInt64, isValid: Bool, measuring value: (Metric) -> Double?)
     {
         (self.seed, self.digest, self.isValid) = (seed, digest, isValid)

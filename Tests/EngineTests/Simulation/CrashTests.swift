@@ -191,7 +191,7 @@ struct CrashTests {
         run.simulator.runToEnd()
         #expect(run.simulator.now == Instant(microseconds: 25_000_000))
         #expect(run.simulator.nodeStates == [.down, .down, .down])
-        let report = run.counterexample { if case .timedOut = $0 { "timed out" } else { nil } }
+        let report = run.timeline { if case .timedOut = $0 { "timed out" } else { nil } }
         #expect(report == Array(repeating: "25000 timed out", count: 3))
     }
 }

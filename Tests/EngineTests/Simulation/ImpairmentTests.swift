@@ -61,7 +61,7 @@ struct ImpairmentTests {
         run.run(untilMilliseconds: 5_000)
         #expect(run.learnings(of: 1) == ["1099 0", "2100 3"])
         #expect(run.drops(.lost) == ["1000 n0>n1", "1999 n0>n1"])
-        let changes = run.counterexample { event in
+        let changes = run.timeline { event in
             guard case .impaired(let faults) = event else { return nil }
             return "\(faults)"
         }
@@ -91,7 +91,7 @@ struct ImpairmentTests {
             ])
         run.broadcast(at: 0, times: [0])
         run.run(untilMilliseconds: 9_000)
-        let arrivals = run.counterexample { event in
+        let arrivals = run.timeline { event in
             if case .delivered = event { "delivered" } else { nil }
         }
         #expect(arrivals == ["350 delivered", "350 delivered"])

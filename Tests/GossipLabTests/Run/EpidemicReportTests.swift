@@ -31,7 +31,8 @@ struct EpidemicReportTests {
     @Test func aStoredRunKeepsItsRoundsAndItsReach() throws {
         let report = Experiment(try scenario("--preset epidemic")).run()
         let outcome = try RunLine(parsing: RunLine(report).text).outcome
-        #expect(outcome.rounds != nil && outcome.rounds == report.epidemic.rounds)
+        let rounds = Metric.rounds.value(in: outcome)
+        #expect(rounds != nil && rounds == report.epidemic.rounds)
         #expect(try GoalText.parse("reached-share >= 100%")[0].limitRatio(in: [outcome]) <= 1)
         #expect(try GoalText.parse("rounds <= 3")[0].limitRatio(in: [outcome]) > 1)
     }

@@ -47,7 +47,8 @@ struct EditingTests {
         var player = self.player()
         drag(0, 24, &player)
         #expect(render(player.state).text.contains("heap beats grid + 1 link"))
-        #expect(player.state.topologies.rows.last?.profile.farthestPair == [NodeID(4), NodeID(20)])
+        let longest = player.state.topologies.rows.last?.profile.hops?.longest
+        #expect(longest?.origin == NodeID(4) && longest?.farthest == NodeID(20))
         drag(4, 20, &player)
         #expect(render(player.state).text.contains("grid + 2 links beats heap"))
         #expect(player.state.topologies.rows.map(\.profile.diameter) == [8, 5, 8, 4])

@@ -14,7 +14,7 @@ import Workloads
         let lines = try run.log.split(separator: "\n").map {
             try JSONValue(parsing: Array($0.utf8)[...])
         }
-        return try RunTimeline.read(lines).counterexample.lines.map(\.whole)
+        return try RunTimeline.read(lines).timeline.lines.map(\.whole)
     }
 
     @Test func aCounterShowsEachRequestWithItsAnswer() throws {
