@@ -333,11 +333,12 @@ struct ClusterRun: Sendable {
         details.eventCount = run.journal.eventCount
         if state.shows(.log) {
             let entries = run.journal.latest(
-                state.rows + state.logOffset, of: state.logFilter.kinds,
-                about: state.logFilter.node, before: state.logEnd ?? .max)
+                state.rows + state.logBrowser.offset, of: state.logBrowser.filter.kinds,
+                about: state.logBrowser.filter.node, before: state.logBrowser.end ?? .max)
             // However far the log is scrolled, its oldest events stay visible.
             details.entries = Array(
-                entries.prefix(max(entries.count - state.logOffset, min(entries.count, 10))))
+                entries.prefix(max(entries.count - state.logBrowser.offset, min(entries.count, 10)))
+            )
             for entry in details.entries {
                 details.answers[entry.number] = nodes?.recording.keyedAnswer(atEvent: entry.number)
                 details.messages[entry.number] = nodes?.recording.words(atEvent: entry.number)
@@ -351,7 +352,7 @@ struct ClusterRun: Sendable {
         details.arrivals = state.shownValue.flatMap(run.arrivals)
         details.previousCut = details.arrivals.map(cut) ?? .none
         details.membership = run.membership
-        details.heldRanges = run.heldRanges(limit: DashboardState.oldestValue)
+        details.heldRanges = run.heldRanges(limit: ValuesBrowser.maxDepth)
         // The first hops of an unfinished value would make the previous cluster look fast.
         details.previousLatencies = run.previousStretch.flatMap { stretch in
             stretch.statistics.latencies(.lastNode).count > 0

@@ -19,7 +19,9 @@ extension DashboardState {
             return effect
         }
         if let reason = refusal(of: action) { return refuse(reason) }
-        if let meaning = messageAction(for: action) { return browse(meaning) }
+        if case .handled(let effect) = view.definition.respond(to: action, in: &self) {
+            return effect
+        }
         switch action {
         case .quit: return .quit
         case .close: return close()
@@ -137,7 +139,7 @@ extension DashboardState {
         case .zoom(let isZoomed): zoom(isZoomed ?? !self.isZoomed)
         case .scroll(let lines):
             if shows(.log) { scrollLog(by: lines) } else { scrollValues(by: lines) }
-        case .filterLog(let filter): filterLog(by: filter ?? logFilter.next)
+        case .filterLog(let filter): filterLog(by: filter ?? logBrowser.filter.next)
         }
     }
 

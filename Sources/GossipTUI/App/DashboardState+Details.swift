@@ -1,39 +1,12 @@
 import Engine
-import Formats
 
-/// Zoom, the log, and the followed value.
+/// Zoom, and the followed value.
 extension DashboardState {
-    /// The number of values by which the values pane can scroll back.
-    static let oldestValue = 5_000
-
     /// Gives the main pane the whole screen, or brings the other panes back.
     mutating func zoom(_ isZoomed: Bool) {
         self.isZoomed = isZoomed
         if isZoomed { notice = "\(keys.label(for: .view(.zoom(nil)))) brings the other panes back" }
     }
-
-    mutating func filterLog(by filter: LogFilter) {
-        mainPane = .log
-        logFilter = filter
-        (logOffset, logEnd) = (0, nil)
-        notice = "the log shows \(snapshot.names.naming(filter.words))"
-    }
-
-    // MARK: Scrolling
-
-    mutating func scrollLog(by lines: Int) {
-        logOffset = min(max(0, logOffset - lines), Journal.capacity)
-        logEnd = logOffset == 0 ? nil : logEnd ?? details.eventCount
-    }
-
-    mutating func scrollValues(by columns: Int) {
-        let end = (valuesEnd ?? snapshot.valueCount) + columns
-        let oldest = max(0, snapshot.valueCount - Self.oldestValue)
-        valuesEnd =
-            end >= snapshot.valueCount ? nil : max(end, min(snapshot.valueCount, oldest + 1))
-    }
-
-    // MARK: The value that is followed
 
     mutating func toggleValue() {
         guard selectedValue == nil else {

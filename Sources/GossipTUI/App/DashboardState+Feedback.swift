@@ -50,7 +50,7 @@ extension DashboardState {
         focus = answer.value
         // Unpin any value that the user selected earlier.
         if isValuePinned { (selectedValue, isValuePinned) = (nil, false) }
-        valuesEnd = nil
+        valuesBrowser.end = nil
     }
 
     /// Returns the value that shows the effect of `commands`; nil if no value could.

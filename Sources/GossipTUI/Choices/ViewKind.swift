@@ -1,19 +1,9 @@
-/// The views of the main screen, in the order of their row.
-enum ViewKind: String, CaseIterable, Hashable {
-    case map
-    case messages
-    case nodes
-    case statistics
-    case log
+/// The name of a view of the main screen. Each view declares its own.
+struct ViewKind: Hashable, CustomStringConvertible {
+    /// The name in the row of views, and after `--view` and `:view`.
+    let rawValue: String
 
-    /// The pane that has priority unless the user asks for another.
-    var mainPane: PaneKind {
-        switch self {
-        case .map: .cluster
-        case .messages: .messages
-        case .nodes: .values
-        case .statistics: .latency
-        case .log: .log
-        }
-    }
+    init(named name: String) { rawValue = name }
+
+    var description: String { rawValue }
 }

@@ -8,11 +8,6 @@ extension DashboardState {
         .enter: .menu(.typeValue), ":": .menu(.typeValue), .escape: .close,
     ]
 
-    /// The keys for choosing a point of the Pareto front, while it is on the screen.
-    private static let frontActions: [Key: Action] = [
-        .left: .front(.choose(-1)), .right: .front(.choose(1)), .enter: .front(.run),
-    ]
-
     /// Returns the action that `key` stands for at the moment; nil if there is none.
     func action(for key: Key) -> Action? {
         // A damaged screen can be repainted at any time, unless the key could be text.
@@ -52,7 +47,7 @@ extension DashboardState {
         if awaitsCut, let cut = KeyMap.action(for: key, in: keys.partitionMenu), cut != .close {
             return cut
         }
-        return (isFrontOpen ? Self.frontActions[key] : nil)
+        return view.definition.action(for: key, in: self)
             ?? KeyMap.action(for: key, in: keys.bindings(in: view))
     }
 

@@ -54,15 +54,7 @@ struct DashboardState: Hashable {
     var mainPane = PaneKind.cluster
     /// True if the main pane has the whole screen.
     var isZoomed = false
-    @Indirect var messageBrowser = MessageBrowser()
-    var logFilter = LogFilter()
-    /// The event count when the user began to scroll, which freezes the log; nil if the log follows
-    /// the newest events.
-    var logEnd: Int?
-    /// The number of events scrolled away, counted from `logEnd`.
-    var logOffset = 0
-    /// One more than the newest value in the values pane; nil to show the newest values.
-    var valuesEnd: Int?
+    var views = ViewStates()
     /// The value whose path is shown; nil for none.
     var selectedValue: ValueID?
     /// True if the path stays on `selectedValue` instead of following the focus.
@@ -105,10 +97,8 @@ struct DashboardState: Hashable {
     mutating func reset(nodeCount: Int) {
         selectedNode = NodeID(min(selectedNode.index, nodeCount - 1))
         (drag, linkStart) = (Drag(), nil)
-        (valuesEnd, selectedValue, focus) = (nil, nil, nil)
-        (logOffset, logEnd) = (0, nil)
-        messageBrowser = MessageBrowser()
-        if let node = logFilter.node, node.index >= nodeCount { logFilter.node = nil }
+        (selectedValue, focus) = (nil, nil)
+        views.reset(nodeCount: nodeCount)
         (morph, sessionEnd, answer, previousCluster) = (nil, nil, nil, nil)
         mode = .playground(PlaygroundMode(realNodes: realNodes))
         (topologies, defersAntiEntropy) = (TopologyTable(), false)

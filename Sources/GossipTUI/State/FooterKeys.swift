@@ -52,13 +52,13 @@ struct FooterKeys {
 extension DashboardState {
     /// The footer of the current view and protocol.
     var usualFooter: FooterKeys {
-        var footer = FooterKeys(
-            actions: FooterKeys.first + viewActions + [.time(.togglePause), .menu(.open)]
-                + limitedActions + FooterKeys.common)
+        var footer = view.definition.footer(in: self)
+        let next: [Action] = [.time(.togglePause), .menu(.open)] + limitedActions
+        footer.actions =
+            FooterKeys.first + footer.actions + KeyTable.ofViews.map(\.action) + next
+            + FooterKeys.common
         if hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
         if playback == .paused { footer = footer.calling(.time(.togglePause), "resume") }
-        // Enter selects from the Pareto front.
-        if isFrontOpen { footer = footer.calling(.menu(.open), nil) }
         // Protocols that choose their own peers ignore the topology.
         guard snapshot.ignoresLinks else { return footer }
         return footer.calling(.cluster(.nextTopology), nil).calling(.cluster(.toggleLink), nil)
@@ -67,42 +67,5 @@ extension DashboardState {
     /// The actions of the keys that work only in some views, such as the current one.
     var limitedActions: [Action] {
         keys.watching.filter { $0.views?.contains(view) ?? false }.map(\.action)
-    }
-
-    private var viewActions: [Action] {
-        let editActions: [Action] =
-            [.cluster(.toggleLink)]
-            + (snapshot.overlay.edits.isEmpty ? [] : [.output(.saveTopology(nil))])
-        let browsing: [Action] =
-            selectedMessage == nil
-            ? [.time(.togglePause), .view(.filterLog(nil))] + FooterKeys.messageCommands
-            : FooterKeys.messageCommands + [.time(.togglePause)]
-        switch view {
-        case .map:
-            let more: [Action] = [.view(.next), .time(.togglePause), .message(.move(1))]
-            let selected = selectedMessage == nil ? [] : FooterKeys.messageCommands
-            return selected + (hasMembership ? FooterKeys.faults : []) + FooterKeys.experiments
-                + more + editActions
-        case .messages:
-            let last: [Action] = [.view(.filterLog(nil)), .time(.step(nil))]
-            return [.view(.next), .message(.move(1))] + browsing + limitedActions + last
-        case .nodes:
-            return [.view(.next)] + FooterKeys.faults + [
-                .cluster(.broadcast(at: nil)), .cluster(.toggleCut), .view(.zoom(nil)),
-            ]
-        case .statistics:
-            let last: [Action] = [
-                .display(.histogram(nil)), .selection(.slowestValue), .display(.nextLatencyScale),
-            ]
-            return [
-                .view(.next), .cluster(.nextTopology), .cluster(.cycleBatchInterval),
-                .front(.toggleSearch),
-            ] + limitedActions + last
-        case .log:
-            return [
-                .view(.next), .view(.filterLog(nil)), .view(.scroll(-10)), .time(.togglePause),
-                .time(.step(nil)),
-            ]
-        }
     }
 }

@@ -5,7 +5,12 @@ import Engine
 /// these lists; `KeyMap` applies the user's configuration to them.
 enum KeyTable {
     /// The keys of the main screen, in the order of the help and the footer.
-    static let watching: [KeyBinding] = [
+    static let watching = leading + ofViews + trailing
+
+    /// The rows that the views add.
+    static let ofViews = ViewKind.allCases.flatMap { $0.definition.keys }
+
+    private static let leading: [KeyBinding] = [
         .init("pause", [" "], "pause or resume", footer: "pause", .essential, .time(.togglePause)),
         .init("step", ["."], "one step, then pause", footer: "step", .time, .time(.step(nil))),
         .init("step-back", [","], "one step back", footer: "back", .time, .time(.stepBack(nil))),
@@ -112,6 +117,9 @@ enum KeyTable {
             "front", ["F"], "find the best settings", footer: "best settings", .views,
             .front(.toggleSearch)),
         .init("tab-log", ["6"], "log", .views, .view(.show(.log))),
+    ]
+
+    private static let trailing: [KeyBinding] = [
         .init(
             "next-latency-scale", ["y"], "linear or logarithmic axis", footer: "axis", .screen,
             .display(.nextLatencyScale)),

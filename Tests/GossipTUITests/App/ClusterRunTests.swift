@@ -134,13 +134,14 @@ extension ClusterRun {
             _ = state.apply(.selection(.toggleValue))
             state.drag.node = NodeID(20)
             state.selectedNode = NodeID(20)
-            state.valuesEnd = 40
-            (state.logOffset, state.logEnd) = (60, 4_000)
+            state.valuesBrowser.end = 40
+            (state.logBrowser.offset, state.logBrowser.end) = (60, 4_000)
             let effect = line.map { state.run($0) } ?? state.apply(.run(.again))
             guard case .restart = effect else { return #expect(Bool(false), "no new run") }
             #expect(
-                state.selectedValue == nil && state.valuesEnd == nil && state.logOffset == 0
-                    && state.logEnd == nil)
+                state.selectedValue == nil && state.valuesBrowser.end == nil
+                    && state.logBrowser.offset == 0
+                    && state.logBrowser.end == nil)
             #expect(state.drag.node == nil && state.focus == nil)
             #expect(state.selectedNode == NodeID(line == nil ? 20 : 4))
         }

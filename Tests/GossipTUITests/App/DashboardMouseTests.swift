@@ -202,16 +202,16 @@ import Testing
                 .point(Mouse(action: action, column: frame.column + 3, row: frame.row + 2)))
         }
         wheel(.wheelUp, values)
-        #expect(state.valuesEnd == state.snapshot.valueCount - 3)
+        #expect(state.valuesBrowser.end == state.snapshot.valueCount - 3)
         wheel(.wheelDown, values)
-        #expect(state.valuesEnd == nil)
+        #expect(state.valuesBrowser.end == nil)
         wheel(.wheelUp, details)
-        #expect(state.logOffset == 0)
+        #expect(state.logBrowser.offset == 0)
         state.view = .log
         wheel(.wheelUp, details)
-        #expect(state.logOffset == 3)
+        #expect(state.logBrowser.offset == 3)
         wheel(.wheelDown, details)
-        #expect(state.logOffset == 0)
+        #expect(state.logBrowser.offset == 0)
     }
 
     @Test func theHelpAndALineAreDeafToTheMouse() {

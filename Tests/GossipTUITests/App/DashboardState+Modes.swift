@@ -29,8 +29,4 @@ extension DashboardState {
 extension Action {
     static let togglePause = Action.time(.togglePause)
     static let toggleCut = Action.cluster(.toggleCut)
-
-    static func race(_ scenarios: [Scenario], names: [String]) -> Action {
-        .run(.race(scenarios, names: names))
-    }
 }

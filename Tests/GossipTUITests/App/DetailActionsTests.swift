@@ -37,9 +37,9 @@ import Testing
     @Test func aSmallerClusterHasNoLogOfANodeThatIsGone() {
         var state = state()
         _ = state.run("log faults n24")
-        #expect(state.logFilter.node == NodeID(24))
+        #expect(state.logBrowser.filter.node == NodeID(24))
         _ = state.run("node-count 20 gossip-mode none")
-        #expect(state.logFilter.node == nil && state.logFilter.words == "faults")
+        #expect(state.logBrowser.filter.node == nil && state.logBrowser.filter.words == "faults")
     }
 
     @Test func nodesAndLinksAreBroughtBackApart() {
@@ -80,11 +80,11 @@ import Testing
 
     @Test func theFilterOfTheLogGoesRoundAndKeepsItsNode() {
         var state = state()
-        state.logFilter.node = NodeID(3)
+        state.logBrowser.filter.node = NodeID(3)
         var words: [String] = []
         for _ in LogFilter.ladder {
             _ = state.apply(.view(.filterLog(nil)))
-            words.append(state.logFilter.words)
+            words.append(state.logBrowser.filter.words)
         }
         #expect(
             words == [
@@ -105,19 +105,19 @@ import Testing
     @Test func pagesScrollTheLogWhereItIsShownAndElseTheValues() {
         var state = state()
         _ = state.apply(.view(.scroll(-10)))
-        #expect(state.valuesEnd == state.snapshot.valueCount - 10)
+        #expect(state.valuesBrowser.end == state.snapshot.valueCount - 10)
         _ = state.apply(.view(.scroll(20)))
-        #expect(state.valuesEnd == nil)
+        #expect(state.valuesBrowser.end == nil)
         state.mainPane = .log
         state.details.eventCount = 5_000
         _ = state.apply(.view(.scroll(-10)))
-        #expect(state.logOffset == 10 && state.valuesEnd == nil)
+        #expect(state.logBrowser.offset == 10 && state.valuesBrowser.end == nil)
         // From here on the log stays where it is, even if more events come.
         state.details.eventCount = 6_000
         _ = state.apply(.view(.scroll(-10)))
-        #expect(state.logOffset == 20 && state.logEnd == 5_000)
+        #expect(state.logBrowser.offset == 20 && state.logBrowser.end == 5_000)
         _ = state.apply(.view(.scroll(40)))
-        #expect(state.logOffset == 0 && state.logEnd == nil)
+        #expect(state.logBrowser.offset == 0 && state.logBrowser.end == nil)
     }
 
     @Test func theDetailsTakeTheWholeScreenAndGiveItBack() {

@@ -12,9 +12,9 @@ struct RaceOfFourTests {
         let contenders = try Contenders(words + ["--network", "ideal"], of: "race", maxCount: 4)
         var player = Player(ClusterRun(contenders.scenarios[0]), columns: 80, rows: 24)
         let names = Race.names(of: contenders.scenarios, given: contenders.names)
-        player.model.begin(with: .race(contenders.scenarios, names: names))
+        player.model.begin(with: .run(.race(contenders.scenarios, names: names)))
         player.model.clusters.startValue(at: NodeID(0))
-        for _ in 0..<100 where player.state.race?.course?.heats.first?.isOver != true {
+        for _ in 0..<100 where player.state.race?.course.heats.first?.isOver != true {
             player.play(to: player.now + .milliseconds(100))
         }
         return player
@@ -22,7 +22,7 @@ struct RaceOfFourTests {
 
     @Test func `Four clusters have their times and costs on one small screen`() throws {
         let player = try race(["grid", "heap", "ring", "chords"])
-        let heat = try #require(player.state.race?.course?.heats.first)
+        let heat = try #require(player.state.race?.course.heats.first)
         #expect(heat.runs.map(\.hopCount) == [8, 4, 12, 3])
         #expect(heat.runs.map(\.messageCount) == [56, 49, 26, 76])
         let text = render(player.state).text
@@ -55,7 +55,7 @@ struct RaceOfFourTests {
 
     @Test func `Push and pull count their gossip, and have their curves in one chart`() throws {
         let state = try race(["push", "pull"]).state
-        let heat = try #require(state.race?.course?.heats.first)
+        let heat = try #require(state.race?.course.heats.first)
         let curves = RaceCurves(
             names: ["", ""], clusters: state.snapshots, paths: state.shownArrivals)
         for (run, curve) in zip(heat.runs, curves.curves) {

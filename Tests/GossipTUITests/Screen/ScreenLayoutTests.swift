@@ -13,7 +13,7 @@ import Testing
     func `Panes stay between header and footer and share at most an edge`(nodeCount: Int) {
         for (index, (columns, rows)) in Self.sizes.enumerated() {
             var content = ScreenLayout.Content(nodeCount: nodeCount)
-            let panes = PaneKind.allCases
+            let panes = ViewKind.allCases.flatMap { $0.definition.panes.map(\.kind) }
             content.mainPane = index % 2 == 0 ? .cluster : panes[index / 2 % panes.count]
             content.outcomeRows = rows >= 10 && index % 7 < 3 ? 1 : 0
             (content.hasAdvice, content.hasKeys) = (index % 7 == 0, index % 11 == 0)

@@ -46,8 +46,8 @@ extension ScreenLayout {
             case .membership: .membership
             default: nil
             }
-        if [.messages, .nodes, .statistics, .log].contains(view), body.rows >= 4, columns >= 20 {
-            return layOutColumns()
+        if content.mainPane.view != .map, body.rows >= 4, columns >= 20 {
+            return content.mainPane.view.definition.layOut(&self)
         }
         let map = LessonLayout.halves(of: body, hasSide: side != nil || view == .curves)
         // The map has no frame, so its slot lies around it.

@@ -108,6 +108,6 @@ extension ValuesPane {
     init(_ state: DashboardState) {
         self.init(
             snapshot: state.snapshot, glyphs: state.glyphs, ranges: state.details.heldRanges,
-            end: state.valuesEnd, selected: state.selectedValue, node: state.selectedNode)
+            end: state.valuesBrowser.end, selected: state.selectedValue, node: state.selectedNode)
     }
 }

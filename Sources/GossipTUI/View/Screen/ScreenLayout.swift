@@ -85,13 +85,7 @@ struct ScreenLayout: Hashable {
             addLines(first + others.filter { !first.contains($0) }, row: body.row)
             return
         }
-        if content.isZoomed {
-            stack([(main, body.rows - 2)], in: body)
-        } else if main.view == .map {
-            layOutMap()
-        } else {
-            layOutColumns()
-        }
+        if content.isZoomed { fillWithMainPane() } else { main.view.definition.layOut(&self) }
     }
 
     init(_ state: DashboardState) {

@@ -9,8 +9,6 @@ extension DashboardState {
         return ScreenLayout(self).frame(of: .messages).map(PaneFrame.inside(of:))
     }
 
-    private mutating func showMessages() { mainPane = .messages }
-
     /// The number of messages that the diagram has room for.
     var messageRowCount: Int {
         messagesArea.map { MessagesPane(state: self).parts(of: $0).rows.rows } ?? 0
@@ -20,7 +18,7 @@ extension DashboardState {
     mutating func browse(_ action: MessageAction) -> Effect? {
         switch action {
         case .filter(let scope):
-            showMessages()
+            mainPane = .messages
             messageBrowser = MessageBrowser(scope: scope ?? nextScope)
             if messageBrowser.scope == .followedValue, shownValue == nil {
                 notice = "no value is followed, so all messages are shown"
@@ -44,23 +42,6 @@ extension DashboardState {
         case .selectNumber(let number): return .message(.selectNumber(number))
         case .export(let path): return .message(.export(path))
         }
-    }
-
-    /// Returns the meaning of a general action while the diagram is open; nil if it has no other.
-    func messageAction(for action: Action) -> MessageAction? {
-        let meaning: MessageAction? =
-            switch action {
-            case .selection(.move(.up)): .move(-1)
-            case .selection(.move(.down)): .move(1)
-            case .view(.scroll(let lines)): .page(lines.signum())
-            case .view(.filterLog(nil)): .filter(nil)
-            case .output(.export(nil)): .export(nil)
-            case .point(let mouse) where popup == nil: messageAction(for: mouse)
-            case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
-                .time, .cluster, .run, .lesson, .puzzle, .front, .output:
-                nil
-            }
-        return meaning != nil && messagesArea != nil ? meaning : nil
     }
 
     private var nextScope: MessageBrowser.Scope {
@@ -89,23 +70,6 @@ extension DashboardState {
             step > 0
             ? numbers.first { $0 > current } ?? first : numbers.last { $0 < current } ?? last
         return .message(.selectNumber(next))
-    }
-
-    /// Returns the action of a click or of the wheel in the diagram; nil if there is none.
-    private func messageAction(for mouse: Mouse) -> MessageAction? {
-        guard let area = messagesArea, area.contains(mouse.point) else { return nil }
-        switch mouse.action {
-        case .wheelUp: return .move(-3)
-        case .wheelDown: return .move(3)
-        case .drag, .release: return nil
-        case .press:
-            let (rows, records) = (
-                MessagesPane(state: self).parts(of: area).rows, details.messageWindow.rows
-            )
-            let index = mouse.row - rows.row
-            guard rows.contains(mouse.point), index < records.count else { return nil }
-            return .selectEvent(records[index].event)
-        }
     }
 
     /// Clears the selection, and returns false if there was none.

@@ -1,0 +1,46 @@
+import Drawing
+import Engine
+
+/// The picture of the cluster, with the most important panes of the other views beside it.
+enum MapView: DashboardView {
+    static let kind = ViewKind.map
+
+    static let panes = [
+        PaneSource(.cluster) { Screen(state: $0).clusterPane(in: $1) },
+        PaneSource(.statistics) { state, layout in
+            MetricsPane(
+                snapshot: state.snapshot, glyphs: state.glyphs, value: state.shownValue,
+                stopwatch: state.suspicionView?.stopwatch(
+                    step: state.speed.clusterTime(of: .milliseconds(400))) ?? state.stopwatch,
+                signs: (layout.frame(of: .statistics)?.rows ?? 0) >= 20 ? state.signs : [],
+                isJudged: state.realNodes?.verdict != nil)
+        },
+        PaneSource(.minimalRun) { state, _ in
+            guard case .minimalRun(let mode) = state.mode else { return LogPane(state) }
+            return MinimalRunPane(run: mode.run, now: state.now, isOver: state.phase == .finished)
+        },
+    ]
+
+    static func layOut(_ layout: inout ScreenLayout) { layout.layOutMap() }
+
+    static func footer(in state: DashboardState) -> FooterKeys {
+        var actions = state.selectedMessage == nil ? [] : FooterKeys.messageCommands
+        if state.hasMembership { actions += FooterKeys.faults }
+        actions += FooterKeys.experiments
+        actions += [.view(.next), .time(.togglePause), .message(.move(1)), .cluster(.toggleLink)]
+        if !state.snapshot.overlay.edits.isEmpty { actions.append(.output(.saveTopology(nil))) }
+        return FooterKeys(actions: actions)
+    }
+}
+
+extension ViewKind {
+    static let map = ViewKind(named: "map")
+}
+
+extension PaneKind {
+    static let cluster = PaneKind("cluster", in: .map)
+    /// A few statistics in large type.
+    static let statistics = PaneKind("statistics", in: .map)
+    /// The events of the minimal failing run.
+    static let minimalRun = PaneKind("minimal run", in: .map)
+}

@@ -1,0 +1,82 @@
+import Drawing
+import Engine
+
+/// The sequence diagram, beside a small map on a wide screen.
+enum MessagesView: DashboardView {
+    static let kind = ViewKind.messages
+
+    static let panes = [
+        PaneSource(.messages) { state, _ in
+            guard state.view != .messages else { return MessagesPane(state: state) }
+            return InFlightPane(snapshot: state.snapshot, glyphs: state.glyphs)
+        }
+    ]
+
+    static func layOut(_ layout: inout ScreenLayout) {
+        layout.layOutBesideMap(.messages, from: 140)
+    }
+
+    static func footer(in state: DashboardState) -> FooterKeys {
+        var actions: [Action] = [.view(.next), .message(.move(1))]
+        // The actions on a message need a selection, and the diagram scrolls until it is paused.
+        if state.selectedMessage == nil {
+            actions += [.time(.togglePause), .view(.filterLog(nil))]
+        }
+        actions += FooterKeys.messageCommands + [.time(.togglePause)]
+        actions += state.limitedActions + [.view(.filterLog(nil)), .time(.step(nil))]
+        return FooterKeys(actions: actions)
+    }
+
+    /// While the diagram is on the screen, general actions apply to it.
+    static func respond(to action: Action, in state: inout DashboardState) -> Response {
+        let meaning: MessageAction? =
+            switch action {
+            case .selection(.move(.up)): .move(-1)
+            case .selection(.move(.down)): .move(1)
+            case .view(.scroll(let lines)): .page(lines.signum())
+            case .view(.filterLog(nil)): .filter(nil)
+            case .output(.export(nil)): .export(nil)
+            case .point(let mouse) where state.popup == nil: Self.meaning(of: mouse, in: state)
+            case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
+                .time, .cluster, .run, .lesson, .puzzle, .front, .output:
+                nil
+            }
+        guard let meaning, state.messagesArea != nil else { return .ignored }
+        return .handled(state.browse(meaning))
+    }
+
+    /// Returns the action of a click or of the wheel in the diagram; nil if there is none.
+    private static func meaning(of mouse: Mouse, in state: DashboardState) -> MessageAction? {
+        guard let area = state.messagesArea, area.contains(mouse.point) else { return nil }
+        switch mouse.action {
+        case .wheelUp: return .move(-3)
+        case .wheelDown: return .move(3)
+        case .drag, .release: return nil
+        case .press:
+            let (rows, records) = (
+                MessagesPane(state: state).parts(of: area).rows, state.details.messageWindow.rows
+            )
+            let index = mouse.row - rows.row
+            guard rows.contains(mouse.point), index < records.count else { return nil }
+            return .selectEvent(records[index].event)
+        }
+    }
+}
+
+extension ViewKind {
+    static let messages = ViewKind(named: "messages")
+}
+
+extension PaneKind {
+    /// The sequence diagram, or in other views the messages in flight.
+    static let messages = PaneKind("in flight", in: .messages)
+}
+
+extension MessageBrowser: ViewState {}
+
+extension DashboardState {
+    var messageBrowser: MessageBrowser {
+        get { views[MessageBrowser.self] }
+        set { views[MessageBrowser.self] = newValue }
+    }
+}

@@ -1,0 +1,82 @@
+import Drawing
+
+extension ViewKind {
+    /// All views, in the order of their row. The first is the default.
+    private static let views: [any DashboardView.Type] = [
+        MapView.self,
+        MessagesView.self,
+        NodesView.self,
+        StatisticsView.self,
+        LogView.self,
+    ]
+
+    /// The view of this name.
+    var definition: any DashboardView.Type { Self.views.first { $0.kind == self } ?? Self.views[0] }
+
+    /// The pane that has priority unless the user asks for another.
+    var mainPane: PaneKind { definition.panes[0].kind }
+}
+
+extension ViewKind: CaseIterable, RawRepresentable {
+    static let allCases = views.map { $0.kind }
+
+    init?(rawValue: String) {
+        self.init(named: rawValue)
+        guard Self.allCases.contains(self) else { return nil }
+    }
+}
+
+/// A view of the main screen: its panes, their layout, its keys and its footer.
+///
+/// A view has a folder of its own. It keeps its state in a `ViewState`.
+protocol DashboardView: Sendable {
+    static var kind: ViewKind { get }
+    /// The panes that belong to the view, the main pane first. There is at least one.
+    static var panes: [PaneSource] { get }
+    /// Further rows for the key table, such as the key that opens the view.
+    static var keys: [KeyBinding] { get }
+
+    /// Places panes in the layout's body, which has at least 20 columns and 4 rows.
+    static func layOut(_ layout: inout ScreenLayout)
+    /// Returns the footer's keys that matter most in this view.
+    static func footer(in state: DashboardState) -> FooterKeys
+    /// Returns the action of a key that has a meaning of its own now; nil for its usual meaning.
+    static func action(for key: Key, in state: DashboardState) -> Action?
+    /// Handles the actions that have a meaning of their own in this view.
+    static func respond(to action: Action, in state: inout DashboardState) -> Response
+}
+
+extension DashboardView {
+    static var keys: [KeyBinding] { [] }
+
+    static func layOut(_ layout: inout ScreenLayout) { layout.fillWithMainPane() }
+
+    static func footer(in state: DashboardState) -> FooterKeys {
+        FooterKeys(actions: [.view(.next)] + state.limitedActions + FooterKeys.experiments)
+    }
+
+    static func action(for key: Key, in state: DashboardState) -> Action? { nil }
+    static func respond(to action: Action, in state: inout DashboardState) -> Response { .ignored }
+}
+
+/// The way to create a pane from the state.
+struct PaneSource: Sendable {
+    let kind: PaneKind
+    /// Returns the name before the summary line; nil for the name of `kind`.
+    let name: @Sendable (DashboardState) -> String?
+    let pane: @Sendable (DashboardState, ScreenLayout) -> any Pane
+
+    init(
+        _ kind: PaneKind, name: @escaping @Sendable (DashboardState) -> String? = { _ in nil },
+        pane: @escaping @Sendable (DashboardState, ScreenLayout) -> any Pane
+    ) {
+        (self.kind, self.name, self.pane) = (kind, name, pane)
+    }
+}
+
+extension PaneKind {
+    var source: PaneSource {
+        let sources = view.definition.panes
+        return sources.first { $0.kind == self } ?? sources[0]
+    }
+}

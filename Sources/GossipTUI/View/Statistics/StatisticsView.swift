@@ -1,0 +1,96 @@
+import Drawing
+import Engine
+
+/// Latencies, traffic, the verdict, the path of a value and the trade-off of settings.
+enum StatisticsView: DashboardView {
+    static let kind = ViewKind.statistics
+
+    static let panes = [
+        // Workloads that broadcast no values have only replies to show.
+        PaneSource(.latency, name: { $0.snapshot.answers == nil ? nil : "replies" }) { state, _ in
+            if state.snapshot.answers == nil {
+                LatencyPane(state)
+            } else {
+                AnswersPane(snapshot: state.snapshot)
+            }
+        },
+        PaneSource(.traffic) { state, _ in TrafficPane(snapshot: state.snapshot) },
+        PaneSource(.challenge, name: { $0.realNodes == nil ? nil : "advice" }) { state, _ in
+            guard let nodes = state.realNodes else {
+                return ChallengePane(snapshot: state.snapshot)
+            }
+            return VerdictPane(nodes: nodes, keys: state.keys)
+        },
+        PaneSource(.topologies) { state, _ in TopologiesPane(state) },
+        PaneSource(.value) { state, _ in
+            ValuePane(
+                snapshot: state.snapshot, value: state.shownValue,
+                arrivals: state.details.arrivals, glyphs: state.glyphs, keys: state.keys,
+                comparison: state.details.earlierRun?.arrivals)
+        },
+        PaneSource(.tradeOff) { state, _ in
+            TradeOffPane(
+                snapshot: state.snapshot, front: state.front, glyphs: state.glyphs,
+                keys: state.keys)
+        },
+    ]
+
+    /// The keys for choosing a point of the Pareto front, while it is on the screen.
+    private static let frontActions: [Key: FrontAction] = [
+        .left: .choose(-1), .right: .choose(1), .enter: .run,
+    ]
+
+    static func layOut(_ layout: inout ScreenLayout) {
+        let content = layout.content
+        let hasValues = content.answerRows == nil
+        // The trade-off chart needs the width of a small screen.
+        let hasRoomForChart = layout.columns >= 96
+        if content.mainPane == .tradeOff, !hasRoomForChart { return layout.fillWithMainPane() }
+        let latency = PaneClaim(
+            .latency, rows: content.answerRows.map { min(max(2, $0), 12) } ?? 8,
+            weight: hasValues ? 3 : 0)
+        let traffic = PaneClaim(.traffic, rows: 4, weight: 1)
+        let table = PaneClaim(
+            .topologies, rows: min(content.topologyRows, max(4, layout.body.rows / 4)))
+        let verdict = PaneClaim(.challenge, rows: content.outcomeRows > 0 ? content.verdictRows : 0)
+        let path = PaneClaim(.value, rows: hasValues ? 6 : 0, weight: 2)
+        let tradeOff = PaneClaim(.tradeOff, rows: hasValues && hasRoomForChart ? 14 : 0, weight: 2)
+        layout.layOutColumns(
+            layout.isWide
+                ? [[latency, traffic], [path, tradeOff], [verdict, table, .map]]
+                : [[latency, traffic, table, .map], [verdict, path, tradeOff]])
+    }
+
+    static func footer(in state: DashboardState) -> FooterKeys {
+        var actions: [Action] = [
+            .view(.next), .cluster(.nextTopology), .cluster(.cycleBatchInterval),
+            .front(.toggleSearch),
+        ]
+        actions += state.limitedActions
+        actions += [
+            .display(.histogram(nil)), .selection(.slowestValue), .display(.nextLatencyScale),
+        ]
+        // Enter selects from the Pareto front.
+        return FooterKeys(actions: actions, words: state.isFrontOpen ? [.menu(.open): nil] : [:])
+    }
+
+    static func action(for key: Key, in state: DashboardState) -> Action? {
+        state.isFrontOpen ? frontActions[key].map(Action.front) : nil
+    }
+}
+
+extension ViewKind {
+    static let statistics = ViewKind(named: "statistics")
+}
+
+extension PaneKind {
+    static let latency = PaneKind("latency", in: .statistics)
+    static let traffic = PaneKind("traffic", in: .statistics)
+    /// The verdict on the challenges, or on real nodes.
+    static let challenge = PaneKind("challenge", in: .statistics)
+    /// The table of the topologies tried.
+    static let topologies = PaneKind("topologies", in: .statistics)
+    /// The path of the followed value.
+    static let value = PaneKind("value", in: .statistics)
+    static let tradeOff = PaneKind("trade-off", in: .statistics)
+}

@@ -1,0 +1,66 @@
+import Drawing
+import Engine
+import Formats
+import Lessons
+import Testing
+
+@testable import GossipTUI
+
+@Suite struct ModeTests {
+    private static let ways: [[Action]] = [
+        [], [.run(.intro)], [.run(.race([Scenario(), Scenario()], names: ["one", "other"]))],
+        [.lesson(.chapter(0))],
+    ]
+
+    @Test(arguments: ways) func `The footer offers no key that the mode refuses`(way: [Action]) {
+        var player = Player()
+        for action in way { player.model.perform(action) }
+        let offered = Footer(player.state).fitting(within: 1_000).map(\.action)
+        #expect(offered.contains(.quit))
+        for action in offered {
+            var state = player.state
+            #expect(state.refusal(of: action) == nil)
+            // The key has a meaning, or is at least answered.
+            #expect(state.apply(action) != nil || state != player.state, "\(action)")
+        }
+    }
+
+    @Test func `A race that is left for a lesson comes back as a race`() {
+        var player = Player()
+        player.type("race heap")
+        let race = player.state.mode
+        player.press("L")
+        #expect(player.state.lesson != nil && player.state.race == nil)
+        player.press(.escape)
+        #expect(player.state.mode == race)
+        player.press(.escape)
+        #expect(player.state.mode == .playground(PlaygroundMode()) && player.state.rivals.isEmpty)
+    }
+
+    @Test func `A command in the minimal run continues in the playground, which still knows it`() {
+        var state = Scene.minimalRun(columns: 120, rows: 40)
+        state.mode.behavior.noteCommand(in: &state)
+        #expect(state.minimalRun == nil && state.realNodes != nil)
+        #expect(state.apply(.run(.shrink)) == .showMinimalRun(.example))
+    }
+
+    @Test func `Views and their panes have different names`() {
+        let panes = ViewKind.allCases.flatMap { view in
+            view.definition.panes.map { (view, $0.kind) }
+        }
+        #expect(Set(ViewKind.allCases).count == ViewKind.allCases.count)
+        #expect(Set(panes.map(\.1)).count == panes.count)
+        #expect(panes.allSatisfy { $0 == $1.view })
+    }
+
+    @Test
+    func `The state of a view equals its initial value until it is changed, and after a reset`() {
+        var states = ViewStates()
+        states[LogBrowser.self] = LogBrowser()
+        #expect(states == ViewStates())
+        states[LogBrowser.self].offset = 3
+        #expect(states != ViewStates() && ViewStates() != states)
+        states.reset(nodeCount: 5)
+        #expect(states == ViewStates())
+    }
+}
