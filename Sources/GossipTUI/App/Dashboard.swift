@@ -50,7 +50,7 @@ struct Dashboard: ~Copyable {
     mutating func runUntilQuit() -> Int32? {
         var last = clock.now
         while true {
-            let hasNews = !input.isEmpty
+            let hasInput = !input.isEmpty
             model.begin(input)
             input = DashboardInput()
             let begin = clock.now
@@ -79,7 +79,7 @@ struct Dashboard: ~Copyable {
             // Do not wait for a model whose last turn was slow.
             waitLimit = clock.now - begin > Self.timeout ? .zero : Self.timeout
             (state, pendingKeys, isShown) = (report.state, input.keys, false)
-            if hasNews { painter.invalidate() }
+            if hasInput { painter.invalidate() }
             if let text = report.copiedText { terminal.copy(text) }
             if report.hasQuit { return nil }
             if input.isEmpty {

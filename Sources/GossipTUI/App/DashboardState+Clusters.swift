@@ -19,7 +19,7 @@ extension DashboardState {
         for command in commands {
             if clusters.apply(command) { isFork = true }
         }
-        answer(commands, after: previous, on: &clusters)
+        giveFeedback(on: commands, after: previous, in: &clusters)
         guard isFork else { return }
         sessionEnd = nil
         let outcome =
@@ -97,8 +97,8 @@ extension DashboardState {
     /// value.
     private mutating func moveFocus() {
         let snapshot = snapshot
-        if let answer, snapshot.now < answer.start { self.answer = nil }
-        if answer?.find(in: snapshot) == true { focus = answer?.value }
+        if let feedback, snapshot.now < feedback.start { self.feedback = nil }
+        if feedback?.find(in: snapshot) == true { focus = feedback?.value }
         // The final picture of a run always has a value in focus, as has a lesson's only value.
         let isTaught = mode.traits.isNarrated && snapshot.valueCount == 1
         guard speed.isWatchable || isTaught || snapshot.phase == .finished, awaitedValue == nil
@@ -110,7 +110,7 @@ extension DashboardState {
         let rule = Focus(
             snapshot: snapshot, lastArrival: path?.arrivals.last?.at,
             rest: speed.clusterTime(of: .seconds(1)),
-            asked: answer.flatMap { $0.value == focus ? $0.start : nil })
+            asked: feedback.flatMap { $0.value == focus ? $0.start : nil })
         focus = rule.following(focus)
     }
 }

@@ -19,8 +19,8 @@ extension DashboardState {
 
     /// Picks or broadcasts a value that shows the effect of `commands`, which have just changed the
     /// first cluster. `previous` is that cluster's snapshot before the commands.
-    mutating func answer(
-        _ commands: [LiveCommand], after previous: ClusterSnapshot, on clusters: inout Clusters
+    mutating func giveFeedback(
+        on commands: [LiveCommand], after previous: ClusterSnapshot, in clusters: inout Clusters
     ) {
         guard mode.traits.demonstratesCommands, speed.isWatchable, snapshot.answers == nil,
             !clusters.isOver
@@ -31,30 +31,30 @@ extension DashboardState {
                 words: words, scenario: previous.scenario, end: present.now,
                 nextOverlay: present.scenario.overlay)
         }
-        var answer = Answer(start: present.now, previousCount: present.valueCount)
+        var feedback = Feedback(start: present.now, previousCount: present.valueCount)
         if case .broadcast(let node)? = commands.last {
-            answer = Answer(start: present.now, previousCount: previous.valueCount, node: node)
+            feedback = Feedback(start: present.now, previousCount: previous.valueCount, node: node)
         } else {
-            switch news(after: commands, from: previous, to: present, clusters) {
+            switch feedbackValue(after: commands, from: previous, to: present, clusters) {
             case nil: return
-            case .known(let value)?: answer.value = value
+            case .known(let value)?: feedback.value = value
             // A checked run must not get extra requests, and real nodes have their own clients.
             case .wanted? where hasOutcome: break
             case .wanted(let node)?:
                 _ = clusters.apply(.broadcast(at: node))
-                answer.node = node
+                feedback.node = node
             }
         }
         clusters.settle()
-        self.answer = answer
-        focus = answer.value
+        self.feedback = feedback
+        focus = feedback.value
         // Unpin any value that the user selected earlier.
         if isValuePinned { (selectedValue, isValuePinned) = (nil, false) }
         valuesBrowser.end = nil
     }
 
     /// Returns the value that shows the effect of `commands`; nil if no value could.
-    private func news(
+    private func feedbackValue(
         after commands: [LiveCommand], from previous: ClusterSnapshot,
         to present: ClusterSnapshot,
         _ clusters: Clusters
@@ -67,7 +67,7 @@ extension DashboardState {
                 }
             }
             return isCut
-                ? stoppedValue(in: present) : releasedNews(from: previous, to: present, clusters)
+                ? stoppedValue(in: present) : releasedValue(from: previous, to: present, clusters)
         }
         guard present.scenario.words(forPrevious: previous.scenario) != nil else { return nil }
         let origin =
@@ -100,7 +100,7 @@ extension DashboardState {
 
     /// Returns a value that anti-entropy delivers to another node within a second of playback, or
     /// else asks for a new value next to the healed partition.
-    private func releasedNews(
+    private func releasedValue(
         from previous: ClusterSnapshot, to present: ClusterSnapshot, _ clusters: Clusters
     ) -> FeedbackValue? {
         let waiting = candidates(in: present).first { $0.holderCount < present.liveCount }

@@ -23,8 +23,8 @@ final class ModelThread: Sendable {
     func begin(_ input: DashboardInput) {
         interruption.request(false)
         queue.submit { [self] in
-            let news = model.withLock { $0.update(input) }
-            report.withLock { $0 = news }
+            let latest = model.withLock { $0.update(input) }
+            report.withLock { $0 = latest }
             reports.signal()
         }
     }

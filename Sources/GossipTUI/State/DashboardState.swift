@@ -71,7 +71,7 @@ struct DashboardState: Hashable {
     /// The value that the cluster's picture follows; nil for none.
     var focus: ValueID?
     /// The value that shows the effect of the user's latest command; nil if there is none.
-    var answer: Answer?
+    var feedback: Feedback?
     /// The cluster before its latest change; nil if there was none.
     @Indirect var previousCluster: PreviousCluster?
     /// The topologies that the user has tried.
@@ -99,7 +99,7 @@ struct DashboardState: Hashable {
         (drag, linkStart) = (Drag(), nil)
         (selectedValue, focus) = (nil, nil)
         views.reset(nodeCount: nodeCount)
-        (morph, sessionEnd, answer, previousCluster) = (nil, nil, nil, nil)
+        (morph, sessionEnd, feedback, previousCluster) = (nil, nil, nil, nil)
         mode = .playground(PlaygroundMode(realNodes: realNodes))
         (topologies, defersAntiEntropy) = (TopologyTable(), false)
         playback = .playing

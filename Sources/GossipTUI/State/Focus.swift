@@ -28,27 +28,27 @@ struct Focus {
         guard let newest = snapshot.recentValues.last else { return nil }
         guard let value, let spread = snapshot.spread(of: value) else { return newest.value }
         let isDone = spread.holderCount >= snapshot.liveCount
-        let lastNews = max(lastArrival ?? spread.acceptedAt, asked ?? .zero)
+        let lastActivity = max(lastArrival ?? spread.acceptedAt, asked ?? .zero)
         let hasTurns = snapshot.scenario.workload.rest != nil
         let mayBeRepaired = snapshot.scenario.broadcastProtocol.repairsLosses
         let timeout =
             hasTurns
             ? Self.clientTimeout : mayBeRepaired ? Self.repairTimeout : Self.timeout
-        let isStuck = snapshot.now - lastNews >= timeout && !snapshot.isUseful(of: value)
+        let isStuck = snapshot.now - lastActivity >= timeout && !snapshot.isUseful(of: value)
         guard isDone || isStuck else { return value }
         // The next value starts after the pause that follows this value, and is followed from its
         // start.
         if hasTurns {
-            return snapshot.recentValues.first { $0.value > value && $0.acceptedAt > lastNews }?
+            return snapshot.recentValues.first { $0.value > value && $0.acceptedAt > lastActivity }?
                 .value ?? value
         }
-        return isDone && snapshot.now - lastNews < rest ? value : newest.value
+        return isDone && snapshot.now - lastActivity < rest ? value : newest.value
     }
 }
 
 /// The value that shows the effect of the user's latest command. A stopwatch runs from the command
 /// until the last node has received the value.
-struct Answer: Hashable {
+struct Feedback: Hashable {
     /// The time of the command.
     let start: Instant
     /// The number of values before the command.
@@ -79,9 +79,9 @@ struct Answer: Hashable {
 extension DashboardState {
     /// The value that the user has asked for while its node has not accepted it yet; nil otherwise.
     var awaitedValue: ValueSpread? {
-        guard let answer, answer.isAwaited(at: snapshot.now) else { return nil }
+        guard let feedback, feedback.isAwaited(at: snapshot.now) else { return nil }
         return ValueSpread(
-            value: ValueID(snapshot.valueCount), origin: answer.node ?? selectedNode,
+            value: ValueID(snapshot.valueCount), origin: feedback.node ?? selectedNode,
             acceptedAt: snapshot.now, holders: NodeSet())
     }
 }

@@ -4,25 +4,25 @@ import Text
 
 /// The spread of the membership updates about one suspected or dead node, in words.
 struct RumorView {
-    let news: FailureRumor
+    let rumor: FailureRumor
     let snapshot: ClusterSnapshot
     /// The node's latest status, which is `alive` after a refutation; nil if no node has suspected
     /// it.
     let status: MemberStatus?
 
-    init(_ news: FailureRumor, in snapshot: ClusterSnapshot) {
-        (self.news, self.snapshot) = (news, snapshot)
-        let count = { news.count($0, snapshot.nodeStates) }
-        let isRefuted = snapshot.nodeStates[news.node.index] != .down && count(.alive) > 0
+    init(_ rumor: FailureRumor, in snapshot: ClusterSnapshot) {
+        (self.rumor, self.snapshot) = (rumor, snapshot)
+        let count = { rumor.count($0, snapshot.nodeStates) }
+        let isRefuted = snapshot.nodeStates[rumor.node.index] != .down && count(.alive) > 0
         status = isRefuted ? .alive : [.dead, .suspect].first { count($0) > 0 }
     }
 
-    private var name: String { snapshot.names[news.node] }
-    private var isDown: Bool { snapshot.nodeStates[news.node.index] == .down }
+    private var name: String { snapshot.names[rumor.node] }
+    private var isDown: Bool { snapshot.nodeStates[rumor.node.index] == .down }
 
     /// The nodes that have received the latest update, in order of arrival.
     private var informed: [ValueArrivals.Arrival] {
-        news.beliefs.enumerated().compactMap { index, belief in
+        rumor.beliefs.enumerated().compactMap { index, belief in
             guard let belief, belief.status == status, snapshot.nodeStates[index] != .down else {
                 return nil
             }
@@ -37,7 +37,7 @@ struct RumorView {
     var caption: StyledText {
         let count = informed.count
         let share = StyledText.metric("\(count.grouped) of \(audience.grouped)")
-        let isPaused = snapshot.nodeStates[news.node.index] == .paused
+        let isPaused = snapshot.nodeStates[rumor.node.index] == .paused
         switch status {
         case nil:
             return .metric(name) + .label(" is \(isDown ? "down" : "paused"). Nobody has noticed.")
@@ -75,11 +75,11 @@ struct RumorView {
                 isEverywhere ? "all declared \(name) dead after" : "\(name) is declared dead"
             case .alive: isEverywhere ? "all know \(name) is alive after" : "\(name) refutes it"
             }
-        let suspicion = news.alarm.flatMap { $0 > news.start ? $0 : nil }.map {
-            "first suspected after \(($0 - news.start).wholeMilliseconds) ms"
+        let suspicion = rumor.alarm.flatMap { $0 > rumor.start ? $0 : nil }.map {
+            "first suspected after \(($0 - rumor.start).wholeMilliseconds) ms"
         }
         return Stopwatch(
-            words: words, time: max(.zero, end - news.start),
+            words: words, time: max(.zero, end - rumor.start),
             isRunning: !isEverywhere, step: max(step, .milliseconds(100)), comparison: suspicion)
     }
 }

@@ -12,7 +12,7 @@ struct TopologyEditTests {
         let valueCount = player.state.snapshot.valueCount
         player.type("link n0 n24")
         #expect(player.state.snapshot.neighbors[0].contains(NodeID(24)))
-        #expect(player.state.answer?.previousCount == valueCount)
+        #expect(player.state.feedback?.previousCount == valueCount)
         player.play(to: .zero + .seconds(2))
         player.type("seek 0.5")
         #expect(player.state.snapshot.overlay == .grid)

@@ -25,7 +25,7 @@ extension ClusterPane: Pane {
         let cluster = side == 0 ? state.snapshot : state.rivals[side - 1]
         self.init(snapshot: cluster, glyphs: state.glyphs, focus: cluster.spread(of: state.focus))
         snapshot.outdatedNodes = NodeSet()
-        (arrivalMap, scale) = (state.arrivalMaps[side], state.newsScale)
+        (arrivalMap, scale) = (state.arrivalMaps[side], state.arrivalScale)
         previousCut = state.details.previousCut
         if side == 0 { heldRanges = state.details.heldRanges }
         if state.realNodes != nil {

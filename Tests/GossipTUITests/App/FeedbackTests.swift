@@ -7,7 +7,7 @@ import Testing
 @testable import GossipTUI
 
 /// Each key gets its answer at once.
-struct AnswerTests {
+struct FeedbackTests {
     /// A line, a ring and a large grid have more steps than others, and nothing holds a value up.
     @Test(arguments: [(Overlay.line, 25), (.ring, 40), (.grid, 400)])
     func noNodeIsLateBecauseItIsFarAway(topology: Overlay, nodeCount: Int) {
@@ -185,7 +185,7 @@ struct AnswerTests {
         #expect(player.clusters.first.history.entries.count == 1)
         player.wait(2)
         #expect(
-            player.value.map { $0.acceptedAt >= player.state.answer?.start ?? .distantFuture }
+            player.value.map { $0.acceptedAt >= player.state.feedback?.start ?? .distantFuture }
                 ?? false)
     }
 
