@@ -48,8 +48,7 @@ extension MessageRecord {
             return start.columns + 2 <= columns ? "\(start) …" : type
         }
         if case .reply = kind { return type }
-        // A share of push-sum is about its mass, not about the values that go with it.
-        if let control = content.controlMessage, PushSumMass(control) != nil { return type }
+        if content.purpose() == .computation { return type }
         guard content.valueCount > 0 || content.controlMessage?.named.isEmpty == false else {
             return type
         }
@@ -63,7 +62,7 @@ extension MessageRecord {
         switch kind {
         case .message:
             let control = content.controlMessage
-            return control?.membershipSummary.flatMap { $0.isEmpty ? nil : $0 } ?? control?.verb
+            return control?.words?.label.flatMap { $0.isEmpty ? nil : $0 } ?? control?.verb
         case .request(let operation): return operation.action.type
         case .reply where fate == .timedOut: return "no reply"
         case .reply(let operation, let failure):

@@ -7,6 +7,8 @@ package struct ClusterPane {
     package var glyphs: GlyphSet
     /// The node that keys act upon; nil to leave it unmarked.
     package var selectedNode: NodeID?
+    /// The peers that the selected node has chosen; nil if it sends over the topology's links.
+    package var chosenLinks: [NodeID]?
     /// The number of the message that keys act upon; nil for none.
     package var selectedMessage: Int?
     /// The value that the picture is about; nil if it is about all values.
@@ -141,7 +143,7 @@ package struct ClusterPane {
 
     /// Returns the arrival time scale for a picture in `area`, at most `columns` wide.
     package func legend(ofPictureIn area: Rect, within columns: Int) -> StyledText {
-        if let epidemic { return epidemic.legend(scale, within: columns) }
+        if let marks { return marks.legend(within: columns) }
         guard arrivalMap != nil else { return .empty }
         let layout = ClusterLayout(snapshot, columns: area.columns, rows: area.rows)
         return arrivalMap?.legend(within: columns, scale(in: layout)) ?? .empty
@@ -160,10 +162,10 @@ package struct ClusterPane {
         let layout = layout(columns: columns, rows: rows)
         var drawn =
             layout.isTerritory && !layout.isGrouped
-            ? TerritoryPicture(belowEpidemic, columns: columns, rows: rows).canvas
-            : ClusterPicture(belowEpidemic, layout: layout, columns: columns, rows: rows).canvas
+            ? TerritoryPicture(belowMarks, columns: columns, rows: rows).canvas
+            : ClusterPicture(belowMarks, layout: layout, columns: columns, rows: rows).canvas
         membership?.draw(on: &drawn, layout: layout, of: self)
-        epidemic?.draw(on: &drawn, layout: layout, of: self)
+        marks?.draw(on: &drawn, layout: layout, of: self)
         draft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
         canvas.draw(drawn, column: area.column, row: area.row)
         return layout
@@ -172,7 +174,7 @@ package struct ClusterPane {
     /// Returns the arrival time scale, and a note if some links between groups are hidden.
     private func legend(of layout: ClusterLayout, within columns: Int) -> StyledText {
         if let membership { return membership.legend(names: snapshot.names, within: columns) }
-        if let epidemic { return epidemic.legend(self.scale, within: columns) }
+        if let marks { return marks.legend(within: columns) }
         let scale = arrivalMap?.legend(within: columns, scale(in: layout)) ?? .empty
         guard let groups = layout.groups, groups.hiddenLinkCount > 0 else { return scale }
         let shown = groups.links.count
@@ -233,6 +235,20 @@ extension ClusterPane {
             partition.isEmpty && outages.isEmpty && brief.isEmpty ? unusedTopologyTitles : []
         let titles = remarks + choices.map { "cluster ── " + $0.joined(separator: ", ") }
         return titles.first { $0.columns <= columns } ?? titles[titles.count - 1]
+    }
+
+    /// The titles, longest first, for a cluster whose chosen topology has no effect on its random
+    /// gossip; empty for any other cluster.
+    private var unusedTopologyTitles: [String] {
+        let spreading = snapshot.scenario.broadcastProtocol
+        guard spreading.routing == .random, spreading.canGossipWithNeighbors,
+            snapshot.overlay != .grid, snapshot.overlay != .total
+        else { return [] }
+        return [
+            "cluster ── the topology has no effect without :gossip-peers neighbors",
+            "cluster ── no links without :gossip-peers neighbors",
+            "cluster ── no links: see :gossip-peers",
+        ]
     }
 
     package var size: String {

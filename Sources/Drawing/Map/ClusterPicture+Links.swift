@@ -28,7 +28,7 @@ extension ClusterPicture {
                 restyle(link, .label)
             }
         }
-        if plan.omitsLinks { drawOmittedLinks() }
+        if plan.omitsLinks || pane.chosenLinks != nil && !layout.isGrouped { drawOmittedLinks() }
         for link in plan.links where !link.isLatent && isSelected(link) {
             restyle(link, .title, weight: LineWeight.double)
         }
@@ -40,8 +40,13 @@ extension ClusterPicture {
         for link in plan.links where !link.isLatent { drawArrowheads(of: link) }
     }
 
+    /// True for a link of the selected node, unless its protocol has chosen other links.
     private func isSelected(_ link: LinkPlan.Link) -> Bool {
-        link.source == pane.selectedNode || link.destination == pane.selectedNode
+        guard link.source == pane.selectedNode || link.destination == pane.selectedNode else {
+            return false
+        }
+        let peer = link.source == pane.selectedNode ? link.destination : link.source
+        return pane.chosenLinks?.contains(peer) ?? true
     }
 
     /// True if the followed value first reached `destination` from `source`.
@@ -123,13 +128,14 @@ extension ClusterPicture {
         }
     }
 
-    /// Draws the omitted links that the selected node sends over, or the followed value took.
+    /// Draws the links without a line that the selected node sends over, or the followed value
+    /// took.
     private mutating func drawOmittedLinks() {
         var arcs: [(source: NodeID, destination: NodeID)] = []
         if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
-            arcs = snapshot.neighbors[node.index].map { (node, $0) }
+            arcs = (pane.chosenLinks ?? snapshot.neighbors[node.index]).map { (node, $0) }
         }
-        for (index, source) in (pane.followed?.sources ?? []).enumerated() {
+        for (index, source) in (pane.followed?.sources ?? []).enumerated() where plan.omitsLinks {
             guard let source, snapshot.neighbors[source.index].contains(NodeID(index)) else {
                 continue
             }

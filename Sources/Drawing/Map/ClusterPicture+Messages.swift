@@ -55,7 +55,7 @@ extension ClusterPicture {
     /// Draws the messages, most important first, and then their tails into the cells left over.
     mutating func drawMessages() {
         guard !messages.isEmpty else { return }
-        let copied = copiedNumbers
+        let (copied, rule) = (copiedNumbers, snapshot.scenario.broadcastProtocol.rule)
         let ranks = messages.map(rank)
         var tails: [(index: Int, place: MessagePlace, style: Style)] = []
         // Among nodes without the `n`, a size without brackets would look like a node.
@@ -69,8 +69,9 @@ extension ClusterPicture {
                 guard var place = place(of: message, isProminent: isProminent) else { continue }
                 var look = look(of: message, rank, heading: place.heading)
                 if copied.contains(message.number) { look.glyph = glyphs.duplication }
-                // A share of push-sum is no batch, although it carries the clients' values too.
-                let size = snapshot.averaging == nil ? message.content.valueCount : 1
+                // Values that only ride along are no batch.
+                let isBatch = message.content.purpose(under: rule) != .computation
+                let size = isBatch ? message.content.valueCount : 1
                 let isCompact = isBusy && !isProminent
                 let showsSize = size > 1 && sizesLeft > 0
                 if isCramped && !isProminent {

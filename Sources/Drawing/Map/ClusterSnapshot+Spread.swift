@@ -42,13 +42,6 @@ extension ClusterSnapshot {
     }
 }
 
-extension InFlightMessage {
-    /// True if the message will deliver `value` and is not redundant.
-    package func brings(_ value: ValueID) -> Bool {
-        role != .redundant && fate == .arrives && content.carries(value)
-    }
-}
-
 extension ValueArrivals {
     /// The time until the latest arrival; nil if there is none.
     package var duration: TimeSpan? { arrivals.last.map { $0.at - acceptedAt } }

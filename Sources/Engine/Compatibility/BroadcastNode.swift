@@ -33,7 +33,7 @@ public struct BroadcastNode: Sendable {
     /// The protocol by which it spreads values.
     public var protocolInUse: BroadcastProtocol { node.protocolInUse }
     /// The node's estimate of the mean in push-sum; nil with any other protocol.
-    public var estimate: Double? { node.pushSum?.mass.estimate }
+    public var estimate: Double? { node.strategy(as: PushSumNode.self)?.mass.estimate }
 
     /// Processes an input at time `now` and appends the resulting actions to `outputs`.
     ///

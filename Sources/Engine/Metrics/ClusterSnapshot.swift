@@ -50,14 +50,14 @@ public struct ClusterSnapshot: Hashable, Sendable {
     /// values at once, and in large clusters.
     package var waitingCounts: [Int] = []
 
-    /// The state of push-sum; nil with any other protocol.
-    package var averaging: Averaging?
-    /// Entry i holds the live nodes that still spread `recentValues[i]` as a rumour; empty with any
-    /// other protocol.
-    package var infectiveNodes: [NodeSet] = []
+    /// The marks, metrics and charts that the protocol gives of itself; empty for real nodes.
+    package var protocolState = ProtocolState()
 
     /// The number of live nodes that other nodes have declared dead.
     package var declaredDeadCount = 0
+
+    /// The values of the protocol's own metrics.
+    package var protocolMetrics: ProtocolMetricValues { protocolState.metrics }
 
     /// The topology that the nodes use.
     package var overlay: Overlay { observedOverlay ?? scenario.overlay }
@@ -153,6 +153,11 @@ public struct InFlightMessage: Hashable, Sendable {
         message[keyPath: member]
     }
 
+    /// True if the message will deliver `value` and is not redundant.
+    package func brings(_ value: ValueID) -> Bool {
+        role != .redundant && fate == .arrives && content.carries(value)
+    }
+
     /// Returns the share of the message's latency that is over at `now`, 0...1.
     public func progress(at now: Instant) -> Double {
         let whole = (arrivesAt - message.sentAt).inSeconds
@@ -212,7 +217,8 @@ extension ClusterSnapshot {
             }
         }
         if !isNew { return .redundant }
-        return message.content.kind == .dissemination ? .useful : .repair
+        let purpose = message.content.purpose(under: scenario.broadcastProtocol.rule)
+        return purpose == .repair ? .repair : .useful
     }
 
     /// Returns the live nodes that lack one of the `old` values, unless it is still spreading.

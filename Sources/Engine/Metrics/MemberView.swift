@@ -16,14 +16,4 @@ package struct MemberView: Hashable, Sendable {
     package let healthScore: Int
     /// The node that it probes now; nil for none.
     package let probed: NodeID?
-
-    init(_ member: SWIMNode) {
-        count = member.list.count
-        entries = member.list.changed.map { node, entry in
-            Entry(
-                node: node, status: entry.status, isForgotten: !entry.isKnown, since: entry.since)
-        }
-        healthScore = member.health
-        probed = member.probe?.node
-    }
 }

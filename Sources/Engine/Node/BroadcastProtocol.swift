@@ -33,10 +33,8 @@ extension BroadcastProtocol {
     /// True if a node forwards each new value at once, to all neighbours but the sender.
     var floodsAtOnce: Bool { rule.floods && batching == .eager }
 
-    /// True if `gossipsWithNeighbors` is supported. The hub and memberlist know all nodes.
-    package var canGossipWithNeighbors: Bool {
-        traits.library == nil && (traits.ownRepair == nil || traits.routing == .random)
-    }
+    /// True if `gossipsWithNeighbors` is supported.
+    package var canGossipWithNeighbors: Bool { !traits.knowsAllNodes }
 
     /// The links that values take.
     package var routing: ProtocolTraits.Routing {
@@ -65,14 +63,6 @@ extension BroadcastProtocol {
     /// True if a node forwards a new value as soon as it learns it.
     var flushesAtOnce: Bool { batching == .eager && !traits.alwaysBatches }
 
-    /// The protocol without failure detection, for hosts that offer only messages and no TCP
-    /// streams.
-    package var withoutProbes: BroadcastProtocol {
-        var plain = self
-        (plain.rule.probes, plain.rule.isLegacy) = (false, false)
-        return plain
-    }
-
     /// Returns the time between two exchanges of a node; nil if there are none.
     package func exchangeInterval(nodeCount: Int) -> TimeSpan? {
         antiEntropy.map {
@@ -87,7 +77,7 @@ extension BroadcastProtocol {
             // The exchanges were the way in which values spread, and the new rounds replace them.
             if rule.sendsNothing && new.roundInterval != nil { antiEntropy = nil }
             rule = new
-            traits.adoptDefaults(&self)
+            traits.adoptDefaults?(&self)
         }
         if new.sendsNothing || new.roundInterval != nil { batching = .eager }
         if !canGossipWithNeighbors { gossipsWithNeighbors = false }

@@ -25,23 +25,24 @@ protocol DisseminationStrategy: Sendable {
     /// Queues a value that the node has learned from a client or in an exchange.
     mutating func take(_ value: ValueID, on host: inout some NodeHost)
 
-    /// The values that may not have reached any other node. After a protocol change, the new
+    /// The values that the node has yet to send, or to send again. After a protocol change, the new
     /// protocol sends them.
     var unsent: [ValueID] { get }
 
-    /// The leader that relays all values, as far as this node knows; nil if the protocol has no
-    /// leader.
-    var leader: Leadership? { get }
+    /// The length of the lists that the node searches for each message. It decides how much work a
+    /// run counts as.
+    var backlog: Int { get }
 
     /// The approximate size of the node's state, if that grows with the cluster or the run. It
     /// decides how many checkpoints the dashboard keeps.
     var estimatedBytes: Int { get }
 
-    /// Returns true if the node spreads `value` as a rumour.
-    func isInfective(with value: ValueID) -> Bool
+    /// Returns the node's fields and chosen links. Called only for the node that the user has
+    /// selected.
+    func report(neighbors: ArraySlice<NodeID>) -> NodeReport
 
-    /// Adds `amount` to the node's input, if the nodes compute the mean of their inputs.
-    mutating func raiseInput(by amount: Double)
+    /// Called after `take` if the user has broadcast the value by hand.
+    mutating func handleManualBroadcast()
 
     /// Applies new settings. Returns false if they require a new strategy.
     mutating func change(
@@ -77,6 +78,9 @@ protocol DisseminationStrategy: Sendable {
 /// The first timer of a strategy, after those of `NodeTimer`.
 let firstStrategyTimer = NodeTimer.allCases.count
 
+/// The timer that also fires at a paused node, if the scenario lets timers run during pauses.
+let unpausedTimer = firstStrategyTimer + 4
+
 extension DisseminationStrategy {
     static var schedulesBatches: Bool { false }
 
@@ -86,13 +90,13 @@ extension DisseminationStrategy {
 
     var unsent: [ValueID] { [] }
 
-    var leader: Leadership? { nil }
+    var backlog: Int { unsent.count }
 
     var estimatedBytes: Int { 0 }
 
-    func isInfective(with value: ValueID) -> Bool { false }
+    func report(neighbors: ArraySlice<NodeID>) -> NodeReport { NodeReport() }
 
-    mutating func raiseInput(by amount: Double) {}
+    mutating func handleManualBroadcast() {}
 
     mutating func start(on host: inout some NodeHost) {}
 

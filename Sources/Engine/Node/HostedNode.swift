@@ -40,9 +40,11 @@ package struct HostedNode: Sendable {
         adoptStrategy()
     }
 
-    /// The leader that relays all values, as far as this node knows; nil if the protocol has no
-    /// leader.
-    var leader: Leadership? { strategy.first?.leader }
+    /// The values that the node's strategy has yet to send, or to send again.
+    var unsent: [ValueID] { strategy.first?.unsent ?? [] }
+
+    /// The length of the lists that the node searches for each message.
+    var backlog: Int { strategy.first?.backlog ?? pending.count }
 
     /// The number of values that wait for the next batch.
     var waitingCount: Int { strategy.first?.unsent.count ?? pending.count }
@@ -77,20 +79,19 @@ package struct HostedNode: Sendable {
         if !strategy.isEmpty { strategy[0].resume(on: &host) }
     }
 
-    /// The node's failure detector; nil if it has none.
-    var member: SWIMNode? { strategy.first as? SWIMNode }
-
-    /// The node's state in push-sum; nil if it runs another protocol.
-    var pushSum: PushSumNode? { strategy.first as? PushSumNode }
-
-    /// Returns true if the node spreads `value` as a rumour.
-    func isInfective(with value: ValueID) -> Bool {
-        strategy.first?.isInfective(with: value) ?? false
+    /// Returns the node's strategy; nil if it has another type, or none.
+    func strategy<Strategy: DisseminationStrategy>(as type: Strategy.Type) -> Strategy? {
+        strategy.first as? Strategy
     }
 
-    /// Adds `amount` to the node's input, if the nodes compute the mean of their inputs.
-    mutating func raiseInput(by amount: Double) {
-        if !strategy.isEmpty { strategy[0].raiseInput(by: amount) }
+    /// Returns the node's fields and chosen links.
+    func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
+        strategy.first?.report(neighbors: neighbors) ?? NodeReport()
+    }
+
+    /// Tells the node that the user has broadcast its latest value by hand.
+    mutating func handleManualBroadcast() {
+        if !strategy.isEmpty { strategy[0].handleManualBroadcast() }
     }
 
     // MARK: Learning
@@ -299,7 +300,7 @@ extension HostedNode {
     private mutating func changeStrategy(on host: inout some NodeHost) {
         if !strategy.isEmpty, strategy[0].change(to: protocolInUse, on: &host) { return }
         if !strategy.isEmpty { strategy[0].flush(on: &host) }
-        let unsent = strategy.first?.unsent ?? []
+        let unsent = unsent
         adoptStrategy()
         if !strategy.isEmpty { strategy[0].start(on: &host) }
         if protocolInUse.usesVectors, id != NodeID(0) {

@@ -61,11 +61,6 @@ extension NodeHost {
 
     package var opensConnections: Bool { false }
 
-    /// The maximum size of a packet in bytes.
-    var packetSize: Int {
-        opensConnections ? MemberlistNode.streamedPacketSize : MemberlistNode.datagramSize
-    }
-
     package mutating func store(_ value: ValueID, _ request: RequestID) -> Bool { true }
 
     package var membership: MembershipSettings { MembershipSettings() }

@@ -22,6 +22,8 @@ struct PlumtreeNode: DisseminationStrategy {
     private var parents: [NodeID: NodeID] = [:]
     /// The neighbour that delivered the latest new value of each root.
     private var latestSenders: [NodeID: NodeID] = [:]
+    /// The root of the latest value that the node has forwarded.
+    private var latestRoot: NodeID?
     private var pending: [PendingValue] = []
     /// The pending announcements, earliest deadline first.
     private var announcements: [IHave] = []
@@ -68,6 +70,17 @@ struct PlumtreeNode: DisseminationStrategy {
             + announcements.bufferBytes
     }
 
+    /// Reports the eager and the lazy links in the tree of the latest value.
+    func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
+        guard let latestRoot else { return NodeReport() }
+        let lazy = lazyPeers[latestRoot] ?? NodeSet()
+        return NodeReport(
+            fields: [
+                ProtocolField("latest root", .nodes([latestRoot])),
+                ProtocolField("lazy peers", .nodes(neighbors.filter(lazy.contains))),
+            ], links: neighbors.filter { !lazy.contains($0) })
+    }
+
     mutating func take(_ value: ValueID, on host: inout some NodeHost) {
         pending.append(PendingValue(value: value, root: id, source: nil))
     }
@@ -84,6 +97,7 @@ struct PlumtreeNode: DisseminationStrategy {
                 eager.map { ($0.value, $0.root) }, naming: lazy.map { ($0.value, $0.root) },
                 to: neighbor, on: &host)
         }
+        latestRoot = pending.last?.root ?? latestRoot
         pending.removeAll(keepingCapacity: true)
     }
 
@@ -193,6 +207,13 @@ extension DisseminationRule {
         let traits = ProtocolTraits(
             name: "plumtree", summary: "along a tree, and announced on all other links",
             routing: .given, strategyType: { _ in PlumtreeNode.self })
-        return DisseminationRule(graftTimeout: graftTimeout, shared: [traits])
+        return DisseminationRule(
+            settings: [OwnSetting("graft-timeout", span: graftTimeout)], shared: [traits])
+    }
+
+    /// The time after which a node asks for a value that was only announced to it.
+    package var graftTimeout: TimeSpan? {
+        get { self[span: "graft-timeout"] }
+        set { self[span: "graft-timeout"] = newValue }
     }
 }

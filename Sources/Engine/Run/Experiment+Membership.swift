@@ -19,17 +19,14 @@ extension Experiment {
         var cluster = SimulatedCluster(quiet, isMeasured: true)
         cluster.run(until: .distantFuture)
         let seconds = Double(scenario.nodeCount) * length.inSeconds
-        let traffic = cluster.nodes.all.compactMap(\.member?.traffic)
+        let traffic = cluster.probeTraffic
         return ProbeTraffic(
-            packetsPerSecond: Double(traffic.reduce(0) { $0 + $1.packets }) / seconds,
-            bytesPerSecond: Double(traffic.reduce(0) { $0 + $1.bytes }) / seconds)
+            packetsPerSecond: Double(traffic.packets) / seconds,
+            bytesPerSecond: Double(traffic.bytes) / seconds)
     }
 }
 
 extension Scenario {
-    /// True if the nodes run a failure detector (SWIM).
-    package var detectsFailures: Bool { broadcastProtocol.rule.probes == true }
-
     /// The cluster and its faults without clients, running long enough to detect the last fault.
     var forMembership: Scenario {
         var scenario = self

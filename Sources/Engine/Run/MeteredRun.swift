@@ -235,10 +235,7 @@ package struct MeteredRun: Sendable {
         let current = cluster.simulation.current
         var total = 0
         if current.broadcastProtocol.strategyType != nil {
-            for node in cluster.nodes.all {
-                total += node.waitingCount
-                if current.detectsFailures { total += node.member?.list.changed.count ?? 0 }
-            }
+            for node in cluster.nodes.all { total += node.backlog }
         }
         steps += total
         backlog = total / nodeCount

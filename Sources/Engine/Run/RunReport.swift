@@ -15,8 +15,13 @@ public struct RunReport: Sendable {
     public let workload: SetFullResults
     /// The true spread of the values, independent of reads.
     public let propagation: Propagation
-    /// The rounds, the reach of the values, and the state of push-sum.
+    /// The rounds, and the reach of the values.
     package private(set) var epidemic = EpidemicResults()
+    /// The results that the protocol gives of itself; empty for real nodes.
+    package private(set) var protocolReport = ProtocolReport()
+
+    /// The values of the protocol's own metrics.
+    package var protocolMetrics: ProtocolMetricValues { protocolReport.metrics }
 
     /// The number of values that a live node lacks.
     let missingCount: Int
@@ -47,12 +52,8 @@ public struct RunReport: Sendable {
     /// Maelstrom itself may overlook a value that only some nodes lack, because a later read at
     /// another node shows it. With push-sum, every estimate must also be within 0.1 % of the mean.
     public var isValid: Bool {
-        propagation.incomplete.isEmpty && workload.validity != .invalid && !hasWrongEstimates
-    }
-
-    /// True if push-sum has ended with an estimate that is more than 0.1 % off.
-    package var hasWrongEstimates: Bool {
-        epidemic.averaging.map { $0.latest?.error ?? 1 > Averaging.tolerance } ?? false
+        propagation.incomplete.isEmpty && workload.validity != .invalid
+            && protocolReport.progress?.isMet != false
     }
 
     /// Messages between nodes per second of the nodes' lifetime; nil if the lifetime is zero.
@@ -92,9 +93,15 @@ public struct RunReport: Sendable {
     func addingConvergence(of cluster: SimulatedCluster) -> RunReport {
         var report = self
         let simulation = cluster.simulation
-        if let averaging = simulation.averaging(of: cluster.nodes) {
-            report.epidemic.averaging = averaging
-            report.epidemic.rounds = averaging.convergedAfter.map(Double.init)
+        if let monitor = simulation.convergence.monitor {
+            var monitored = simulation.monitored(cluster.nodes)
+            monitored.broadcastCount = traffic.broadcastCount
+            monitored.disseminationCount = traffic.serverSendCount - traffic.repairSendCount
+            report.protocolReport = monitor.report(on: monitored)
+            report.protocolReport.name = monitored.broadcastProtocol.rule.name
+        }
+        if let progress = report.protocolReport.progress {
+            report.epidemic.rounds = progress.rounds.map(Double.init)
         }
         if scenario.endsAtConvergence && !isPartial {
             report.epidemic.ending = simulation.convergence.ending ?? .limit

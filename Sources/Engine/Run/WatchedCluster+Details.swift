@@ -1,4 +1,4 @@
-/// The data of the dashboard's value sets and membership matrix.
+/// The data of the dashboard's statistics and value sets.
 extension WatchedCluster {
     /// The statistics since the last change, with those that only the dashboard collects.
     var statistics: RunFigures {
@@ -33,35 +33,5 @@ extension WatchedCluster {
             ranges.add(spread(of: ValueID(index)))
         }
         return ranges
-    }
-}
-
-extension SimulatedCluster {
-    /// The membership lists of all nodes; nil if they run no failure detector.
-    var membership: MembershipMatrix? {
-        guard current.detectsFailures else { return nil }
-        var probes: [MembershipMatrix.IndirectProbe] = []
-        var rows: [MembershipMatrix.Row?] = []
-        for (node, state) in zip(nodes.all, simulation.outages.states) {
-            guard state != .down, let member = node.member else {
-                rows.append(state == .down ? nil : MembershipMatrix.Row())
-                continue
-            }
-            var row = MembershipMatrix.Row()
-            for (other, entry) in member.list.changed {
-                if entry.status == .suspect { row.suspects.insert(other) }
-                if entry.status == .dead { row.dead.insert(other) }
-            }
-            rows.append(row)
-            guard state == .running, let probe = member.probe, probe.step == .watching else {
-                continue
-            }
-            probes.append(
-                MembershipMatrix.IndirectProbe(
-                    source: member.id, target: probe.node, helpers: probe.helpers,
-                    deadline: probe.deadline))
-        }
-        probes.sort { ($0.deadline, $0.source) < ($1.deadline, $1.source) }
-        return MembershipMatrix(rows: rows, probes: probes)
     }
 }

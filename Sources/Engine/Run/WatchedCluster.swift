@@ -1,7 +1,7 @@
 /// The cluster behind a `WatchedRun`: a simulation, or the recorded trace of real nodes.
 ///
 /// Measurements and node values come from the trace in both cases. A snapshot of a simulation also
-/// reads state that the trace lacks, such as pending batches, the current hub and membership views.
+/// reads state that the trace lacks, such as pending batches and the state of the protocol.
 /// Messages in flight and active faults come from the simulation, too.
 protocol WatchedCluster: Sendable {
     var now: Instant { get }
@@ -63,62 +63,34 @@ extension SimulatedCluster: WatchedCluster {
         snapshot.omittedMessageCount = inFlight.omittedCount
         snapshot.faults = simulation.faults.map(\.fault)
         snapshot.isHealable = simulation.faults.contains(where: \.isManuallyHealable)
-        if let hub, current.overlay == .star {
-            let all = (0..<current.nodeCount).map(NodeID.init)
-            snapshot.neighbors = all.map { $0 == hub ? all.filter { $0 != hub } : [hub] }
-        }
         if current.broadcastProtocol.batching != .eager, nodes.all.count <= Self.maxCountedNodes {
             snapshot.waitingCounts = nodes.all.map(\.waitingCount)
         }
-        snapshot.averaging = simulation.averaging(of: nodes)
-        if current.broadcastProtocol.rule.rumorCounter != nil {
-            snapshot.infectiveNodes = snapshot.recentValues.map { spread in
-                NodeSet(spread.holders.filter { nodes.isInfective($0, with: spread.value) })
-            }
-        }
+        addProtocolState(to: &snapshot)
         if current.detectsFailures { snapshot.declaredDeadCount = declaredDeadCount }
         return snapshot
     }
 
-    /// The node that has replaced `n0` as the hub after a failover; nil if there is none.
-    private var hub: NodeID? {
-        guard nodes.all.first?.leader != nil else { return nil }
-        let hub = zip(nodes.all, simulation.outages.states).lazy.filter { $1 != .down }
-            .compactMap(\.0.leader).max()?.hub
-        return hub == NodeID(0) ? nil : hub
+    private func addProtocolState(to snapshot: inout ClusterSnapshot) {
+        guard let monitor = simulation.convergence.monitor else { return }
+        var cluster = simulation.monitored(nodes)
+        cluster.recentValues = snapshot.recentValues
+        cluster.isOnItsWay = { [messages = snapshot.messages] value in
+            messages.contains { $0.brings(value) }
+        }
+        snapshot.protocolState = monitor.state(of: cluster)
+        if let links = snapshot.protocolState.links,
+            current.broadcastProtocol.routing == .own(current.overlay)
+        {
+            snapshot.neighbors = links
+        }
     }
-}
 
-/// The state of the failure detector.
-extension SimulatedCluster {
-    func memberView(of node: NodeID) -> MemberView? {
-        simulation.outages.states[node.index] == .down
-            ? nil : nodes.all[node.index].member.map(MemberView.init)
-    }
-
-    /// Prefers an undetected outage, then the rumour about `favorite`, then the oldest rumour.
-    func failureRumor(about favorite: NodeID?, memory: TimeSpan) -> FailureRumor? {
-        guard current.detectsFailures else { return nil }
-        let log = watchLog.alarms
+    /// Returns the fields and chosen links of `node`; nil if it is down or does not exist.
+    func report(of node: NodeID) -> NodeReport? {
         let states = simulation.outages.states
-        if let unnoticed = log.unnoticedOutage, states[unnoticed.node.index] != .running {
-            return FailureRumor(unnoticed.node, since: unnoticed.start, nodeCount: states.count)
-        }
-        let current = log.alarms.filter { rumor in
-            simulation.now - rumor.latest <= memory || rumor.count(.suspect, states) > 0
-        }
-        return current.last { $0.node == favorite } ?? current.first
-    }
-
-    /// The number of live nodes that some node has declared dead (false positives).
-    var declaredDeadCount: Int {
-        var declaredDead = NodeSet()
-        for (node, state) in zip(nodes.all, simulation.outages.states) where state != .down {
-            for (other, entry) in node.member?.list.changed ?? [] where entry.status == .dead {
-                declaredDead.insert(other)
-            }
-        }
-        return declaredDead.count { simulation.outages.states[$0.index] != .down }
+        guard node.index < states.count, states[node.index] != .down else { return nil }
+        return nodes.all[node.index].report(neighbors: simulation.links.neighbors(of: node))
     }
 }
 

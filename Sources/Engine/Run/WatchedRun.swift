@@ -232,6 +232,11 @@ public struct WatchedRun: Sendable {
     /// first that a live node lacks, only the newest `limit` are included.
     package func heldRanges(limit: Int) -> [HeldRange] { cluster.heldRanges(limit: limit) }
 
+    /// Returns the fields and chosen links of a node; nil if it is down or real.
+    package func report(of node: NodeID) -> NodeReport? {
+        (cluster as? SimulatedCluster)?.report(of: node)
+    }
+
     /// The membership lists of all nodes; nil if they run no failure detector.
     package var membership: MembershipMatrix? { (cluster as? SimulatedCluster)?.membership }
 

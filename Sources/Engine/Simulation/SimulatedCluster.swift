@@ -156,15 +156,7 @@ struct SimulatedNodes: ClusterNodes {
         for node in nodes { replace(node, in: scenario) }
     }
 
-    func isInfective(_ node: NodeID, with value: ValueID) -> Bool {
-        all[node.index].isInfective(with: value)
-    }
-
-    func pushSum(at node: NodeID) -> PushSumNode? { all[node.index].pushSum }
-
-    mutating func raiseInput(of node: NodeID, by amount: Double) {
-        all[node.index].raiseInput(by: amount)
-    }
+    mutating func handleManualBroadcast(at node: NodeID) { all[node.index].handleManualBroadcast() }
 
     /// Replaces a crashed node. The node gets a new random stream after each restart.
     private mutating func replace(_ node: NodeID, in scenario: Scenario) {

@@ -54,7 +54,7 @@ extension Simulation {
     /// Broadcasts a value at the node that the user has chosen.
     mutating func broadcastManually(broadcastAt node: NodeID, _ nodes: inout some ClusterNodes) {
         broadcastFromExtraClient(node, &nodes)
-        raiseInput(of: node, &nodes)
+        reportManualBroadcast(at: node, &nodes)
         guard pacer != nil, phase == .operating else { return }
         pacer?.endBurst()
         scheduleBurst(at: node)

@@ -29,24 +29,19 @@ protocol ClusterNodes: Sendable {
     /// the current scenario.
     mutating func carryOut(_ change: NodeChange, of nodes: NodeSet, in scenario: Scenario)
 
-    /// Returns true if `node` spreads `value` as a rumour.
-    func isInfective(_ node: NodeID, with value: ValueID) -> Bool
+    /// The simulated nodes; empty if the nodes are real.
+    var all: [HostedNode] { get }
 
-    /// Returns the state of `node` in push-sum; nil if it runs another protocol.
-    func pushSum(at node: NodeID) -> PushSumNode?
-
-    /// Adds `amount` to the input of `node` in push-sum.
-    mutating func raiseInput(of node: NodeID, by amount: Double)
+    /// Tells `node` that the user has broadcast its latest value by hand.
+    mutating func handleManualBroadcast(at node: NodeID)
 }
 
 extension ClusterNodes {
     mutating func resume(_ node: NodeID, on host: inout some NodeHost) {}
 
-    func isInfective(_ node: NodeID, with value: ValueID) -> Bool { false }
+    var all: [HostedNode] { [] }
 
-    func pushSum(at node: NodeID) -> PushSumNode? { nil }
-
-    mutating func raiseInput(of node: NodeID, by amount: Double) {}
+    mutating func handleManualBroadcast(at node: NodeID) {}
 }
 
 /// The actions of nodes, and everything that reaches them.
@@ -86,7 +81,7 @@ extension Simulation {
 
     mutating func fire(_ timer: Int, of node: NodeID, of nodes: inout some ClusterNodes) {
         let runsOn =
-            scenario.membership.timersRunWhilePaused && timer == SWIMNode.timer
+            scenario.membership.timersRunWhilePaused && timer == unpausedTimer
             && outages.states[node.index] == .paused
         guard runsOn || !outages.isStopped(node), let deadline = timers[timer, of: node],
             deadline <= now

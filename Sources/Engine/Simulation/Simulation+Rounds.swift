@@ -1,15 +1,10 @@
-/// The findings at the ends of rounds, in runs that compute a mean or wait for convergence.
+/// The state of the tests for convergence.
 struct ConvergenceLog: Sendable {
-    /// The number of rounds that the dashboard can chart.
-    static let historyLength = 480
-
     /// True if the end of a round is in the event queue.
     var isScheduled = false
-    /// The time at which push-sum started or an input last changed.
-    var since = Instant.zero
-    var convergedAfter: Int?
-    var history: [Averaging.Sample] = []
-    var ending: EpidemicResults.Ending?
+    /// The monitor of the present protocol; nil if it has none, and for real nodes.
+    var monitor: (any ProtocolMonitor)?
+    var ending: RunEnding?
 }
 
 /// The ends of rounds, at which the simulation tests for convergence.
@@ -19,19 +14,20 @@ extension Simulation {
         current.broadcastProtocol.roundInterval ?? .milliseconds(100)
     }
 
-    private var computesMean: Bool { current.broadcastProtocol.traits.computesMean }
+    private var hasOwnGoal: Bool { current.broadcastProtocol.traits.goal != nil }
 
     /// Starts the tests and, in a run that waits for convergence, broadcasts its only value.
     mutating func startRounds(_ nodes: inout some ClusterNodes) {
+        adoptMonitor()
         scheduleEndOfRound()
-        guard scenario.endsAtConvergence, !computesMean, !isLive else { return }
+        guard scenario.endsAtConvergence, !hasOwnGoal, !isLive else { return }
         let origin = clients.choose(among: Array(0..<scenario.nodeCount))
         broadcastFromExtraClient(NodeID(origin), &nodes)
     }
 
     /// Schedules a test for the last microsecond of the round, if the run needs tests.
     mutating func scheduleEndOfRound() {
-        guard !convergence.isScheduled, !isLive, scenario.endsAtConvergence || computesMean else {
+        guard !convergence.isScheduled, !isLive, scenario.endsAtConvergence || hasOwnGoal else {
             return
         }
         convergence.isScheduled = true
@@ -42,7 +38,7 @@ extension Simulation {
     mutating func endRound(_ nodes: inout some ClusterNodes) {
         convergence.isScheduled = false
         effort.roundCount += 1
-        let ending = computesMean ? testEstimates(of: nodes) : testSpread(among: nodes)
+        let ending = hasOwnGoal ? testGoal(of: nodes) : testSpread(among: nodes)
         guard scenario.endsAtConvergence, phase == .operating, let ending else {
             return scheduleEndOfRound()
         }
@@ -51,93 +47,55 @@ extension Simulation {
         if scenario.workload.hasFinalReads { queue.insert(.finalReads, at: now) }
     }
 
-    /// Raises the input of `node` by the number of nodes, and so the true mean by 1, if the nodes
-    /// compute a mean. The broadcast that opens a run changes nothing.
-    mutating func raiseInput(of node: NodeID, _ nodes: inout some ClusterNodes) {
-        guard computesMean, now > .zero, !outages.isStopped(node) else { return }
-        nodes.raiseInput(of: node, by: Double(scenario.nodeCount))
-        (convergence.since, convergence.convergedAfter) = (now, nil)
+    /// Tells `node` and the monitor of a broadcast by the user. The broadcast that opens a run is
+    /// not reported.
+    mutating func reportManualBroadcast(at node: NodeID, _ nodes: inout some ClusterNodes) {
+        guard now > .zero, !outages.isStopped(node) else { return }
+        nodes.handleManualBroadcast(at: node)
+        convergence.monitor?.restart(at: now)
     }
 
-    /// Starts the tests afresh after a switch to push-sum.
+    /// Starts the tests afresh after a switch to another rule.
     mutating func adaptRounds(after previous: BroadcastProtocol) {
-        if computesMean && !previous.traits.computesMean {
-            (convergence.since, convergence.convergedAfter, convergence.history) = (now, nil, [])
-        }
+        if current.broadcastProtocol.rule.name != previous.rule.name { adoptMonitor() }
         scheduleEndOfRound()
     }
 
-    private func testSpread(among nodes: some ClusterNodes) -> EpidemicResults.Ending? {
+    private mutating func adoptMonitor() {
+        convergence.monitor = isLive ? nil : current.broadcastProtocol.traits.monitor
+        convergence.monitor?.restart(at: now)
+    }
+
+    private func testSpread(among nodes: some ClusterNodes) -> RunEnding? {
         let (value, spreading) = (ValueID(0), current.broadcastProtocol)
         let live = (0..<scenario.nodeCount).lazy.filter { outages.states[$0] != .down }
         let isComplete = live.allSatisfy { holdings.contains(value, at: NodeID($0)) }
         if spreading.repairsLosses || spreading.batching != .eager {
             return isComplete ? .converged : nil
         }
-        // The cost of a rumour includes the pushes after the last node has heard it.
+        // The cost of a value includes the messages after the last node has learned it. Between
+        // two rounds, none of those is in flight yet.
+        let hasRounds = spreading.rule.roundInterval != nil
         guard clients.extraOperationCount == 0,
-            !live.contains(where: { nodes.isInfective(NodeID($0), with: value) }),
+            !(hasRounds && live.contains { nodes.all[$0].unsent.contains(value) }),
             messagesInFlight().messages.isEmpty
         else { return nil }
         return isComplete ? .converged : .diedOut
     }
 
-    private mutating func testEstimates(of nodes: some ClusterNodes) -> EpidemicResults.Ending? {
-        guard let sample = sample(of: nodes) else { return nil }
-        if isObserved {
-            if convergence.history.count == ConvergenceLog.historyLength {
-                convergence.history.removeFirst()
-            }
-            convergence.history.append(sample)
-        }
-        guard sample.error <= Averaging.tolerance else { return sample.isSettled ? .shifted : nil }
-        convergence.convergedAfter = convergence.convergedAfter ?? roundCount
-        return .converged
+    private mutating func testGoal(of nodes: some ClusterNodes) -> RunEnding? {
+        // The view holds a copy of the simulation, so the monitor changes outside of it.
+        var monitor = convergence.monitor
+        let ending = monitor?.endRound(of: monitored(nodes))
+        convergence.monitor = monitor
+        return ending
     }
 
-    private var roundCount: Int {
-        Int(now.round(of: roundLength) - convergence.since.round(of: roundLength))
-    }
-
-    private func sample(of nodes: some ClusterNodes) -> Averaging.Sample? {
-        var (lowest, highest, total) = (Double.infinity, -Double.infinity, 0.0)
-        for index in 0..<scenario.nodeCount {
-            let node = nodes.pushSum(at: NodeID(index))
-            total += node?.input ?? Double(index + 1)
-            guard let estimate = node?.mass.estimate, outages.states[index] != .down else {
-                continue
-            }
-            (lowest, highest) = (min(lowest, estimate), max(highest, estimate))
-        }
-        guard lowest <= highest else { return nil }
-        return Averaging.Sample(
-            instant: now, estimates: lowest...highest, mean: total / Double(scenario.nodeCount))
-    }
-
-    /// Returns the state of push-sum; nil if the nodes run another protocol. O(nodes + messages).
-    func averaging(of nodes: some ClusterNodes) -> Averaging? {
-        guard computesMean else { return nil }
-        var (held, total) = (PushSumMass(sum: 0, weight: 0), 0.0)
-        var estimates = [Double?](repeating: nil, count: scenario.nodeCount)
-        for index in estimates.indices {
-            // A node that was stopped during the switch to push-sum has not adopted it yet.
-            let node = nodes.pushSum(at: NodeID(index))
-            let mass = node?.mass ?? PushSumMass(sum: Double(index + 1), weight: 1)
-            total += node?.input ?? mass.sum
-            guard outages.states[index] != .down else { continue }
-            held.add(mass)
-            estimates[index] = mass.estimate
-        }
-        for transfer in messagesInFlight().messages {
-            if let share = transfer.message.content.controlMessage.flatMap(PushSumMass.init) {
-                held.add(share)
-            }
-        }
-        let count = Double(scenario.nodeCount)
-        return Averaging(
-            estimates: estimates, latest: sample(of: nodes), mean: total / count,
-            lost: PushSumMass(sum: total - held.sum, weight: count - held.weight),
-            limit: held.weight > 0 ? held.estimate : nil, roundCount: roundCount,
-            convergedAfter: convergence.convergedAfter, history: convergence.history)
+    /// Returns the cluster as a monitor sees it.
+    func monitored(_ nodes: some ClusterNodes) -> MonitoredCluster {
+        MonitoredCluster(
+            now: now, broadcastProtocol: current.broadcastProtocol, nodes: nodes.all,
+            nodeStates: outages.states, roundLength: roundLength, isWatched: isObserved,
+            messagesInFlight: { messagesInFlight().messages.map(\.message) })
     }
 }

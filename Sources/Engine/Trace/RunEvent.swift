@@ -73,16 +73,6 @@ public enum OperationFailure: String, Hashable, Sendable {
     case unclear
 }
 
-/// The state of a node.
-public enum NodeState: UInt8, Hashable, Sendable {
-    /// The node sends and receives messages.
-    case running
-    /// The node does nothing, but keeps its values. Messages wait for it.
-    case paused
-    /// The node crashed and has not restarted. Messages to it are lost.
-    case down
-}
-
 /// A phase of a run.
 public enum RunPhase: String, Hashable, Sendable {
     /// Clients send operations, and faults may occur.

@@ -13,7 +13,7 @@ extension RunReport {
             "valid?": isPartial ? "unknown" : .bool(isValid),
         ]
         return .report(by: Origin.current.members, results, isPartial: isPartial)
-            .with("push-sum", epidemic.averaging?.json)
+            .with(protocolReport.name, protocolReport.json)
     }
 
     private var propagationJSON: JSONValue {
@@ -21,22 +21,6 @@ extension RunReport {
         return propagation.json.with("reached-share", JSONValue(epidemic.reachedShare))
             .with("rounds", hasRounds ? .some(JSONValue(epidemic.rounds)) : .none)
             .with("ending", epidemic.ending.map { .string($0.rawValue) })
-    }
-}
-
-extension Averaging {
-    fileprivate var json: JSONValue {
-        [
-            "true-mean": JSONValue(mean),
-            "lowest-estimate": JSONValue(latest?.estimates.lowerBound),
-            "highest-estimate": JSONValue(latest?.estimates.upperBound),
-            "max-relative-error": JSONValue(latest?.error),
-            "converged?": .bool(latest?.error ?? 1 <= Self.tolerance),
-            "rounds": JSONValue(convergedAfter.map(Double.init)),
-            "lost-sum": JSONValue(isMassChanged ? lost.sum : 0),
-            "lost-weight": JSONValue(isMassChanged ? lost.weight : 0),
-            "limit": JSONValue(limit),
-        ]
     }
 }
 

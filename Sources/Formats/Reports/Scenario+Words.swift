@@ -50,7 +50,8 @@ extension Scenario {
     /// The name of the topology, or of the protocol if it picks random peers regardless of the
     /// topology.
     private var links: String {
-        broadcastProtocol.traits.library == nil ? overlay.title : broadcastProtocol.rule.name
+        let traits = broadcastProtocol.traits
+        return traits.routing == .random && traits.knowsAllNodes ? traits.name : overlay.title
     }
 
     /// Returns the phrases after the topology. Faults come early in a header, because its end may
@@ -74,13 +75,10 @@ extension Scenario {
     private var disseminationPhrase: String {
         let rule = broadcastProtocol.rule
         var way = broadcastProtocol.rule.fanout.map { "fan-out \($0)" } ?? rule.name
-        if let multiplier = broadcastProtocol.rule.multiplier {
-            way += ", multiplier \(multiplier)"
-        }
+        way += rule.traits.settingsPhrase(rule)
         if rule.sendsNothing {
             return broadcastProtocol.antiEntropy == nil ? "no dissemination" : "gossip only"
         }
-        if let counter = rule.rumorCounter { way += " with k = \(counter)" }
         if broadcastProtocol.routing != rule.traits.routing { way += " among neighbours" }
         if let round = rule.roundInterval { return "\(way) in rounds of \(round.spaced)" }
         guard case .every(let interval, let sendsEmpty) = broadcastProtocol.batching else {

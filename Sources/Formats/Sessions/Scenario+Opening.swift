@@ -27,11 +27,9 @@ extension Scenario {
         return scenario
     }
 
-    /// The scenario with the anti-entropy of `opening`, unless it repairs losses or has no values.
+    /// The scenario with the anti-entropy of `opening`, unless it repairs losses.
     package var withAntiEntropy: Scenario {
-        guard !broadcastProtocol.repairsLosses, !broadcastProtocol.traits.computesMean else {
-            return self
-        }
+        guard !broadcastProtocol.repairsLosses else { return self }
         var scenario = self
         scenario.broadcastProtocol.antiEntropy = Self.opening.broadcastProtocol.antiEntropy
         let fanout = scenario.broadcastProtocol.antiEntropy?.fanout ?? 1

@@ -137,12 +137,12 @@ package struct GivenSettings: Sendable {
 
     private static let maxNodesWithVectors = 4_000
 
-    /// Rejects values that do not fit into a packet, because the library would never send them.
+    /// Rejects values that do not fit into a packet, because the nodes would never send them.
     private func checkValueSize(of scenario: Scenario) throws {
         let traits = scenario.broadcastProtocol.traits
-        guard let library = traits.library else { return }
+        guard let limit = traits.valueLimit else { return }
         let isStreamed = scenario.network.opensConnections
-        let largest = isStreamed ? library.largestStreamedValue : library.largestValue
+        let largest = isStreamed ? limit.inStream : limit.inDatagram
         guard scenario.workload.valueSize > largest else { return }
         throw ValidationError(
             "with '--dissemination \(traits.name)', '--value-size' is at most \(largest), not "
@@ -200,8 +200,7 @@ extension Scenario {
     package var arguments: [String] {
         var standard = Scenario()
         var stated: Set = ["seed"]
-        if broadcastProtocol.traits.library != nil {
-            // memberlist has its own defaults.
+        if broadcastProtocol.traits.hasOwnDefaults {
             let rule = DisseminationRule.all.first { $0.name == broadcastProtocol.rule.name }
             standard.broadcastProtocol.adopt(rule ?? broadcastProtocol.rule)
             standard.recovery = recoveryForExchanges

@@ -253,10 +253,10 @@ extension Setting {
     @Sendable private static func ownRepair(_ scenario: Scenario) -> Inactivity? {
         let traits = scenario.broadcastProtocol.traits
         guard traits.ownRepair != nil else { return nil }
-        if traits.computesMean {
+        if traits.goal != nil {
             return Inactivity(
-                reason: "push-sum has no repair",
-                advice: "has no use with '--dissemination push-sum', whose rounds have "
+                reason: "\(traits.name) has no repair",
+                advice: "has no use with '--dissemination \(traits.name)', whose rounds have "
                     + "'--round-interval': leave one out.")
         }
         return Inactivity(

@@ -89,7 +89,7 @@ struct AdviceText {
 
     private var protocolText: String {
         let rule = usual.broadcastProtocol.rule
-        if usual.broadcastProtocol.traits.library != nil {
+        if usual.keepsMemberLists {
             return "\(rule.name); change it with --dissemination"
         }
         return rule.sendsNothing ? "anti-entropy only" : "\(rule.name) (\(rule.traits.summary))"

@@ -79,7 +79,7 @@ struct Question {
         let current = space.axes.map { $0.at(usual.text(of: $0.name)) }
         (self.base, self.isAboutFailureDetection) = (base, isAboutFailureDetection)
         search = SettingSearch(
-            space, current: current, keepsCurrent: usual.broadcastProtocol.traits.library != nil,
+            space, current: current, keepsCurrent: usual.keepsMemberLists,
             goals: goals, cost: cost, seedCount: seedCount ?? (isAboutFailureDetection ? 60 : 10)
         ) { [conditions, scenarios, base] settings in
             try? zip(conditions, scenarios).map { condition, scenario in
@@ -135,7 +135,7 @@ struct Question {
 extension Question {
     /// The programs that the question may apply to; empty unless the protocol is memberlist.
     var programs: [MemberlistProgram] {
-        guard scenarios[0].broadcastProtocol.traits.library != nil else { return [] }
+        guard scenarios[0].keepsMemberLists else { return [] }
         return MemberlistProgram.all(
             for: scenarios, isAboutFailureDetection: isAboutFailureDetection)
     }

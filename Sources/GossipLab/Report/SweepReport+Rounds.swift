@@ -9,7 +9,7 @@ extension SweepReport {
         combinations.contains { $0.scenario.broadcastProtocol.roundInterval != nil }
     }
 
-    /// True if every run spreads a single value, or computes a mean, until it has converged.
+    /// True if every run spreads a single value, or pursues its own goal, until it converges.
     var endsAtConvergence: Bool {
         !combinations.isEmpty && combinations.allSatisfy(\.scenario.endsAtConvergence)
     }
@@ -24,7 +24,7 @@ extension SweepReport {
             "\(time.microseconds / $0.microseconds) rounds"
         }
         let failure =
-            scenario.broadcastProtocol.traits.computesMean
+            scenario.broadcastProtocol.traits.goal != nil
             ? "settled on a wrong value" : "died out before all nodes had the value"
         return Fact(
             "unconverged",
@@ -37,7 +37,7 @@ extension SweepReport.Combination {
     var messagesPerNode: MeanEstimate {
         // Each node has one final read, and the only other operation is the broadcast.
         let nodeCount = Double(scenario.nodeCount)
-        let operationCount = nodeCount + (scenario.broadcastProtocol.traits.computesMean ? 0 : 1)
+        let operationCount = nodeCount + (scenario.broadcastProtocol.traits.goal == nil ? 1 : 0)
         return MeanEstimate(
             of: outcomes.compactMap { Metric.messagesPerOperation.value(in: $0) }
                 .map { $0 * operationCount / nodeCount })

@@ -16,7 +16,7 @@ extension RunReport {
             Fact("counts", countsText), Fact("payload", payloadText),
         ]
         if let faultsText { facts.append(Fact("faults", faultsText)) }
-        if epidemic.averaging == nil || traffic.broadcastCount > 0 {
+        if protocolReport.progress == nil || traffic.broadcastCount > 0 {
             facts += [Fact("propagation", propagationText), Fact("stable", stableText)]
         }
         facts += epidemicFacts
@@ -95,7 +95,7 @@ extension RunReport {
                 "ended after \(duration.inSeconds.fixed(3)) simulated seconds: "
                     + "missing values may still have been on their way")
         }
-        if let averagingVerdict { return averagingVerdict }
+        if let goalVerdict { return goalVerdict }
         if isValid {
             return Fact(
                 "valid",

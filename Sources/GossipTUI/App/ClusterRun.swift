@@ -349,6 +349,7 @@ struct ClusterRun: Sendable {
         if state.shows(.load) { details.loads = run.loads }
         details.failureRumor = run.failureRumor(about: state.selectedNode, memory: .seconds(4))
         if state.shows(.node) { details.memberView = run.memberView(of: state.selectedNode) }
+        details.nodeReport = run.report(of: state.selectedNode)
         details.arrivals = state.shownValue.flatMap(run.arrivals)
         details.previousCut = details.arrivals.map(cut) ?? .none
         details.membership = run.membership

@@ -69,10 +69,10 @@ struct ParetoPlan: Hashable {
         return subject
     }
 
-    /// Returns true if the search is for the challenges. It is not for a library's protocol, whose
-    /// topology and batching are fixed, nor for another network, where other combinations are best.
+    /// Returns true if the search is for the challenges. It is not for a protocol that cannot send
+    /// at once, nor for another network, where other combinations are best.
     static func isChallenge(_ scenario: Scenario) -> Bool {
-        if scenario.broadcastProtocol.traits.library != nil { return false }
+        if scenario.broadcastProtocol.traits.alwaysBatches { return false }
         return ChallengeLimits.areMeant(for: scenario) && scenario.network == Scenario().network
             && scenario.workload.valueSize == 0
     }

@@ -24,6 +24,8 @@ struct RunDetails: Hashable {
     var failureRumor: FailureRumor?
     /// The selected node's member list; nil unless its tab is open and it has a list.
     var memberView: MemberView?
+    /// The fields and chosen links of the selected node; nil if it is down or real.
+    var nodeReport: NodeReport?
     /// The path of the followed value in each rival of a race.
     var rivalArrivals: [ValueArrivals?] = []
     /// The most recent set of links that were cut while the value in focus spread.

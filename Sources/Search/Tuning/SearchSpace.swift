@@ -92,8 +92,8 @@ package struct SearchSpace: Hashable, Sendable {
 
     /// Returns the name of a setting in the simulated library's own terms.
     package static func name(of setting: String, for scenario: Scenario) -> String {
-        guard let library = scenario.broadcastProtocol.traits.library else { return setting }
-        return library.settingNames[setting] ?? setting.replacing("-", with: "_")
+        let names = scenario.broadcastProtocol.traits.settingNames
+        return names.isEmpty ? setting : names[setting] ?? setting.replacing("-", with: "_")
     }
 
     /// The axes for failure detection.

@@ -15,6 +15,9 @@ extension Double {
     package var withOneDecimal: String { fixed(1, isGrouped: true) }
     package var withTwoDecimals: String { fixed(2, isGrouped: true) }
 
+    /// The share as a percentage with two decimals: `82.60 %`.
+    package var percentText: String { "\((self * 100).fixed(2)) %" }
+
     /// The number without a fraction if it is whole: `100`, `2.5`.
     package var plain: String { Int(exactly: self).map { "\($0)" } ?? "\(self)" }
 

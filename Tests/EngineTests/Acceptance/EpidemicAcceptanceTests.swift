@@ -72,7 +72,8 @@ struct EpidemicAcceptanceTests {
         scenario.broadcastProtocol.adopt(.pushSum())
         let isSlow = expected > 1_000
         let runs = reports(of: scenario, count: isSlow ? 3 : LongTests.areWanted ? 20 : 6)
-        #expect(runs.allSatisfy { $0.isValid && $0.epidemic.averaging?.isMassChanged == false })
+        let conserved = ["lost-sum", "lost-weight"].map { ProtocolField($0, .number(0)) }
+        #expect(runs.allSatisfy { $0.isValid && $0.protocolReport.members.contains(conserved) })
         // The model gives two digits for the line and the ring.
         let rounding = expected > 10_000 ? 500 : isSlow ? 50 : 0.5
         expect(

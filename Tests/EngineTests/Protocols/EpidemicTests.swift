@@ -68,12 +68,19 @@ struct EpidemicTests {
     @Test func aLostShareShiftsTheResultToThePredictedLimit() throws {
         var scenario = scenario(.pushSum())
         scenario.network.loss = 0.01
-        let report = Experiment(scenario).run()
-        let averaging = try #require(report.epidemic.averaging)
-        #expect(report.epidemic.ending == .shifted && averaging.lost.weight > 0)
+        let cluster = Experiment(scenario).run(while: { _ in true }, tracing: nil)
+        let monitored = cluster.simulation.monitored(cluster.nodes)
+        let averaging = Averaging(monitored, messages: monitored.messagesInFlight())
+        #expect(cluster.report.epidemic.ending == .shifted && averaging.lost.weight > 0)
         let limit: Double = (325 - averaging.lost.sum) / (25 - averaging.lost.weight)
         let errors: [Double] = averaging.estimates.map { abs(($0 ?? 0) - limit) }
         #expect(errors.allSatisfy { $0 < 0.01 })
+        #expect(abs(try #require(cluster.report.protocolMetrics["estimate"]) - limit) < 1e-6)
+    }
+
+    @Test func theShadesAreSymmetricAroundTheTrueMean() {
+        let estimates: [Double] = [50, 80, 95, 99.5, 100.05, 100.5, 105, 120, 150]
+        #expect(estimates.map { PushSumMonitor.shade(of: $0, mean: 100) } == Array(-4...4))
     }
 
     @Test func aBroadcastRaisesTheMeanByOne() throws {
@@ -83,8 +90,9 @@ struct EpidemicTests {
         run.run(until: .zero + .seconds(1))
         run.apply(LiveCommand.broadcast(at: NodeID(3)))
         run.run(until: .zero + .seconds(15))
-        let averaging = try #require(run.snapshot(newest: 1).averaging)
-        #expect(averaging.mean == 14 && averaging.convergedAfter != nil && !averaging.isMassChanged)
+        let report = run.report
+        #expect(report.protocolMetrics["mean"] == 14 && report.epidemic.rounds != nil)
+        #expect(report.protocolReport.members.contains(ProtocolField("lost-sum", .number(0))))
     }
 
     @Test(arguments: [

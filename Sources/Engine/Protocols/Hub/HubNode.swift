@@ -89,7 +89,13 @@ struct HubNode: DisseminationStrategy {
 
     private var isHub: Bool { leadership.hub == id }
 
-    var leader: Leadership? { leadership }
+    func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
+        NodeReport(
+            fields: [
+                ProtocolField("hub", .nodes([leadership.hub])),
+                ProtocolField("term", .number(Double(leadership.term))),
+            ], links: leadership.links(of: id, nodeCount: nodeCount))
+    }
 
     mutating func start(on host: inout some NodeHost) {
         followingSince = host.now
@@ -386,13 +392,4 @@ struct HubNode: DisseminationStrategy {
             host.set(Timer.timeout, at: host.now + step * Int64(rank - 1))
         }
     }
-}
-
-extension DisseminationRule {
-    /// The rule of `HubNode`.
-    package static let hub = DisseminationRule(shared: [
-        ProtocolTraits(
-            name: "hub", summary: "to one node, which tells all others", routing: .own(.star),
-            ownRepair: "compare vectors with the hub", strategyType: { _ in HubNode.self })
-    ])
 }

@@ -6,4 +6,9 @@ struct Leadership: Hashable, Comparable, Sendable {
     static func < (left: Leadership, right: Leadership) -> Bool {
         (left.term, right.hub) < (right.term, left.hub)
     }
+
+    /// Returns the nodes that `node` sends to: the hub or, for the hub itself, all others.
+    func links(of node: NodeID, nodeCount: Int) -> [NodeID] {
+        node == hub ? (0..<nodeCount).map(NodeID.init).filter { $0 != hub } : [hub]
+    }
 }

@@ -121,37 +121,9 @@ struct GossipSettings: Hashable, Sendable {
     }
 }
 
-extension DisseminationRule {
-    /// Returns the rule of `SWIMNode` or, without `probes`, of `MemberlistNode`.
-    package static func memberlist(fanout: Int = 3, multiplier: Int = 4, probes: Bool = true)
-        -> DisseminationRule
-    {
-        let traits = ProtocolTraits(
-            name: "memberlist", summary: "to a few random nodes, several times, as Consul does",
-            routing: .random, missesNodes: true, alwaysBatches: true,
-            tunableSettings: [
-                .init(
-                    name: "dissemination-fanout", values: [1, 2, 3, 4, 6],
-                    valuesUnderFaults: [2, 3, 4]),
-                .init(name: "retransmit-mult", values: [2, 3, 4, 6], valuesUnderFaults: [4, 6]),
-            ],
-            library: ProtocolTraits.Library(
-                settingNames: [
-                    "batch-interval": "gossip_interval", "dissemination-fanout": "gossip_nodes",
-                    "retransmit-mult": "retransmit_mult", "gossip-interval": "push_pull_interval",
-                ], largestValue: 1_300, largestStreamedValue: 10_000_000),
-            adoptDefaults: { broadcastProtocol in
-                let usual = GossipSettings(broadcastProtocol)
-                if broadcastProtocol.batching == .eager {
-                    broadcastProtocol.batching = .every(usual.interval, sendsEmpty: false)
-                }
-                broadcastProtocol.antiEntropy =
-                    broadcastProtocol.antiEntropy
-                    ?? AntiEntropy(.pushPull, every: usual.exchangeInterval, fanout: 1)
-            },
-            strategyType: { $0.rule.probes == true ? SWIMNode.self : MemberlistNode.self })
-        return DisseminationRule(
-            fanout: fanout, multiplier: multiplier, probes: probes, isLegacy: false,
-            shared: [traits])
+extension NodeHost {
+    /// The maximum size of a packet in bytes.
+    var packetSize: Int {
+        opensConnections ? MemberlistNode.streamedPacketSize : MemberlistNode.datagramSize
     }
 }

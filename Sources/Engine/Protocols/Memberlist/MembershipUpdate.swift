@@ -1,10 +1,3 @@
-/// The status of a node, as a failure detector sees it.
-package enum MemberStatus: Int, CaseIterable, Sendable {
-    case alive
-    case suspect
-    case dead
-}
-
 /// A gossiped claim about the status of a node.
 struct MembershipUpdate: Hashable, Sendable {
     let status: MemberStatus
@@ -23,7 +16,7 @@ extension ControlMessage {
     /// A summary of a SWIM control message, such as `ping, n7 suspect`; nil for other protocols.
     ///
     /// It has the paper's names of messages, and an incarnation number once that has been raised.
-    package var membershipSummary: String? {
+    var membershipSummary: String? {
         SWIMNode.updates(in: self).map { updates in
             let words = updates.map {
                 "\($0.node) \($0.status)" + ($0.incarnation > 1 ? " #\($0.incarnation)" : "")

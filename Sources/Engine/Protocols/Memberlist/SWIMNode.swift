@@ -116,7 +116,7 @@ struct SWIMNode: DisseminationStrategy {
     }
 
     /// The single host timer that wakes the node for all its deadlines.
-    static let timer = firstStrategyTimer + 4
+    static let timer = unpausedTimer
 
     static let schedulesBatches = true
 
@@ -179,6 +179,8 @@ struct SWIMNode: DisseminationStrategy {
     mutating func take(_ value: ValueID, on host: inout some NodeHost) { values.append(value) }
 
     var unsent: [ValueID] { values.values }
+
+    var backlog: Int { unsent.count + list.changed.count }
 
     var estimatedBytes: Int {
         MemoryLayout<Self>.size + list.estimatedBytes + updateQueue.estimatedBytes

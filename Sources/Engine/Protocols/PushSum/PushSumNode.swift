@@ -8,6 +8,7 @@
 /// Kempe, Dobra and Gehrke, "Gossip-based computation of aggregate information", 2003. In addition,
 /// each message pushes the values of clients, so that the node also serves broadcasts.
 struct PushSumNode: DisseminationStrategy {
+    private let nodeCount: Int
     private var rounds: RoundSchedule
     private(set) var input: Double
     private(set) var mass: PushSumMass
@@ -16,6 +17,7 @@ struct PushSumNode: DisseminationStrategy {
         id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
         random: inout RandomStream
     ) {
+        self.nodeCount = nodeCount
         rounds = RoundSchedule(id: id, nodeCount: nodeCount, in: broadcastProtocol, random: &random)
         input = Double(id.index + 1)
         mass = PushSumMass(sum: input, weight: 1)
@@ -28,27 +30,35 @@ struct PushSumNode: DisseminationStrategy {
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
-        guard broadcastProtocol.traits.computesMean else { return false }
+        guard broadcastProtocol.strategyType == Self.self else { return false }
         rounds.change(to: broadcastProtocol)
         rounds.setTimer(on: &host)
         return true
     }
 
-    mutating func raiseInput(by amount: Double) {
-        input += amount
-        mass.sum += amount
+    /// Raises the input by the number of nodes, and so the true mean by 1.
+    mutating func handleManualBroadcast() {
+        input += Double(nodeCount)
+        mass.sum += Double(nodeCount)
+    }
+
+    func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
+        let numbers = [
+            ("estimate", mass.estimate), ("sum", mass.sum), ("weight", mass.weight),
+            ("input", input),
+        ]
+        return NodeReport(fields: numbers.map { ProtocolField($0, .number($1)) })
     }
 
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         guard timer == firstStrategyTimer else { return }
         if let peer = rounds.nextPeer(among: host.neighbors), let share = mass.half,
-            let sent = PushSumMass(share)
+            let sent = PushSumMass(share: share)
         {
             mass.sum -= sent.sum
             mass.weight -= sent.weight
             host.send(
-                Message.Content(
-                    kind: .repair, payload: .all(host.values), controlMessages: [share]),
+                Message.Content(PushSumMass.verb, payload: .all(host.values), numbers: share),
                 to: peer)
         }
         rounds.setTimer(on: &host)
@@ -63,51 +73,6 @@ struct PushSumNode: DisseminationStrategy {
     }
 }
 
-/// The sum and the weight that a push-sum node holds, or that a message carries.
-///
-/// The arithmetic uses only basic IEEE 754 operations, which agree on all machines.
-package struct PushSumMass: Hashable, Sendable {
-    package var sum: Double
-    package var weight: Double
-
-    private static let verb = "share"
-    /// The possible binary scales of a share. The largest keeps weights clear of underflow.
-    private static let scales = -64...900
-
-    /// The estimate of the mean.
-    package var estimate: Double { sum / weight }
-
-    mutating func add(_ other: PushSumMass) {
-        sum += other.sum
-        weight += other.weight
-    }
-
-    /// The message with half of the mass; nil if the weight is too small to divide.
-    ///
-    /// The wire has only whole numbers: `[s, w, e]` is the sum s / 2^e and the weight w / 2^e,
-    /// where w has 31 bits.
-    fileprivate var half: ControlMessage? {
-        let scale = 31 - Int(weight.exponent)
-        let factor = Double(sign: .plus, exponent: scale - 1, significand: 1)
-        guard Self.scales.contains(scale), let sum = Int(exactly: (sum * factor).rounded()),
-            let weight = Int(exactly: (weight * factor).rounded())
-        else { return nil }
-        return ControlMessage(Self.verb, numbers: [sum, weight, scale])
-    }
-}
-
-extension PushSumMass {
-    /// Creates the mass in a message; nil if the message is not a well-formed share.
-    package init?(_ message: ControlMessage) {
-        let numbers = message.numbers
-        guard numbers.count == 3, message.verb == Self.verb, numbers[1] > 0,
-            Self.scales.contains(numbers[2])
-        else { return nil }
-        let unit = Double(sign: .plus, exponent: -numbers[2], significand: 1)
-        self.init(sum: Double(numbers[0]) * unit, weight: Double(numbers[1]) * unit)
-    }
-}
-
 extension DisseminationRule {
     /// Returns the rule of `PushSumNode`.
     package static func pushSum(
@@ -115,18 +80,10 @@ extension DisseminationRule {
     ) -> DisseminationRule {
         let traits = ProtocolTraits(
             name: "push-sum", summary: "half of a sum and a weight per round, to compute a mean",
-            routing: .random, ownRepair: "no repair of lost mass", computesMean: true,
-            metrics: [.mean, .estimate, .error],
-            strategyType: { _ in PushSumNode.self })
+            routing: .random, ownRepair: "no repair of lost mass", goal: PushSumMonitor.goal,
+            metrics: [PushSumMonitor.mean, PushSumMonitor.estimate, PushSumMonitor.error],
+            verbs: [PushSumMass.verb], words: { PushSumMass($0)?.words },
+            strategyType: { _ in PushSumNode.self }, monitor: PushSumMonitor())
         return DisseminationRule(roundInterval: roundInterval, shared: [traits])
     }
-}
-
-extension ProtocolMetric {
-    static let mean = Self("mean", .decimal, "The true mean of the nodes' inputs in push-sum.")
-    static let estimate = Self(
-        "estimate", .decimal,
-        "The value that push-sum's estimates approach if no more mass is lost.")
-    static let error = Self(
-        "error", .share, "The largest error of an estimate in push-sum, relative to the true mean.")
 }

@@ -13,11 +13,11 @@ struct RumorNode: DisseminationStrategy {
         var counter = 0
     }
 
-    private enum Verb {
+    fileprivate enum Verb {
         /// Carries the sender's hot rumours.
-        static let rumor = "rumor"
+        static let rumor = MessageVerb("rumor", .dissemination)
         /// Names the values of a push, with a number for each: 1 if it was known, and 0 if not.
-        static let feedback = "feedback"
+        static let feedback = MessageVerb("feedback", .control)
     }
 
     private var rounds: RoundSchedule
@@ -40,7 +40,9 @@ struct RumorNode: DisseminationStrategy {
 
     var estimatedBytes: Int { hot.bufferBytes + fresh.bufferBytes }
 
-    func isInfective(with value: ValueID) -> Bool { hot.contains { $0.value == value } }
+    func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
+        NodeReport(fields: [ProtocolField("infective for", .values(unsent))])
+    }
 
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
@@ -63,7 +65,7 @@ struct RumorNode: DisseminationStrategy {
         guard timer == firstStrategyTimer else { return }
         fresh.removeAll()
         if !hot.isEmpty, let peer = rounds.nextPeer(among: host.neighbors) {
-            host.send(ControlMessage(Verb.rumor), .dissemination, carrying: unsent, to: peer)
+            host.send(Message.Content(Verb.rumor, payload: .batch(unsent)), to: peer)
             rounds.setTimer(on: &host)
         } else {
             hot.removeAll()
@@ -77,10 +79,9 @@ struct RumorNode: DisseminationStrategy {
     ) {
         let known = values.map { host.holds($0) && !fresh.contains($0) ? 1 : 0 }
         for value in values where host.learn(value, from: source) { take(value, on: &host) }
-        if controlMessage.verb == Verb.rumor {
-            let feedback = ControlMessage(Verb.feedback, naming: values, numbers: known)
-            host.send(feedback, .repair, to: source)
-        } else if controlMessage.verb == Verb.feedback {
+        if controlMessage.verb == Verb.rumor.name {
+            host.send(Message.Content(Verb.feedback, naming: values, numbers: known), to: source)
+        } else if controlMessage.verb == Verb.feedback.name {
             for (value, wasKnown) in zip(controlMessage.named, controlMessage.numbers) {
                 guard let index = hot.firstIndex(where: { $0.value == value }) else { continue }
                 hot[index].counter = wasKnown == 0 ? 0 : hot[index].counter + 1
@@ -99,8 +100,17 @@ extension DisseminationRule {
             name: "rumor", summary: "to one random node per round, until k in a row knew it",
             routing: .random,
             tunableSettings: [.init(name: "rumor-counter", values: [1, 2, 3, 4, 5, 6, 8])],
-            strategyType: { _ in RumorNode.self })
+            verbs: [RumorNode.Verb.rumor, RumorNode.Verb.feedback],
+            settingsPhrase: { " with k = \($0.rumorCounter ?? 0)" },
+            strategyType: { _ in RumorNode.self }, monitor: RumorMonitor())
         return DisseminationRule(
-            roundInterval: roundInterval, rumorCounter: counter, shared: [traits])
+            roundInterval: roundInterval, settings: [OwnSetting("rumor-counter", count: counter)],
+            shared: [traits])
+    }
+
+    /// The number of consecutive peers that knew a rumour, after which a node stops spreading it.
+    package var rumorCounter: Int? {
+        get { self[count: "rumor-counter"] }
+        set { self[count: "rumor-counter"] = newValue }
     }
 }

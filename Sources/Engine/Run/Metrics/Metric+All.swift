@@ -161,7 +161,10 @@ extension Metric {
 
     // MARK: Protocols
 
-    private static let ofProtocols: [Metric] = DisseminationRule.all.flatMap(\.metrics).map { own in
+    private static let ofProtocols: [Metric] = DisseminationRule.all.flatMap(\.metrics).map(of)
+
+    /// Returns the row for a protocol's own metric.
+    package static func of(_ own: ProtocolMetric) -> Metric {
         Metric(
             own.name, own.unit, own.name, own.definition, .report { $0.protocolMetrics[own.name] })
     }

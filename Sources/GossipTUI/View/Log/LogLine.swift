@@ -53,7 +53,7 @@ struct LogLine {
 
     private var style: Style {
         switch entry.event {
-        case .sent(let message) where message.content.kind != .dissemination: .repair
+        case .sent(let message) where message.content.purpose() == .repair: .repair
         case .cut(.none), .impaired([]): .pass
         case .dropped(_, .cut), .cut: .cut
         case .dropped(_, .down): .crashed

@@ -42,7 +42,12 @@ struct MetricsPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         var rest = area
-        if let stopwatch {
+        if let headline = snapshot.protocolState.headline {
+            let readout = Readout(
+                heading: headline.heading, number: headline.number, unit: headline.unit,
+                note: headline.note)
+            draw(readout, rowsBelow: 3, on: &canvas, in: &rest)
+        } else if let stopwatch {
             let time = Readout(
                 heading: stopwatch.words, number: stopwatch.text, unit: "ms",
                 note: stopwatch.comparison)

@@ -69,7 +69,7 @@ struct InFlightPane: Pane {
         guard let controlMessage = content.controlMessage else {
             return payload(content.payload, columns: columns)
         }
-        if let words = controlMessage.membershipSummary {
+        if let words = controlMessage.words?.label {
             let rest = max(0, columns - words.columns - 1)
             let values =
                 content.valueCount == 0 ? "" : " " + payload(content.payload, columns: rest)

@@ -78,9 +78,13 @@ struct MessageDetails {
     }
 
     private func facts(within columns: Int) -> [String] {
-        // A share is never redundant, so its values count only if they are new.
-        var facts = share + (share.isEmpty || record.wasUseful ? values(within: columns) : [])
-        let mayRepeat = isReal || snapshot.scenario.broadcastProtocol.rule.roundInterval != nil
+        let rule = snapshot.scenario.broadcastProtocol.rule
+        var facts = record.content.controlMessage?.words?.details.map { [$0] } ?? []
+        // Values that only ride along do not make a message redundant.
+        if record.wasUseful || record.content.purpose(under: rule) != .computation {
+            facts += values(within: columns)
+        }
+        let mayRepeat = isReal || rule.roundInterval != nil
         if mayRepeat, let batchWait, batchWait >= .milliseconds(1) {
             // The message may be an acknowledgement or a repetition, which has not waited at all.
             let value = record.content.valueCount > 1 ? "the first value" : "the value"
@@ -105,16 +109,6 @@ struct MessageDetails {
                     + (isOnItsWay ? ", a copy is in flight" : ""))
         }
         return facts
-    }
-
-    /// The mass in a message of push-sum; empty for other messages.
-    private var share: [String] {
-        guard let mass = record.content.controlMessage.flatMap({ PushSumMass($0) }),
-            max(abs(mass.sum), mass.weight, abs(mass.estimate)) < 1e12
-        else { return [] }
-        let digits = mass.weight < 0.01 ? 6 : 3
-        let parts = "sum \(mass.sum.fixed(digits)), weight \(mass.weight.fixed(digits))"
-        return ["\(parts), estimate \(mass.estimate.fixed(2))"]
     }
 
     private func values(within columns: Int) -> [String] {

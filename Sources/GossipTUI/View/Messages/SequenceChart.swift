@@ -181,9 +181,10 @@ struct SequenceChart {
         let fate = words.joined(separator: ", ")
         let room = columns - (fate.isEmpty ? 0 : fate.columns + 1)
         let label = record.label(within: max(min(room, 12), room - route.columns - 1))
-        // In push-sum, every message between nodes is a share.
-        let isShare = snapshot.averaging != nil && record.number != nil
-        let isObvious = isShare || followedValue.map { label == "{\($0)}" } ?? false
+        // The messages of a computation are all alike.
+        let rule = snapshot.scenario.broadcastProtocol.rule
+        let isComputing = record.content.purpose(under: rule) == .computation
+        let isObvious = isComputing || followedValue.map { label == "{\($0)}" } ?? false
         let short = shortName(of: record.sender) + glyphs.arrow + shortName(of: record.receiver)
         // An abbreviated name is hard to find, so its route matters more than the time of arrival.
         let isRouteFirst = !abbreviations.isEmpty && record.remarks.isEmpty
@@ -244,7 +245,7 @@ struct ArrowLook {
         case .delivered:
             self.init(record.wasUseful ? .useful : .plain, glyphs: glyphs)
             if !record.wasUseful && !record.isRedundant { style = .plain }
-            if record.wasUseful && record.content.kind != .dissemination { style = .repair }
+            if record.wasUseful && record.content.purpose() == .repair { style = .repair }
         }
         guard record.duplicateCount > 0, style != .cut else { return }
         let twice = ArrowLook(.duplicated, glyphs: glyphs)

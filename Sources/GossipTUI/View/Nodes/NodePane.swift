@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Formats
 import Text
 
 /// One node: its state, values, neighbours and messages in flight. For a real node, the pane also
@@ -20,6 +21,8 @@ struct NodePane: Pane {
     @Indirect var realNodes: RealNodes?
     /// The node's membership list; nil if the protocol has no failure detector.
     var memberView: MemberView?
+    /// The fields and chosen links that the node reports; nil if it is down or real.
+    var report: NodeReport?
 
     private var name: String { snapshot.names[node] }
 
@@ -33,11 +36,28 @@ struct NodePane: Pane {
         var rest = area
         let first = state + .label("  ") + holdings(within: area.columns - state.columns - 2)
         canvas.append([first, neighborLine(within: area.columns)], to: &rest)
+        canvas.append(fields(within: area.columns), to: &rest)
         canvas.append(
             beliefs(within: area.columns) + notes(within: area.columns) + [.empty], to: &rest)
         var own = snapshot
         own.messages.removeAll { $0.source != node && $0.destination != node }
         InFlightPane(snapshot: own, glyphs: glyphs).draw(on: &canvas, in: rest)
+    }
+
+    /// Returns the protocol's fields, as many in each line as fit.
+    private func fields(within columns: Int) -> [StyledText] {
+        var lines: [StyledText] = []
+        for field in report?.fields ?? [] {
+            let name = StyledText.label("\(field.name) ")
+            let room = max(0, columns - name.columns)
+            let text = name + .metric(field.text(names: snapshot.names).shortened(to: room))
+            if let last = lines.last, last.columns + 2 + text.columns <= columns {
+                lines[lines.count - 1] = .joining([last, text])
+            } else {
+                lines.append(text)
+            }
+        }
+        return lines
     }
 
     /// Returns the members that the node suspects or has declared dead, its Lifeguard local health,
@@ -112,10 +132,10 @@ struct NodePane: Pane {
     }
 
     private func neighborLine(within columns: Int) -> StyledText {
-        if snapshot.scenario.broadcastProtocol.routing == .random {
+        if snapshot.scenario.broadcastProtocol.routing == .random, report?.links == nil {
             return .label("sends to random nodes")
         }
-        let neighbors = snapshot.neighbors[node.index]
+        let neighbors = report?.links ?? snapshot.neighbors[node.index]
         guard !neighbors.isEmpty else { return .faint("has no links") }
         let names = neighbors.map { snapshot.names[$0] }.joined(separator: ", ")
         let isRunning = snapshot.nodeStates[node.index] == .running

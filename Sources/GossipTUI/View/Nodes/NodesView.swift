@@ -81,6 +81,7 @@ extension NodePane {
     fileprivate init(_ state: DashboardState) {
         self.init(
             snapshot: state.snapshot, glyphs: state.glyphs, node: state.selectedNode,
-            realNodes: state.realNodes, memberView: state.details.memberView)
+            realNodes: state.realNodes, memberView: state.details.memberView,
+            report: state.details.nodeReport)
     }
 }

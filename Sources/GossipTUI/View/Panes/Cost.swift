@@ -21,9 +21,11 @@ struct Cost {
                 || traffic.operationCount >= Self.enough.operations
         else { return nil }
         self.total = total
-        // A rumour's feedback and push-sum's shares count as repairs, but repair nothing.
-        let hasRounds = run.scenario.broadcastProtocol.rule.roundInterval != nil
-        repair = hasRounds ? 0 : traffic.repairsPerOperation ?? 0
+        // Traffic counts include messages of any other purpose among the repairs.
+        let isKnown = run.scenario.broadcastProtocol.traits.verbs.allSatisfy {
+            $0.purpose == .dissemination || $0.purpose == .repair
+        }
+        repair = isKnown ? traffic.repairsPerOperation ?? 0 : 0
     }
 
     /// The total: `27.8`, `1,944`.

@@ -32,12 +32,11 @@ struct Header {
         }
         let brief = state.realNodes?.briefPhrases ?? self.parts(in: \.briefPhrases)
         let spreading = state.snapshot.scenario.broadcastProtocol
-        let isEpidemic = ["rumor", "push-sum"].contains(spreading.rule.name)
         var scenarios = [parts]
         for index in brief.indices.reversed() {
             scenarios.append(Array(brief[...index]))
-            // The phrase of an epidemic protocol is long, but its name may still fit.
-            if isEpidemic, brief[index].hasPrefix(spreading.rule.name) {
+            // The phrase of a protocol in rounds is long, but its name may still fit.
+            if spreading.rule.roundInterval != nil, brief[index].hasPrefix(spreading.rule.name) {
                 scenarios.append(Array(brief[..<index]) + [spreading.rule.name])
             }
         }

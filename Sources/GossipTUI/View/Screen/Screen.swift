@@ -181,19 +181,20 @@ struct Screen {
         if state.mode.traits.isNarrated, layout != nil, state.snapshot.valueCount == 0 {
             pane.caption = .empty
         }
-        if let epidemic = pane.epidemic, let frame = layout?.frame(of: .cluster) {
-            pane.caption = epidemic.caption(in: state.snapshot, within: frame.inner.columns - 2)
+        if let frame = layout?.frame(of: .cluster) {
+            pane.caption = pane.protocolCaption(within: frame.inner.columns - 2) ?? pane.caption
         }
+        pane.chosenLinks = state.details.nodeReport?.links
         state.suspicionView?.show(in: &pane)
         return pane
     }
 
     private func name(of pane: PaneKind) -> String {
-        AveragingPane(replacing: pane, in: state.snapshot)?.name ?? pane.source.name(state)
+        ProtocolChartPane(replacing: pane, in: state.snapshot)?.name ?? pane.source.name(state)
             ?? pane.name
     }
 
     private func pane(_ kind: PaneKind, in layout: ScreenLayout) -> any Pane {
-        AveragingPane(replacing: kind, in: state.snapshot) ?? kind.source.pane(state, layout)
+        ProtocolChartPane(replacing: kind, in: state.snapshot) ?? kind.source.pane(state, layout)
     }
 }

@@ -200,7 +200,7 @@ extension DashboardState {
 
     /// True if the nodes keep member lists and detect failures.
     var hasMembership: Bool {
-        realNodes == nil && snapshot.scenario.broadcastProtocol.traits.library != nil
+        realNodes == nil && snapshot.scenario.keepsMemberLists
     }
 
     /// True if the screen has this pane, or its summary line. Only then are its details fetched.

@@ -2,70 +2,57 @@ package import Engine
 import Platform
 import Text
 
-/// The course of push-sum: the range of the estimates, or their largest error, in each round.
+/// A protocol's chart: the range of a quantity in each round, around a line for its target.
 ///
 /// ```
 /// 25.0┤██▄
 ///     │█████▄▄▄▄────────
 ///  1.0┤█▀▀
 /// ```
-package struct AveragingChart {
-    /// The quantity on the vertical axis.
-    package enum Measure: Sendable {
-        /// The range of the estimates, around a line for the true mean.
-        case estimates
-        /// The largest relative error on a logarithmic axis, with a line for the tolerance.
-        case error
-    }
+package struct RoundChart {
+    private let chart: ProtocolChart
+    private var samples: [ProtocolChart.Sample] { chart.samples }
 
-    private let samples: [Averaging.Sample]
-    private let measure: Measure
-
-    /// The errors at the ends of the axis, as powers of ten: 0.001 % and 100 %.
-    private static let exponents = (lowest: -5.0, highest: 0.0)
+    /// The share at the bottom of a logarithmic axis, as a power of ten: 0.001 %.
+    private static let lowestExponent = -5.0
     private static let labelColumns = 7
 
-    package init(_ samples: [Averaging.Sample], of measure: Measure) {
-        (self.samples, self.measure) = (samples, measure)
-    }
+    package init(_ chart: ProtocolChart) { self.chart = chart }
 
     /// Draws the chart with its axes. It needs at least three rows.
     package func draw(on canvas: inout Canvas, in area: Rect) {
         let hasAxis = area.rows >= 6
         let plot = area.droppingColumns(Self.labelColumns).highest(area.rows - (hasAxis ? 2 : 0))
-        guard plot.columns >= 4, plot.rows >= 2, let last = samples.last else { return }
+        guard plot.columns >= 4, plot.rows >= 2, !samples.isEmpty else { return }
         // The scale doubles when the chart is full, so that the picture stands still in between.
         var stride = 1
         while samples.count > stride * plot.columns { stride *= 2 }
-        let low = samples.reduce(last.mean) { min($0, $1.estimates.lowerBound) }
-        let high = samples.reduce(last.mean) { max($0, $1.estimates.upperBound) }
+        let low = samples.reduce(chart.target) { min($0, $1.range.lowerBound) }
+        let high = samples.reduce(chart.target) { max($0, $1.range.upperBound) }
         func height(of value: Double) -> Int {
             let share =
-                measure == .estimates
+                chart.axis == .linear
                 ? (value - low) / max(high - low, 1e-9)
-                : 1 - log10(max(value, 1e-9)) / Self.exponents.lowest
+                : 1 - log10(max(value, 1e-9)) / Self.lowestExponent
             return min(2 * plot.rows - 1, max(0, Int(share * Double(2 * plot.rows))))
         }
         func row(of value: Double) -> Int { plot.rows - 1 - height(of: value) / 2 }
-        let target = measure == .estimates ? last.mean : Averaging.tolerance
-        canvas.fill(plot.line(row(of: target)), with: Cell(glyph: "─", style: .label))
+        canvas.fill(plot.line(row(of: chart.target)), with: Cell(glyph: "─", style: .label))
         for column in 0..<plot.columns where column * stride < samples.count {
             let sample = samples[column * stride]
-            let halves =
-                measure == .estimates
-                ? height(of: sample.estimates.lowerBound)...height(of: sample.estimates.upperBound)
-                : 0...height(of: sample.error)
-            let style: Style = sample.error <= Averaging.tolerance ? .pass : .bar
+            let halves = height(of: sample.range.lowerBound)...height(of: sample.range.upperBound)
+            let style: Style = sample.isOnTarget ? .pass : .bar
             for line in halves.lowerBound / 2...halves.upperBound / 2 {
                 let (lower, upper) = (halves.contains(2 * line), halves.contains(2 * line + 1))
                 canvas[plot.column + column, plot.endRow - 1 - line] = Cell(
                     glyph: lower && upper ? "█" : lower ? "▄" : "▀", style: style)
             }
         }
+        let percent = (chart.target * 100_000).rounded() / 1_000
         let labels: [(value: Double, text: String)] =
-            measure == .estimates
-            ? [low, high, last.mean].map { ($0, $0.fixed($0 < 9_999 ? 1 : 0)) }
-            : [(1, "100 %"), (Averaging.tolerance, "0.1 %")]
+            chart.axis == .linear
+            ? [low, high, chart.target].map { ($0, $0.fixed($0 < 9_999 ? 1 : 0)) }
+            : [(1, "100 %"), (chart.target, "\(percent.plain) %")]
         for line in plot.rowRange {
             canvas[plot.column - 1, line] = Cell(glyph: "│", style: .frame)
         }

@@ -2,8 +2,15 @@ import Drawing
 import Engine
 import Testing
 
-/// The estimates of push-sum and the state of a rumour on the map.
-struct EpidemicOverlayTests {
+/// A protocol's own marks, links and charts.
+struct MarkingOverlayTests {
+    private func caption(of run: WatchedRun) throws -> String {
+        let snapshot = run.snapshot(newest: 1)
+        let pane = ClusterPane(
+            snapshot: snapshot, glyphs: .braille, focus: snapshot.recentValues.first)
+        return plain(try #require(pane.protocolCaption(within: 44)))
+    }
+
     private func picture(
         of spreading: BroadcastProtocol, nodeCount: Int = 25, after seconds: Int64
     ) -> String {
@@ -15,15 +22,10 @@ struct EpidemicOverlayTests {
         let snapshot = run.snapshot(newest: 1)
         var pane = ClusterPane(
             snapshot: snapshot, glyphs: .braille, focus: snapshot.recentValues.first)
-        (pane.scale, pane.caption) = (.digits, pane.epidemic?.caption(in: snapshot, within: 78))
+        (pane.scale, pane.caption) = (.digits, pane.protocolCaption(within: 78))
         var canvas = Canvas(columns: 80, rows: 20)
         pane.draw(on: &canvas, in: canvas.bounds)
         return canvas.text
-    }
-
-    @Test func theScaleIsSymmetricAroundTheTrueMean() {
-        let estimates: [Double] = [50, 80, 95, 99.5, 100.05, 100.5, 105, 120, 150]
-        #expect(estimates.map { EpidemicOverlay.step(of: $0, mean: 100) } == Array(1...9))
     }
 
     @Test func theEstimatesEvenOut() {
@@ -38,17 +40,28 @@ struct EpidemicOverlayTests {
         scenario.network.loss = 0.2
         var run = WatchedRun(scenario)
         run.run(until: .zero + .seconds(5))
-        let snapshot = run.snapshot(newest: 1)
-        let overlay = EpidemicOverlay.estimates(try #require(snapshot.averaging))
-        #expect(
-            plain(overlay.caption(in: snapshot, within: 44)).hasPrefix("lost mass: the result is "))
+        #expect(try caption(of: run).hasPrefix("lost mass: the result is "))
     }
 
     @Test func nobodyKnowsARumorWhileAllNodesAreDown() throws {
-        let snapshot = ClusterSnapshot.example(.grid, nodeCount: 2).knowing([]).with([0, 1], .down)
-        let overlay = EpidemicOverlay.rumor(
-            try #require(snapshot.recentValues.first), infective: NodeSet())
-        #expect(plain(overlay.caption(in: snapshot, within: 44)) == "no node is running")
+        var run = WatchedRun(Scenario(nodeCount: 2, protocol: .rumor()))
+        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.run(until: .zero + .milliseconds(1))
+        run.apply(LiveCommand.strike(.kill(.nodes(.nodes(NodeSet([NodeID(0), NodeID(1)]))))))
+        #expect(try caption(of: run) == "no node is running")
+    }
+
+    @Test func theChosenLinksOfTheSelectedNodeAreDrawnWithoutATopology() {
+        let run = WatchedRun(Scenario(nodeCount: 9, protocol: .infectAndDie()))
+        var pane = ClusterPane(
+            snapshot: run.snapshot(newest: 1), glyphs: .braille, selectedNode: NodeID(0))
+        let inks = [nil, [NodeID(1)], [NodeID(1), NodeID(3)]].map { links in
+            pane.chosenLinks = links
+            var canvas = Canvas(columns: 60, rows: 20)
+            pane.drawPicture(on: &canvas, in: canvas.bounds)
+            return canvas.text.count { !$0.isWhitespace }
+        }
+        #expect(inks[0] < inks[1] && inks[1] < inks[2])
     }
 
     @Test(arguments: [(250, "0 2 4 s"), (100, "0.1 0.9 1.7 s"), (10, "0.01 0.09 0.17 s")])
@@ -58,9 +71,9 @@ struct EpidemicOverlayTests {
         scenario.broadcastProtocol.rule = .pushSum(roundInterval: interval)
         var run = WatchedRun(scenario)
         for round: Int64 in 1...20 { run.run(until: .zero + interval * round) }
-        let history = try #require(run.snapshot(newest: 1).averaging).history
+        let chart = try #require(run.snapshot(newest: 1).protocolState.charts.last)
         var canvas = Canvas(columns: 40, rows: 8)
-        AveragingChart(history, of: .error).draw(on: &canvas, in: canvas.bounds)
+        RoundChart(chart).draw(on: &canvas, in: canvas.bounds)
         let axis = try #require(canvas.text.split(separator: "\n").last)
         #expect(axis.split(separator: " ").joined(separator: " ") == labels)
     }

@@ -1,0 +1,10 @@
+/// The results of a run in the terms of epidemic protocols.
+package struct EpidemicResults: Sendable {
+    /// The mean number of rounds until all live nodes had a value, or until the protocol met its
+    /// own goal; nil if that never happened, or if gossip does not run in rounds.
+    package var rounds: Double?
+    /// The mean share of the nodes that hold a value at the end, 0...1; nil without values.
+    package var reachedShare: Double?
+    /// Nil unless the run waits for convergence and has ended.
+    package var ending: RunEnding?
+}

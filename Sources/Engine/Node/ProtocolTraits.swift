@@ -1,0 +1,77 @@
+/// The properties that a dissemination rule declares, so that other code never has to test for a
+/// particular rule.
+package struct ProtocolTraits: Hashable, Sendable {
+    /// The links that values take.
+    package enum Routing: Hashable, Sendable {
+        /// The links of the scenario's topology.
+        case given
+        /// The links of this topology, whatever the scenario says.
+        case own(Overlay)
+        /// Any links that the nodes choose. No links are drawn on screen.
+        case random
+    }
+
+    /// A setting that the tuning search may vary.
+    package struct TunableSetting: Sendable {
+        package let name: String
+        package let values: [Int]
+        /// The values to try when messages can be lost; nil to use `values`.
+        package var valuesUnderFaults: [Int]?
+    }
+
+    /// The sizes of the largest values that the rule can send, in bytes.
+    package struct ValueLimit: Sendable {
+        /// The largest value that fits into one packet.
+        package let inDatagram: Int
+        /// The largest value when each packet has its own TCP connection.
+        package let inStream: Int
+    }
+
+    /// The name on a command line.
+    package let name: String
+    /// The receivers of a value in a few words.
+    package let summary: String
+    package let routing: Routing
+    /// A description of the rule's built-in loss recovery; nil if it relies on anti-entropy.
+    package var ownRepair: String?
+    /// True if messages carry the origin of each value, so that anti-entropy can compare version
+    /// vectors.
+    package var carriesOrigins = false
+    /// True if dissemination can miss nodes even without faults, so that only anti-entropy
+    /// completes it.
+    package var missesNodes = false
+    /// True if every node knows all others, so that it never draws peers from a topology.
+    package var knowsAllNodes = false
+    /// True if nodes cannot send a value at once.
+    package var alwaysBatches = false
+    package var tunableSettings: [TunableSetting] = []
+    /// The names of the settings in a library that implements the rule, keyed by our names; empty
+    /// if the rule models no library.
+    package var settingNames: [String: String] = [:]
+    /// Nil if values of any size can be sent.
+    package var valueLimit: ValueLimit?
+    /// The result that the nodes work towards; nil if they spread values. A rule with a goal needs
+    /// a `monitor` that tests for it.
+    package var goal: ProtocolGoal?
+    /// The metrics that only this rule has. Its `monitor` gives their values.
+    package var metrics: [ProtocolMetric] = []
+    /// The verbs whose purpose is declared. That of any other follows from the message's kind.
+    package var verbs: [MessageVerb] = []
+    /// Returns the words that follow the rule's name to state its own settings: ` with k = 2`.
+    package var settingsPhrase: @Sendable (DisseminationRule) -> String = { _ in "" }
+    /// Returns the words for one of the rule's control messages; nil for any other message.
+    var words: (@Sendable (ControlMessage) -> MessageWords?)?
+    /// Applies the rule's default settings, except where the user has chosen a value.
+    var adoptDefaults: (@Sendable (inout BroadcastProtocol) -> Void)?
+    /// Returns the strategy of the nodes; nil if they need no messages or state of their own.
+    var strategyType: (@Sendable (BroadcastProtocol) -> (any DisseminationStrategy.Type)?)?
+    /// The monitor at the start of a run; nil if the rule shows nothing of its own.
+    var monitor: (any ProtocolMonitor)?
+
+    /// True if the rule has its own defaults for batching and anti-entropy.
+    package var hasOwnDefaults: Bool { adoptDefaults != nil }
+
+    package static func == (left: Self, right: Self) -> Bool { left.name == right.name }
+
+    package func hash(into hasher: inout Hasher) { hasher.combine(name) }
+}

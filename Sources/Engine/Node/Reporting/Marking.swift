@@ -1,0 +1,71 @@
+/// The appearance of a node on the map.
+package struct NodeMark: Hashable, Sendable {
+    /// The range of `shade`.
+    package static let shades = -4...4
+
+    /// The character that stands beside the node's name.
+    package let symbol: Unicode.Scalar
+    /// The node's colour: blue below zero, green at zero and orange above, darker with the
+    /// distance.
+    package let shade: Int
+    /// The words for the legend.
+    package let meaning: String
+
+    package init(_ symbol: Unicode.Scalar, shade: Int, _ meaning: String = "") {
+        precondition(Self.shades.contains(shade), "a shade is in \(Self.shades), not \(shade)")
+        (self.symbol, self.shade, self.meaning) = (symbol, shade, meaning)
+    }
+}
+
+/// The marks that a protocol puts on the map, with their legend and a caption.
+///
+/// Nodes are grouped by mark, so that a marking takes a few bits per node.
+package struct Marking: Hashable, Sendable {
+    /// The nodes that have the same mark.
+    package struct Group: Hashable, Sendable {
+        package let mark: NodeMark
+        package var nodes = NodeSet()
+    }
+
+    /// The legend for marks that are the steps of a scale. Their colours need no symbols.
+    package struct Scale: Hashable, Sendable {
+        /// The meanings of the first mark, of the shade 0, and of the last mark.
+        package let low: String
+        package let middle: String
+        package let high: String
+    }
+
+    /// The sentence below the map.
+    package struct Caption: Hashable, Sendable {
+        package enum Tone: Hashable, Sendable {
+            case neutral
+            case success
+            case warning
+        }
+
+        /// Versions of the sentence, the longest first. The first that fits is shown.
+        package let versions: [String]
+        package var tone = Tone.neutral
+
+        /// The caption for a cluster in which every node is down.
+        static let noNode = Caption(versions: ["no node is running"], tone: .warning)
+    }
+
+    /// The value that the marks are about; nil if they are about the nodes.
+    package var value: ValueID?
+    /// The groups, in the order of the legend. No node is in two of them.
+    package var groups: [Group] = []
+    /// Entry i is the number below the name of node i, or nil; empty if no node has a number.
+    package var numbers: [Double?] = []
+    /// Nil if each mark has its own meaning.
+    package var scale: Scale?
+    /// The meaning of a node without a mark; nil to leave it out of the legend.
+    package var unmarked: String?
+    /// Nil to keep the usual sentence about the value in focus.
+    package var caption: Caption?
+
+    /// Returns the mark of `node`; nil if it has none. O(groups).
+    package func mark(of node: NodeID) -> NodeMark? {
+        groups.first { $0.nodes.contains(node) }?.mark
+    }
+}

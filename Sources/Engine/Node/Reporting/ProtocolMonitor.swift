@@ -1,0 +1,72 @@
+/// The observer of all nodes of one protocol, which describes them as plain data.
+///
+/// A monitor sees the whole simulated cluster, which no node can, and has no effect on the nodes.
+/// It is consulted only for a snapshot or a report and, if the protocol has a `ProtocolGoal`, at
+/// the end of each round. Only `state(of:)` has no default.
+protocol ProtocolMonitor: Sendable {
+    /// Returns the protocol's part of a snapshot.
+    func state(of cluster: MonitoredCluster) -> ProtocolState
+
+    /// Returns the protocol's part of a report. By default it has the metrics of `state(of:)`.
+    func report(on cluster: MonitoredCluster) -> ProtocolReport
+
+    /// Tests for the protocol's goal at the end of a round. Returns nil if more rounds are needed.
+    mutating func endRound(of cluster: MonitoredCluster) -> RunEnding?
+
+    /// Counts rounds from `now`, because the nodes have switched to the protocol or the user has
+    /// broadcast a value.
+    mutating func restart(at now: Instant)
+}
+
+extension ProtocolMonitor {
+    func report(on cluster: MonitoredCluster) -> ProtocolReport {
+        ProtocolReport(metrics: state(of: cluster).metrics)
+    }
+
+    mutating func endRound(of cluster: MonitoredCluster) -> RunEnding? { nil }
+
+    mutating func restart(at now: Instant) {}
+}
+
+/// The reason why a run that waits for convergence has ended.
+package enum RunEnding: String, Sendable {
+    /// All live nodes have the value, or the protocol has met its own goal.
+    case converged
+    /// No node passes the value on, and some nodes lack it.
+    case diedOut = "died-out"
+    /// The nodes agree on a wrong result.
+    case shifted
+    /// The time limit has been reached.
+    case limit
+}
+
+/// A simulated cluster at one instant, as a `ProtocolMonitor` sees it.
+struct MonitoredCluster {
+    let now: Instant
+    let broadcastProtocol: BroadcastProtocol
+    /// Entry i is node i. A node that was stopped during a switch still runs its former protocol.
+    let nodes: [HostedNode]
+    let nodeStates: [NodeState]
+    /// The time between two tests for convergence.
+    let roundLength: TimeSpan
+    /// True if the dashboard shows the run, so that a monitor should keep samples for its charts.
+    let isWatched: Bool
+    /// Returns the messages in flight. O(messages).
+    let messagesInFlight: () -> [Message]
+    /// The number of broadcasts, and of messages sent to disseminate them; 0 except in a report.
+    var broadcastCount = 0
+    var disseminationCount = 0
+    /// The spread of the newest values, oldest first; empty except in a snapshot.
+    var recentValues: [ValueSpread] = []
+    /// Returns true if a useful message with a recent value is about to arrive. O(messages).
+    var isOnItsWay: (ValueID) -> Bool = { _ in false }
+
+    /// Returns the nodes that are not down and run a strategy of this type. O(nodes).
+    func liveNodes<Strategy: DisseminationStrategy>(
+        running type: Strategy.Type
+    ) -> some Sequence<(id: NodeID, strategy: Strategy)> {
+        zip(nodes, nodeStates).lazy.compactMap { node, state in
+            state == .down ? nil : node.strategy(as: type).map { (id: node.id, strategy: $0) }
+        }
+    }
+}

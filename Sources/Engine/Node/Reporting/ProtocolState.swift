@@ -1,0 +1,66 @@
+/// A protocol's own part of a snapshot of the cluster.
+package struct ProtocolState: Hashable, Sendable {
+    /// The most important number, which the dashboard shows in place of a value's latency.
+    package struct Headline: Hashable, Sendable {
+        /// The words above the number.
+        package let heading: String
+        package let number: String
+        package let unit: String
+        /// The words below the number; nil for none.
+        package var note: String?
+    }
+
+    package var metrics: ProtocolMetricValues = [:]
+    package var headline: Headline?
+    /// One marking for the whole cluster, or one for each recent value.
+    package var markings: [Marking] = []
+    /// At most two charts, which replace those of the values and of their latencies.
+    package var charts: [ProtocolChart] = []
+    /// Entry i holds the nodes that node i sends to, if the protocol has rearranged its own
+    /// topology; nil if it has not.
+    package var links: [[NodeID]]?
+
+    /// Returns the marking about `value` or, failing that, the marking of the whole cluster.
+    package func marking(about value: ValueID?) -> Marking? {
+        markings.last { $0.value == value } ?? markings.last { $0.value == nil }
+    }
+}
+
+/// The course of a quantity over the latest rounds.
+package struct ProtocolChart: Hashable, Sendable {
+    /// The quantity at the end of a round.
+    package struct Sample: Hashable, Sendable {
+        package let instant: Instant
+        /// The lowest and the highest value.
+        package let range: ClosedRange<Double>
+        /// True if the quantity is where it should be.
+        package let isOnTarget: Bool
+    }
+
+    /// The vertical axis.
+    package enum Axis: Hashable, Sendable {
+        /// Numbers on a linear axis that covers the samples.
+        case linear
+        /// Shares from 0.001 % to 100 % on a logarithmic axis.
+        case logarithmicShare
+    }
+
+    /// A part of the line below the chart: `true mean 13.00`.
+    package struct Note: Hashable, Sendable {
+        package var label = ""
+        package var value = ""
+        package var isWarning = false
+    }
+
+    /// The quantity in one word.
+    package let name: String
+    /// The words that follow the name in a title.
+    package let subtitle: String
+    package let axis: Axis
+    /// The value at which a line is drawn across the chart.
+    package let target: Double
+    /// The samples, oldest first.
+    package let samples: [Sample]
+    /// The notes, most important first.
+    package let notes: [Note]
+}

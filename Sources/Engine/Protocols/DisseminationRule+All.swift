@@ -1,0 +1,7 @@
+extension DisseminationRule {
+    /// All rules with their default settings, in menu order.
+    package static let all = [
+        flood, infectAndDie(), direct, gossipOnly, plumtree(), hub, memberlist(), rumor(),
+        pushSum(),
+    ]
+}

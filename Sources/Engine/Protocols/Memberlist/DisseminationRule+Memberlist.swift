@@ -1,0 +1,77 @@
+extension DisseminationRule {
+    /// Returns the rule of `SWIMNode` or, without `probes`, of `MemberlistNode`.
+    package static func memberlist(fanout: Int = 3, multiplier: Int = 4, probes: Bool = true)
+        -> DisseminationRule
+    {
+        let traits = ProtocolTraits(
+            name: "memberlist", summary: "to a few random nodes, several times, as Consul does",
+            routing: .random, missesNodes: true, knowsAllNodes: true, alwaysBatches: true,
+            tunableSettings: [
+                .init(
+                    name: "dissemination-fanout", values: [1, 2, 3, 4, 6],
+                    valuesUnderFaults: [2, 3, 4]),
+                .init(name: "retransmit-mult", values: [2, 3, 4, 6], valuesUnderFaults: [4, 6]),
+            ],
+            settingNames: [
+                "batch-interval": "gossip_interval", "dissemination-fanout": "gossip_nodes",
+                "retransmit-mult": "retransmit_mult", "gossip-interval": "push_pull_interval",
+            ],
+            valueLimit: ProtocolTraits.ValueLimit(inDatagram: 1_300, inStream: 10_000_000),
+            settingsPhrase: { ", multiplier \($0.multiplier ?? 0)" },
+            words: { $0.membershipSummary.map { MessageWords(label: $0) } },
+            adoptDefaults: { broadcastProtocol in
+                let usual = GossipSettings(broadcastProtocol)
+                if broadcastProtocol.batching == .eager {
+                    broadcastProtocol.batching = .every(usual.interval, sendsEmpty: false)
+                }
+                broadcastProtocol.antiEntropy =
+                    broadcastProtocol.antiEntropy
+                    ?? AntiEntropy(.pushPull, every: usual.exchangeInterval, fanout: 1)
+            },
+            strategyType: { $0.rule.probes == true ? SWIMNode.self : MemberlistNode.self })
+        let settings = [
+            OwnSetting("retransmit-mult", count: multiplier), OwnSetting("probes", flag: probes),
+            OwnSetting("legacy", flag: false),
+        ]
+        return DisseminationRule(fanout: fanout, settings: settings, shared: [traits])
+    }
+
+    /// The retransmit multiplier: a node sends each value this many times per decimal digit of the
+    /// node count.
+    package var multiplier: Int? {
+        get { self[count: "retransmit-mult"] }
+        set { self[count: "retransmit-mult"] = newValue }
+    }
+
+    /// True if nodes probe each other to detect failures; nil if they keep no member lists.
+    package var probes: Bool? {
+        get { self[flag: "probes"] }
+        set { self[flag: "probes"] = newValue }
+    }
+
+    /// True if probing nodes behave as in engine 3, so that its runs can be replayed. Values then
+    /// have a separate exchange with any node, dead nodes get gossip for one exchange interval, and
+    /// loss affects the messages of a stream but not its handshake. False without probes.
+    package var isLegacy: Bool? {
+        get { self[flag: "legacy"] }
+        set { self[flag: "legacy"] = newValue }
+    }
+}
+
+extension BroadcastProtocol {
+    /// The protocol without failure detection, for hosts that offer only messages and no TCP
+    /// streams.
+    package var withoutProbes: BroadcastProtocol {
+        var plain = self
+        (plain.rule.probes, plain.rule.isLegacy) = (false, false)
+        return plain
+    }
+}
+
+extension Scenario {
+    /// True if the nodes keep member lists, with or without a failure detector.
+    package var keepsMemberLists: Bool { broadcastProtocol.rule.probes != nil }
+
+    /// True if the nodes run a failure detector (SWIM).
+    package var detectsFailures: Bool { broadcastProtocol.rule.probes == true }
+}

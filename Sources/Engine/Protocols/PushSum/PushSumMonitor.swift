@@ -1,0 +1,109 @@
+import Text
+
+/// The observer of push-sum, which knows the true mean and judges the estimates by it.
+struct PushSumMonitor: ProtocolMonitor {
+    static let goal = ProtocolGoal(
+        subject: "the estimates", condition: "every estimate is within 0.1 %")
+
+    static let mean = ProtocolMetric(
+        "mean", .decimal, "The true mean of the nodes' inputs in push-sum.")
+    static let estimate = ProtocolMetric(
+        "estimate", .decimal,
+        "The value that push-sum's estimates approach if no more mass is lost.")
+    static let error = ProtocolMetric(
+        "error", .share, "The largest error of an estimate in push-sum, relative to the true mean.")
+
+    /// The number of rounds that the dashboard can chart.
+    private static let historyLength = 480
+
+    /// The time at which push-sum started or an input last changed.
+    private var since = Instant.zero
+    /// The number of rounds from then until every estimate was within the tolerance; nil before.
+    private(set) var convergedAfter: Int?
+    /// The latest rounds, oldest first. Only the dashboard keeps them.
+    private(set) var history: [Averaging.Sample] = []
+
+    mutating func restart(at now: Instant) { (since, convergedAfter) = (now, nil) }
+
+    mutating func endRound(of cluster: MonitoredCluster) -> RunEnding? {
+        guard let sample = Averaging(cluster, messages: []).latest else { return nil }
+        if cluster.isWatched {
+            if history.count == Self.historyLength { history.removeFirst() }
+            history.append(sample)
+        }
+        guard sample.isRight else { return sample.isSettled ? .shifted : nil }
+        convergedAfter = convergedAfter ?? roundCount(in: cluster)
+        return .converged
+    }
+
+    /// Returns the number of rounds that have begun since push-sum started or an input changed.
+    func roundCount(in cluster: MonitoredCluster) -> Int {
+        Int(cluster.now.round(of: cluster.roundLength) - since.round(of: cluster.roundLength))
+    }
+
+    func metrics(of averaging: Averaging) -> ProtocolMetricValues {
+        [
+            Self.mean: averaging.mean, Self.estimate: averaging.limit,
+            Self.error: averaging.latest?.error,
+        ]
+    }
+
+    // MARK: Reports
+
+    func report(on cluster: MonitoredCluster) -> ProtocolReport {
+        let averaging = Averaging(cluster, messages: cluster.messagesInFlight())
+        let latest = averaging.latest
+        let verdict = latest.map {
+            $0.isRight
+                ? "\(Self.goal.condition) of the true mean"
+                : "estimates are up to \($0.error.percentText) off"
+        }
+        return ProtocolReport(
+            metrics: metrics(of: averaging), lines: lines(about: averaging),
+            members: members(about: averaging),
+            progress: ProtocolReport.Progress(
+                goal: Self.goal, isMet: latest?.isRight == true,
+                verdict: verdict ?? "no node is running", rounds: convergedAfter,
+                isChanging: latest?.isSettled == false))
+    }
+
+    private func lines(about averaging: Averaging) -> [ProtocolField] {
+        let range = averaging.latest.map {
+            "\($0.estimates.lowerBound.fixed(4)) to \($0.estimates.upperBound.fixed(4)), "
+                + "at most \($0.error.percentText) off"
+        }
+        return [
+            ProtocolField("true mean", .text(averaging.mean.fixed(4))),
+            ProtocolField("estimates", .text(range ?? "none")),
+            ProtocolField("mass", .text(massText(of: averaging))),
+        ]
+    }
+
+    private func massText(of averaging: Averaging) -> String {
+        guard averaging.isMassChanged else { return "conserved: nothing was lost or duplicated" }
+        let (lost, mean) = (averaging.lost, averaging.mean)
+        let change = lost.weight >= 0 ? "lost" : "added by duplicates or restarts"
+        let sum = lost.weight >= 0 ? lost.sum : -lost.sum
+        let shift = averaging.limit.map {
+            ", which shifts the result to \($0.fixed(4)) (\((abs($0 - mean) / mean).percentText) off)"
+        }
+        return "weight \(abs(lost.weight).fixed(3)) of \(averaging.estimates.count) and sum "
+            + "\(sum.fixed(3)) \(change)\(shift ?? "")"
+    }
+
+    private func members(about averaging: Averaging) -> [ProtocolField] {
+        let latest = averaging.latest
+        let lost = averaging.isMassChanged ? averaging.lost : PushSumMass(sum: 0, weight: 0)
+        return [
+            ProtocolField("true-mean", .number(averaging.mean)),
+            ProtocolField("lowest-estimate", .number(latest?.estimates.lowerBound)),
+            ProtocolField("highest-estimate", .number(latest?.estimates.upperBound)),
+            ProtocolField("max-relative-error", .number(latest?.error)),
+            ProtocolField("converged?", .flag(latest?.isRight == true)),
+            ProtocolField("rounds", .number(convergedAfter.map(Double.init))),
+            ProtocolField("lost-sum", .number(lost.sum)),
+            ProtocolField("lost-weight", .number(lost.weight)),
+            ProtocolField("limit", .number(averaging.limit)),
+        ]
+    }
+}

@@ -1,0 +1,34 @@
+import Drawing
+import Engine
+import Text
+
+/// A chart that the protocol gives of itself, in place of a pane about values.
+struct ProtocolChartPane: Pane {
+    let chart: ProtocolChart
+
+    /// Creates the pane that replaces `kind`; nil if the protocol has no chart for it.
+    init?(replacing kind: PaneKind, in snapshot: ClusterSnapshot) {
+        let pairs = zip([PaneKind.values, .latency], snapshot.protocolState.charts)
+        guard let chart = pairs.first(where: { $0.0 == kind })?.1 else { return nil }
+        self.chart = chart
+    }
+
+    var name: String { chart.name }
+
+    var title: String { "\(name) ── \(chart.subtitle)" }
+
+    func title(within columns: Int) -> String { title.columns <= columns ? title : name }
+
+    func summary(within columns: Int) -> StyledText {
+        let notes = chart.notes.map { note -> StyledText in
+            let value = StyledText(note.value, note.isWarning ? .warning : .metric)
+            return .joining([.label(note.label), value], by: " ")
+        }
+        return .joining(notes, within: columns)
+    }
+
+    func draw(on canvas: inout Canvas, in area: Rect) {
+        canvas.writeLine(summary(within: area.columns), in: area.lowest(1))
+        RoundChart(chart).draw(on: &canvas, in: area.highest(area.rows - 1))
+    }
+}
