@@ -36,6 +36,9 @@ import Testing
             "clog 50ms us | asia , n1 at 1s", "clog 50ms n4-n6,n8|n1,n7 at 1s",
             "clog 50ms us|n1,n7 at 1s"
         ),
+        // The links need 'us', so it is no unit here.
+        ("clog 5 us eu@1", "clog 5ms n4-n6,n8|n0-n3 at 1s", "clog 5ms us|eu at 1s"),
+        ("clog 5 us us eu@1", "clog 5us n4-n6,n8|n0-n3 at 1s", "clog 5us us|eu at 1s"),
         // Opposite a group, the star stands for the others.
         ("cut us|* at 1s", "cut n4-n6,n8|n0-n3,n7,n9 at 1s", "cut us|* at 1s"),
         ("cut *>eu at 1s", "cut n4-n9>n0-n3 at 1s", "cut *>eu at 1s"),
@@ -66,11 +69,14 @@ import Testing
         arguments: [
             (
                 "cut euro|* at 1s", map,
-                ["'cut euro|* at 1s'", "a group (eu, us, asia, one)", "'euro'"]
+                ["'cut euro|* at 1s'", "groups are eu, us, asia, one", "'euro'"]
             ),
-            ("pause aisa at 1s", map, ["found 'aisa'; did you mean 'asia'?"]),
-            ("pause EU at 1s", map, ["found 'EU'; did you mean 'eu'?"]),
-            ("pause eu at 1s", nil, ["found 'eu'", "groups have names only with '--latency-map'"]),
+            ("pause aisa at 1s", map, ["no node 'aisa'; did you mean 'asia'?"]),
+            ("pause EU at 1s", map, ["no node 'EU'; did you mean 'eu'?"]),
+            (
+                "pause eu at 1s", nil,
+                ["no node 'eu'", "groups have names only with '--latency-map'"]
+            ),
         ] as [(String, String?, [String])])
     func aWrongNameIsAnsweredWithTheRightOnes(
         text: String, map: String?, parts: [String]
@@ -87,9 +93,9 @@ import Testing
         }
         #expect(try LiveCommand.commands(in: "resume us", over: scenario).count == 4)
         #expect {
-            try LiveCommand.commands(in: "kill as", over: scenario)
+            try LiveCommand.commands(in: "kill africa", over: scenario)
         } throws: {
-            "\($0)".contains("or a group (eu, us, asia, one), found 'as'")
+            "\($0)".contains("no node 'africa': nodes are n0 to n9; groups are eu, us, asia, one")
         }
         let session = try Session(doing: "cut asia|*@5 heal@8 pause eu@9 end@20", in: scenario)
         #expect(session.lines == ["cut n7|*", "heal", "pause n0-n3"])

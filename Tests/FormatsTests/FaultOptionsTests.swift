@@ -136,7 +136,7 @@ import Testing
             else { continue }
             let error = try #require(throws: (any Error).self, "seed \(seed): \(end)") {
                 try FaultBounds(nodeCount: highest, timeLimit: nil)
-                    .check(FaultParser.statement(in: end))
+                    .check(FaultStatement(end, nodes: NodeResolver(Scenario())))
             }
             #expect("\(error)".contains("n\(highest)"), "seed \(seed): \(error)")
         }

@@ -93,10 +93,11 @@ struct TopologyOptionTests {
     }
 
     @Test func anEditThatUndoesAnotherCancelsIt() throws {
-        let linked = try Scenario().edited(by: ["link", "n24", "n0"])
+        let ends = (NodeID(24), NodeID(0))
+        let linked = try Scenario().setting(link: ends, isPresent: true)
         #expect(linked.overlay.name == "grid+n0-n24" && linked.overlay.outline == .square)
-        #expect(try linked.edited(by: ["unlink", "n0|n24"]) == Scenario())
-        #expect(refusal { try linked.edited(by: ["link", "n0", "n24"]) }.contains("already"))
+        #expect(try CommandEffect(of: "unlink n0|n24", in: linked) == .edit(Scenario()))
+        #expect(refusal { try CommandEffect(of: "link n0 n24", in: linked) }.contains("already"))
     }
 
     @Test func nodesChangeOnlyAtTheStart() throws {

@@ -28,6 +28,7 @@ import Testing
         ("link n0 n8@0 unlink n0 n1@0", "link n0 n8, unlink n0 n1"),
         ("link n0 n8, unlink n8 n0", ""), ("Link n0 n8.", "link n0 n8"),
         ("kill n5, kill n2-n3, kill n5", "kill n2, kill n3, kill n5"),
+        ("kill n2,n5, n3; link n0-n8 at 0s", "link n0 n8, kill n2, kill n3, kill n5"),
         ("drop next n0>n1, drop n0>n1", "drop n0>n1"),
         (
             "link n0 n4, ring, ––batch-interval 50 ms",

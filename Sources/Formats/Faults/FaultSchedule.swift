@@ -55,6 +55,21 @@ struct FaultBounds {
     let nodeCount: Int
     /// The time at which clients stop; nil for never.
     let timeLimit: TimeSpan?
+    /// The names of the nodes in errors.
+    var names = NodeNames()
+
+    /// Throws a `ValidationError` with advice if the `change` that `line` makes at once is outside
+    /// the limits.
+    func check(_ change: FaultChange, of line: String) throws {
+        do {
+            switch change {
+            case .begin(let fault): try check(fault)
+            case .end(let end): try check(end)
+            }
+        } catch {
+            throw ValidationError("\(line) " + names.naming("\(error)"))
+        }
+    }
 
     /// Throws a `ValidationError` with advice if `statement` is outside the limits.
     func check(_ statement: FaultStatement) throws {
@@ -71,7 +86,7 @@ struct FaultBounds {
                 if time != timeLimit { try check(time, "is", advice: "leave it out") }
             }
         } catch {
-            throw ValidationError("\(statement.option) \(error)")
+            throw ValidationError("\(statement.option) " + names.naming("\(error)"))
         }
     }
 

@@ -1,6 +1,7 @@
+import ArgumentParser
 import Engine
 
-/// A parsed `--fault` option, with its text.
+/// A `--fault` option with its nodes resolved.
 struct FaultStatement: Hashable {
     /// The effect of a statement.
     enum Meaning: Hashable {
@@ -15,17 +16,54 @@ struct FaultStatement: Hashable {
     /// The effect on the run.
     let meaning: Meaning
 
-    /// True if the statement is a command that takes effect at once, without a time.
-    let isImmediate: Bool
-
-    /// The statement for error messages: as a command-line option, or as typed into the dashboard.
-    var option: String { isImmediate ? text : "--fault '\(text)'" }
+    /// The statement as a command-line option, for error messages.
+    var option: String { "--fault '\(text)'" }
 }
 
 extension FaultStatement {
     /// Creates the statement that describes `fault`, including its end.
-    init(_ fault: ScheduledFault) {
-        self.init(text: "\(fault)", meaning: .fault(fault), isImmediate: false)
+    init(_ fault: ScheduledFault) { self.init(text: "\(fault)", meaning: .fault(fault)) }
+
+    /// Parses `text`, and looks up its `nodes`. Throws a `ValidationError`.
+    init(_ text: String, nodes: NodeResolver) throws {
+        let (command, time) = try Self.parse(text)
+        switch try command.change(nodes) {
+        case .begin(let fault):
+            let scheduled = ScheduledFault(fault, from: time.start, to: time.end)
+            self.init(text: text, meaning: .fault(scheduled))
+        case .end(let end): self.init(text: text, meaning: .end(end, at: time.start))
+        }
+    }
+
+    /// Returns the command and the time in `text`, for which the cluster need not be known.
+    ///
+    /// Throws a `ValidationError` unless `text` begins or ends a fault at a given time.
+    static func parse(_ text: String) throws -> (command: FaultCommand, time: TimedText.Time) {
+        let timed = try TimedText(text)
+        var reader = CommandReader(timed.command)
+        let verb = try verb(called: reader.word())
+        let example = "--fault '\(verb.example) at 2s'"
+        guard let time = timed.time else {
+            throw ValidationError("expected 'at' or '@' and a time; an example is \(example)")
+        }
+        guard case .fault(let command) = try verb.command(reading: reader, example: example) else {
+            throw ValidationError("'\(timed.command)' is not a fault: give it to '--do'")
+        }
+        guard time.end == nil || !command.isEnd else {
+            throw ValidationError(
+                "'\(verb.name)' has no duration: write '\(timed.command) at \(time.start)'")
+        }
+        return (command, time)
+    }
+
+    private static func verb(called name: String?) throws -> CommandSyntax {
+        let verbs = CommandSyntax.all.filter { $0.faultArguments != nil }
+        if let verb = verbs.first(where: { $0.name == name }) { return verb }
+        let names = verbs.map(\.name)
+        throw ValidationError(
+            (name.map { "there is no fault '\($0)'" } ?? "it is empty")
+                + ": it must begin with one of \(names.joined(separator: ", "))"
+                + (name?.suggestion(among: names, or: "; '--do' takes the other commands") ?? ""))
     }
 }
 

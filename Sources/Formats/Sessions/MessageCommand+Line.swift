@@ -4,9 +4,6 @@ import Text
 
 /// Commands for single messages as text: `drop message 17`, `delay next n1>n4 500ms`.
 extension MessageCommand {
-    /// The delay of a command that names none.
-    package static let defaultDelay = TimeSpan.milliseconds(500)
-
     package var line: String {
         let object =
             switch target {
@@ -17,61 +14,6 @@ extension MessageCommand {
         case .drop: "drop \(object)"
         case .duplicate: "duplicate \(object)"
         case .delay(let span): "delay \(object) \(span)"
-        }
-    }
-
-    /// Creates a command from its words; nil if they are another kind of command. `message` and
-    /// `next` may be left out, except after `duplicate`, which is also a fault of links.
-    ///
-    /// Throws a `ValidationError` that says what is expected.
-    package init?(words: [String], nodeCount: Int) throws {
-        guard let verb = words.first, ["drop", "duplicate", "delay"].contains(verb) else {
-            return nil
-        }
-        var rest = words.dropFirst()
-        if rest.first == "message" || rest.first == "next" {
-            rest.removeFirst()
-        } else if verb == "duplicate" {
-            return nil
-        }
-        let ending = verb == "delay" ? " 500ms" : ""
-        let usage = ValidationError(
-            "'\(words.joined(separator: " "))' must name one message, as in "
-                + "'\(verb) message 17\(ending)' or '\(verb) next n1>n4\(ending)'")
-        guard let name = rest.popFirst(), rest.count <= (verb == "delay" ? 1 : 0),
-            let target = try Target(name, nodeCount: nodeCount)
-        else { throw usage }
-        switch verb {
-        case "drop": self.init(.drop, target)
-        case "duplicate": self.init(.duplicate, target)
-        default: self.init(.delay(try rest.first.map(Self.delay) ?? Self.defaultDelay), target)
-        }
-    }
-
-    /// Returns the delay that `text` describes, or throws a `ValidationError`.
-    package static func delay(_ text: String) throws -> TimeSpan {
-        guard text.last?.isLetter == true, let span = OptionText.span(text[...]), span > .zero,
-            span <= .seconds(3_600)
-        else {
-            throw ValidationError(
-                "'\(text)' is not a delay: give a time of up to an hour with its unit, such as 500ms"
-            )
-        }
-        return span
-    }
-}
-
-extension MessageCommand.Target {
-    fileprivate init?(_ text: String, nodeCount: Int) throws {
-        let ends = text.split(separator: ">", omittingEmptySubsequences: false)
-        if ends.count == 2 {
-            self = .next(
-                from: try NodeID(name: String(ends[0]), nodeCount: nodeCount),
-                to: try NodeID(name: String(ends[1]), nodeCount: nodeCount))
-        } else if let number = Int(digits: text[...]) {
-            self = .number(number)
-        } else {
-            return nil
         }
     }
 }

@@ -10,27 +10,6 @@ extension Scenario {
     /// The verbs of edits.
     package static let editVerbs = ["link", "unlink", "add-node", "remove-node"]
 
-    /// Returns the scenario after the edit in `words`, whose nodes are written `n0`, `n1` ….
-    ///
-    /// Throws a `ValidationError` if the edit is malformed or changes nothing.
-    package func edited(by words: [String]) throws -> Scenario {
-        let (verb, text) = (words.first ?? "", words.dropFirst().joined(separator: " "))
-        let isLink = verb.hasSuffix("link")
-        let nodes = try text.split { " ,".contains($0) || isLink && "|>-".contains($0) }
-            .map { try NodeID(name: String($0), nodeCount: nodeCount) }
-        if verb == "add-node" { return try addingNode(linkedTo: nodes) }
-        guard nodes.count == (isLink ? 2 : 1) else {
-            throw ValidationError(
-                isLink
-                    ? "'\(verb)' needs two nodes, such as '\(verb) n0 n1', or '\(verb) n0>n1' for "
-                        + "one direction"
-                    : "'\(verb)' needs one node, such as '\(verb) n0'")
-        }
-        guard isLink else { return try removingNode(nodes[0]) }
-        return try setting(
-            link: (nodes[0], nodes[1]), isPresent: verb == "link", isOneWay: text.contains(">"))
-    }
-
     /// Returns the scenario with the link added or removed. Throws if that changes nothing.
     package func setting(
         link: (NodeID, NodeID), isPresent: Bool, isOneWay: Bool = false
@@ -74,14 +53,6 @@ extension Scenario {
         return try resized(by: [.removeNode(overlay.editNumber(of: node))])
     }
 
-    /// Returns the scenario after `line` if that adds or removes a node; otherwise nil.
-    func resized(by line: String) throws -> Scenario? {
-        guard ["add-node", "remove-node"].contains(LiveCommand.words(of: line).first) else {
-            return nil
-        }
-        return try edited(by: LiveCommand.words(of: numbering(line)))
-    }
-
     private func resized(by edits: [TopologyEdit]) throws -> Scenario {
         guard network.latencyMap == nil else {
             throw ValidationError(
@@ -96,33 +67,15 @@ extension Scenario {
     func line(changingTo next: Overlay) -> String {
         let undone = overlay.edits.filter { !next.edits.contains($0) }.compactMap(\.inverse)
         for edit in next.edits.suffix(1) + undone.prefix(1) where !edit.changesNodes {
-            let nodes = edit.numbers.map { "\(overlay.node(withEditNumber: $0))" }
-            let verb = if case .link = edit { "link" } else { "unlink" }
-            let words = [verb, nodes.joined(separator: edit.isOneWay ? ">" : " ")]
-            if (try? edited(by: words))?.overlay == next.seeded(seed) {
-                return unambiguous(words.joined(separator: " "))
-            }
+            let nodes = edit.numbers.map(overlay.node(withEditNumber:))
+            guard nodes.allSatisfy({ $0.index < nodeCount }) else { continue }
+            let isPresent = if case .link = edit { true } else { false }
+            let edited = try? setting(
+                link: (nodes[0], nodes[1]), isPresent: isPresent, isOneWay: edit.isOneWay)
+            guard edited?.overlay == next.seeded(seed) else { continue }
+            let ends = "\(nodes[0])\(edit.isOneWay ? ">" : " ")\(nodes[1])"
+            return unambiguous("\(isPresent ? "link" : "unlink") \(ends)")
         }
         return next.text
-    }
-
-    // MARK: Names
-
-    /// Returns a command with `n0`, `n1` … in place of the names that the topology gives its nodes.
-    ///
-    /// Throws a `ValidationError` if it names a node that does not exist.
-    package func numbering(_ line: String) throws -> String {
-        guard let resolver = NodeResolver(self) else { return line }
-        let words = LiveCommand.words(of: line)
-        let verb = words.first ?? ""
-        // The number of a message is not the name of a node.
-        if words.dropFirst().first == "message" { return line }
-        if LiveCommand.isFault(words) || (Self.editVerbs + ["broadcast", "select"]).contains(verb) {
-            return try resolver.numbering(line)
-        }
-        let hasNodesAndWords =
-            ["log", "messages"].contains(verb)
-            || ["drop", "delay"].contains(verb) && line.contains(">")
-        return hasNodesAndWords ? try resolver.numbering(line, allowsOtherWords: true) : line
     }
 }

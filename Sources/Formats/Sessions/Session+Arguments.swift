@@ -39,19 +39,19 @@ extension Session {
     ///
     /// Throws a `ValidationError` that says what is wrong.
     init(doing text: String, in scenario: Scenario, given: GivenSettings = GivenSettings()) throws {
-        let text = text.withQuotationsAsWords.replacing(/\s+at\s+|\s*@\s*/, with: "@")
-        let items = text.split(whereSeparator: \.isWhitespace)
-        let named = try items.first.flatMap(EngineVersion.init(word:))
+        var words = CommandWord.split(text)[...]
+        let named = try words.first.flatMap { try EngineVersion(word: $0.text) }
+        if named != nil { words.removeFirst() }
+        var scenario = scenario
+        if words.first?.text == Self.endless {
+            scenario.workload.timeLimit = nil
+            words.removeFirst()
+        }
+        let series = try TimedText.series(words.text)
         let hasNewOptions = Setting.sinceEngine4.contains(where: given.contains)
         // Only the programs write `end@`, so a line without it does not come from an earlier run.
-        let isEarlier = named == nil && !hasNewOptions && items.contains { $0.hasPrefix("end@") }
+        let isEarlier = named == nil && !hasNewOptions && series.contains { $0.command == "end" }
         let engine = named ?? (isEarlier ? .firstWithProbes : .current)
-        var scenario = scenario
-        var rest = items.dropFirst(named == nil ? 0 : 1)
-        if rest.first.map(String.init) == Self.endless {
-            scenario.workload.timeLimit = nil
-            rest.removeFirst()
-        }
         if !engine.hasProbes && !given.contains("probes") {
             scenario.broadcastProtocol = scenario.broadcastProtocol.withoutProbes
         }
@@ -61,16 +61,8 @@ extension Session {
         var end: WatchedRun.Moment?
         var live = scenario
         var last = Instant.zero
-        var words: [Substring] = []
-        for word in rest {
-            guard let mark = word.firstIndex(of: "@") else {
-                words.append(word)
-                continue
-            }
-            words.append(word[..<mark])
-            let line = words.filter { !$0.isEmpty }.joined(separator: " ")
-            words = []
-            let instant = try Instant(text: String(word[mark...].dropFirst()))
+        for timed in series {
+            let (line, instant) = (timed.command, try Self.instant(of: timed, in: live))
             guard end == nil else {
                 throw ValidationError("'\(line)' comes after the end: nothing can follow that")
             }
@@ -88,27 +80,44 @@ extension Session {
             // Before anything has happened, the run can still begin with other nodes.
             let isUntouched = entries.dropFirst(scenario.firstBroadcast == nil ? 0 : 1)
                 .allSatisfy(\.liveCommand.changesTopology)
-            if instant == .zero, isUntouched, let resized = try live.resized(by: line) {
+            let effect = try CommandEffect(of: line, in: live)
+            if instant == .zero, isUntouched, case .edit(let resized) = effect,
+                resized.nodeCount != live.nodeCount
+            {
                 (scenario, live) = (resized, resized)
                 entries = [scenario.firstBroadcast].compactMap(\.self)
                     .map { RunHistory.Entry(moment: .start, command: $0) }
                 continue
             }
-            for typed in try LiveCommand.commands(in: line, over: live) {
+            for typed in try LiveCommand.commands(with: effect, of: line, over: live) {
                 let command = typed.meaning(in: engine)
                 if case .change(let change) = command { change.apply(to: &live) }
                 entries.append(RunHistory.Entry(moment: moment, command: command))
             }
         }
-        guard words.isEmpty else {
-            throw ValidationError(
-                "'\(words.joined(separator: " "))' has no time: add one in seconds, as in "
-                    + "'\(words.joined(separator: " "))@3.2'")
-        }
         self.init(scenario: scenario, entries: entries, end: end, engine: engine)
         guard isEarlier else { return }
         if !hasProbes { self.engine = .unnamed }
         isEngineAssumed = hasProbes
+    }
+
+    /// Returns the time of a command. Throws a `ValidationError` if it has none, or a duration.
+    private static func instant(of timed: TimedText, in scenario: Scenario) throws -> Instant {
+        let line = timed.command
+        guard let time = timed.time else {
+            throw ValidationError("'\(line)' has no time: add one in seconds, as in '\(line)@3.2'")
+        }
+        guard let end = time.end else { return .zero + time.start }
+        var advice = "write '\(line)@\((Instant.zero + time.start).inSeconds)'"
+        if case .fault(let command) = try Command(line),
+            case .begin(let fault) = try command.change(NodeResolver(scenario))
+        {
+            var undo = FaultEnd(of: fault)
+            // Nodes that were chosen at random cannot be named.
+            if (try? FaultChange.end(undo).commands(nodeCount: 1)) == nil { undo = undo.everywhere }
+            advice += " and '\(scenario.unambiguous("\(undo)"))@\((Instant.zero + end).inSeconds)'"
+        }
+        throw ValidationError("only '--fault' takes 'for' and 'until': \(advice)")
     }
 }
 
@@ -127,7 +136,7 @@ extension Session {
 
 extension EngineVersion {
     /// Creates the engine from a word such as `engine=2`; nil for any other kind of word.
-    fileprivate init?(word: Substring) throws {
+    fileprivate init?(word: String) throws {
         guard word.hasPrefix("engine=") else { return nil }
         guard let number = Int(digits: word.dropFirst("engine=".count)), number > 0 else {
             throw ValidationError("'\(word)' must have a whole number from 1, such as engine=2")

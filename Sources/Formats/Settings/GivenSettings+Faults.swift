@@ -19,19 +19,13 @@ extension GivenSettings {
     /// Returns the faults, with the names of nodes and groups resolved. Throws a `ValidationError`
     /// that lists the names if a fault has an unknown one.
     private func statements(in scenario: Scenario) throws -> [FaultStatement] {
-        let (map, resolver) = (scenario.network.latencyMap, NodeResolver(scenario))
+        guard !faults.isEmpty else { return [] }
+        let nodes = NodeResolver(scenario)
+        let hasNames = scenario.network.latencyMap != nil || !nodes.nodeNames.list.isEmpty
         return try faults.map { text in
             do {
-                if resolver == nil { _ = try FaultParser.statement(in: text, groups: .unknown) }
+                return try FaultStatement(text, nodes: nodes)
             } catch {
-                throw ValidationError(
-                    "The value '\(text)' is invalid for '--fault <text>': \(error)")
-            }
-            do {
-                return try FaultParser.statement(
-                    in: resolver?.numbering(text) ?? text, groups: .known(map?.division))
-            } catch {
-                let hasNames = map != nil || resolver != nil
                 let advice = hasNames ? "" : "; groups have names only with '--latency-map'"
                 throw ValidationError("--fault '\(text)': \(error)\(advice)")
             }
@@ -66,7 +60,8 @@ extension GivenSettings {
                         + "raise '--node-count'.")
             }
             let bounds = FaultBounds(
-                nodeCount: scenario.nodeCount, timeLimit: scenario.workload.timeLimit)
+                nodeCount: scenario.nodeCount, timeLimit: scenario.workload.timeLimit,
+                names: scenario.overlay.nodeNames)
             let statements = faults.isEmpty ? scenario.faults.map(FaultStatement.init) : faults
             for statement in statements { try bounds.check(statement) }
         }
@@ -94,13 +89,13 @@ extension Scenario {
     /// faults, such as `one`.
     func text(of fault: ScheduledFault) -> String {
         let text = network.naming("\(fault)")
-        let groups = FaultParser.Groups.known(network.latencyMap?.division)
-        let statement = try? FaultParser.statement(in: text, groups: groups)
+        let nodes = NodeResolver(nodeCount: nodeCount, groups: network.latencyMap?.division)
+        let statement = try? FaultStatement(text, nodes: nodes)
         return unambiguous(statement?.meaning == .fault(fault) ? text : "\(fault)")
     }
 
     /// Returns a fault or command with the nodes' names if `n0`, `n1` … would be misunderstood.
     package func unambiguous(_ line: String) -> String {
-        NodeResolver(self)?.unambiguous(line) ?? line
+        NodeResolver(self).unambiguous(line)
     }
 }

@@ -5,11 +5,9 @@ extension Setting {
         "fault", .faults, isLive: false,
         "A scheduled fault. May be repeated. (default: none)",
         discussion: """
-            cut LINKS | loss SHARE LINKS | duplicate SHARE LINKS
-            | clog DURATION LINKS | partition KIND | kill NODES | pause NODES,
-            each at TIME [for DURATION | until TIME]. Without an end it lasts until
-            clients stop, or until heal [LINKS] | restart [NODES] | resume [NODES],
-            each at TIME.
+            \(faultForms.joined(separator: " | ")),
+            each at TIME or @TIME. A fault may be followed by for DURATION or until TIME;
+            otherwise it lasts until clients stop, or until heal, restart or resume.
             LINKS: n3|* both ways, n0-n4>n7,n9 one way; * is all nodes
             NODES: n3, n0-n4,n7, *, or at random: one, subset, minority-third,
             minority, majority
@@ -20,15 +18,17 @@ extension Setting {
             """,
         SettingFormat<[String]>(
             read: { text in
-                // The topology is not known yet, so any word may be the name of a node.
-                if (try? FaultParser.statement(in: NodeResolver.anonymizing(text))) != nil {
-                    return [text]
-                }
-                return [try FaultParser.statement(in: text, groups: .unknown).text]
+                // The nodes are looked up later, when the topology is known.
+                _ = try FaultStatement.parse(text)
+                return [text]
             },
             value: { .texts($0) }),
         placeholder: "text", example: "cut n3|* at 2s", hasCommas: true,
         // Faults take effect only together, in `GivenSettings`.
         get: { scenario in scenario.faults.map { scenario.unambiguous("\($0)") } },
         set: { _, _ in })
+
+    private static let faultForms = CommandSyntax.all.compactMap { verb in
+        verb.faultArguments.map { "\(verb.name) \($0)" }
+    }
 }

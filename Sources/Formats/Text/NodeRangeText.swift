@@ -1,5 +1,5 @@
 import ArgumentParser
-package import Engine
+import Engine
 
 /// A node or a range of nodes as users write them: `n3` or `n0-n8`.
 struct NodeRangeText {
@@ -37,16 +37,5 @@ extension NodeID {
             number <= NodeRangeText.highestNode, name == "n\(number)"
         else { return nil }
         self.init(number)
-    }
-
-    /// Creates the node called `name` in a cluster of `nodeCount` nodes.
-    ///
-    /// Throws a `ValidationError` with the names of the nodes if there is none.
-    package init(name: String, nodeCount: Int) throws {
-        guard let node = NodeID(name: name[...]), node.index < nodeCount else {
-            throw ValidationError(
-                "there is no node '\(name)': nodes are n0 to n\(nodeCount - 1)")
-        }
-        self = node
     }
 }

@@ -26,25 +26,45 @@ extension String {
         }.joined()
     }
 
-    /// The text with each quotation, such as `"New York"`, replaced by one literal word. A quote
-    /// inside a word, as in `O'Hare`, is an ordinary character.
-    var withQuotationsAsWords: String {
-        let closers: [Unicode.Scalar: Unicode.Scalar] = ["\"": "\"", "'": "'", "“": "”", "‘": "’"]
-        guard unicodeScalars.contains(where: closers.keys.contains) else { return self }
-        var (result, rest) = ("", unicodeScalars[...])
-        while let character = rest.popFirst() {
-            let last = result.unicodeScalars.last ?? " "
-            let beginsWord = last.properties.isWhitespace || "|>,-".unicodeScalars.contains(last)
-            if beginsWord, let closer = closers[character], let end = rest.firstIndex(of: closer),
-                end > rest.startIndex
-            {
-                result += String(rest[..<end]).asLiteralWord
-                rest = rest[end...].dropFirst()
+    /// The text with each quotation, such as `"New York"`, replaced by one literal word.
+    var withQuotationsAsWords: String { replacingQuotations(with: \.asLiteralWord) }
+
+    /// The text without the quotes around its quotations.
+    package var unquoted: String { replacingQuotations { $0 } }
+
+    private func replacingQuotations(with replacement: (String) -> String) -> String {
+        let scalars = unicodeScalars
+        var (result, index) = ("", scalars.startIndex)
+        while index < scalars.endIndex {
+            if let end = scalars.closingQuote(forOpeningAt: index) {
+                result += replacement(String(scalars[index..<end].dropFirst()))
+                index = end
             } else {
-                result.unicodeScalars.append(character)
+                result.unicodeScalars.append(scalars[index])
             }
+            index = scalars.index(after: index)
         }
         return result
+    }
+}
+
+extension String.UnicodeScalarView {
+    /// Returns the index of the quote that closes a quotation; nil if none opens at `index`. A
+    /// quote inside a word, as in `O'Hare`, is an ordinary character.
+    func closingQuote(forOpeningAt index: Index) -> Index? {
+        let closer: Unicode.Scalar
+        switch self[index] {
+        case "\"", "'": closer = self[index]
+        case "“": closer = "”"
+        case "‘": closer = "’"
+        default: return nil
+        }
+        let previous = self[..<index].last ?? " "
+        let rest = self[self.index(after: index)...]
+        guard previous.properties.isWhitespace || "|>,-".unicodeScalars.contains(previous),
+            rest.first != closer
+        else { return nil }
+        return rest.firstIndex(of: closer)
     }
 }
 

@@ -69,7 +69,7 @@ package struct TraceReader {
             return .changed(change)
         case "partitioned": return .cut(try members.blockedLinks(nodeCount: scenario.nodeCount))
         case "healed": return .cut(.none)
-        case "impaired": return .impaired(try members.faults())
+        case "impaired": return .impaired(try members.faults(nodeCount: scenario.nodeCount))
         case "entered":
             return RunPhase(rawValue: try members.text("phase")).map { .entered($0) }
         default:
@@ -191,10 +191,14 @@ private struct Members {
         return .union(of: links.map { BlockedLinks($0, nodeCount: nodeCount) })
     }
 
-    func faults() throws -> [Fault] {
+    func faults(nodeCount: Int) throws -> [Fault] {
         try list("faults").compactMap { element in
             guard case .string(let text) = element else { return nil }
-            return try ImmediateFault.fault(in: text)
+            guard case .fault(let command) = try Command(text) else {
+                throw ValidationError("'\(text)' is not a fault, such as 'loss 0.3 n0>n1'")
+            }
+            let change = try command.change(NodeResolver(nodeCount: nodeCount))
+            return if case .begin(let fault) = change { fault } else { nil }
         }
     }
 }

@@ -19,7 +19,7 @@ extension DashboardState {
     }
 
     private mutating func execute(_ line: String) throws -> Effect? {
-        let words = LiveCommand.words(of: line)
+        let words = Command.words(of: line)
         for (name, path) in zip(words, words.dropFirst())
         where ["latency-map", "topology", "lesson"].contains(name) || words.first == "race" {
             // The dashboard cannot do anything else while it reads the file.
@@ -31,7 +31,11 @@ extension DashboardState {
             defersAntiEntropy = false
             return refuse("anti-entropy stays off, also after a fault")
         }
-        guard let action = try action(in: line, over: scenario(for: words)) else { return nil }
+        let base = scenario(for: words)
+        let nodes = realNodes == nil ? nil : NodeResolver(base, realNodes: snapshot.names)
+        guard let action = try TypedCommand.action(in: line, over: base, nodes: nodes) else {
+            return nil
+        }
         if case .cluster(.commands(let commands)) = action {
             var changed = snapshot.scenario
             for case .change(let change) in commands { change.apply(to: &changed) }
@@ -51,22 +55,10 @@ extension DashboardState {
     /// Starts a new run of one cluster, which the typed `line` asks for.
     mutating func restart(as typed: Scenario, typed line: String) -> Effect {
         resetKeepingChoices(nodeCount: typed.nodeCount)
-        if Setting.chooseAntiEntropy(LiveCommand.words(of: line)) { defersAntiEntropy = false }
+        if Setting.chooseAntiEntropy(Command.words(of: line)) { defersAntiEntropy = false }
         let scenario = defersAntiEntropy && typed.needsAntiEntropy ? typed.withAntiEntropy : typed
         notice = "new run: \(line)" + changedFanouts(in: scenario) + topologyWarning(in: scenario)
         return .restart(scenario)
-    }
-
-    /// Parses `line`, which may use the nodes' own names. Returns nil for an empty line.
-    private func action(in line: String, over scenario: Scenario) throws -> Action? {
-        let numbered =
-            realNodes == nil
-            ? try snapshot.scenario.numbering(line) : try snapshot.names.numbering(line)
-        do {
-            return try TypedCommand.action(in: numbered, over: scenario)
-        } catch {
-            throw ValidationError(snapshot.names.naming("\(error)"))
-        }
     }
 
     mutating func chooseParameter(_ step: Int) {
@@ -98,45 +90,5 @@ extension DashboardState {
             return value == setting.value(snapshot.scenario) || value == .absent
                 ? "" : "; \(setting.name) is reduced to \(value.text)"
         }.joined()
-    }
-}
-
-extension NodeNames {
-    /// Returns `line` with the nodes' own names replaced by `n0`, `n1` and so on.
-    ///
-    /// Throws a `ValidationError` if it names a node that does not exist.
-    func numbering(_ line: String) throws -> String {
-        // File names must not be translated as node names.
-        if list == list.indices.map({ "n\($0)" }) || line.hasPrefix("export")
-            || line.hasPrefix("save")
-        {
-            return line
-        }
-        var unknown: String?
-        let numbered = line.replacing(#/[^ |>,]+/#) { match in
-            let word = String(match.output)
-            if let number = number(word) ?? range(word) { return number }
-            if word.wholeMatch(of: #/n\d+(-n\d+)?/#) != nil { unknown = unknown ?? word }
-            return word
-        }
-        guard let unknown else { return numbered }
-        throw ValidationError(
-            "there is no node '\(unknown)': nodes are called \(list.joined(separator: ", "))")
-    }
-
-    private func number(_ name: some StringProtocol) -> String? {
-        list.firstIndex { $0 == name }.map { "n\($0)" }
-    }
-
-    /// Returns a range such as `a-c`; names may have hyphens themselves.
-    private func range(_ word: String) -> String? {
-        for hyphen in word.indices where word[hyphen] == "-" {
-            if let first = number(word[..<hyphen]),
-                let last = number(word[word.index(after: hyphen)...])
-            {
-                return "\(first)-\(last)"
-            }
-        }
-        return nil
     }
 }

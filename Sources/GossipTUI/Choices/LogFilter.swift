@@ -28,18 +28,18 @@ struct LogFilter: Hashable {
 extension LogFilter {
     /// Creates the filter from kinds of events and at most one node: `faults losses n3`. Without a
     /// kind, it shows all.
-    init(words: [String], nodeCount: Int) throws {
+    init(words: [NodeReference], nodes: NodeResolver) throws {
         self.init()
         var wanted: [Journal.Kind] = []
-        for word in words where word != "all" {
-            if let kind = Journal.Kind.allCases.first(where: { $0.word == word }) {
+        for word in words {
+            if nodes.isNode(word), node == nil {
+                node = try nodes.node(word)
+            } else if let kind = Journal.Kind.allCases.first(where: { $0.word == word.text }) {
                 wanted.append(kind)
-            } else if word.first == "n", word.dropFirst().allSatisfy(\.isNumber), node == nil {
-                node = try NodeID(name: word, nodeCount: nodeCount)
-            } else {
+            } else if word.text != "all" {
                 let names = Journal.Kind.allCases.map(\.word).joined(separator: ", ")
                 throw ValidationError(
-                    "the log has no '\(word)': use all, \(names), and one node such as n3")
+                    "the log has no '\(word.text)': use all, \(names), and one node such as n3")
             }
         }
         if !wanted.isEmpty { kinds = Journal.Kind.allCases.filter(wanted.contains) }

@@ -54,45 +54,34 @@ enum MessageAction: Hashable {
 extension MessageAction {
     static let scopeWords = ["value", "all", "flight"]
 
-    /// Creates the action of `drop`, `duplicate` or `delay` and its arguments; nil for the fault
-    /// `duplicate`.
-    init?(verb: String, _ words: [String], nodeCount: Int) throws {
-        if words.isEmpty {
-            self = verb == "delay" ? .delay : .alter(verb == "drop" ? .drop : .duplicate)
-        } else if verb == "delay", words.count == 1, !words[0].contains(">"),
-            words[0].first?.isNumber == true, words[0].last?.isLetter == true
-        {
-            self = .alter(.delay(try MessageCommand.delay(words[0])))
-        } else if let command = try MessageCommand(words: [verb] + words, nodeCount: nodeCount) {
-            self = .alter(command.effect, command.target)
-        } else {
-            return nil
-        }
+    /// Creates the action of `delay 200ms`, for the selected message; nil for other arguments.
+    init?(delay words: [String]) throws {
+        guard words.count == 1, !words[0].contains(">"), words[0].first?.isNumber == true,
+            words[0].last?.isLetter == true
+        else { return nil }
+        self = .alter(.delay(try MessageCommand.delay(words[0])))
     }
 
     /// Creates the action of `messages` and its arguments.
-    init(filter words: [String], nodeCount: Int) throws {
-        switch words {
-        case [], ["value"]: self = .filter(.followedValue)
-        case ["all"]: self = .filter(.all)
-        case ["flight"]: self = .filter(.inFlight)
-        default:
-            var nodes = NodeSet()
-            for word in words.flatMap({ $0.split(separator: ",") }) {
-                let ends = word.split(separator: "-", maxSplits: 1)
-                guard !ends.isEmpty, ends.allSatisfy({ $0.wholeMatch(of: /n\d+/) != nil }) else {
-                    throw ValidationError(
-                        "'\(word)' is not a filter: use value, all, flight, or nodes such as n1 n4")
-                }
-                let indices = try ends.map {
-                    try NodeID(name: String($0), nodeCount: nodeCount).index
-                }
-                for index in (indices.min() ?? 0)...(indices.max() ?? 0) {
-                    nodes.insert(NodeID(index))
-                }
-            }
-            self = .filter(nodes.isEmpty ? .all : .nodes(nodes))
+    init(filter words: [NodeReference], nodes resolver: NodeResolver) throws {
+        let scopes: [[String]: MessageBrowser.Scope] = [
+            []: .followedValue, ["value"]: .followedValue, ["all"]: .all, ["flight"]: .inFlight,
+        ]
+        if !words.contains(where: resolver.isNode), let scope = scopes[words.map(\.text)] {
+            self = .filter(scope)
+            return
         }
+        var nodes = NodeSet()
+        for word in words {
+            guard resolver.isNode(word) else {
+                throw ValidationError(
+                    "'\(word.text)' is not a filter: use value, all, flight, or nodes such as n1 n4"
+                )
+            }
+            let indices = try resolver.ends(of: word).map(\.index)
+            for index in (indices.min() ?? 0)...(indices.max() ?? 0) { nodes.insert(NodeID(index)) }
+        }
+        self = .filter(.nodes(nodes))
     }
 
     /// Creates the action of `message` and its argument.

@@ -6,7 +6,8 @@ import Lessons
 
 /// A command of the `:` command line, with its arguments and its parser.
 ///
-/// Completion, the help and the parser all use the table `all`.
+/// Completion, the help and the parser all use the table `all`. It adds the commands that concern
+/// only the screen to the verbs of `CommandSyntax` and the settings.
 struct TypedCommand: Sendable {
     /// The kind of a word.
     enum Kind {
@@ -18,22 +19,64 @@ struct TypedCommand: Sendable {
         case command
     }
 
+    /// What follows the name of a command, and the run that it is for.
+    private struct Arguments {
+        let line: String
+        /// The words, without quotes. A number and its unit are one word.
+        let words: [String]
+        let scenario: Scenario
+        let nodes: NodeResolver
+
+        /// The words as nodes, between which there may be commas.
+        var references: [NodeReference] {
+            CommandWord.split(line, signs: ",").dropFirst().map(\.text).filter { $0 != "," }
+                .map(NodeReference.init)
+        }
+    }
+
     let name: String
     var kind = Kind.command
     /// The words that may follow; empty if there is no fixed choice.
     let choices: [String]
     /// An example of the words that may follow; nil if there is none.
     var example: String?
-    /// Parses the arguments. Returns nil for settings and faults, which are parsed elsewhere.
-    private let action: @Sendable (_ words: [String], _ scenario: Scenario) throws -> Action?
+    /// Parses the arguments. Returns nil if the line is a `Command`, as everywhere else.
+    private let action: @Sendable (Arguments) throws -> Action?
 
-    static let all = commands + settings
+    static let all = verbs + commands + settings
+
+    /// What verbs mean without the arguments that they need elsewhere, and the examples for that.
+    private static let shortForms: [String: (alone: Action?, example: String?)] = [
+        "duplicate": (.message(.alter(.duplicate)), nil),
+        "drop": (.message(.alter(.drop)), "Enter for the selected one"),
+        "delay": (.message(.delay), "200ms"),
+        "heal": (nil, "Enter for all"),
+        "restart": (nil, "Enter for all nodes that are down"),
+        "resume": (nil, "Enter for all nodes"),
+        "pause": (.time(.pause(true)), "Enter to pause the clock"),
+        "broadcast": (.cluster(.broadcast(at: nil)), "Enter for the selected node"),
+        "link": (.cluster(.toggleLink), nil),
+        "remove-node": (.cluster(.removeNode), "Enter for the selected node"),
+    ]
+
+    private static let verbs = CommandSyntax.all.filter { Setting.named($0.name) == nil }.map {
+        verb in
+        let form = shortForms[verb.name]
+        let examples = [verb.examples, form?.example].compactMap(\.self).joined(separator: ", or ")
+        return TypedCommand(
+            name: verb.name, choices: verb.choices, example: verb.choices.isEmpty ? examples : nil
+        ) {
+            if $0.words.isEmpty { return form?.alone }
+            return verb.name == "delay"
+                ? try MessageAction(delay: $0.words).map(Action.message) : nil
+        }
+    }
 
     private static let settings = Setting.all.filter { $0.name != "fault" }.flatMap { setting in
         (setting.isFlag ? [setting.name, "no-\(setting.name)"] : [setting.name]).map { name in
             TypedCommand(
                 name: name, kind: setting.isFlag ? .flag : .option, choices: setting.choices,
-                example: setting.example.isEmpty ? nil : setting.example, action: { _, _ in nil })
+                example: setting.example.isEmpty ? nil : setting.example, action: { _ in nil })
         }
     }
 
@@ -44,21 +87,6 @@ struct TypedCommand: Sendable {
     ]
 
     private static let commands: [TypedCommand] = [
-        fault("cut", example: "n3|n7, n0-n4|n5-n24, n1>n2"),
-        fault("partition", choices: PartitionKind.allCases.map(\.rawValue)),
-        messageCommand("duplicate", example: "0.3 n0>n1, message 17, or next n1>n4"),
-        messageCommand("drop", example: "message 17, next n1>n4, or Enter for the selected one"),
-        messageCommand("delay", example: "message 17 500ms, next n1>n4 1s, or 200ms"),
-        fault("clog", example: "500ms n0|*"),
-        fault("heal", example: "n3|n7, or Enter for all"),
-        fault("kill", example: "n3, n0-n4, one, minority"),
-        fault("restart", example: "n3, or Enter for all nodes that are down"),
-        fault("pause", .time(.pause(true)), example: "n3, or Enter to pause the clock"),
-        fault("resume", example: "n3, or Enter for all nodes"),
-        edit("link", .cluster(.toggleLink), example: "n0 n24, or n0>n24 for one direction"),
-        edit("unlink", example: "n0 n1, or n0>n1 for one direction"),
-        edit("add-node", example: "n3 n4, the nodes to link it to"),
-        edit("remove-node", .cluster(.removeNode), example: "n7, or Enter for the selected node"),
         command("save", .output(.saveTopology(nil)), example: "mine.dot, mine.json") {
             .output(.saveTopology($0))
         },
@@ -80,13 +108,13 @@ struct TypedCommand: Sendable {
         },
         TypedCommand(name: "messages", choices: MessageAction.scopeWords, example: "all, or n1 n4")
         {
-            .message(try MessageAction(filter: $0, nodeCount: $1.nodeCount))
+            .message(try MessageAction(filter: $0.references, nodes: $0.nodes))
         },
         command("message", choices: ["next", "previous"], example: "17, next, previous") {
             .message(try MessageAction(selecting: $0))
         },
         TypedCommand(name: "log", choices: ["all"] + Journal.Kind.allCases.map(\.word)) {
-            .view(.filterLog(try LogFilter(words: $0, nodeCount: $1.nodeCount)))
+            .view(.filterLog(try LogFilter(words: $0.references, nodes: $0.nodes)))
         },
         command("view", choices: ViewKind.allCases.map(\.rawValue), example: "nodes") {
             try formerViews[$0] ?? .view(.open(choice($0, of: "view")))
@@ -112,13 +140,12 @@ struct TypedCommand: Sendable {
         command("glyphs", choices: GlyphSet.allCases.map(\.rawValue), example: "blocks") {
             .display(.glyphs(try choice($0, of: "set of symbols")))
         },
-        TypedCommand(name: "race", choices: Contenders.names) { try race(of: $1, against: $0) },
-        command(
-            "broadcast", .cluster(.broadcast(at: nil)),
-            example: "n3, or Enter for the selected node",
-            node: { .cluster(.broadcast(at: $0)) }),
+        TypedCommand(name: "race", choices: Contenders.names) {
+            try race(of: $0.scenario, against: $0.words)
+        },
         command("select", example: "n3", node: { .selection(.node($0)) }),
-        TypedCommand(name: "lesson", choices: Lesson.completions) { words, _ in
+        TypedCommand(name: "lesson", choices: Lesson.completions) { arguments in
+            let words = arguments.words
             guard let word = words.first else { return .lesson(.chapter(nil)) }
             guard words.count <= 2 else {
                 throw ValidationError("'lesson' does not need '\(words[2])': leave it out")
@@ -130,7 +157,8 @@ struct TypedCommand: Sendable {
             name: "export", choices: [],
             example:
                 "run.json, run.csv, screen.svg, screen.txt, last.cast, messages, or Enter for all"
-        ) { words, _ in
+        ) { arguments in
+            let words = arguments.words
             if words.first == "messages", words.count <= 2 {
                 return .message(.export(words.dropFirst().first))
             }
@@ -148,37 +176,6 @@ struct TypedCommand: Sendable {
         command("quit", .quit),
     ]
 
-    /// Returns a command that starts or ends a fault. `ImmediateFault` parses its arguments;
-    /// without arguments, it means `alone` if that is given.
-    private static func fault(
-        _ name: String, _ alone: Action? = nil, choices: [String] = [], example: String? = nil
-    ) -> TypedCommand {
-        TypedCommand(name: name, choices: choices, example: example) { words, _ in
-            words.isEmpty ? alone : nil
-        }
-    }
-
-    /// Returns a command that acts on a single message.
-    private static func messageCommand(_ name: String, example: String) -> TypedCommand {
-        TypedCommand(name: name, choices: [], example: example) { words, scenario in
-            try MessageAction(verb: name, words, nodeCount: scenario.nodeCount).map(Action.message)
-        }
-    }
-
-    /// Returns a command that edits the topology. Without arguments, it means `alone` if given.
-    private static func edit(_ name: String, _ alone: Action? = nil, example: String)
-        -> TypedCommand
-    {
-        TypedCommand(name: name, choices: [], example: example) { words, scenario in
-            if words.isEmpty, let alone { return alone }
-            let edited = try scenario.edited(by: [name] + words)
-            return edited.liveChanges(from: scenario).map {
-                .cluster(.commands($0.map(LiveCommand.change)))
-            }
-                ?? .run(.restart(edited))
-        }
-    }
-
     /// Returns a command that takes at most one argument. Without an argument it means `alone`. The
     /// argument is parsed by `read`, or is a node name that is passed to `node`.
     private static func command(
@@ -186,11 +183,12 @@ struct TypedCommand: Sendable {
         read: (@Sendable (String) throws -> Action)? = nil,
         node: (@Sendable (NodeID) -> Action)? = nil
     ) -> TypedCommand {
-        TypedCommand(name: name, choices: choices, example: example) { words, scenario in
+        TypedCommand(name: name, choices: choices, example: example) { arguments in
+            let words = arguments.words
             if words.isEmpty, let alone { return alone }
             if words.count == 1, let read { return try read(words[0]) }
-            if words.count == 1, let node {
-                return node(try NodeID(name: words[0], nodeCount: scenario.nodeCount))
+            if let node, arguments.references.count == 1 {
+                return node(try arguments.nodes.node(arguments.references[0]))
             }
             let sample = (example ?? "").prefix { $0 != "," }
             throw ValidationError(
@@ -220,53 +218,68 @@ struct TypedCommand: Sendable {
 /// Parsing.
 extension TypedCommand {
     /// Other names that are accepted after `:`. Completion and the help offer only the main names.
-    static let synonyms = [
-        "nodes": "node-count", "requests": "rate", "symbols": "glyphs", "colours": "theme",
-        "q": "quit",
-    ]
+    private static let synonyms = ["symbols": "glyphs", "colours": "theme", "q": "quit"]
 
     /// Returns the command with this name or synonym; nil if there is none.
-    static func named(_ name: some StringProtocol) -> TypedCommand? {
-        let name = synonyms[String(name)] ?? String(name)
+    static func named(_ word: some StringProtocol) -> TypedCommand? {
+        if let command = all.first(where: { $0.name == word }) { return command }
+        let name = synonyms[String(word)] ?? Setting(word: String(word))?.name
         return all.first { $0.name == name }
     }
 
-    /// Returns the settings in `words` with their main names. Values are left as they are.
-    fileprivate static func resolvingSynonyms(in words: [String]) -> [String] {
-        var isValue = false
-        return words.map { word in
-            let command = isValue ? nil : named(word)
-            isValue = command?.kind == .option
-            return isValue ? command?.name ?? word : word
+    /// Parses `line` for a run of `scenario`. Returns nil for an empty line. Real nodes have their
+    /// own names, which `nodes` resolves.
+    ///
+    /// Throws a `ValidationError` that says what is expected.
+    static func action(
+        in line: String, over scenario: Scenario, nodes: NodeResolver? = nil
+    ) throws -> Action? {
+        let words = Command.words(of: line)
+        guard let name = words.first else { return nil }
+        let (command, nodes) = (named(name), nodes ?? NodeResolver(scenario))
+        let arguments = Arguments(
+            line: line, words: Array(words.dropFirst()), scenario: scenario, nodes: nodes)
+        if let action = try command?.action(arguments) { return action }
+        do {
+            guard command != nil else {
+                throw ValidationError(
+                    "there is no command '\(name)'"
+                        + name.suggestion(
+                            among: all.map(\.name) + Overlay.choices,
+                            or: ": press : and Tab for a list"))
+            }
+            let effect = try CommandEffect(of: line, in: scenario, nodes: nodes)
+            return try action(with: effect, over: scenario, typed: words)
+        } catch {
+            // Only now, because 'at' and '@' may be parts of names.
+            guard let time = (try? TimedText(line))?.time else { throw error }
+            throw ValidationError("a typed command takes effect at once: remove '\(time.text)'")
         }
     }
 
-    /// Parses `line` for a run of `scenario`. Returns nil for an empty line.
-    ///
-    /// Throws a `ValidationError` that says what is expected.
-    static func action(in line: String, over scenario: Scenario) throws -> Action? {
-        let words = LiveCommand.words(of: line)
-        guard let name = words.first else { return nil }
-        guard let command = named(name) else {
-            throw ValidationError(
-                "there is no command '\(name)'"
-                    + name.suggestion(
-                        among: all.map(\.name) + Overlay.choices,
-                        or: ": press : and Tab for a list"))
+    /// Returns the action that has `effect`: in the running cluster if possible, or by a new run.
+    private static func action(
+        with effect: CommandEffect, over scenario: Scenario, typed words: [String]
+    ) throws -> Action {
+        let changed: Scenario
+        switch effect {
+        case .commands(let commands):
+            return switch commands.first {
+            case .broadcast(let node)?: .cluster(.broadcast(at: node))
+            case .message(let command)?: .message(.alter(command.effect, command.target))
+            default: .cluster(.commands(commands))
+            }
+        case .edit(let edited): changed = edited
+        case .settings(let arguments): changed = try scenario.changed(by: arguments)
         }
-        if let action = try command.action(Array(words.dropFirst()), scenario) { return action }
-        if LiveCommand.isFault(words) {
-            return .cluster(.commands(try ImmediateFault.commands(in: line, over: scenario)))
-        }
-        let changed = try scenario.changed(by: words)
         guard changed != scenario else {
             throw ValidationError(
                 "nothing to change: \(words.joined(separator: " ")) is set already")
         }
-        return changed.liveChanges(from: scenario).map {
-            .cluster(.commands($0.map(LiveCommand.change)))
+        guard let changes = changed.liveChanges(from: scenario) else {
+            return .run(.restart(changed))
         }
-            ?? .run(.restart(changed))
+        return .cluster(.commands(changes.map(LiveCommand.change)))
     }
 }
 
@@ -316,7 +329,7 @@ extension TypedCommand {
 extension Scenario {
     /// Returns the scenario with the settings in `words`, which are written as on the command line.
     func changed(by words: [String]) throws -> Scenario {
-        let arguments = Setting.arguments(for: TypedCommand.resolvingSynonyms(in: words))
+        let arguments = Setting.arguments(for: words)
         return try ScenarioOptions.parse(reading: arguments).given.interactiveScenario(base: self)
     }
 }

@@ -20,21 +20,23 @@ extension Puzzle {
 
     private func attempt(_ line: String, chapterBudget budget: WorkBudget) throws -> Attempt {
         try budget.spend(WorkBudget.work(ofReading: line))
-        let moves = Self.moves(in: line)
-        try Self.check(moveCount: moves.count)
-        let isSetting = { (move: [String]) in
-            !LiveCommand.isFault(move) && Setting(option: "--\(move[0])") != nil
-        }
+        let texts = try Self.moves(in: line)
+        try Self.check(moveCount: texts.count)
+        let moves = try texts.map { (text: $0, command: try command(of: $0)) }
         return try FileScope.$current.withValue(.nowhere) {
-            var scenario = try scenario(with: Array(moves.filter(isSetting).joined()))
+            var scenario = try scenario(with: moves.flatMap { $0.command.arguments ?? [] })
             var (crashes, drops) = (NodeSet(), [MessageCommand]())
-            let others = moves.filter { !isSetting($0) }
+            let others = moves.filter { $0.command.arguments == nil }
             // Each of these moves builds the links, to see which there are.
-            if case let count = others.count(where: { $0[0] != "kill" }), count > 0 {
+            if case let count = others.count(where: { !$0.command.isCrash }), count > 0 {
                 try budget.spend(count * scenario.overlay.work(nodeCount: scenario.nodeCount))
             }
             for move in others {
-                for command in try commands(of: move, over: scenario) {
+                if case .link(_, _, isOneWay: true) = move.command, scenario.overlay.isUndirected {
+                    throw ValidationError(
+                        "links go both ways here: leave out the '>' in '\(move.text)'")
+                }
+                for command in try LiveCommand.commands(in: move.text, over: scenario) {
                     switch command {
                     case .change(let change): change.apply(to: &scenario)
                     case .strike(.kill(.nodes(.nodes(let nodes)))): crashes = crashes.union(nodes)
@@ -43,7 +45,7 @@ extension Puzzle {
                         drops = drops.filter { $0 != drop } + [drop]
                     default:
                         throw ValidationError(
-                            "'\(move.joined(separator: " "))' must name nodes, as in 'kill n3'")
+                            "'\(move.text)' must name nodes, as in 'kill n3'")
                     }
                 }
             }
@@ -51,22 +53,35 @@ extension Puzzle {
                 throw ValidationError(
                     scenario.naming("\(origin) gets the value: crash other nodes"))
             }
-            try Self.check(moveCount: crashes.count + moves.count { $0[0] != "kill" })
+            try Self.check(moveCount: crashes.count + moves.count { !$0.command.isCrash })
             return canonical(scenario, crashes: Array(crashes), drops: drops)
         }
     }
 
-    /// Returns the words of each move. The time `@0`, as in `--do`, also ends a move.
-    private static func moves(in line: String) -> [[String]] {
-        let words = line.withoutTypography.replacing("--", with: "").split(
-            whereSeparator: \.isWhitespace)
-        let text = words.map { $0.hasSuffix("@0") ? $0.dropLast(2) + "," : $0 }.joined(
-            separator: " ")
-        return text.dropLast(text.last == "." ? 1 : 0).split { ",;".contains($0) }.map { move in
-            // Phones write the first letter as a capital.
-            let verb = move.trimmed.prefix { $0 != " " }
-            return LiveCommand.words(of: verb.lowercased() + move.trimmed.dropFirst(verb.count))
-        }.filter { !$0.isEmpty }
+    /// Returns the text of each move. A comma, a semicolon or the time 0 ends a move.
+    private static func moves(in line: String) throws -> [String] {
+        let text = line.withoutTypography.replacing("--", with: "")
+            .split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        let words = CommandWord.split(String(text.dropLast(text.last == "." ? 1 : 0)), signs: ",;")
+        var moves: [String] = []
+        for part in words.split(whereSeparator: { $0.text == "," || $0.text == ";" }) {
+            for timed in try TimedText.series(part.text) where !timed.command.isEmpty {
+                if let time = timed.time, time.start > .zero || time.end != nil {
+                    throw ValidationError(
+                        "every move takes effect at the start: leave out the time '\(time.text)'")
+                }
+                // Phones write the first letter as a capital.
+                let first = timed.command.prefix { $0 != " " }
+                let (verb, rest) = (first.lowercased(), timed.command.dropFirst(first.count))
+                if rest.isEmpty, moves.last?.contains(" ") == true, !Command.canBegin(with: verb) {
+                    // The comma is within a list, as in 'kill n1,n2'.
+                    moves[moves.count - 1] += "," + first
+                } else {
+                    moves.append(verb + rest)
+                }
+            }
+        }
+        return moves
     }
 
     private static func check(moveCount: Int) throws {
@@ -83,9 +98,8 @@ extension Puzzle {
             }
     }
 
-    private func scenario(with words: [String]) throws -> Scenario {
-        guard !words.isEmpty else { return start.scenario }
-        let arguments = Setting.arguments(for: words)
+    private func scenario(with arguments: [String]) throws -> Scenario {
+        guard !arguments.isEmpty else { return start.scenario }
         for setting in Setting.all
         where !changes.contains(.setting(setting.name))
             && arguments.contains(where: { Setting(option: $0)?.name == setting.name })
@@ -101,28 +115,24 @@ extension Puzzle {
         return scenario
     }
 
-    private func commands(of move: [String], over scenario: Scenario) throws -> [LiveCommand] {
-        let text = move.joined(separator: " ")
+    /// Parses a move. Throws a `ValidationError` unless it changes settings, or the puzzle allows
+    /// its verb.
+    private func command(of move: String) throws -> Command {
         let kinds: [String: Change] = [
             "link": .links, "unlink": .links, "drop": .drops, "kill": .crashes,
         ]
-        guard let kind = kinds[move[0]], changes.contains(kind) else {
-            throw ValidationError("'\(text.shortened(to: 40))' is not allowed: \(restriction)")
+        let words = CommandWord.split(move).map(\.text)
+        guard let kind = words.first.flatMap({ kinds[$0] }), changes.contains(kind) else {
+            if let command = try? Command(move), command.arguments != nil { return command }
+            throw ValidationError("'\(move.shortened(to: 40))' is not allowed: \(restriction)")
         }
-        guard !text.contains("@") else {
-            throw ValidationError(
-                "every move takes effect at the start: leave out the time in '\(text)'")
+        guard !words.dropFirst().contains(where: kinds.keys.contains) else {
+            throw ValidationError("separate the moves in '\(move.shortened(to: 40))' with commas")
         }
-        guard !move.dropFirst().contains(where: kinds.keys.contains) else {
-            throw ValidationError("separate the moves in '\(text.shortened(to: 40))' with commas")
+        guard kind != .drops || move.contains(">") else {
+            throw ValidationError("'\(move)' must name nodes, as in 'drop n0>n1'")
         }
-        guard kind != .drops || text.contains(">") else {
-            throw ValidationError("'\(text)' must name nodes, as in 'drop n0>n1'")
-        }
-        guard kind != .links || !text.contains(">") || !scenario.overlay.isUndirected else {
-            throw ValidationError("links go both ways here: leave out the '>' in '\(text)'")
-        }
-        return try LiveCommand.commands(in: text, over: scenario)
+        return try Command(move)
     }
 
     /// Throws if the nodes only flood, and the message has no link to travel on.
@@ -166,8 +176,8 @@ extension Puzzle {
             change.apply(to: &scenario)
             return try attempt(current, changedTo: scenario)
         case .strike(.cut(let link)) where changes.contains(.links):
-            let edited = try scenario.edited(by: ["unlink", "\(link)"])
-            return try attempt(current, changedTo: edited)
+            let line = scenario.unambiguous("unlink \(link)")
+            return try attempt(current, applying: LiveCommand(line: line, over: scenario))
         case .restart(let node): return try attempt(current, applying: .kill(node))
         default:
             let move = Self.text(of: command, over: scenario)
@@ -208,8 +218,14 @@ extension Puzzle {
             let name = Int(match.1).map { names[NodeID($0)] } ?? String(match.0)
             return name.contains(" ") ? "\"\(name)\"" : name
         }
-        let readBack = moves(in: named).map { try? scenario.numbering($0.joined(separator: " ")) }
-        return !named.contains("'") && readBack == [try? scenario.numbering(move)] ? named : move
+        let resolver = NodeResolver(scenario)
+        func nodes(in move: String) -> [NodeID?] {
+            CommandWord.split(move, signs: CommandWord.nodeSigns).dropFirst()
+                .map { try? resolver.node(NodeReference($0.text)) }
+        }
+        // Released versions read no names with these characters in a solution.
+        let isPlain = !named.contains(where: "',;@".contains)
+        return isPlain && (try? moves(in: named))?.map(nodes) == [nodes(in: move)] ? named : move
     }
 
     /// Returns the allowed settings that differ from the start, or from the defaults that other
@@ -222,10 +238,10 @@ extension Puzzle {
         for setting in Setting.all where changes.contains(.setting(setting.name)) {
             let value = setting.value(plain)
             guard value != setting.value(reached), value != .absent else { continue }
-            moves.append(value.arguments(of: setting.name).map { String($0.trimmingPrefix("--")) })
+            moves.append(value.arguments(of: setting.name))
             reached = (try? self.scenario(with: Array(moves.joined()))) ?? reached
         }
-        return moves.map { $0.joined(separator: " ") }
+        return moves.map { $0.map { $0.trimmingPrefix("--") }.joined(separator: " ") }
     }
 
     /// Returns the ends of the links that were added and removed: `n0 n4`, or `n0>n4`.
@@ -247,4 +263,13 @@ extension Puzzle {
         }
         return (links(in: new, butNot: old), links(in: old, butNot: new))
     }
+}
+
+extension Command {
+    /// The settings as command-line arguments; nil for any other command.
+    fileprivate var arguments: [String]? {
+        if case .settings(let arguments) = self { arguments } else { nil }
+    }
+
+    fileprivate var isCrash: Bool { if case .fault(.kill) = self { true } else { false } }
 }

@@ -87,9 +87,7 @@ extension ChapterFields {
         try field.parse { text in
             let isQuoted =
                 text.count > 1 && text.first == text.last && "'\"".contains(text.prefix(1))
-            // Commas may separate commands, as they separate moves.
             let words = (isQuoted ? text.dropFirst().dropLast() : text[...]).split(separator: " ")
-                .map { $0.contains("@") && $0.last == "," ? $0.dropLast() : $0 }
             guard !words.contains("crash") else {
                 throw ValidationError("the command for a crash is 'kill'")
             }
@@ -118,9 +116,9 @@ extension ChapterFields {
 
     /// Counts the work of parsing `commands`. An edit of the topology builds all links.
     private func spendWork(ofCommands commands: String, over scenario: Scenario) throws {
-        let words = commands.split { $0 == " " || $0 == "@" }.map(String.init)
+        let words = commands.split { $0.isWhitespace || $0 == "@" || $0 == "," }.map(String.init)
         let changes = words.filter { word in
-            Overlay.isName(word) || Setting(option: "--\(word)") != nil
+            Overlay.isName(word) || Setting(word: word) != nil
         }
         let count = scenario.nodeCount
         let editCount = words.count(where: { Scenario.editVerbs.contains($0) })

@@ -127,7 +127,10 @@ struct MessageViewTests {
             let line =
                 [random.pick(["drop", "duplicate", "delay"])]
                 + (0..<random.integer(below: 4)).map { _ in random.pick(words) }
-            guard let command = try? MessageCommand(words: line, nodeCount: 4) else { continue }
+            guard
+                case .message(let command)? = try? LiveCommand(
+                    line: line.joined(separator: " "), over: .playground)
+            else { continue }
             #expect(try LiveCommand(line: command.line, over: .playground) == .message(command))
             count += 1
         }

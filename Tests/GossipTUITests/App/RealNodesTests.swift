@@ -160,12 +160,12 @@ struct RealNodesTests {
         let names = NodeNames(["n1", "n2", "n3"], services: ["seq-kv"])
         #expect(names[NodeID(0)] == "n1" && names[NodeID(3)] == "seq-kv")
         #expect(names.naming("cut n0|n2") == "cut n1|n3")
-        #expect(try names.numbering("kill n1") == "kill n0")
-        #expect(try names.numbering("cut n1-n2|n3") == "cut n0-n1|n2")
-        #expect(throws: (any Error).self) { try names.numbering("kill n0") }
         var state = state()
         state.snapshot.names = NodeNames(["n1", "n2", "n3", "n4", "n5"])
         #expect(!render(state).text.contains("n0"))
+        _ = state.run("select n2")
+        #expect(state.selectedNode == NodeID(1))
+        #expect(state.run("kill n0") == nil && state.notice?.contains("no node 'n0'") == true)
     }
 
     @Test func countersShowTheirDistanceFromTheSum() {

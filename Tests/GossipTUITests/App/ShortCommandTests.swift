@@ -92,7 +92,7 @@ struct ShortCommandTests {
     @Test(arguments: [
         ("heap", "'heap' has no time"), ("heap@2 ring@1", "in the order of their times"),
         ("heap@2 end@3 ring@4", "after the end"), ("dance@2", "no command 'dance'"),
-        ("heap@soon", "'soon' is not a moment"), ("kill n99@1", "n0 to n24"),
+        ("heap@soon", "after 'heap', expected a time"), ("kill n99@1", "n0 to n24"),
     ])
     func whatIsWrongWithCommandsIsSaid(text: String, reason: String) throws {
         let options = try SessionOptions.parse(["--do", text])

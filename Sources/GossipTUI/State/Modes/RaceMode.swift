@@ -65,7 +65,7 @@ struct RaceMode: ModeBehavior, Hashable {
     func restart(as scenario: Scenario, typed line: String, in state: inout DashboardState) throws
         -> Effect?
     {
-        let words = LiveCommand.words(of: line)
+        let words = Command.words(of: line)
         if Scenario.editVerbs.contains(words.first ?? ""),
             let reason = refusal(of: .clusterSettings, in: state)
         {

@@ -4,7 +4,9 @@ import Testing
 
 @testable import Formats
 
-@Suite struct FaultParserTests {
+@Suite struct FaultStatementTests {
+    private static let cluster = NodeResolver(Scenario())
+
     private static func nodes(_ numbers: Int...) -> NodeGroup {
         .nodes(NodeSet(numbers.map(NodeID.init)))
     }
@@ -45,7 +47,7 @@ import Testing
     func eachVerbHasItsFault(text: String, fault: Fault) throws {
         let start = TimeSpan.seconds(2)
         func meaning(_ tail: String) throws -> FaultStatement.Meaning {
-            try FaultParser.statement(in: text + tail).meaning
+            try FaultStatement(text + tail, nodes: Self.cluster).meaning
         }
         #expect(try meaning("") == .fault(ScheduledFault(fault, from: start)))
         let ending = ScheduledFault(fault, from: start, to: .milliseconds(2_500))
@@ -55,7 +57,7 @@ import Testing
 
     @Test func endsHaveAPlaceOrNone() throws {
         func meaning(_ text: String) throws -> FaultStatement.Meaning {
-            try FaultParser.statement(in: text).meaning
+            try FaultStatement(text, nodes: Self.cluster).meaning
         }
         let time = TimeSpan.seconds(6)
         #expect(try meaning("heal at 6s") == .end(.heal(nil), at: time))
@@ -72,7 +74,7 @@ import Testing
     func whatAFaultIsCalledReadsBackAsTheFault(seed: UInt64) throws {
         var random = RandomStream(seed: seed, purpose: .faults)
         for fault in RandomFaults.schedule(in: Scenario(), &random) {
-            #expect(try FaultParser.statement(in: "\(fault)").meaning == .fault(fault))
+            #expect(try FaultStatement("\(fault)", nodes: Self.cluster).meaning == .fault(fault))
         }
     }
 
@@ -81,29 +83,26 @@ import Testing
         ("", ["it is empty", "cut, partition, loss, duplicate, clog, kill, pause, heal"]),
         ("isolate n3 at 2s", ["'isolate'", "cut, partition", "restart, resume"]),
         ("at 2s", ["'at'", "cut, partition"]),
-        ("cut at 2s", ["expected nodes (n3, n0-n4, *)", "found 'at'", "'cut n3|* at 2s for 4s'"]),
-        ("cut", ["expected nodes (n3, n0-n4, *)", "found the end"]),
-        ("cut n3 at 2s", ["expected '|' (both ways) or '>' (one way)", "found 'at'"]),
-        ("cut one|* at 2s", ["expected nodes", "found 'one'"]),
-        ("cut n3| at 2s", ["expected nodes", "found 'at'"]),
-        ("cut n3|n1, at 2s", ["expected nodes", "found 'at'"]),
-        ("cut n3|n4-n1 at 2s", ["'n4-n1' is backwards", "'n1-n4'"]),
-        ("cut n3|n1- at 2s", ["'n1-' must be a node or a range of them", "n0-n8"]),
-        ("cut n3|n01 at 2s", ["'n01' must be a node"]),
-        ("cut n3|n1000000 at 2s", ["n999999"]),
-        ("cut n3|*", ["expected 'at' and a time", "found the end"]),
-        ("cut n3|* for 2s", ["expected 'at' and a time", "found 'for'"]),
+        ("cut at 2s", ["expected nodes (n3, n0-n4, *)", "the end", "--fault 'cut n3|n7 at 2s'"]),
+        ("cut n3 at 2s", ["expected '|' (both ways) or '>' (one way)", "found the end"]),
+        ("cut n3| at 2s", ["expected nodes", "found the end"]),
+        ("cut n3|,n1 at 2s", ["expected nodes", "found ','"]),
+        ("cut n3|n1 n2 at 2s", ["remove 'n2' at the end"]),
+        ("cut n3|*", ["expected 'at' or '@' and a time", "--fault 'cut n3|n7 at 2s'"]),
+        ("cut n3|* for 2s", ["expected 'at' or '@' and a time"]),
+        ("heap@2", ["there is no fault 'heap'", "'--do' takes the other commands"]),
+        ("duplicate message 17 at 2s", ["is not a fault: give it to '--do'"]),
         ("cut n3|* at 2y", ["expected a time, such as 2s or 500ms", "found '2y'"]),
-        ("cut n3|* at", ["expected a time, such as 2s or 500ms", "found the end"]),
+        ("cut n3|*@", ["expected a time, such as 2s or 500ms", "found the end"]),
         ("cut n3|* at -2s", ["expected a time", "found '-2s'"]),
         ("cut n3|* at 1e9s", ["expected a time", "found '1e9s'", "1000000s"]),
         ("cut n3|* at 2s for 0s", ["expected a duration above 0s", "found '0s'"]),
         ("cut n3|* at 2s for", ["expected a duration above 0s", "found the end"]),
         ("cut n3|* at 2s until 2s", ["begins at 2s", "must end later"]),
         ("cut n3|* at 2s until 1s", ["begins at 2s", "must end later", "not at 1s"]),
-        ("cut n3|* at 2s 4s", ["remove '4s' at the end", "for 4s"]),
+        ("cut n3|* at 2s 4s", ["remove '4s' at the end"]),
         ("cut n3|* at 2s for 4s until 6s", ["remove 'until 6s' at the end"]),
-        ("partition at 2s", ["expected a kind (one, minority-third, majority, maj", "found 'at'"]),
+        ("partition at 2s", ["expected a kind (one, minority-third, majority, maj", "the end"]),
         ("partition n3 at 2s", ["expected a kind", "found 'n3'"]),
         ("loss *|* at 2s", ["expected a share above 0 and up to 1", "found '*'", "loss 0.3"]),
         ("loss 0 *|* at 2s", ["expected a share above 0", "found '0'"]),
@@ -111,24 +110,33 @@ import Testing
         ("duplicate nan *|* at 2s", ["expected a share", "found 'nan'"]),
         ("duplicate -0.5 *|* at 2s", ["expected a share", "found '-0.5'"]),
         ("clog 0ms *|* at 2s", ["expected a duration above 0s", "found '0ms'"]),
-        ("clog *|* 500ms at 2s", ["expected a duration", "found '*'", "clog 500ms *|*"]),
-        ("kill 7 at 2s", ["expected nodes", "found '7'", "one, subset, minority"]),
-        ("pause at 2s", ["expected nodes", "found 'at'"]),
-        ("heal n3 at 2s", ["expected '|'", "found 'at'", "heal n3|* at 6s"]),
-        ("heal", ["expected 'at' and a time", "found the end"]),
-        ("heal at 2s for 4s", ["remove 'for 4s' at the end"]),
-        ("restart at", ["expected a time", "found the end"]),
-        ("resume 7 at 2s", ["expected nodes", "found '7'"]),
+        ("clog *|* 500ms at 2s", ["expected a duration", "found '*'", "clog 500ms n0|*"]),
+        ("pause at 2s", ["expected nodes", "found the end"]),
+        ("heal n3 at 2s", ["expected '|'", "found the end", "heal n3|n7 at 2s"]),
+        ("heal", ["expected 'at' or '@' and a time"]),
+        ("heal at 2s for 4s", ["'heal' has no duration: write 'heal at 2s'"]),
     ]
 
     @Test(arguments: wrong)
     func theAnswerNamesTheTextAndWhatWouldBeRight(text: String, parts: [String]) throws {
         let error = try #require(throws: (any Error).self) {
-            // Whether a word names a node is known only with the topology.
-            try ScenarioOptions.parse(["--fault", text]).scenario()
+            try ScenarioOptions.parse(["--fault", text])
         }
         let message = ScenarioOptions.message(for: error)
         #expect(message.contains("The value '\(text)' is invalid for '--fault <text>': "))
         for part in parts { #expect(message.contains(part), "\(message)") }
+    }
+
+    @Test(arguments: [
+        ("cut one|* at 2s", "there is no node 'one': nodes are n0 to n24"),
+        ("cut n3|n4-n1 at 2s", "'n4-n1' is backwards: write 'n1-n4'"),
+        ("cut n3|n1- at 2s", "no node 'n1-'"), ("cut n3|n01 at 2s", "no node 'n01'"),
+        ("cut n3|n1000000 at 2s", "no node 'n1000000'"), ("kill 7 at 2s", "no node '7'"),
+        ("kill minorty at 2s", "did you mean 'minority'?"),
+    ])
+    func wrongNodesAreRefusedOnceTheClusterIsKnown(text: String, reason: String) throws {
+        let options = try ScenarioOptions.parse(reading: ["--fault", text])
+        let error = try #require(throws: ValidationError.self) { try options.scenario() }
+        #expect("\(error)".hasPrefix("--fault '\(text)': ") && "\(error)".contains(reason))
     }
 }

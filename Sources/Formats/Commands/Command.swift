@@ -1,0 +1,52 @@
+package import Engine
+
+/// A command for the cluster, as it is written after `:`, in `--do` and `--fault`, and in lessons.
+///
+/// It has no time; see `TimedText`. Its nodes are references, which a `NodeResolver` looks up once
+/// the cluster is known. `CommandSyntax.all` is the grammar.
+package enum Command: Hashable, Sendable {
+    case fault(FaultCommand)
+    case message(MessageCommand.Effect, MessageReference)
+    case broadcast(NodeReference)
+    /// Adds or removes a link. A single reference may stand for both ends: `n0-n3`.
+    case link([NodeReference], isPresent: Bool, isOneWay: Bool)
+    case addNode(linkedTo: [NodeReference])
+    case removeNode(NodeReference)
+    /// Changes settings, which are given as command-line arguments: `--rate`, `50`.
+    case settings([String])
+}
+
+/// A command that begins a fault, or ends faults. An end without a place ends all that it can.
+package enum FaultCommand: Hashable, Sendable {
+    case cut(LinkReference)
+    case partition(PartitionKind)
+    case loss(LinkReference, share: Double)
+    case duplicate(LinkReference, share: Double)
+    case clog(LinkReference, by: TimeSpan)
+    case kill([NodeReference])
+    case pause([NodeReference])
+    case heal(LinkReference?)
+    case restart([NodeReference]?)
+    case resume([NodeReference]?)
+}
+
+/// A word that stands for nodes: a position, a name, a range, a group, or a keyword such as `*`.
+package struct NodeReference: Hashable, Sendable {
+    /// The word as it was written, with its quotes.
+    package let text: String
+
+    package init(_ text: String) { self.text = text }
+}
+
+/// The links between two lists of nodes: `n1,n2|eu` in both directions, or `n1>n2` in one.
+package struct LinkReference: Hashable, Sendable {
+    let sources: [NodeReference]
+    let destinations: [NodeReference]
+    let isMutual: Bool
+}
+
+/// A single message: `message 17`, or `next n1>n4`.
+package enum MessageReference: Hashable, Sendable {
+    case number(Int)
+    case next(from: NodeReference, to: NodeReference)
+}
