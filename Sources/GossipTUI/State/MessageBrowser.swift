@@ -101,9 +101,9 @@ extension DashboardState {
     var messageFilter: MessageFilter {
         switch messageBrowser.scope {
         case .followedValue:
-            // Push-sum goes on after a value has reached all nodes.
-            (snapshot.averaging == nil ? shownValue : selectedValue).map(MessageFilter.value)
-                ?? .all
+            // A protocol with a goal of its own goes on after a value has reached all nodes.
+            (snapshot.scenario.broadcastProtocol.traits.goal == nil ? shownValue : selectedValue)
+                .map(MessageFilter.value) ?? .all
         case .all: .all
         case .nodes(let nodes): .nodes(nodes)
         case .inFlight: .inFlight

@@ -138,7 +138,7 @@ extension Puzzle {
     /// Throws if the nodes only flood, and the message has no link to travel on.
     private static func check(_ drop: MessageCommand, in scenario: Scenario) throws {
         let spreading = scenario.broadcastProtocol
-        guard case .next(let source, let destination) = drop.target, spreading.rule == .flood,
+        guard case .next(let source, let destination) = drop.target, spreading.rule.floods,
             spreading.antiEntropy == nil,
             !scenario.overlay.neighbors(nodeCount: scenario.nodeCount)[source.index].contains(
                 destination)
