@@ -30,6 +30,16 @@ import Testing
             ])
     }
 
+    @Test func `A combining mark hides no quote and no separator`() {
+        let line = "Ada;\u{301}L: two --solution 'kill n1'\u{301} it's done"
+        #expect(read(line) == ["1 Ada, \u{301}L / two: kill n1"])
+    }
+
+    @Test func `A quoted cell may follow a space`() {
+        let table = "Name, Answer\n\"L, Ada\", \"two --solution 'kill n1, kill n2'\""
+        #expect(read(table) == ["2 L, Ada / two: kill n1, kill n2"])
+    }
+
     @Test func `No student and no solution is lost`() {
         let text = """
             A: I could not do it

@@ -4,7 +4,7 @@ struct EdgeListColumns {
     private(set) var target = 1
     /// The column that says `Directed` or `Undirected`, as Gephi's does; nil if there is none.
     private(set) var type: Int?
-    private(set) var header: EdgeListRow?
+    private(set) var header: TableRow?
     /// The index of the first row with a link.
     private(set) var start = 0
 
@@ -19,26 +19,25 @@ struct EdgeListColumns {
     private static let nodeWords: Set = [
         "node", "id", "name", "vertex", "host", "site", "city", "router", "station", "airport",
     ]
-    /// The number of rows in which a header is looked for.
-    private static let headerDepth = 20
 
-    init(of rows: [EdgeListRow], hasSeparator: Bool) {
-        for (index, row) in rows.prefix(Self.headerDepth).enumerated() {
-            guard let source = Self.column(for: Self.sourceWords, in: row),
-                let target = Self.column(for: Self.targetWords, in: row), source != target,
-                // A title such as 'Links from A to B' is not a header.
-                hasSeparator || row.fields.count <= rows[rows.count - 1].fields.count + 2,
-                !Self.areNodes([row[source], row[target]], in: rows[(index + 1)...])
-            else { continue }
-            (self.source, self.target, header, start) = (source, target, row, index + 1)
-            type = row.fields.firstIndex {
+    init(of rows: [TableRow], hasSeparator: Bool) {
+        let table = Table(rows) { row, below in
+            guard let (source, target) = Self.namedColumns(in: row) else { return false }
+            // A title such as 'Links from A to B' is not a header.
+            return (hasSeparator || row.fields.count <= rows[rows.count - 1].fields.count + 2)
+                && !Self.areNodes([row[source], row[target]], in: below)
+        }
+        if let table, let columns = Self.namedColumns(in: table.header) {
+            (source, target) = columns
+            (header, start) = (table.header, table.body.startIndex)
+            type = table.header.fields.firstIndex {
                 ["type", "directed", "direction"].contains($0.lowercased())
             }
             return
         }
         // A title fills one cell, or consists of words above numbered nodes.
-        start = rows.prefix(Self.headerDepth).firstIndex { $0.filled.count > 1 } ?? 0
-        while start < min(Self.headerDepth, rows.count - 1), rows[start].filled.count > 1,
+        start = rows.prefix(Table.headerDepth).firstIndex { $0.filled.count > 1 } ?? 0
+        while start < min(Table.headerDepth, rows.count - 1), rows[start].filled.count > 1,
             Self.isHeader(rows[start], above: rows[(start + 1)...])
         {
             header = rows[start]
@@ -54,13 +53,21 @@ struct EdgeListColumns {
         }
         // A gap in the first row is a missing node, unless the column is empty throughout.
         guard columns.count > 1 else { return }
-        let sample = rows[start...].prefix(Self.headerDepth)
+        let sample = rows[start...].prefix(Table.headerDepth)
         if header == nil { columns = Set(sample.flatMap(\.filled)).sorted() }
         (source, target) = (columns[0], columns[1])
     }
 
+    /// Returns the columns whose headings name the two ends of a link; nil if there are none.
+    private static func namedColumns(in row: TableRow) -> (source: Int, target: Int)? {
+        guard let source = column(for: sourceWords, in: row),
+            let target = column(for: targetWords, in: row), source != target
+        else { return nil }
+        return (source, target)
+    }
+
     /// Returns the column with a heading such as `Source`, `from_node` or `FromNodeId`.
-    private static func column(for words: Set<String>, in row: EdgeListRow) -> Int? {
+    private static func column(for words: Set<String>, in row: TableRow) -> Int? {
         let headings = row.fields.prefix(100).map { field in
             String(decoding: field.utf8.prefix(40), as: UTF8.self).lowercased().filter {
                 $0.isLetter || $0.isNumber
@@ -80,15 +87,16 @@ struct EdgeListColumns {
 
     /// Returns true if one of `names` occurs in a row without the other: it is a node then, and not
     /// part of a repeated header.
-    private static func areNodes(_ names: [String], in rows: ArraySlice<EdgeListRow>) -> Bool {
+    private static func areNodes(_ names: [String], in rows: ArraySlice<TableRow>) -> Bool {
         rows.contains { $0.fields.contains(names[0]) != $0.fields.contains(names[1]) }
     }
 
     /// Returns true if `row` is unlike the rows below it, and names none of their nodes.
-    private static func isHeader(_ row: EdgeListRow, above rows: ArraySlice<EdgeListRow>) -> Bool {
+    private static func isHeader(_ row: TableRow, above rows: ArraySlice<TableRow>) -> Bool {
         let (columns, sample) = (
             row.filled,
-            rows.prefix(2 * headerDepth).suffix(headerDepth).suffix(max(1, rows.count - 3))
+            rows.prefix(2 * Table.headerDepth).suffix(Table.headerDepth).suffix(
+                max(1, rows.count - 3))
         )
         let names = [row[columns[0]], row[columns[1]]]
         // pandas numbers its rows, and its columns too unless they have names.

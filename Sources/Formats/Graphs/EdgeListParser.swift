@@ -12,14 +12,18 @@ struct EdgeListParser {
         "—": (true, true),
     ]
 
-    private var rows: [EdgeListRow] = []
+    private var rows: [TableRow] = []
     private let separator: Unicode.Scalar?
     private var builder = GraphBuilder()
 
     static func parse(_ bytes: [UInt8]) throws(GraphFileError) -> GraphBuilder {
-        var scanner = EdgeListScanner(bytes)
-        var parser = EdgeListParser(separator: scanner.separator)
-        while let row = try scanner.next() {
+        var reader = TableReader(edgeList: bytes)
+        var parser = EdgeListParser(separator: reader.separator)
+        while var row = reader.next() {
+            if let line = row.lineOfOpenQuote {
+                throw GraphFileError("the quotation mark is not closed", line: line)
+            }
+            row.removePadding()
             // The rule below the header of a Markdown table, or below a title.
             let isRule = row.fields.allSatisfy { $0.utf8.allSatisfy("-:=+".utf8.contains) }
             if !isRule { parser.rows.append(row) }
@@ -77,7 +81,7 @@ struct EdgeListParser {
             // A sheet may have notes beside its links, and a sum below them.
             if names == ["", ""] || names == ["Total", ""] { continue }
             guard names.count > 1, !names.contains("") else { throw missingNode(in: row) }
-            if let error = names.first(where: LatencyMapParser.spreadsheetErrors.contains) {
+            if let error = names.first(where: TableRow.spreadsheetErrors.contains) {
                 throw GraphFileError(
                     "'\(error)' is an error of the spreadsheet: correct the cell there",
                     line: row.line)
@@ -97,7 +101,7 @@ struct EdgeListParser {
         return Double(text).flatMap { Int(exactly: $0) }.map { String($0) }
     }
 
-    private func missingNode(in row: EdgeListRow) -> GraphFileError {
+    private func missingNode(in row: TableRow) -> GraphFileError {
         let between = separator.map { String($0) } ?? " "
         return GraphFileError(
             "a link needs two nodes, as in 'a\(between)b', but the line is "
@@ -230,7 +234,7 @@ struct EdgeListParser {
         {
             throw GraphFormat.refusal("an adjacency list", reader: "read_adjlist")
         }
-        let isWordy = { (row: EdgeListRow) in row.fields.count > 2 && !row[2].looksLikeNumber }
+        let isWordy = { (row: TableRow) in row.fields.count > 2 && !row[2].looksLikeNumber }
         guard let row = rows.first(where: isWordy) else { return }
         // A third column of text is an attribute, unless it has the names of nodes.
         let nodes = Set(rows.flatMap { $0.fields.prefix(2) })

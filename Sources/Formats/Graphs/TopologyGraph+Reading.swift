@@ -76,37 +76,7 @@ extension String {
     }
 }
 
-extension UInt8 {
-    /// The byte as a character, for comparison with ASCII literals.
-    var ascii: Unicode.Scalar { Unicode.Scalar(self) }
-
-    var isASCIIDigit: Bool { self >= 0x30 && self <= 0x39 }
-}
-
 extension [UInt8] {
-    /// The text without a byte-order mark, and with LF in place of CRLF and CR.
-    fileprivate var withPlainLineBreaks: [UInt8] {
-        var start = 0
-        while self[start...].starts(with: [0xEF, 0xBB, 0xBF]) { start += 3 }
-        // Ctrl-Z ends some files from Windows.
-        let text = self[start...].dropLast(last == 0x1A ? 1 : 0)
-        guard text.contains(0x0D) else { return Array(text) }
-        var (result, isAfterReturn) = ([UInt8](), false)
-        for byte in text {
-            if !isAfterReturn || byte != 0x0A { result.append(byte == 0x0D ? 0x0A : byte) }
-            isAfterReturn = byte == 0x0D
-        }
-        return result
-    }
-
-    /// The text without the Markdown fence in which it was copied. Lines keep their numbers.
-    fileprivate var withoutCodeFence: [UInt8] {
-        guard starts(with: "```".utf8) else { return self }
-        var text = drop { $0 != 0x0A }
-        while let last = text.last, last <= 0x20 || last.ascii == "`" { text.removeLast() }
-        return Array(text)
-    }
-
     /// Returns the number of the line with the byte at `offset`. O(offset).
     func line(at offset: Int) -> Int { 1 + prefix(offset).count { $0 == 0x0A } }
 }

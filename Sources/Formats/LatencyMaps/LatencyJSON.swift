@@ -14,9 +14,8 @@ enum LatencyJSON {
     ///
     /// Throws if it cannot be read, or has no latencies.
     static func lines(in text: String) throws -> [String]? {
-        guard let first = text.first(where: { !$0.isWhitespace }), "{[".contains(first) else {
-            return nil
-        }
+        let first = text.unicodeScalars.first { !$0.properties.isWhitespace }
+        guard first == "{" || first == "[" else { return nil }
         let rows = rows(in: try JSONValue(parsing: Array(text.utf8)[...]))
         guard let head = rows.first, head.count > 2 else {
             throw LatencyMapError(

@@ -45,14 +45,17 @@ struct LatencyMapParser {
     /// The ambiguous latencies, such as `1,160`, which the notation of the whole file resolves.
     private var ambiguous: [(direction: Direction, word: Substring, number: LatencyNumber)] = []
     private var notation: LatencyNotation
-    /// The lines with their numbers, for errors.
-    private let texts: [(text: Substring, number: Int)]
+    /// The file, or the table that its JSON has become.
+    private let text: [UInt8]
+    /// False for JSON, in which the table's line numbers mean nothing.
+    private let hasLineNumbers: Bool
 
-    private init(_ texts: [(text: Substring, number: Int)]) {
-        self.texts = texts
-        let hasSemicolons = texts.contains { line in
-            line.text.utf8.first { $0 == UInt8(ascii: ";") || $0 == UInt8(ascii: "#") }
-                == UInt8(ascii: ";")
+    private init(_ source: String) throws {
+        let converted = try LatencyJSON.lines(in: source)?.joined(separator: "\n")
+        text = Array((converted ?? source).utf8).withPlainLineBreaks
+        hasLineNumbers = converted == nil
+        let hasSemicolons = text.split(separator: 0x0A).contains { line in
+            line.first { $0.ascii == ";" || $0.ascii == "#" }?.ascii == ";"
         }
         notation = LatencyNotation(hasSemicolons: hasSemicolons)
     }
@@ -71,10 +74,9 @@ struct LatencyMapParser {
     /// cluster's nodes evenly.
     static func map(in text: String, file: String) throws -> LatencyMap {
         do {
-            var reader = LatencyMapParser(
-                try LatencyJSON.lines(in: text)?.map { ($0[...], 0) } ?? lines(of: text))
-            try reader.readLines()
-            return try reader.map(called: file)
+            var parser = try LatencyMapParser(text)
+            try parser.readLines()
+            return try parser.map(called: file)
         } catch let failure as LatencyMapError {
             let line = failure.line > 0 ? ":\(failure.line)" : ""
             throw ValidationError("\(file)\(line): \(failure.problem)")
@@ -84,10 +86,12 @@ struct LatencyMapParser {
     }
 
     private mutating func readLines() throws {
-        for index in texts.indices {
-            let line = try Self.line(texts[index])
+        var reader = TableReader(text, dialect: LatencyMapLine.dialect)
+        while let row = reader.next() {
+            let line = try self.line(of: row)
             if isEmpty, UnlabeledMatrix.canBegin(with: line),
-                let matrix = UnlabeledMatrix.named(try texts[index...].map(Self.line))
+                let matrix = UnlabeledMatrix.named(
+                    try [line] + reader.rows(separatedBy: nil).map(self.line(of:)))
             {
                 for line in matrix { try read(line) }
                 return
@@ -96,52 +100,27 @@ struct LatencyMapParser {
         }
     }
 
-    /// Splits a line without its comment.
-    private static func line(_ line: (text: Substring, number: Int)) throws -> LatencyMapLine {
-        let end = line.text.utf8.firstIndex(of: UInt8(ascii: "#")) ?? line.text.endIndex
-        if let word = spreadsheetErrors.first(where: line.text[end...].hasPrefix) {
+    private func line(of row: TableRow) throws -> LatencyMapLine {
+        let number = hasLineNumbers ? row.line : 0
+        // Any other '#' has begun a comment.
+        for field in row.fields where field.utf8.contains(UInt8(ascii: "#")) {
+            guard let word = TableRow.spreadsheetErrors.first(where: field.contains) else {
+                continue
+            }
             throw LatencyMapError(
-                "'\(word)' is an error of the spreadsheet: correct the cell there",
-                line: line.number)
+                "'\(word)' is an error of the spreadsheet: correct the cell there", line: number)
         }
-        return LatencyMapLine(line.text[..<end], number: line.number)
+        return LatencyMapLine(row, number: number)
     }
 
     /// True before the first line with a group.
     private var isEmpty: Bool { groups.isEmpty && means.isEmpty && table.isEmpty }
 
-    static let spreadsheetErrors = [
-        "#N/A", "#REF!", "#DIV/0!", "#VALUE!", "#NAME?", "#NUM!", "#NULL!",
-    ]
-
-    /// Returns the lines of `text` with their numbers. A quoted line break does not end a line.
-    private static func lines(of text: String) -> [(text: Substring, number: Int)] {
-        // A map may have a million lines, and bytes are faster than characters.
-        let lines =
-            text.utf8.contains(UInt8(ascii: "\r"))
-            ? text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-            : text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-                .map(Substring.init)
-        guard text.utf8.contains(UInt8(ascii: "\"")) else { return Array(zip(lines, 1...)) }
-        var joined: [(text: Substring, number: Int)] = []
-        var isOpen = false
-        for (line, number) in zip(lines, 1...) {
-            if isOpen {
-                joined[joined.count - 1].text += " " + line
-            } else {
-                joined.append((line, number))
-            }
-            let text = line.utf8.prefix { $0 != UInt8(ascii: "#") }
-            if text.count(where: { $0 == UInt8(ascii: "\"") }) % 2 == 1 { isOpen.toggle() }
-        }
-        return isOpen ? Array(zip(lines, 1...)) : joined
-    }
-
     // MARK: Lines
 
     private mutating func read(_ text: LatencyMapLine) throws {
         let (words, line) = (text.words, text.number)
-        // Spreadsheets may name their separator first, as in 'sep=;'.
+        // A pasted sheet may name its separator in any line, as in 'sep=;'.
         guard let first = words.first, first != "sep=" else { return }
         guard !NodeRangeText.looksLikeNodes(first) else {
             throw LatencyMapError(
@@ -260,8 +239,8 @@ struct LatencyMapParser {
         }
     }
 
-    private func spelling(of word: Substring, line: Int) -> Substring {
-        LatencyMapLine.spelling(of: word, in: texts.first { $0.number == line }?.text ?? "")
+    private func spelling(of word: Substring, line: Int) -> String {
+        LatencyMapLine.spelling(of: word, inLine: line, of: text)
     }
 
     // MARK: Result

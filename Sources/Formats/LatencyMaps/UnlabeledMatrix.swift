@@ -25,7 +25,7 @@ enum UnlabeledMatrix {
         let names = rows.indices.map { "group-\($0 + 1)" }
         let named = zip(names, rows).map { ([$0] + $1.cells.map(String.init), $1.number) }
         return ([(["ms"] + names, first.number - 1)] + named).map { cells, number in
-            LatencyMapLine(cells.joined(separator: ";")[...], number: number)
+            LatencyMapLine(TableRow(fields: cells, line: number, separator: ";"), number: number)
         }
     }
 

@@ -69,12 +69,13 @@ struct ConfigurationLine: Hashable {
         }
     }
 
-    /// A tokenizer that reads one line at a time.
+    /// A tokenizer that reads one line at a time. It works on scalars, because a `Character` would
+    /// hide a quote or a sign that is followed by a combining mark.
     private struct Reader {
         enum Token: Hashable, CustomStringConvertible {
             case word(String)
             /// One of `=`, `[`, `]` and `,`.
-            case sign(Character)
+            case sign(Unicode.Scalar)
 
             var description: String {
                 switch self {
@@ -88,7 +89,7 @@ struct ConfigurationLine: Hashable {
         /// The number of the line, counted from 1.
         private(set) var line = 0
         /// The rest of the line.
-        private var rest: Substring = ""
+        private var rest = Substring.UnicodeScalarView()
         private var lines: ArraySlice<Substring>
         /// The latest token of a list.
         private var last: Token?
@@ -101,7 +102,7 @@ struct ConfigurationLine: Hashable {
         /// Advances to the next line. Returns false if there is none.
         mutating func beginLine() -> Bool {
             guard let next = lines.popFirst() else { return false }
-            rest = next
+            rest = next.unicodeScalars
             line += 1
             return true
         }
@@ -112,14 +113,16 @@ struct ConfigurationLine: Hashable {
 
         /// Returns the next token; nil at the end of the line or at a comment.
         mutating func next() throws -> Token? {
-            rest = rest.drop(while: \.isWhitespace)
+            rest = rest.drop(while: \.properties.isWhitespace)
             guard let first = rest.first, first != "#" else { return nil }
-            if "=[],".contains(first) {
+            if "=[],".unicodeScalars.contains(first) {
                 rest.removeFirst()
                 return .sign(first)
             }
             guard first == "\"" || first == "'" else {
-                let word = rest.prefix { !$0.isWhitespace && !"=[],#\"'".contains($0) }
+                let word = rest.prefix {
+                    !$0.properties.isWhitespace && !"=[],#\"'".unicodeScalars.contains($0)
+                }
                 rest = rest.dropFirst(word.count)
                 return .word(String(word))
             }
@@ -131,9 +134,9 @@ struct ConfigurationLine: Hashable {
                     guard let next = rest.popFirst(), next == "\"" || next == "\\" else {
                         throw error("a backslash must come before a quote or another backslash")
                     }
-                    text.append(next)
+                    text.unicodeScalars.append(next)
                 } else {
-                    text.append(character)
+                    text.unicodeScalars.append(character)
                 }
             }
             throw error("a quote is not closed: add \(first)")
@@ -144,7 +147,7 @@ struct ConfigurationLine: Hashable {
             return word
         }
 
-        mutating func skip(_ sign: Character) throws {
+        mutating func skip(_ sign: Unicode.Scalar) throws {
             guard try next() == .sign(sign) else { throw error("expected '\(sign)'") }
         }
 

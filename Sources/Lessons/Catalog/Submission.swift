@@ -1,3 +1,4 @@
+import Formats
 import Text
 
 /// A solution as a student sends it: the command that the dashboard printed, with a name.
@@ -16,6 +17,9 @@ package struct Submission: Hashable, Sendable {
     /// Nil for a line or a row that has no solution.
     package let solution: Solution?
 
+    /// Text as scalars: a `Character` would hide a quote or a comma before a combining mark.
+    private typealias Scalars = Substring.UnicodeScalarView
+
     private static let option = "--solution"
 
     /// Returns the submissions in `text`, which is a table with a header, or lines as people mail
@@ -23,23 +27,24 @@ package struct Submission: Hashable, Sendable {
     package static func all(in text: String) -> [Submission] {
         // Chat programs export HTML.
         let entities = [("&gt;", ">"), ("&#39;", "'"), ("&#x27;", "'"), ("&apos;", "'")]
-        let lines = entities.reduce(text) { $0.replacing($1.0, with: $1.1) }.lines
-        guard let table = CSVTable(lines),
-            !table.header.contains(where: { $0.withoutTypography.contains(option) }),
-            table.rows.contains(where: {
-                $0.cells.contains { $0.withoutTypography.contains(option) }
-            })
-        else { return all(inLines: lines.map(\.withoutTypography.trimmed)) }
-        let nameColumns = table.header.indices.filter {
-            ["name", "student"].contains(where: table.header[$0].lowercased().contains)
+        let text = entities.reduce(text) { $0.replacingBytes(of: $1.0, with: $1.1) }
+        let hasSolution = { (row: TableRow) in
+            row.fields.contains { $0.withoutTypography.has(option) }
         }
-        return table.rows.flatMap { row in
-            let found = row.cells.map { solutions(in: $0.withoutTypography).map(\.solution) }
-            let others = row.cells.indices.filter { found[$0].isEmpty }
+        guard let table = Table(csv: text), !hasSolution(table.header),
+            table.body.contains(where: hasSolution)
+        else { return all(inLines: text.lines.map(\.withoutTypography.trimmed)) }
+        let header = table.header.fields
+        let nameColumns = header.indices.filter {
+            ["name", "student"].contains(where: header[$0].lowercased().contains)
+        }
+        return table.body.flatMap { row -> [Submission] in
+            let fields = row.fields.map(\.trimmed)
+            guard !fields.allSatisfy(\.isEmpty) else { return [] }
+            let found = fields.map { solutions(in: $0.withoutTypography).map(\.solution) }
+            let others = fields.indices.filter { found[$0].isEmpty }
             let named = others.filter(nameColumns.contains)
-            let cells = (named.isEmpty ? others : named).map { row.cells[$0] }.filter {
-                !$0.isEmpty
-            }
+            let cells = (named.isEmpty ? others : named).map { fields[$0] }.filter { !$0.isEmpty }
             let student = cells.joined(separator: named.isEmpty ? ", " : " ").visible
             let all: [Solution?] = Array(found.joined())
             return (all.isEmpty ? [nil] : all).map {
@@ -49,20 +54,21 @@ package struct Submission: Hashable, Sendable {
     }
 
     private static func all(inLines source: [String]) -> [Submission] {
-        let lines = source.map { $0.drop { $0 == ">" || $0 == " " } }
+        let lines = source.map { String($0.unicodeScalars.drop { $0 == ">" || $0 == " " }) }
         var (submissions, index) = ([Submission](), 0)
         while index < lines.count {
-            var text = String(lines[index])
+            var text = lines[index]
             let number = index + 1
             index += 1
-            let isComment = text.hasPrefix("#") && !text.contains(option)
-            if isComment || text.allSatisfy(",;\t\"`".contains) { continue }
+            let isComment = text.unicodeScalars.first == "#" && !text.has(option)
+            if isComment || text.utf8.allSatisfy(",;\t\"`".utf8.contains) { continue }
             while index < lines.count, index - number < 20, continues(text, with: lines[index]) {
                 (text, index) = (text + " " + lines[index], index + 1)
             }
             let found = solutions(in: text)
             // A name may stand above its solutions.
-            var student = found.first.map { name(in: $0.before) } ?? name(in: text[...])
+            var student =
+                found.first.map { name(in: $0.before) } ?? name(in: text.unicodeScalars[...])
             if student.isEmpty, let first = found.first, found.count == 1 {
                 student = name(in: first.after)
             }
@@ -81,50 +87,57 @@ package struct Submission: Hashable, Sendable {
     }
 
     /// Returns true if `next` is the rest of a command that a mail program has wrapped.
-    private static func continues(_ text: String, with next: Substring) -> Bool {
-        guard !next.isEmpty, !next.contains("gossip-tui"), !next.contains(": ") else {
-            return false
-        }
+    private static func continues(_ text: String, with next: String) -> Bool {
+        guard !next.isEmpty, !next.has("gossip-tui"), !next.has(": ") else { return false }
         guard let last = solutions(in: text).last else {
-            return text.contains("gossip-tui") || text.contains("lesson ") && next.contains(option)
+            return text.has("gossip-tui") || text.has("lesson ") && next.has(option)
         }
-        return !next.contains(option) && (last.solution.moves == nil || text.hasSuffix(option))
+        return !next.has(option) && (last.solution.moves == nil || text.hasSuffix(option))
     }
 
     /// Returns each solution in `text`, with the text before its command and after it.
     private static func solutions(in text: String)
-        -> [(before: Substring, solution: Solution, after: Substring)]
+        -> [(before: Scalars, solution: Solution, after: Scalars)]
     {
-        var rest = text.replacing("\n", with: " ")[...]
-        var found: [(before: Substring, solution: Solution, after: Substring)] = []
-        while let option = rest.firstRange(of: option) {
-            let head = rest[..<option.lowerBound].trimmed[...]
-            let puzzle = head.reversed().prefix { $0.isLetter || $0.isNumber || $0 == "-" }
+        var rest = text.onOneLine.unicodeScalars[...]
+        var found: [(before: Scalars, solution: Solution, after: Scalars)] = []
+        while let option = rest.firstRange(of: option.unicodeScalars) {
+            let head = Substring(rest[..<option.lowerBound]).trimmed[...]
+            let puzzle = String(
+                head.reversed().prefix { $0.isLetter || $0.isNumber || $0 == "-" }.reversed())
             // The search takes quadratic time in a long word.
             let command = head.suffix(400).firstRange(
-                of: #/[^\s,;"]*(gossip-tui|scripts/run)\S*\s+lesson |lesson /#)
+                of: #/[^\s,;"]*(gossip-tui|scripts/run)\S*\s+lesson |lesson /#.matchingSemantics(
+                    .unicodeScalar))
             rest = rest[option.upperBound...].drop { $0 == " " || $0 == "=" }
             // CSV doubles a double quote.
-            let quote = ["'", "\"\"", "\""].first { rest.hasPrefix($0) }
+            let quote = ["'", "\"\"", "\""].map(\.unicodeScalars).first { rest.starts(with: $0) }
             rest = rest.dropFirst(quote?.count ?? 0)
             let end =
                 if let quote { rest.firstRange(of: quote)?.lowerBound } else {
-                    rest.firstIndex(where: "\"\t".contains) ?? rest.endIndex
+                    rest.firstIndex { $0 == "\"" || $0 == "\t" } ?? rest.endIndex
                 }
-            let moves = end.map { String(rest[..<$0]).replacing("\"\"", with: "\"") }
-            rest = end.map { rest[$0...].dropFirst(quote?.count ?? 0) } ?? rest.dropFirst(0)
-            let before = command.map { head[..<$0.lowerBound] } ?? head.dropLast(puzzle.count)
-            let after = moves == nil ? "" : rest
-            found.append((before, Solution(puzzle: String(puzzle.reversed()), moves: moves), after))
+            let moves = end.map { String(rest[..<$0]).replacingBytes(of: "\"\"", with: "\"") }
+            if let end { rest = rest[end...].dropFirst(quote?.count ?? 0) }
+            let before =
+                command.map { head.unicodeScalars[..<$0.lowerBound] }
+                ?? head.dropLast(puzzle.count).unicodeScalars
+            let after = moves == nil ? rest.prefix(0) : rest
+            found.append((before, Solution(puzzle: puzzle, moves: moves), after))
         }
         return found
     }
 
     /// Returns the cells of `text` without their quotes, joined by commas.
-    private static func name(in text: Substring) -> String {
-        text.split { ",;\t".contains($0) }.map { cell in
-            let words = cell.filter { !"\"`$".contains($0) }.trimmed
+    private static func name(in text: Scalars) -> String {
+        text.split(whereSeparator: ",;\t".unicodeScalars.contains).map { cell in
+            let words = String(cell.filter { !"\"`$".unicodeScalars.contains($0) }).trimmed
             return words.hasSuffix(":") ? words.dropLast().trimmed : words
         }.filter { !$0.isEmpty }.joined(separator: ", ").visible
     }
+}
+
+extension String {
+    /// Returns true if the text contains the bytes of `part`.
+    fileprivate func has(_ part: String) -> Bool { utf8.firstRange(of: part.utf8) != nil }
 }

@@ -1,28 +1,30 @@
 extension StringProtocol {
     /// The text without white space at either end.
     var trimmed: String {
-        guard let first = firstIndex(where: { !$0.isWhitespace }),
-            let last = lastIndex(where: { !$0.isWhitespace })
-        else { return "" }
-        return String(self[first...last])
+        let scalars = Substring(self).unicodeScalars.drop(while: \.properties.isWhitespace)
+        guard let last = scalars.lastIndex(where: { !$0.properties.isWhitespace }) else {
+            return ""
+        }
+        return String(scalars[...last])
     }
 
     /// The text with ASCII in place of the quotes, dashes and spaces that word processors and mail
     /// programs put into a command.
     var withoutTypography: String {
-        var result = ""
-        for character in self {
-            switch character {
-            case "‘", "’", "‚", "‛", "′", "´": result += "'"
-            case "“", "”", "„", "‟", "″", "«", "»": result += "\""
+        var result = String.UnicodeScalarView()
+        for scalar in unicodeScalars {
+            switch scalar {
+            case "‘", "’", "‚", "‛", "′", "´": result.append("'")
+            case "“", "”", "„", "‟", "″", "«", "»": result.append("\"")
             // The two hyphens before an option become one dash.
-            case "–", "—": result += result.last?.isWhitespace ?? true ? "--" : "-"
-            case "‐", "‑", "−": result += "-"
+            case "–", "—":
+                result += result.last?.properties.isWhitespace ?? true ? ["-", "-"] : ["-"]
+            case "‐", "‑", "−": result.append("-")
             case "\u{200B}", "\u{FEFF}": break
-            default: result.append(character.isWhitespace && character != "\t" ? " " : character)
+            default: result.append(scalar.properties.isWhitespace && scalar != "\t" ? " " : scalar)
             }
         }
-        return result
+        return String(result)
     }
 
     /// The lines of the text, with any kind of line break, and without a byte-order mark.

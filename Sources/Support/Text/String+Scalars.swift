@@ -37,3 +37,10 @@ extension String {
     /// True if the path begins with a slash.
     package var isAbsolutePath: Bool { utf8.first == UInt8(ascii: "/") }
 }
+
+extension Substring {
+    /// Returns the parts between the scalars that `isSeparator` accepts, without the empty ones.
+    package func split(atScalars isSeparator: (Unicode.Scalar) -> Bool) -> [Substring] {
+        unicodeScalars.split(whereSeparator: isSeparator).map(Substring.init)
+    }
+}

@@ -33,6 +33,12 @@ struct ConfigurationReaderTests {
         #expect(try configuration(text).speed?.label == label)
     }
 
+    @Test func `A combining mark hides no quote, comma or comment`() throws {
+        let text = "a = [\"\u{301}x\",\u{301}y] #\u{301} z"
+        let lines = try ConfigurationLine.lines(of: text, file: "f")
+        #expect(lines.map(\.values) == [["\u{301}x", "\u{301}y"]])
+    }
+
     @Test(arguments: Theme.allCases)
     func `Every theme can be chosen`(theme: Theme) throws {
         #expect(try configuration("theme = '\(theme.rawValue)'").theme == theme)

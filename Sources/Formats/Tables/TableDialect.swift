@@ -1,0 +1,26 @@
+/// The conventions of a kind of table beyond RFC 4180, which `TableReader` always follows.
+struct TableDialect: Sendable {
+    enum Comments: Sendable {
+        case never
+        /// `#` ends a line wherever it is, even in quotes.
+        case anywhere
+        /// `#`, `%` and `//` begin a line that is a comment; `#` and `//` may also follow a field.
+        case betweenFields
+    }
+
+    /// The characters that may separate fields, in order of preference.
+    var separators: [Unicode.Scalar] = ["\t", ";", ","]
+    /// True if each row has its own separator: the first of `separators` that it has outside
+    /// quotes, or else white space.
+    var hasSeparatorPerRow = false
+    var comments = Comments.never
+    /// True if a quote may have several lines only if its end is also the end of a field. Then a
+    /// stray quotation mark, as in `5" disks`, does not swallow the rows below it.
+    var expectsStrayQuotes = false
+    /// True if fields may be written as Python prints them: in single quotes, with a backslash
+    /// before a quotation mark, or as tuples. A dictionary after two fields is ignored.
+    var hasPythonLiterals = false
+    /// If set, quotes may begin anywhere in a field, and their text is replaced by this function's
+    /// result. Otherwise, they only count at the start of a field.
+    var inlineQuotes: (@Sendable (String) -> String)?
+}

@@ -1,0 +1,28 @@
+/// A row of a table in a file.
+package struct TableRow: Hashable, Sendable {
+    /// The fields, without quotes and without blanks at their ends.
+    package var fields: [String]
+    /// The number of the row's first line, counted from 1.
+    package let line: Int
+    /// The character between the fields; nil for white space.
+    var separator: Unicode.Scalar?
+    /// The number of the line with a quotation mark that is never closed; nil if there is none.
+    /// Such a quote ends with its line.
+    var lineOfOpenQuote: Int?
+
+    /// The errors that spreadsheets write into cells. They look like comments, but are fields.
+    static let spreadsheetErrors = [
+        "#N/A", "#REF!", "#DIV/0!", "#VALUE!", "#NAME?", "#NUM!", "#NULL!",
+    ]
+
+    /// The field at `index`; empty beyond the last.
+    subscript(index: Int) -> String { index < fields.count ? fields[index] : "" }
+
+    /// The indices of the fields that are not empty.
+    var filled: [Int] { fields.indices.filter { !fields[$0].isEmpty } }
+
+    /// Removes the empty fields at the end.
+    mutating func removePadding() {
+        while fields.last?.isEmpty == true { fields.removeLast() }
+    }
+}
