@@ -1,3 +1,5 @@
+import Text
+
 /// A block of the subset of GitHub's Markdown that lessons use.
 struct MarkdownBlock {
     enum Kind: Equatable {

@@ -1,13 +1,4 @@
 extension StringProtocol {
-    /// The text without white space at either end.
-    var trimmed: String {
-        let scalars = Substring(self).unicodeScalars.drop(while: \.properties.isWhitespace)
-        guard let last = scalars.lastIndex(where: { !$0.properties.isWhitespace }) else {
-            return ""
-        }
-        return String(scalars[...last])
-    }
-
     /// The text with ASCII in place of the quotes, dashes and spaces that word processors and mail
     /// programs put into a command.
     var withoutTypography: String {

@@ -44,3 +44,14 @@ extension Substring {
         unicodeScalars.split(whereSeparator: isSeparator).map(Substring.init)
     }
 }
+
+extension StringProtocol {
+    /// The text without white space at either end.
+    package var trimmed: String {
+        let scalars = Substring(self).unicodeScalars.drop(while: \.properties.isWhitespace)
+        guard let last = scalars.lastIndex(where: { !$0.properties.isWhitespace }) else {
+            return ""
+        }
+        return String(scalars[...last])
+    }
+}
