@@ -138,7 +138,7 @@ import Testing
         ("n0@0.3", "any@0.3 broadcast n1@1", "5: with 'broadcast any', write every broadcast"),
         (
             "minimize: added-links", "minimize: added links",
-            "8: there is no measure 'added'; did you mean 'added-links'?"
+            "8: there is no metric 'added'; did you mean 'added-links'?"
         ),
         ("minimize: added-links", "optimal: trust me", "8: 'optimal' needs a score"),
         ("minimize: added-links", "survive: any storm", "8: write 'any crash'"),
