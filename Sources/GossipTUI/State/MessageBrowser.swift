@@ -3,7 +3,7 @@ import Engine
 import Formats
 
 /// The user's choices about messages: the filter of the sequence diagram, and the selection.
-struct MessageBrowser: Hashable {
+struct MessageBrowser: ViewState {
     enum Scope: Hashable {
         /// The messages of the followed value, or all messages if there is none.
         case followedValue

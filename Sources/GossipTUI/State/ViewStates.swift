@@ -1,5 +1,5 @@
 /// The user's choices in one view, such as a filter or a scroll position. They belong to the run.
-protocol ViewState: Hashable {
+protocol ViewState: Hashable, Sendable {
     init()
     /// Forgets what refers to the previous run. The next one has `nodeCount` nodes.
     mutating func reset(nodeCount: Int)
@@ -16,9 +16,9 @@ extension ViewState {
 /// The states of all views, by their types, so that a view needs no member in `DashboardState`.
 struct ViewStates: Hashable {
     /// The states that have been set.
-    private var states: [ObjectIdentifier: any ViewState & Sendable] = [:]
+    private var states: [ObjectIdentifier: any ViewState] = [:]
 
-    subscript<State: ViewState & Sendable>(type: State.Type) -> State {
+    subscript<State: ViewState>(type: State.Type) -> State {
         get { states[ObjectIdentifier(type)] as? State ?? State() }
         set { states[ObjectIdentifier(type)] = newValue }
     }

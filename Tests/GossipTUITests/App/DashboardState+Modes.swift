@@ -1,14 +1,10 @@
-import Engine
 import Search
 
 @testable import GossipTUI
 
 /// Short ways to read and to set up the state of a mode.
 extension DashboardState {
-    var isIntro: Bool {
-        get { mode == .intro(IntroMode()) }
-        set { mode = newValue ? .intro(IntroMode()) : .playground(PlaygroundMode()) }
-    }
+    var isIntro: Bool { mode == .intro(IntroMode()) }
 
     /// The race; nil in other modes. Setting it starts or ends the mode.
     var race: Race? {
@@ -24,9 +20,4 @@ extension DashboardState {
 
     /// The minimal run if it is on the screen; nil otherwise.
     var minimalRun: MinimalRun? { if case .minimalRun(let mode) = mode { mode.run } else { nil } }
-}
-
-extension Action {
-    static let togglePause = Action.time(.togglePause)
-    static let toggleCut = Action.cluster(.toggleCut)
 }

@@ -100,7 +100,7 @@ struct TopologyTableTests {
 
     @Test func `The key that ends the intro also leads to the heap`() {
         var player = Player()
-        player.state.isIntro = true
+        player.state.mode = .intro(IntroMode())
         player.press("t")
         #expect(player.state.topologies.rows.map(\.overlay) == [.grid, .heap])
     }

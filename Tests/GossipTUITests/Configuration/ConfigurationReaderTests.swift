@@ -16,8 +16,8 @@ struct ConfigurationReaderTests {
         #expect(opening.scenario.topology == .heap)
         #expect(opening.scenario.workload.rate == 100)
         #expect(opening.speed == .real)
-        #expect(example.keys.label(for: .togglePause) == "p")
-        #expect(example.keys.label(for: .toggleCut) == "P Ctrl-P")
+        #expect(example.keys.label(for: .time(.togglePause)) == "p")
+        #expect(example.keys.label(for: .cluster(.toggleCut)) == "P Ctrl-P")
     }
 
     @Test(arguments: ["", "\n", "# nothing\n", "[keys]\n"])
@@ -55,7 +55,7 @@ struct ConfigurationReaderTests {
     ])
     func `A list may have any number of lines`(text: String) throws {
         let keys = try configuration("[keys]\n\(text)").keys
-        #expect(keys.label(for: .toggleCut) == "P Ctrl-P")
+        #expect(keys.label(for: .cluster(.toggleCut)) == "P Ctrl-P")
     }
 
     @Test func `A scenario is split into words as by a shell`() throws {

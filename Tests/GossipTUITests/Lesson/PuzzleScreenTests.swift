@@ -10,7 +10,7 @@ import Testing
 @Suite struct PuzzleScreenTests {
     private func room(_ fields: String, columns: Int = 80, rows: Int = 24) throws -> Classroom {
         let source =
-            "# Mine\n## One\n```\n\(fields)\n```\nTask.\n### Hint\nClue.\n### Feedback\nReason."
+            "# Mine\n## One\n```\n\(fields)\n```\nTask.\n### Hint\nClue.\n### Answer\nReason."
         return Classroom(try Lesson(source, name: "mine.md"), columns: columns, rows: rows)
     }
 

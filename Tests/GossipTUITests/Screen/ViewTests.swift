@@ -20,7 +20,7 @@ import Text
             _ = state.action(for: .control("i")).flatMap { state.apply($0) }
         }
         _ = state.action(for: .backTab).flatMap { state.apply($0) }
-        #expect(state.view == .log)
+        #expect(state.view == ViewKind.allCases.last)
     }
 
     @Test func `A click on the name of a view opens it`() throws {

@@ -1,6 +1,6 @@
 import Engine
 
-/// What the dashboard is doing. Each case has the state that exists only in that mode.
+/// The activity of the dashboard. Each case has the state that exists only in that mode.
 ///
 /// Real nodes take the place of the simulated cluster in the playground and in the minimal run. A
 /// puzzle is a chapter of a lesson, and so is a comparison of clusters that a lesson shows.

@@ -72,8 +72,6 @@ extension PaneKind {
     static let messages = PaneKind("in flight", in: .messages)
 }
 
-extension MessageBrowser: ViewState {}
-
 extension DashboardState {
     var messageBrowser: MessageBrowser {
         get { views[MessageBrowser.self] }

@@ -1,7 +1,7 @@
 import Drawing
 import Engine
 
-/// What each node has and does: value sets, member lists, load, and the selected node.
+/// The value sets, member lists and load of all nodes, and the selected node.
 enum NodesView: DashboardView {
     static let kind = ViewKind.nodes
 
