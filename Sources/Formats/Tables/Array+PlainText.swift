@@ -1,5 +1,5 @@
 /// Text in UTF-8, without what editors and other systems add. `TextFile` has decoded the file.
-extension [UInt8] {
+extension Array where Element == UInt8 {
     /// The text without a byte-order mark, and with LF in place of CRLF and CR.
     var withPlainLineBreaks: [UInt8] {
         var start = 0
