@@ -133,10 +133,10 @@ def session(name, seed):
     lines = list(opening)
     for count in range(1, 151):
         lines += random_input(chance, commands)
-        # Random keys soon leave an activity. Most changes also discard the minimal run.
-        if count % 25 == 0 and activity == "minimal-run":
+        # Random keys soon leave a mode. Most changes also discard the minimal run.
+        if count % 25 == 0 and mode == "minimal-run":
             lines += ["intro", "key Esc", *opening]
-        elif count % 25 == 0 and activity != "playground":
+        elif count % 25 == 0 and mode != "playground":
             lines += ["key Esc", *opening[-1:]]
     return lines
 
@@ -144,7 +144,7 @@ def session(name, seed):
 @pytest.mark.parametrize("seed", [pytest.param(0, marks=pytest.mark.smoke), *range(1, 6)])
 @pytest.mark.parametrize("name", OPENINGS)
 def test_random_input_does_not_crash_it(name, seed):
-    activity, opening = OPENINGS[name]
+    mode, opening = OPENINGS[name]
     seen = situations(session(name, seed))
     assert not opening or seen[len(opening) - 1][0] == mode
 
