@@ -36,6 +36,7 @@ extension ProtocolReport {
             members.isEmpty
             ? metrics.entries.map { ($0.metric.name, JSONValue($0.value)) }
             : members.map { ($0.name, $0.json) }
-        return pairs.isEmpty ? nil : JSONValue(members: pairs)
+        // A plain `nil` would be JSON's null.
+        return pairs.isEmpty ? .none : JSONValue(members: pairs)
     }
 }

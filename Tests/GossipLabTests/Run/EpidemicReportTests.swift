@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import JSON
 import Testing
 
 @testable import Formats
@@ -45,5 +46,14 @@ struct EpidemicReportTests {
     ])
     func theReportSaysHowTheRunEnded(options: String, words: String) throws {
         #expect(Experiment(try scenario("--preset epidemic " + options)).run().text.contains(words))
+    }
+
+    @Test(arguments: DisseminationRule.all)
+    func onlyAProtocolWithResultsOfItsOwnHasAMemberInJSON(rule: DisseminationRule) {
+        var scenario = Scenario(nodeCount: 4, protocol: BroadcastProtocol(rule))
+        scenario.workload.timeLimit = .seconds(1)
+        let json = Experiment(scenario).run().json
+        let hasMember = [rule.name, ""].contains { json.value(at: $0) != .none }
+        #expect(hasMember == !rule.metrics.isEmpty)
     }
 }
