@@ -5,9 +5,9 @@ extension Setting {
         "fault", .faults, isLive: false,
         "A scheduled fault. May be repeated. (default: none)",
         discussion: """
-            \(faultForms.joined(separator: " | ")),
-            each at TIME or @TIME. A fault may be followed by for DURATION or until TIME;
-            otherwise it lasts until clients stop, or until heal, restart or resume.
+            \(faultForms.joined(separator: "\n"))
+            Each needs at TIME or @TIME. A fault lasts for DURATION or until TIME if
+            that follows; otherwise until heal, restart, resume, or clients stop.
             LINKS: n3|* both ways, n0-n4>n7,n9 one way; * is all nodes
             NODES: n3, n0-n4,n7, *, or at random: one, subset, minority-third,
             minority, majority
