@@ -26,6 +26,7 @@ import Testing
 
     @Test(arguments: [
         ("requests 50@1", "rate 50@1"), ("loss 0.1 requests 50@1", "loss 0.1 rate 50@1"),
+        ("rate 5 requests loss 0.1@1", "rate 5 loss 0.1@1"),
         ("link n0-n3@1", "link n0 n3@1"), ("link n3-n0@1", "link n0 n3@1"),
         ("heap@1, heal at 1 min 30 s,3d@100", "heap@1 heal@90 grid3d@100"),
         ("delay n1 > n4 1 s@1", "delay next n1>n4 1s@1"), ("topology 'heap'@1", "heap@1"),

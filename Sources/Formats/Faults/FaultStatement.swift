@@ -63,7 +63,8 @@ extension FaultStatement {
         throw ValidationError(
             (name.map { "there is no fault '\($0)'" } ?? "it is empty")
                 + ": it must begin with one of \(names.joined(separator: ", "))"
-                + (name?.suggestion(among: names, or: "; '--do' takes the other commands") ?? ""))
+                + (name.map { "; '--do' takes the other commands" + $0.suggestion(among: names) }
+                    ?? ""))
     }
 }
 

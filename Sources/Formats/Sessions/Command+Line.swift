@@ -44,7 +44,11 @@ extension Command {
     package static func words(of line: String) -> [String] {
         var words: [String] = []
         for word in CommandWord.split(line).map(\.text.unquoted) {
-            if let last = words.last, word == "%" || isQuantity("\(last) \(word)"[...]) {
+            // 'requests' is a unit in 'rate 5 requests', and a setting in 'loss 0.1 requests 5'.
+            let owner = words.dropLast().last.flatMap(Setting.init(word:))
+            let isSetting = Setting(word: word).map { $0.name != owner?.name } ?? false
+            if let last = words.last, !isSetting, word == "%" || isQuantity("\(last) \(word)"[...])
+            {
                 words[words.count - 1] += word
             } else {
                 words.append(word)

@@ -1,7 +1,7 @@
 import ArgumentParser
 package import Engine
 
-/// What a `Command` does to a particular cluster. Each place that takes commands decides which
+/// The effect of a `Command` on a particular cluster. Each place that takes commands decides which
 /// effects it accepts.
 package enum CommandEffect: Hashable, Sendable {
     /// Commands for the running cluster.

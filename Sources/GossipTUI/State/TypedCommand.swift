@@ -19,7 +19,7 @@ struct TypedCommand: Sendable {
         case command
     }
 
-    /// What follows the name of a command, and the run that it is for.
+    /// The arguments of a command, and the run that it is for.
     private struct Arguments {
         let line: String
         /// The words, without quotes. A number and its unit are one word.
@@ -45,7 +45,7 @@ struct TypedCommand: Sendable {
 
     static let all = verbs + commands + settings
 
-    /// What verbs mean without the arguments that they need elsewhere, and the examples for that.
+    /// The actions of verbs without arguments, and the examples that only the dashboard accepts.
     private static let shortForms: [String: (alone: Action?, example: String?)] = [
         "duplicate": (.message(.alter(.duplicate)), nil),
         "drop": (.message(.alter(.drop)), "Enter for the selected one"),

@@ -219,9 +219,9 @@ extension Puzzle {
             return name.contains(" ") ? "\"\(name)\"" : name
         }
         let resolver = NodeResolver(scenario)
-        func nodes(in move: String) -> [NodeID?] {
+        func nodes(in move: String) -> [[NodeID]?] {
             CommandWord.split(move, signs: CommandWord.nodeSigns).dropFirst()
-                .map { try? resolver.node(NodeReference($0.text)) }
+                .map { try? resolver.ends(of: NodeReference($0.text)) }
         }
         // Released versions read no names with these characters in a solution.
         let isPlain = !named.contains(where: "',;@".contains)
