@@ -18,8 +18,18 @@ import Testing
     @Test func `The table of a session keeps its columns and cells`() throws {
         let stored = try StoredFile.text("0.7.0/session.csv").split(separator: "\n")
         let lines = MetricsTable(try Self.run().stretches).text.split(separator: "\n")
-        let starts = zip(lines, stored).map { $0.prefix($1.count) }
-        #expect(starts == stored)
+        let cells = { (line: Substring) in
+            line.split(separator: ",", omittingEmptySubsequences: false)
+        }
+        try #require(lines.count == stored.count && lines[0].hasPrefix(stored[0]))
+        for (line, old) in zip(lines, stored).dropFirst() {
+            for (name, pair) in zip(cells(stored[0]), zip(cells(line), cells(old)))
+            where pair.0 != pair.1 {
+                // Version 0.7.0 took quantiles from the buckets of a histogram.
+                let error = abs((Double(pair.0) ?? 0) / (Double(pair.1) ?? 1) - 1)
+                #expect(name.contains("latencies.0.") && error < 0.008, "\(name): \(pair)")
+            }
+        }
     }
 
     @Test func `The diagram of a session keeps its messages`() throws {

@@ -25,7 +25,7 @@ struct TopologyTableTests {
     @Test func `The heap comes first and the ring second, with the numbers of their graphs`() {
         let text = text(of: player(pressing: ["t", "t"]), columns: 50, rows: 7)
         for row in [
-            "grid 40 8 hops 800 ms 56", "heap 50 5 hops 500 ms 49", "› ring 25 12 hops 1,200 ms 26",
+            "grid 40 8 hops 800 ms 56", "heap 48 5 hops 500 ms 49-50", "› ring 25 12 hops 1,200 ms 26",
             "heap beats ring",
         ] {
             #expect(text.contains(row), "\(text)")
@@ -38,7 +38,7 @@ struct TopologyTableTests {
         #expect(long.contains("heap beats grid: no node is more than 5 hops from another"))
         #expect(long.hasSuffix("grid wins only from its middle, n12: 4 hops against 5."))
         let short = text(of: player, columns: 30, rows: 4)
-        #expect(short.contains("grid 40 8 800 ms 56 › heap 50 5 500 ms 49"), "\(short)")
+        #expect(short.contains("grid 40 8 800 ms 56 › heap 48 5 500 ms 49-50"), "\(short)")
         #expect(short.hasSuffix("heap wins: 5 hops, not 8"))
         for columns in [0, 1, 12, 29] {
             for rows in 0...3 {
