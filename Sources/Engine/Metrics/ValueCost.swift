@@ -15,6 +15,7 @@ package struct ValueCost: Hashable, Sendable {
 /// value. An empty message, and a message of anti-entropy, counts towards the newest value.
 struct CostLog: Sendable {
     private struct Entry: Sendable {
+        var isAccepted = false
         var sentCount: Int32 = 0
         var usefulCount: Int32 = 0
     }
@@ -26,6 +27,9 @@ struct CostLog: Sendable {
 
     /// The entries of the newest values, indexed by value number.
     private var entries: ArraySlice<Entry> = []
+    /// The number of values that nodes have accepted, in all and before the last change.
+    private var acceptedCount = 0
+    private var acceptedCountBefore = 0
 
     /// Counts a message that was sent.
     @inline(__always)
@@ -40,7 +44,15 @@ struct CostLog: Sendable {
     mutating func begin(_ value: ValueID) {
         while value.index >= entries.endIndex { entries.append(Entry()) }
         while entries.count > Self.capacity { _ = entries.popFirst() }
+        guard entries.indices.contains(value.index), !entries[value.index].isAccepted else {
+            return
+        }
+        entries[value.index].isAccepted = true
+        acceptedCount += 1
     }
+
+    /// Notes a change of topology, protocol, network or rate.
+    mutating func noteChange() { acceptedCountBefore = acceptedCount }
 
     private mutating func update(_ value: ValueID?, _ body: (inout Entry) -> Void) {
         let index = value?.index ?? entries.endIndex - 1
@@ -55,14 +67,20 @@ struct CostLog: Sendable {
     /// Returns the cost per value of `traffic`, without the values that are still spreading; nil if
     /// no value has spread.
     ///
-    /// `hasSpread` returns nil for a value that is not part of `traffic`.
-    func mean(of traffic: TrafficCounts, hasSpread: (ValueID) -> Bool?) -> ValueCost? {
-        var (messageCount, valueCount) = (traffic.serverSendCount, traffic.broadcastCount)
+    /// `traffic` is that of the whole run, or that since the last change. `hasSpread` returns nil
+    /// for a value that is not part of it. Once the run `isOver`, all broadcasts count.
+    func mean(
+        of traffic: TrafficCounts, isSinceChange: Bool, isOver: Bool, hasSpread: (ValueID) -> Bool?
+    ) -> ValueCost? {
+        var messageCount = traffic.serverSendCount
+        var valueCount =
+            isOver
+            ? traffic.broadcastCount : acceptedCount - (isSinceChange ? acceptedCountBefore : 0)
         var (spreadCount, usefulCount) = (0, 0)
         for index in entries.indices.reversed() {
             guard spreadCount < Self.sampleSize else { break }
             guard let hasSpread = hasSpread(ValueID(index)) else { continue }
-            if hasSpread {
+            if hasSpread || isOver {
                 spreadCount += 1
                 usefulCount += Int(entries[index].usefulCount)
             } else {

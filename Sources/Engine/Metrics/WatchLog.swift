@@ -44,6 +44,7 @@ struct WatchLog: Sendable {
         case .changed:
             loads = Array(repeating: NodeLoad(), count: loads.count)
             deliveries.reset()
+            costs.noteChange()
         default: break
         }
     }

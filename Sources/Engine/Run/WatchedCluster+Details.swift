@@ -13,8 +13,10 @@ extension WatchedCluster {
         let ledger = measurements.ledger
         // The last nodes to learn a value forward it with their next batch.
         let end = now - (current.broadcastProtocol.batching.interval ?? .zero)
-        return watchLog.costs.mean(of: traffic) { value in
-            ledger.hasArrived(value, from: start, by: end).map { $0 || phase == .finished }
+        return watchLog.costs.mean(
+            of: traffic, isSinceChange: start > .zero, isOver: phase == .finished
+        ) {
+            ledger.hasArrived($0, from: start, by: end)
         }
     }
 
