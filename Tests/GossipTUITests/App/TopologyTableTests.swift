@@ -25,7 +25,8 @@ struct TopologyTableTests {
     @Test func `The heap comes first and the ring second, with the numbers of their graphs`() {
         let text = text(of: player(pressing: ["t", "t"]), columns: 50, rows: 7)
         for row in [
-            "grid 40 8 hops 800 ms 56", "heap 48 5 hops 500 ms 49-50", "› ring 25 12 hops 1,200 ms 26",
+            "grid 40 8 hops 800 ms 56", "heap 48 5 hops 500 ms 49-50",
+            "› ring 25 12 hops 1,200 ms 26",
             "heap beats ring",
         ] {
             #expect(text.contains(row), "\(text)")

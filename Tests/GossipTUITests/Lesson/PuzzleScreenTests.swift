@@ -116,6 +116,8 @@ import Testing
         for move in ["link n0 n24", "link n4 n20", "unlink n0 n24"] { room.player.type(move) }
         room = session(puzzles, chapter: index)
         #expect(room.moves == "link n4 n20" && room.text.contains("your best 2"))
+        room.player.type("shortest")
+        #expect(room.state.lesson != nil && room.state.notice?.contains("needs a run") == true)
         room.press("c")
         #expect(room.text.contains("1/11") && room.text.contains("1/10"))
     }

@@ -34,6 +34,7 @@ struct LessonMode: ModeBehavior, Hashable {
         case .menu(.change)
         where state.parameter.steps.isEmpty && state.inactiveReason(of: state.parameter) == nil:
             return .handled(state.apply(.menu(.typeValue)))
+        case .run(.shrink) where shown.puzzle != nil: return .handled(leaveAndShrink(in: &state))
         case .run(.shrink):
             return .handled(
                 state.refuse("a lesson cannot be shrunk; L leaves it, and keeps its cluster"))
@@ -74,6 +75,16 @@ struct LessonMode: ModeBehavior, Hashable {
         (state.mode, state.linkStart) = (.playground(PlaygroundMode()), nil)
         state.notice =
             "Try anything. \(state.keys.label(for: .lesson(.chapter(nil)))) opens the lesson again."
+        return nil
+    }
+
+    /// Leaves a puzzle to shrink its run, or else stays and says why the run cannot be shrunk.
+    private func leaveAndShrink(in state: inout DashboardState) -> Effect? {
+        let (mode, linkStart) = (state.mode, state.linkStart)
+        _ = leave(in: &state)
+        let effect = state.apply(.run(.shrink))
+        if case .playground(let next) = state.mode, next.shrinking.isSearching { return effect }
+        (state.mode, state.linkStart) = (mode, linkStart)
         return nil
     }
 
