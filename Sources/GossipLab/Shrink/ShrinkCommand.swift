@@ -62,7 +62,7 @@ struct ShrinkCommand: ParsableCommand {
         defer { line.clear() }
         guard let log else { return try shrinkSimulation(line) }
         let shrinking = try shrinking(log, line)
-        let minimal = try shrinking.shortest {
+        let minimal = try shrinking.shrink {
             line.update { "shrinking: \(shrinking.runCount) runs so far" }
         }
         line.clear()

@@ -49,7 +49,7 @@ extension TestCommand {
             let search = try? TestShrinker(
                 likeRunIn: path, storingIn: "\(store)/shrink", isLowPriority: true,
                 while: shouldContinue),
-            let found = try? search.shortest(while: shouldContinue)
+            let found = try? search.shrink(while: shouldContinue)
         else { return nil }
         if shouldContinue() { try StandardOutput.writeLine(found.text) }
         return found

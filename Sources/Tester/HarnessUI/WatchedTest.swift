@@ -169,7 +169,7 @@ struct WatchedTest: RealRun {
                     likeRunIn: store, storingIn: "\(live?.root ?? "store")/shrink",
                     while: { shouldContinue(nil) })
             else { throw NoMinimalRun("the log in \(store) does not name its program") }
-            let run = try search.shortest { shouldContinue(search.runCount) }
+            let run = try search.shrink { shouldContinue(search.runCount) }
             if let obstacle = search.obstacle { throw NoMinimalRun(obstacle) }
             guard let run, let path = run.path else {
                 throw NoMinimalRun("no new run failed in the same way, so there is none to show")

@@ -58,7 +58,7 @@ package struct TestShrinker: Sendable {
 
     /// Returns the minimal run; nil if no new run failed. If the search is stopped, returns the
     /// best run so far.
-    package func shortest(while shouldContinue: @escaping @Sendable () -> Bool) throws
+    package func shrink(while shouldContinue: @escaping @Sendable () -> Bool) throws
         -> MinimalRun?
     {
         let start = ContinuousClock.now
