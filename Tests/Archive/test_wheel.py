@@ -106,7 +106,7 @@ def test_the_dashboard_runs(installed, start_in_terminal):
     session = start_in_terminal(installed / "gossip-tui")
     session.wait_for("25 nodes, 40 links")
     session.press("t")
-    session.wait_for("25 nodes, 50 one-way links")
+    session.wait_for("25 nodes, 48 one-way links")
     session.assert_quits()
 
 

@@ -22,7 +22,8 @@ struct ChallengeCauseTests {
                 + "Half of the operations are reads.")
         #expect(
             cause(.messagesPerOperation, .heap, perBroadcast: 47.6)
-                == "50 one-way links: 48 messages per value. Half of the operations are reads.")
+                == "48 one-way links and 2 self-loops: 48 messages per value. "
+                + "Half of the operations are reads.")
         #expect(
             cause(.messagesPerOperation) {
                 $0.batching = .every(.milliseconds(50), sendsEmpty: true)

@@ -64,7 +64,8 @@ import Testing
         ("links <= 40", true), ("links < 40", false), ("links ≥ 40", true), ("links > 40", false),
         ("links == 40", true), ("links ~ 44", true), ("links ~ 45", false), ("links > nodes", true),
         ("max = 0.8s, max < never", true), ("max ≤ 1,200 ms", true), ("reached-share >= 99%", true),
-        ("reached >= 99%", true), ("links < = 40", true), ("rounds < 9", false),
+        ("reached >= 99%", true), ("reached at 0.15 < 20%", true), ("links < = 40", true),
+        ("rounds < 9", false),
         ("rounds >= 0", false),
     ])
     func `A condition compares`(text: String, holds: Bool) {

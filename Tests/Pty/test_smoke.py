@@ -28,14 +28,14 @@ def test_the_intro_opens_the_dashboard_and_a_key_ends_it(start_in_terminal):
     session = start_in_terminal(DASHBOARD, environment={"XDG_CONFIG_HOME": None})
     session.wait_for("any key: try it yourself")
     session.press("t")
-    session.wait_for("25 nodes, 50 one-way links")
+    session.wait_for("25 nodes, 48 one-way links")
     session.assert_quits()
 
 
 def test_keys_switch_the_topology_partition_the_cluster_and_broadcast(dashboard):
     session = dashboard()
     for keys, answer in [
-        (" ", "space resume"), ("t", "25 nodes, 50 one-way links"), ("p", "2 parts of "),
+        (" ", "space resume"), ("t", "25 nodes, 48 one-way links"), ("p", "2 parts of "),
         (":select n3\r", "n3 has "),
     ]:
         session.press(keys)

@@ -259,9 +259,12 @@ extension ClusterPane {
             let services = snapshot.services.map { snapshot.names[$0.service] }
             return ([nodes] + services).joined(separator: " and ")
         }
+        // As in the metric `links`, self-loops do not count.
         let links =
             snapshot.overlay.isUndirected
-            ? (arcs / 2).grouped("link") : arcs.grouped("one-way link")
+            ? (arcs / 2).grouped("link")
+            : (arcs - TopologyGraph(neighbors: snapshot.neighbors).selfLoopCount).grouped(
+                "one-way link")
         return "\(nodes), \(links)\(hasObservedLinks ? " in use" : "")"
     }
 

@@ -8,7 +8,9 @@ extension TopologyGraph {
         return graph.linkCount(isDirected: graph.differs(from: graph.reversed))
     }
 
-    var selfLoopCount: Int { neighbors.indices.count { neighbors[$0].contains(NodeID($0)) } }
+    package var selfLoopCount: Int {
+        neighbors.indices.count { neighbors[$0].contains(NodeID($0)) }
+    }
 }
 
 /// The size and the connectivity of a graph. Duplicate links count once.

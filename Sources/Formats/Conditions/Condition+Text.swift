@@ -66,9 +66,11 @@ extension Condition {
                 "'\(text)' must compare a metric by <=, <, >=, >, = or ~, as in 'max <= 800ms'")
         }
         // The nodes that are reached can also be given as a share.
-        let isShare = left.trimmed == "reached" && right.hasSuffix("%")
+        let isShare = left.split(separator: " ").first == "reached" && right.hasSuffix("%")
         let quantity = try Quantity(
-            parsing: isShare ? "reached-share" : String(left), scenes: scenes)
+            parsing: isShare
+                ? "reached-share" + left.trimmed.dropFirst("reached".count) : String(left),
+            scenes: scenes)
         let metric = quantity.metric
         if let number = metric.value(in: right) {
             self.init(quantity, relation, .number(number), line: line)

@@ -22,7 +22,7 @@ extension Metric {
         guard let value else { return "–" }
         guard value.isFinite else { return unit == .milliseconds ? "never" : "infinite" }
         switch unit {
-        case .count where value == value.rounded(): return value.whole
+        case .count where value == value.rounded() && value < 1e12: return value.whole
         case .count, .number, .bytes: return Self.rounded(value, digits: value < 1 ? 3 : 1)
         case .decimal: return Self.rounded(value, digits: 2)
         case .share: return Self.rounded(value * 100, digits: value < 0.02 ? 2 : 1) + " %"

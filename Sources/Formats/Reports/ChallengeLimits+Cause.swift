@@ -1,4 +1,5 @@
 package import Engine
+import Text
 
 extension ChallengeLimits.Excess {
     /// Returns the cause of the excess in a run of `scenario`, with advice, in a sentence or two.
@@ -12,17 +13,19 @@ extension ChallengeLimits.Excess {
     private func causeOfMessages(in scenario: Scenario, _ perBroadcast: Double?) -> String {
         let spreading = scenario.broadcastProtocol
         let perValue = perBroadcast.map { "\(Int($0.rounded())) messages per value" }
-        let arcs = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
-            .reduce(0) { $0 + $1.count }
         if let interval = spreading.batching.interval {
             return "Every \(interval.spaced), each node sends a batch over each of its links."
         }
         guard let perValue, spreading.rule.floods, spreading.antiEntropy == nil else {
             return "Batches or fewer receivers need fewer messages."
         }
-        return scenario.overlay.isUndirected
-            ? "\(arcs / 2) links, each used up to twice: \(perValue). Half of the operations are reads."
-            : "\(arcs) one-way links: \(perValue). Half of the operations are reads."
+        let graph = TopologyGraph(
+            neighbors: scenario.overlay.neighbors(nodeCount: scenario.nodeCount))
+        let loops =
+            graph.selfLoopCount > 0 ? " and \(graph.selfLoopCount.grouped("self-loop"))" : ""
+        let links =
+            scenario.overlay.isUndirected ? "links, each used up to twice" : "one-way links\(loops)"
+        return "\(graph.linkCount) \(links): \(perValue). Half of the operations are reads."
     }
 
     private static func causeOfLatency(in scenario: Scenario) -> String {

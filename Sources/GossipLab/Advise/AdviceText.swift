@@ -142,7 +142,8 @@ struct AdviceText {
         if quantity == search.cost { return "\(Self.number(trial.cost, quantity)) \(name)" }
         let (condition, estimate) = estimate(of: quantity, in: trial)
         guard let mean = estimate.mean else {
-            return "\(name): \(estimate.count > 0 ? "not all arrive" : "nothing to measure")"
+            return
+                "\(name): \(estimate.count > 0 ? Self.infinity(of: quantity) : "nothing to measure")"
         }
         guard quantity.metric.isTime else { return "\(Self.number(mean, quantity)) \(name)" }
         let range = estimate.interval.map {
@@ -164,8 +165,15 @@ struct AdviceText {
         return (condition, trial.estimate(of: quantity, under: condition))
     }
 
+    /// Returns the words for an infinite value.
+    private static func infinity(of quantity: Quantity) -> String {
+        quantity.metric.subject == .run ? "not all arrive" : quantity.metric.text(of: .infinity)
+    }
+
     private static func number(_ value: Double?, _ quantity: Quantity) -> String {
-        guard let value else { return "not all" }
+        guard let value else {
+            return quantity.metric.subject == .run ? "not all" : quantity.metric.text(of: .infinity)
+        }
         guard value.isFinite else { return "never" }
         let (kind, isPercent) = (quantity.metric, quantity.metric.unit == .share)
         let hasDecimals = kind.unit == .count && value != value.rounded()

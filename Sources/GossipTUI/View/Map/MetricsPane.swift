@@ -100,10 +100,13 @@ struct MetricsPane: Pane {
         let (useful, count) = (Int(cost.usefulCount.rounded()), Int(cost.messageCount.rounded()))
         // With batching, each useful message delivers several values.
         let valueCount = Double(snapshot.liveCount - 1) / max(1, cost.usefulCount)
+        // Only a message with a value can be redundant.
+        let traffic = statistics.traffic
+        let rest = traffic.sentCopies == traffic.serverSendCount ? "redundant" : "other"
         let note =
             valueCount >= 1.1
             ? "\(((valueCount * 10).rounded() / 10).grouped) values per useful message"
-            : "\(useful.grouped) useful, \((count - useful).grouped) redundant"
+            : "\(useful.grouped) useful, \((count - useful).grouped) \(rest)"
         let words = count == 1 ? "message per value" : "messages per value"
         if area.rows >= 14 {
             draw(Readout(heading: words, number: count.grouped, note: note), on: &canvas, in: &area)
