@@ -102,7 +102,7 @@ struct MetricsPane: Pane {
         let valueCount = Double(snapshot.liveCount - 1) / max(1, cost.usefulCount)
         // Only a message with a value can be redundant.
         let traffic = statistics.traffic
-        let rest = traffic.sentCopies == traffic.serverSendCount ? "redundant" : "other"
+        let rest = traffic.sentCopies < traffic.serverSendCount ? "other" : "redundant"
         let note =
             valueCount >= 1.1
             ? "\(((valueCount * 10).rounded() / 10).grouped) values per useful message"
