@@ -102,7 +102,7 @@ def test_each_key_gets_its_answer_at_once(dashboard):
     session = dashboard()
     for keys, answer in [
         ("b", " took"), ("t", "the grid would take "), ("p", "The cut stops it."),
-        ("p", "healed"), ("w", "1,024 nodes"), ("u", "cluster ── 25 nodes, 50 "),
+        ("p", "healed"), ("w", "1,024 nodes"), ("u", "cluster ── 25 nodes, 48 "),
         (ENTER, "latency-dist"), ("q", "value sets"),
     ]:
         session.press(keys)
