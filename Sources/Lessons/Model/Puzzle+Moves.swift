@@ -71,7 +71,7 @@ extension Puzzle {
                         "every move takes effect at the start: leave out the time '\(time.text)'")
                 }
                 // Phones write the first letter as a capital.
-                let first = timed.command.prefix { $0 != " " }
+                let first = CommandWord.split(timed.command).first?.text ?? ""
                 let (verb, rest) = (first.lowercased(), timed.command.dropFirst(first.count))
                 if rest.isEmpty, moves.last?.contains(" ") == true, !Command.canBegin(with: verb) {
                     // The comma is within a list, as in 'kill n1,n2'.
