@@ -178,16 +178,20 @@ struct Transfer {
 
 extension ClusterSnapshot {
     /// Adds the messages in flight. Marks a node as outdated if it lacks a value that is older than
-    /// `gracePeriod` and no longer spreading.
-    mutating func add(_ transfers: [Transfer], _ ledger: SpreadLedger, gracePeriod: TimeSpan) {
+    /// `gracePeriod` and no longer spreading. `isPending` returns true for a value that nodes are
+    /// about to send.
+    mutating func add(
+        _ transfers: [Transfer], _ ledger: SpreadLedger, gracePeriod: TimeSpan,
+        isPending: (ValueID) -> Bool = { _ in false }
+    ) {
         let incomplete = ledger.newestIncomplete(atMost: 1_000)
         messages = transfers.map { transfer in
             InFlightMessage(
                 transfer.message, role: role(of: transfer.message, incomplete, in: ledger),
                 arrivesAt: transfer.due, fate: fate(of: transfer))
         }.sorted { ($0.arrivesAt, $0.number) < ($1.arrivesAt, $1.number) }
-        outdatedNodes = nodes(
-            lacking: incomplete.filter { $0.acceptedAt + gracePeriod <= now }, in: ledger)
+        let old = incomplete.filter { $0.acceptedAt + gracePeriod <= now && !isPending($0.value) }
+        outdatedNodes = nodes(lacking: old, in: ledger)
     }
 
     private func fate(of transfer: Transfer) -> InFlightMessage.Fate {

@@ -42,7 +42,8 @@ public struct ValueArrivals: Hashable, Sendable {
     public let value: ValueID
     /// The arrivals, in order; a node that lost the value in a crash may have several.
     public let arrivals: [Arrival]
-    /// The messages that count towards the value, as in `ValueCost`; nil if that is not known.
+    /// The number of messages that have carried the value; nil if that is not known. A message with
+    /// all values of its sender counts only for the newest value of the run.
     package internal(set) var messageCount: Int?
 
     /// Creates the arrivals of `value`, in order; there must be at least one.
@@ -61,6 +62,21 @@ public struct ValueArrivals: Hashable, Sendable {
             latest[arrival.node.index] = (arrival, hop)
         }
         return latest
+    }
+
+    /// The number of hops on the path of the latest arrival. O(arrivals).
+    package var lastHopCount: Int {
+        var (source, count) = (arrivals[arrivals.count - 1].source, 0)
+        for arrival in arrivals.reversed() where arrival.node == source {
+            (source, count) = (arrival.source, count + 1)
+        }
+        return count
+    }
+
+    /// Returns the time until the latest arrival as the dashboard shows it, by the rule of
+    /// `Scenario.nominalTime`. O(arrivals).
+    package func nominalDuration(in scenario: Scenario) -> TimeSpan {
+        scenario.nominalTime(arrivals[arrivals.count - 1].at - acceptedAt, hops: lastHopCount)
     }
 
     /// The time at which the value was accepted.

@@ -4,6 +4,9 @@ package struct ValueCost: Hashable, Sendable {
     package var messageCount: Double
     /// The number of useful messages per value: messages that brought their receiver a new value.
     package var usefulCount: Double
+    /// The part of `messageCount` that nodes sent while idle: after the clients had stopped and
+    /// the last value had arrived. It depends on the length of the recovery, not on the values.
+    package var idleCount = 0.0
 
     /// Creates a cost.
     package init(messageCount: Double, usefulCount: Double) {
@@ -18,6 +21,9 @@ struct CostLog: Sendable {
         var isAccepted = false
         var sentCount: Int32 = 0
         var usefulCount: Int32 = 0
+        /// The messages that listed the value, and those with a set that included it.
+        var copyCount: Int32 = 0
+        var setCount: Int32 = 0
     }
 
     /// The number of values that are kept. Under load, hundreds of them are still spreading.
@@ -30,15 +36,33 @@ struct CostLog: Sendable {
     /// The number of values that nodes have accepted, in all and before the last change.
     private var acceptedCount = 0
     private var acceptedCountBefore = 0
+    /// True once clients have stopped.
+    var isRecovering = false
+    /// The messages since then, and since the latest arrival, that disseminate no value.
+    private var idleCount = 0
 
     /// Counts a message that was sent.
     @inline(__always)
     mutating func countSent(_ content: Message.Content) {
-        update(content.kind == .dissemination ? content.firstValue : nil) { $0.sentCount += 1 }
+        let first = content.kind == .dissemination ? content.firstValue : nil
+        update(first) { $0.sentCount += 1 }
+        if first == nil && isRecovering { idleCount += 1 }
+        switch content.payload {
+        case .one(let value): update(value) { $0.copyCount += 1 }
+        case .batch(let values), .difference(let values, _):
+            for value in values { update(value) { $0.copyCount += 1 } }
+        case .all(let values):
+            guard !entries.isEmpty, values.contains(ValueID(entries.endIndex - 1)) else { break }
+            update(nil) { $0.setCount += 1 }
+        case .digest: break
+        }
     }
 
     /// Counts a message that brought `value` and maybe others.
-    mutating func countUseful(_ value: ValueID) { update(value) { $0.usefulCount += 1 } }
+    mutating func countUseful(_ value: ValueID) {
+        update(value) { $0.usefulCount += 1 }
+        idleCount = 0
+    }
 
     /// Makes room for a new value.
     mutating func begin(_ value: ValueID) {
@@ -52,16 +76,22 @@ struct CostLog: Sendable {
     }
 
     /// Notes a change of topology, protocol, network or rate.
-    mutating func noteChange() { acceptedCountBefore = acceptedCount }
+    mutating func noteChange() { (acceptedCountBefore, idleCount) = (acceptedCount, 0) }
 
     private mutating func update(_ value: ValueID?, _ body: (inout Entry) -> Void) {
         let index = value?.index ?? entries.endIndex - 1
         if entries.indices.contains(index) { body(&entries[index]) }
     }
 
-    /// Returns the number of messages that count towards `value`; nil if it is no longer kept.
-    func messageCount(of value: ValueID) -> Int? {
-        entries.indices.contains(value.index) ? Int(entries[value.index].sentCount) : nil
+    /// Returns the number of messages that have listed `value`; nil if it is no longer kept.
+    func copyCount(of value: ValueID) -> Int? {
+        entries.indices.contains(value.index) ? Int(entries[value.index].copyCount) : nil
+    }
+
+    /// Returns `copyCount`, plus the messages that carried a set with `value` while it was the
+    /// newest value.
+    func carrierCount(of value: ValueID) -> Int? {
+        copyCount(of: value).map { $0 + Int(entries[value.index].setCount) }
     }
 
     /// Returns the cost per value of `traffic`, without the values that are still spreading; nil if
@@ -89,9 +119,14 @@ struct CostLog: Sendable {
             }
         }
         guard spreadCount > 0, valueCount > 0 else { return nil }
-        return ValueCost(
+        var cost = ValueCost(
             messageCount: Double(max(0, messageCount)) / Double(valueCount),
             usefulCount: Double(usefulCount) / Double(spreadCount))
+        // Idle messages count towards the newest value, and so are left out while it spreads.
+        if hasSpread(ValueID(entries.endIndex - 1)) != false {
+            cost.idleCount = min(cost.messageCount, Double(idleCount) / Double(valueCount))
+        }
+        return cost
     }
 }
 

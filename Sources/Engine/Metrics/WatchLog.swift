@@ -39,6 +39,7 @@ struct WatchLog: Sendable {
         case .nodes(let nodes, let change):
             alarms.add(OutageChange(at: instant, nodes: nodes, change: change))
             if change == .killed { deliveries.crash(nodes) }
+        case .entered(let phase): costs.isRecovering = phase != .operating
         case .changed(.nemesis):
             break
         case .changed:

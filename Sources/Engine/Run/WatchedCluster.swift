@@ -57,9 +57,13 @@ extension SimulatedCluster: WatchedCluster {
             of: self, nodeStates: simulation.outages.states,
             blockedLinks: simulation.network.blockedLinks,
             newest: newest)
-        snapshot.add(
-            inFlight.messages, measurements.ledger,
-            gracePeriod: .seconds(1) + (current.broadcastProtocol.batching.interval ?? .zero))
+        let batch = current.broadcastProtocol.batching.interval ?? .zero
+        // A sample of the messages may lack the few that still spread a value.
+        let wait = batch * 2 + (inFlight.omittedCount > 0 ? .seconds(1) : .zero)
+        lazy var isResent = resentValues()
+        snapshot.add(inFlight.messages, measurements.ledger, gracePeriod: .seconds(1) + batch) {
+            watchLog.arrivals[$0]?.arrivals.last.map { now < $0.at + wait } == true || isResent($0)
+        }
         snapshot.omittedMessageCount = inFlight.omittedCount
         snapshot.faults = simulation.faults.map(\.fault)
         snapshot.isHealable = simulation.faults.contains(where: \.isManuallyHealable)
@@ -71,6 +75,22 @@ extension SimulatedCluster: WatchedCluster {
         return snapshot
     }
 
+    /// Returns a test for the values that nodes send again in later rounds, unless a fault stands in
+    /// their way. O(nodes).
+    private func resentValues() -> (ValueID) -> Bool {
+        let (spreading, states) = (current.broadcastProtocol, simulation.outages.states)
+        guard spreading.roundInterval != nil || spreading.traits.missesNodes,
+            simulation.network.blockedLinks.isEmpty, !states.contains(.paused)
+        else { return { _ in false } }
+        // These protocols send all values in every round.
+        if spreading.rule.sendsNothing || spreading.traits.goal != nil { return { _ in true } }
+        var values = ValueSet()
+        for (node, state) in zip(nodes.all, states) where state == .running {
+            for value in node.unsent { _ = values.insert(value) }
+        }
+        return { values.contains($0) }
+    }
+
     private func addProtocolState(to snapshot: inout ClusterSnapshot) {
         guard let monitor = simulation.convergence.monitor else { return }
         var cluster = simulation.monitored(nodes)
@@ -78,6 +98,13 @@ extension SimulatedCluster: WatchedCluster {
         cluster.isOnItsWay = { [messages = snapshot.messages] value in
             messages.contains { $0.brings(value) }
         }
+        let (ledger, since) = (measurements.ledger, snapshot.statistics.since)
+        cluster.values = AnySequence(
+            (0..<ledger.valueCount).suffix(1_000).reversed().lazy.map(ValueID.init)
+                .filter(ledger.isAccepted).map(ledger.spread).prefix { $0.acceptedAt >= since })
+        cluster.isUnderLoad = current.workload.isConcurrent
+        cluster.copyCount = watchLog.costs.copyCount
+        cluster.detection = latestDetection(names: snapshot.names)
         snapshot.protocolState = monitor.state(of: cluster)
         if let links = snapshot.protocolState.links,
             current.broadcastProtocol.routing == .own(current.overlay)

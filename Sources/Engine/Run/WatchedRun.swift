@@ -261,7 +261,7 @@ public struct WatchedRun: Sendable {
     /// old that its arrivals are no longer kept.
     public func arrivals(of value: ValueID) -> ValueArrivals? {
         var arrivals = cluster.watchLog.arrivals[value]
-        arrivals?.messageCount = cluster.watchLog.costs.messageCount(of: value)
+        arrivals?.messageCount = cluster.watchLog.costs.carrierCount(of: value)
         return arrivals
     }
 }

@@ -80,6 +80,9 @@ public struct Workload: Hashable, Sendable {
     /// last reply.
     public var hasFinalReads = true
 
+    /// True if clients send new values while others are spreading.
+    package var isConcurrent: Bool { rate > 0 && rest == nil && !isUntilConverged }
+
     /// Creates a workload of 100 operations per second for 20 s.
     public init() {}
 }

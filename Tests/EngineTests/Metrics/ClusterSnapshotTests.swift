@@ -53,7 +53,11 @@ struct ClusterSnapshotTests {
             let interval = cluster.current.broadcastProtocol.batching.interval ?? .zero
             let old = snapshot.recentValues.filter {
                 $0.acceptedAt + .seconds(1) + interval <= snapshot.now
-            }.map(\.value)
+            }.map(\.value).filter { value in
+                // The node that got it last may be waiting for its next batch.
+                let last = cluster.watchLog.arrivals[value]?.arrivals.last?.at ?? .zero
+                return last + interval * 2 <= snapshot.now
+            }
             let stuck = old.filter { value in
                 !snapshot.messages.contains { message in
                     message.fate == .arrives && message.content.kind == .dissemination
@@ -79,6 +83,26 @@ struct ClusterSnapshotTests {
         for tick in 1...60 as ClosedRange<Int64> {
             cluster.run(until: .zero + .milliseconds(100 * tick))
             #expect(cluster.snapshot(newest: 0).outdatedNodes.isEmpty)
+        }
+    }
+
+    @Test(
+        arguments: [
+            BroadcastProtocol(.flood), .pushSum(),
+            BroadcastProtocol(.flood, batching: .every(.seconds(2), sendsEmpty: false)),
+            BroadcastProtocol(.plumtree(), batching: .every(.milliseconds(700), sendsEmpty: false)),
+            BroadcastProtocol(.hub, batching: .every(.seconds(3), sendsEmpty: false)),
+            .antiEntropyOnly(AntiEntropy(.pull, every: .seconds(1), fanout: 1)),
+        ], [100, 1_500])
+    func noNodeIsOutdatedWhileASlowValueSpreads(spreading: BroadcastProtocol, latency: Int) {
+        var scenario = Scenario.idle
+        (scenario.overlay, scenario.broadcastProtocol) = (.line, spreading)
+        scenario.network.latency.meanMilliseconds = latency
+        var cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
+        cluster.apply(.broadcast(at: NodeID(3)))
+        for tick in 1...80 as ClosedRange<Int64> {
+            cluster.run(until: .zero + .milliseconds(230 * tick))
+            #expect(cluster.snapshot(newest: 0).outdatedNodes.isEmpty, "at \(cluster.now)")
         }
     }
 

@@ -42,6 +42,14 @@ package enum RunEnding: String, Sendable {
 
 /// A simulated cluster at one instant, as a `ProtocolMonitor` sees it.
 struct MonitoredCluster {
+    /// The times from a node's crash or pause until other nodes noticed it.
+    struct Detection {
+        let name: String
+        let firstSuspicion: TimeSpan
+        /// The time until the last node declared it dead.
+        let lastVerdict: TimeSpan
+    }
+
     let now: Instant
     let broadcastProtocol: BroadcastProtocol
     /// Entry i is node i. A node that was stopped during a switch still runs its former protocol.
@@ -60,6 +68,24 @@ struct MonitoredCluster {
     var recentValues: [ValueSpread] = []
     /// Returns true if a useful message with a recent value is about to arrive. O(messages).
     var isOnItsWay: (ValueID) -> Bool = { _ in false }
+    /// The spread of the values since the last change of settings, newest first and at most a
+    /// thousand; empty except in a snapshot.
+    var values = AnySequence<ValueSpread>([])
+    /// True if clients send new values while others are spreading.
+    var isUnderLoad = false
+    /// Returns the number of messages that have listed a recent value; nil except in a snapshot.
+    var copyCount: (ValueID) -> Int? = { _ in nil }
+    /// The latest outage that every live node has detected; nil except in a snapshot.
+    var detection: Detection?
+
+    /// The number of nodes that are not down. O(nodes).
+    var liveCount: Int { nodeStates.count { $0 != .down } }
+
+    /// Returns the values that a headline is about, newest first: the latest finished value or,
+    /// under load, enough of them for a steady mean.
+    func latestValues(where isFinished: @escaping (ValueSpread) -> Bool) -> [ValueSpread] {
+        Array(values.lazy.filter(isFinished).prefix(isUnderLoad ? 50 : 1))
+    }
 
     /// Returns the nodes that are not down and run a strategy of this type. O(nodes).
     func liveNodes<Strategy: DisseminationStrategy>(

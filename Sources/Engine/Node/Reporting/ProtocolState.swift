@@ -1,13 +1,33 @@
+import Text
+
 /// A protocol's own part of a snapshot of the cluster.
 package struct ProtocolState: Hashable, Sendable {
-    /// The most important number, which the dashboard shows in place of a value's latency.
+    /// The most important result, which the dashboard shows in place of the time to the last node.
     package struct Headline: Hashable, Sendable {
         /// The words above the number.
         package let heading: String
-        package let number: String
+        /// Nil while there is no result.
+        package let number: String?
         package let unit: String
-        /// The words below the number; nil for none.
-        package var note: String?
+        /// Sentences below the number, most important first.
+        package var notes: [String]
+        /// The value that the result is about; nil if it is about the cluster.
+        package var value: ValueID?
+        /// The result as the map's caption, for screens without room for large digits: versions of
+        /// one sentence, the longest first. Empty to keep the usual caption.
+        package var captions: [String] = []
+
+        package init(
+            _ heading: String, _ number: String? = nil, _ unit: String = "", notes: [String] = []
+        ) {
+            (self.heading, self.number, self.unit, self.notes) = (heading, number, unit, notes)
+        }
+
+        /// Returns a share in percent, with three digits and without the sign: `0.25`, `14.5`.
+        static func percent(_ share: Double) -> String {
+            let percent = share * 100
+            return percent.fixed(percent == 0 || percent >= 99.95 ? 0 : percent < 9.995 ? 2 : 1)
+        }
     }
 
     package var metrics: ProtocolMetricValues = [:]

@@ -28,7 +28,8 @@ extension DisseminationRule {
                     broadcastProtocol.antiEntropy
                     ?? AntiEntropy(.pushPull, every: usual.exchangeInterval, fanout: 1)
             },
-            strategyType: { $0.rule.probes == true ? SWIMNode.self : MemberlistNode.self })
+            strategyType: { $0.rule.probes == true ? SWIMNode.self : MemberlistNode.self },
+            monitor: MemberlistMonitor())
         let settings = [
             OwnSetting("retransmit-mult", count: multiplier), OwnSetting("probes", flag: probes),
             OwnSetting("legacy", flag: false),

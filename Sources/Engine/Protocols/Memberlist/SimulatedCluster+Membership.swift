@@ -19,6 +19,23 @@ extension SimulatedCluster {
         return current.last { $0.node == favorite } ?? current.first
     }
 
+    /// Returns the latest outage after which all other live nodes have declared the node dead; nil
+    /// if no recent suspicion has ended that way.
+    func latestDetection(names: NodeNames) -> MonitoredCluster.Detection? {
+        let states = simulation.outages.states
+        for rumor in watchLog.alarms.alarms.reversed() where states[rumor.node.index] != .running {
+            let others = states.indices.filter { $0 != rumor.node.index && states[$0] != .down }
+            let verdicts = others.compactMap { rumor.beliefs[$0] }.filter { $0.status == .dead }
+            guard verdicts.count == others.count, let last = verdicts.map(\.at).max(),
+                let alarm = rumor.alarm, alarm > rumor.start
+            else { continue }
+            return MonitoredCluster.Detection(
+                name: names[rumor.node], firstSuspicion: alarm - rumor.start,
+                lastVerdict: last - rumor.start)
+        }
+        return nil
+    }
+
     /// The number of live nodes that some node has declared dead (false positives).
     var declaredDeadCount: Int {
         var declaredDead = NodeSet()

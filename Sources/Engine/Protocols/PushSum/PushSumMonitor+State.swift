@@ -16,16 +16,31 @@ extension PushSumMonitor {
         let round = roundCount(in: cluster)
         var marking = marking(of: averaging)
         marking.caption = caption(about: averaging, in: round)
-        let headline = averaging.latest.map { latest in
-            let percent = latest.error * 100
-            return ProtocolState.Headline(
-                heading: "largest error in round \(round)",
-                number: percent.fixed(percent < 9.995 ? 2 : percent < 99.95 ? 1 : 0), unit: "%",
-                note: convergedAfter.map { "within 0.1 % after \($0.of("round"))" })
-        }
+        let headline = headline(about: averaging, in: round, marking.caption)
         return ProtocolState(
             metrics: metrics(of: averaging), headline: headline, markings: [marking],
             charts: [estimatesChart(of: averaging), errorChart(of: averaging)])
+    }
+
+    private func headline(about averaging: Averaging, in round: Int, _ caption: Marking.Caption?)
+        -> ProtocolState.Headline
+    {
+        guard let latest = averaging.latest else {
+            return ProtocolState.Headline("largest error", notes: ["No node is running."])
+        }
+        let error = ProtocolState.Headline.percent(latest.error)
+        let end = convergedAfter.map { "within 0.1 % after \($0.of("round"))" }
+        var headline = ProtocolState.Headline(
+            "largest error in round \(round)", error, "%",
+            notes: [end ?? "of an estimate of the mean"])
+        // Any other caption has the result already.
+        guard caption?.tone == .neutral else { return headline }
+        let (start, mean) = ("round \(round): ", "true mean \(averaging.mean.fixed(2))")
+        headline.captions = [
+            "\(start)largest error \(error) %, \(mean)", "\(start)error \(error) %, \(mean)",
+            "\(start)error \(error) %",
+        ]
+        return headline
     }
 
     private func marking(of averaging: Averaging) -> Marking {

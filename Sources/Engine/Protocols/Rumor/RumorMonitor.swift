@@ -7,12 +7,10 @@ struct RumorMonitor: ProtocolMonitor {
 
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         var spreaders: [ValueID: NodeSet] = [:]
-        for node in cluster.recentValues.reduce(NodeSet(), { $0.union($1.holders) }) {
-            for value in cluster.nodes[node.index].unsent {
-                spreaders[value, default: NodeSet()].insert(node)
-            }
+        for (node, state) in zip(cluster.nodes, cluster.nodeStates) where state != .down {
+            for value in node.unsent { spreaders[value, default: NodeSet()].insert(node.id) }
         }
-        let liveCount = cluster.nodeStates.count { $0 != .down }
+        let liveCount = cluster.liveCount
         let markings = cluster.recentValues.map { spread in
             let infective = spreaders[spread.value]?.intersection(spread.holders) ?? NodeSet()
             let others = infective.complement(nodeCount: cluster.nodes.count)
@@ -24,7 +22,46 @@ struct RumorMonitor: ProtocolMonitor {
                 ], unmarked: "susceptible",
                 caption: caption(about: spread, infective.count, of: liveCount, in: cluster))
         }
-        return ProtocolState(markings: markings)
+        let finished = cluster.latestValues { [spreaders] in
+            $0.holderCount >= liveCount
+                || (spreaders[$0.value] == nil && !cluster.isOnItsWay($0.value))
+        }
+        return ProtocolState(
+            headline: headline(about: finished, of: liveCount, in: cluster), markings: markings)
+    }
+
+    /// Returns the residue of the `finished` rumours: the share of the nodes that they missed.
+    private func headline(
+        about finished: [ValueSpread], of liveCount: Int, in cluster: MonitoredCluster
+    ) -> ProtocolState.Headline {
+        guard let latest = finished.first, liveCount > 0 else {
+            let note = "The share of the nodes that a rumour has missed when it dies out."
+            return ProtocolState.Headline("residue", notes: [note])
+        }
+        let missing = finished.reduce(0) { $0 + max(0, liveCount - $1.holderCount) }
+        let share = ProtocolState.Headline.percent(
+            Double(missing) / Double(liveCount * finished.count))
+        let fate = cluster.broadcastProtocol.repairsLosses ? "still lack" : "never heard"
+        guard finished.count == 1 else {
+            var headline = ProtocolState.Headline(
+                "residue of the last \(finished.count) rumours", share, "%",
+                notes: ["of the nodes \(fate) a rumour"])
+            headline.captions = [
+                "residue: \(share) % of the nodes \(fate) a rumour", "mean residue \(share) %",
+            ]
+            return headline
+        }
+        let count = "\(missing.grouped) of \(liveCount.grouped)"
+        let note = missing == 0 ? "all nodes heard it" : "\(count) \(fate) it"
+        var headline = ProtocolState.Headline(
+            "residue of rumour \(latest.value)", share, "%", notes: [note])
+        let end = missing == 0 ? "" : " has died out"
+        headline.value = latest.value
+        headline.captions = [
+            "rumour \(latest.value)\(end): residue \(share) %, \(note)",
+            "residue \(share) %: \(note)", "residue \(share) %",
+        ]
+        return headline
     }
 
     private func caption(
@@ -44,10 +81,9 @@ struct RumorMonitor: ProtocolMonitor {
                 versions: ["\(rumor) reached all nodes, and has died out", "died out, all know"],
                 tone: .success)
         }
-        let fate = cluster.broadcastProtocol.repairsLosses ? "still lack" : "never heard"
-        let residue = "\(missing) of \(liveCount) \(fate) it"
+        let counts = "\(spread.holderCount.grouped) removed, \(missing.grouped) susceptible"
         return Marking.Caption(
-            versions: ["\(rumor) has died out: \(residue)", "died out: \(residue)", "died out"],
+            versions: ["\(rumor) has died out: \(counts)", "died out: \(counts)", "died out"],
             tone: .warning)
     }
 

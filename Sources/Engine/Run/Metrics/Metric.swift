@@ -91,8 +91,9 @@ extension ClusterSnapshot {
     /// The value of `metric` since the last change of the run; nil if it is not known.
     package subscript(metric: Metric) -> Double? { metric.value(in: statistics) }
 
-    /// The messages per value; nil while the first value is still spreading.
+    /// The messages per value as every screen shows them, without the idle end of a run; nil while
+    /// the first value is still spreading.
     package var settledMessagesPerValue: Double? {
-        statistics.valueCost == nil ? nil : self[.messagesPerValue]
+        statistics.valueCost.map { $0.messageCount - $0.idleCount }
     }
 }

@@ -45,7 +45,7 @@ struct MetricsPane: Pane {
         if let headline = snapshot.protocolState.headline {
             let readout = Readout(
                 heading: headline.heading, number: headline.number, unit: headline.unit,
-                note: headline.note)
+                note: headline.notes.first)
             draw(readout, rowsBelow: 3, on: &canvas, in: &rest)
         } else if let stopwatch {
             let time = Readout(

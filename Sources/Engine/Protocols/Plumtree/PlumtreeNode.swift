@@ -206,7 +206,7 @@ extension DisseminationRule {
     package static func plumtree(graftTimeout: TimeSpan = .seconds(1)) -> DisseminationRule {
         let traits = ProtocolTraits(
             name: "plumtree", summary: "along a tree, and announced on all other links",
-            routing: .given, strategyType: { _ in PlumtreeNode.self })
+            routing: .given, strategyType: { _ in PlumtreeNode.self }, monitor: PlumtreeMonitor())
         return DisseminationRule(
             settings: [OwnSetting("graft-timeout", span: graftTimeout)], shared: [traits])
     }

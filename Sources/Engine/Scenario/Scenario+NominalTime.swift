@@ -1,0 +1,29 @@
+extension Scenario {
+    /// The shortest latency at which hops can be told from jitter.
+    private static let leastNominalLatency = TimeSpan.milliseconds(20)
+    /// The jitter that a hop may add under load, apart from a rare long delay.
+    private static let jitterPerHop = TimeSpan.milliseconds(2)
+
+    /// Returns the time that a value took to reach a node as the dashboard shows it: without the
+    /// jitter of delivery, if that is all that separates it from a whole number of hops.
+    ///
+    /// Maelstrom's threads sleep for whole milliseconds and wake up late, so six hops of 100 ms
+    /// take 599 or 603 ms. If nodes forward at once and all links have one constant latency, both
+    /// times become 600 ms. Any other time is returned as measured. Reports and verdicts do not
+    /// use this rule, since Maelstrom measures the jitter too.
+    ///
+    /// `hops` is the length of the value's path; nil for the nearest whole number, as for a
+    /// quantile. The jitter of a hundred hops can add up to another hop, so pass it if it is known.
+    package func nominalTime(_ measured: TimeSpan, hops: Int? = nil) -> TimeSpan {
+        guard network.delivery == .maelstrom, let latency = network.constantLatency,
+            latency >= Self.leastNominalLatency, network.nodeBandwidth == nil,
+            network.linkBandwidth == nil, broadcastProtocol.batching == .eager,
+            broadcastProtocol.roundInterval == nil
+        else { return measured }
+        let count =
+            hops.map(Int64.init) ?? (measured + latency / 2).microseconds / latency.microseconds
+        let nominal = latency * count
+        let jitter = network.delivery.longestUsualDelay + Self.jitterPerHop * count
+        return max(measured - nominal, nominal - measured) <= jitter ? nominal : measured
+    }
+}
