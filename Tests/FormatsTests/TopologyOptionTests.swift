@@ -23,7 +23,9 @@ struct TopologyOptionTests {
     @Test(arguments: [
         ("grid+n24-n0+n4-n20", "grid + 2 links", 25), ("watts-strogatz:6", "small-world:6:0.1", 25),
         ("ring=9+node+n0-n9~n3", "ring + 1 node - 1 node + 1 link", 9),
-        ("heap~n0>n1", "heap - 1 link", 25),
+        ("heap~n0>n1", "heap - 1 link", 25), ("grid+n0-n24~n24-n0", "grid", 25),
+        ("grid=25+n0-n24+n4-n20+n2-n22+node+n12-n25~n25", "grid + 3 links", 25),
+        ("grid=25+n0-n24~n0-n1~n0", "grid - 1 node", 24),
         ("graph:a/path.dot:3:0-1/1>2+node", "path + 1 node", 4),
     ])
     func aTopologyIsReadAndWritten(text: String, title: String, nodeCount: Int) throws {

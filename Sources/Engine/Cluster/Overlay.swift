@@ -132,7 +132,7 @@ extension Overlay {
     package var title: String {
         let isTotal = source == Overlay.total.source
         let base = isTotal ? "everyone to everyone" : source.given?.title ?? baseName
-        return base + TopologyEdit.summary(of: edits)
+        return base + TopologyEdit.summary(of: netEdits)
     }
 }
 

@@ -36,6 +36,8 @@ package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
     /// True if the edit changes the size of the cluster.
     package var changesNodes: Bool { numbers.count < 2 }
 
+    fileprivate var addsLink: Bool { if case .link = self { true } else { false } }
+
     package var isOneWay: Bool {
         switch self {
         case .link(_, _, let isOneWay), .unlink(_, _, let isOneWay): isOneWay
@@ -49,6 +51,15 @@ package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
         case .link(let one, let other, let isOneWay): .unlink(one, other, isOneWay: isOneWay)
         case .unlink(let one, let other, let isOneWay): .link(one, other, isOneWay: isOneWay)
         case .addNode, .removeNode: nil
+        }
+    }
+
+    /// The same edit, with the lower number first if the order does not matter.
+    fileprivate var ordered: TopologyEdit {
+        switch self {
+        case .link(let one, let other, false): .link(min(one, other), max(one, other))
+        case .unlink(let one, let other, false): .unlink(min(one, other), max(one, other))
+        default: self
         }
     }
 
@@ -93,6 +104,25 @@ extension Overlay {
             result.neighbors(nodeCount: nodeCount), appended.neighbors(nodeCount: nodeCount)
         ).allSatisfy { $0.sorted() == $1.sorted() }
         return areSame ? result : appended
+    }
+
+    /// The edits that remain in effect, for counting: without nodes that were added and removed,
+    /// the links of removed nodes, repetitions, and edits of links that undo each other.
+    var netEdits: [TopologyEdit] {
+        let removed = Set(removedNumbers)
+        var links: Set<TopologyEdit> = []
+        let ofLinks = edits.map(\.ordered).filter { !$0.changesNodes }
+        for edit in ofLinks where removed.isDisjoint(with: edit.numbers) {
+            // In a directed graph, a link that is removed and added again may gain a direction.
+            let mayUndo = edit.isOneWay || source.isUndirected || !edit.addsLink
+            if mayUndo, let inverse = edit.inverse, links.remove(inverse) != nil { continue }
+            links.insert(edit)
+        }
+        let original = removedNumbers.filter { $0 < baseNodeCount ?? 0 }
+        let addedCount = edits.count { $0 == .addNode } - (removed.count - original.count)
+        return Array(repeating: .addNode, count: max(0, addedCount))
+            + original.map(TopologyEdit.removeNode)
+            + ofLinks.filter { links.remove($0) != nil }
     }
 
     /// Returns the edits of links that change nothing in a cluster of `nodeCount` nodes. Each comes
