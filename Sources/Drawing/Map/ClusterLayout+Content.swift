@@ -9,8 +9,6 @@ extension ClusterLayout {
         /// False for workloads that broadcast no values.
         private var hasValues = true
 
-        /// The largest cluster whose nodes show their value sets.
-        private static let largestWithValueSets = 9
         /// The width beyond which names are shortened.
         private static let maxNameColumns = 15
 
@@ -24,8 +22,9 @@ extension ClusterLayout {
         /// Returns the possible sizes of the nodes, best first.
         func sizes(nodeCount: Int, in area: Rect) -> [NodeSize] {
             let shortest = NodeID(nodeCount - 1).description.columns
-            let hasSets = hasValues && nodeCount <= Self.largestWithValueSets
-            let sets = hasSets ? NodeSize.withValueSet(max(shortest, nameColumns), in: area) : []
+            let widest = max(shortest, nameColumns)
+            let sets =
+                hasValues ? NodeSize.withValueSet(widest, nodeCount: nodeCount, in: area) : []
             let long = nameColumns > shortest ? NodeSize.named(nameColumns) : []
             return sets + long.filter { $0.columns >= nameColumns } + NodeSize.named(shortest)
         }

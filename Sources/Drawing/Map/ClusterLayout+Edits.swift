@@ -6,6 +6,17 @@ extension ClusterLayout {
     /// The largest number of added nodes for which places are searched.
     private static let maxAddedNodes = 200
 
+    /// Returns the layout with the positions of `other`; nil if a node would be larger than there.
+    func moved(into other: ClusterLayout) -> ClusterLayout? {
+        let isSmaller = positions.indices.allSatisfy {
+            area(of: $0).columns <= other.area(of: $0).columns
+        }
+        guard isSmaller, size.rows <= other.size.rows else { return nil }
+        var layout = self
+        layout.positions = other.positions
+        return layout
+    }
+
     /// Returns the layout of `overlay`, given that this is the layout of its base; nil if an added
     /// node has no room. `form` is nil if all nodes have the same size.
     func applyingEdits(of overlay: Overlay, form: NodeForm?, in area: Rect) -> ClusterLayout? {
@@ -51,7 +62,7 @@ private struct FreeRoom {
     private let area: Rect
     /// The boxes by edit number; nil for a removed node.
     private var boxes: [Rect?]
-    /// True for the cells on the straight lines of links.
+    /// True for the cells on the straight lines of links, and for those of their labels.
     private var isOnLink: CellMap<Bool>
 
     init(_ layout: ClusterLayout, of base: Overlay, in area: Rect) {
@@ -62,8 +73,15 @@ private struct FreeRoom {
         // In a dense graph, there is no place away from the links.
         guard neighbors.reduce(0, { $0 + $1.count }) <= 8 * boxes.count else { return }
         for (node, others) in neighbors.enumerated() {
-            for other in others where !base.isMinor(from: NodeID(node), to: other) {
-                addLink(layout.positions[node], layout.positions[other.index])
+            let box = layout.area(of: node)
+            let labels = Rect(
+                column: box.column, row: box.endRow, columns: box.columns, rows: LinkLabel.rows)
+            for other in others {
+                if base.isMinor(from: NodeID(node), to: other) {
+                    isOnLink.fill(labels, with: true)
+                } else {
+                    addLink(layout.positions[node], layout.positions[other.index])
+                }
             }
         }
     }

@@ -19,12 +19,13 @@ extension ClusterLayout {
         func width(of label: String) -> Int { max(size.columns, label.columns + padding) }
 
         /// Returns the forms, best first. `sizes` are those that a built-in topology could have.
-        static func all(sizes: [NodeSize]) -> [NodeForm] {
+        static func all(sizes: [NodeSize], nodeCount: Int) -> [NodeForm] {
             let wide = CellBox.Size(columns: 5, rows: 2)
             let narrow = CellBox.Size(columns: 1, rows: 1)
             let (box, line) = (NodeSize(columns: 5, rows: 3), NodeSize(columns: 3, rows: 1))
+            let load = nodeCount > largestSmallCluster ? 0.35 : 0.5
             var forms = sizes.filter(\.hasValueSet).map {
-                NodeForm(size: $0, labelColumns: $0.columns - 4, gap: wide, maxLoad: 0.5)
+                NodeForm(size: $0, labelColumns: $0.columns - 4, gap: wide, maxLoad: load)
             }
             forms += [
                 NodeForm(size: box, labelColumns: 15, padding: 4, gap: wide, maxLoad: 0.35),
@@ -87,7 +88,8 @@ extension ClusterLayout {
                 size: form.size,
                 positions: boxes.map { Point(column: $0.center.column, row: $0.center.row) })
             (layout.labels, layout.widths, layout.isInRows) = (labels, widths, false)
-            return layout
+            // Names that touch would read as one.
+            return form.size == .dot || layout.areNodesApart(by: (1, 0), in: area) ? layout : nil
         }
     }
 }

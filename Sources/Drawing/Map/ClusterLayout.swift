@@ -13,9 +13,10 @@ package struct ClusterLayout: Hashable, Sendable {
         var hasValueSet = false
 
         /// Returns the sizes of nodes with value sets that suit `area`, largest first.
-        static func withValueSet(_ nameColumns: Int, in area: Rect) -> [NodeSize] {
+        static func withValueSet(_ nameColumns: Int, nodeCount: Int, in area: Rect) -> [NodeSize] {
+            let share = nodeCount > largestSmallCluster ? 0 : area.columns / 6
             let widths = [17, 13, 11, 9, 7].filter {
-                $0 <= max(area.columns < 44 ? 9 : 11, area.columns / 6) && $0 >= nameColumns + 4
+                $0 <= max(area.columns < 44 ? 9 : 11, share) && $0 >= nameColumns + 4
             }
             return (area.rows >= 17 ? [3, 2] : [2]).flatMap { rows in
                 widths.map { NodeSize(columns: $0, rows: rows, hasValueSet: true) }
@@ -67,31 +68,29 @@ package struct ClusterLayout: Hashable, Sendable {
         let area = Rect(columns: max(1, columns), rows: max(1, rows))
         // The nodes of a real cluster need not match its topology.
         let overlay = overlay.fixedNodeCount ?? nodeCount == nodeCount ? overlay : .ring
-        let sizes = content.sizes(nodeCount: nodeCount, in: area)
         let key = GraphPlacement.Key(
             overlay: overlay.base, nodeCount: overlay.baseNodeCount ?? nodeCount)
+        let sizes = content.sizes(nodeCount: key.nodeCount, in: area)
+        var unedited: ClusterLayout?
+        // If an added node has no room, the others shrink where they are before they move.
+        func edited(_ base: ClusterLayout?, form: NodeForm?) -> ClusterLayout? {
+            guard let base else { return nil }
+            let inPlace = unedited.flatMap(base.moved(into:))
+            unedited = unedited ?? base
+            return inPlace?.applyingEdits(of: overlay, form: form, in: area)
+                ?? base.applyingEdits(of: overlay, form: form, in: area)
+        }
+        var layout: ClusterLayout?
         if key.overlay.outline == .free {
-            for form in NodeForm.all(sizes: sizes) {
-                let base = Self.fitting(key, as: form, in: area)
-                if let layout = base?.applyingEdits(of: overlay, form: form, in: area) {
-                    self = layout
-                    return
-                }
+            for form in NodeForm.all(sizes: sizes, nodeCount: key.nodeCount) where layout == nil {
+                layout = edited(Self.fitting(key, as: form, in: area), form: form)
             }
         } else if key.overlay.outline != .square || key.nodeCount <= Self.largestNamedGrid {
-            for size in sizes {
-                let base = Self.outlining(key, size: size, in: area)
-                if let layout = base?.applyingEdits(of: overlay, form: nil, in: area) {
-                    self = layout
-                    return
-                }
+            for size in sizes + (key.overlay.outline == .square ? [] : [.dot]) where layout == nil {
+                layout = edited(Self.outlining(key, size: size, in: area), form: nil)
             }
         }
-        let hasDots = key.overlay.outline != .free && key.overlay.outline != .square
-        let dots = hasDots ? Self.outlining(key, size: .dot, in: area) : nil
-        self =
-            dots?.applyingEdits(of: overlay, form: nil, in: area)
-            ?? ClusterLayout(territoryOf: nodeCount, in: area)
+        self = layout ?? ClusterLayout(territoryOf: nodeCount, in: area)
     }
 
     private init(territoryOf nodeCount: Int, in area: Rect) {
@@ -104,17 +103,19 @@ package struct ClusterLayout: Hashable, Sendable {
         -> ClusterLayout?
     {
         let (overlay, nodeCount) = (key.overlay, key.nodeCount)
-        // The leaves of a large directed tree have labels below them.
-        let hasLabels =
-            size != .dot && overlay.hasMinorLinks && nodeCount > LinkPlan.largestFullyDrawnTree
-        let nodeArea = area.highest(area.rows - (hasLabels && area.rows >= 11 ? 2 : 0))
         guard size == .dot || nodeCount * size.columns * size.rows < area.columns * area.rows,
-            var region = Region(nodeCount: nodeCount, size: size, area: nodeArea)
+            var region = Region(nodeCount: nodeCount, size: size, area: area)
         else { return nil }
         region.hasMargins = !size.hasValueSet || area.rows >= 24
+        region.hasLabels = size != .dot && overlay.hasMinorLinks
         var layout = ClusterLayout(size: size, positions: region.positions(of: overlay.outline))
         layout.isInRows = overlay.outline != .circle && overlay.outline != .star
-        let fits = areApart(layout.positions, size: size, in: area)
+        var fits = layout.areNodesApart(by: layout.gap(for: overlay.outline), in: area)
+        if fits, region.hasLabels, case .tree(let arity) = overlay.outline {
+            fits = layout.isLegibleTree(arity: arity, in: area)
+        } else if fits, overlay.outline == .line {
+            fits = layout.isLegibleLine
+        }
         // For the sake of large nodes alone, a ring does not give up its round shape.
         if overlay == .ring, size != .dot, fits ? layout.hasTouchingNeighbors : size.rows == 1,
             let rectangle = ClusterLayout(rectangularRingIn: region)
@@ -168,6 +169,11 @@ package struct ClusterLayout: Hashable, Sendable {
     /// The largest grid that is drawn with names. Larger grids are drawn as a `TileGrid`.
     private static let largestNamedGrid = 225
 
+    /// The largest cluster whose nodes show value sets even if that leaves little room for links.
+    static let largestSmallCluster = 9
+    /// The length of a link on which a message with its tail can be seen to move.
+    static let messageColumns = 5
+
     /// True if the nodes are so small that they show their numbers without the `n`.
     var showsNumbers: Bool { size.columns == 2 && labels.isEmpty && !isGrouped }
 
@@ -180,18 +186,24 @@ package struct ClusterLayout: Hashable, Sendable {
             row: positions[node].row - size.rows / 2, columns: columns, rows: size.rows)
     }
 
-    /// True if no two nodes touch, and all are inside `area`. Tall nodes need two rows between
-    /// them, so that their links are visible.
-    private static func areApart(_ positions: [Point], size: NodeSize, in area: Rect) -> Bool {
+    /// Returns the free cells that links need around a node. Tall nodes need two rows. In a small
+    /// cluster, value sets matter more than long links.
+    private func gap(for outline: Overlay.Outline) -> (columns: Int, rows: Int) {
+        guard size.hasValueSet else { return (size == .dot ? 0 : 1, size.rows > 1 ? 2 : 0) }
+        if positions.count <= Self.largestSmallCluster {
+            return size.columns > 9 ? (Self.messageColumns, 2) : (1, size.rows - 1)
+        }
+        // No link runs between the nodes of a tree's layer.
+        if case .tree = outline { return (1, 2) }
+        return (Self.messageColumns, 2)
+    }
+
+    /// True if all nodes are inside `area`, and no node is within `gap` of another.
+    func areNodesApart(by gap: (columns: Int, rows: Int), in area: Rect) -> Bool {
         guard positions.count <= area.columns * area.rows else { return false }
         var isTaken = CellMap(false, columns: area.columns, rows: area.rows)
-        let layout = ClusterLayout(size: size, positions: positions)
-        var gap = size == .dot ? (columns: 0, rows: 0) : (columns: 1, rows: size.rows > 1 ? 2 : 0)
-        if size.hasValueSet {
-            gap = (columns: size.columns > 9 ? 5 : 1, rows: size.columns > 9 ? 2 : size.rows - 1)
-        }
         for node in positions.indices {
-            let cells = layout.area(of: node)
+            let cells = self.area(of: node)
             guard cells.column >= 0, cells.endColumn <= area.columns, cells.row >= 0,
                 cells.endRow <= area.rows
             else { return false }
@@ -245,10 +257,12 @@ extension ClusterLayout {
     struct Region {
         let nodeCount: Int
         let size: NodeSize
-        let columns: Int
+        var columns: Int
         let rows: Int
         /// False to spread even a few rows of nodes from edge to edge.
         var hasMargins = true
+        /// True to leave rows for labels below the leaves of a tree.
+        var hasLabels = false
 
         /// Nil if the area has no room for a single node.
         init?(nodeCount: Int, size: NodeSize, area: Rect) {
@@ -289,21 +303,13 @@ extension ClusterLayout {
             }
         }
 
-        /// One row if nodes and links fit, or else rows in alternating directions, so that
-        /// neighbours stay next to each other.
-        private func serpentine() -> [Point] {
-            let pitch = size.columns + 3
-            let longest = max(1, (columns - 1) / pitch + 1)
-            let rowCount = min(rows, (nodeCount + longest - 1) / longest)
-            return inRows(of: (nodeCount + rowCount - 1) / rowCount, turning: true)
-        }
-
         /// Rows of `length` nodes, left to right; with `turning`, every second row goes right to
         /// left.
-        private func inRows(of length: Int, turning: Bool = false) -> [Point] {
+        func inRows(of length: Int, turning: Bool = false) -> [Point] {
             let across = Self.evenly(length, over: columns, hasMargins: hasMargins || length < 3)
+            let rowCount = (nodeCount + length - 1) / length
             let down = Self.evenly(
-                (nodeCount + length - 1) / length, over: rows, hasMargins: hasMargins)
+                rowCount, over: rows, hasMargins: hasMargins && (!turning || rows >= 3 * rowCount))
             return (0..<nodeCount).map { index in
                 let (row, position) = index.quotientAndRemainder(dividingBy: length)
                 let isTurned = turning && row % 2 == 1

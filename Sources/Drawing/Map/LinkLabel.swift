@@ -7,6 +7,9 @@ struct LinkLabel: Sendable {
     let destinations: [NodeID]
     let text: String
     let area: Rect
+
+    /// The rows for the labels below a leaf of the heap.
+    static let rows = 2
 }
 
 /// Finds room for labels: below or beside their nodes, or else in a list in a free corner.
