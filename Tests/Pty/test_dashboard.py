@@ -101,7 +101,7 @@ def test_a_theme_on_the_command_line_overrules_NO_COLOR(dashboard):
 def test_each_key_gets_its_answer_at_once(dashboard):
     session = dashboard()
     for keys, answer in [
-        ("b", " took"), ("t", "the grid would take "), ("p", "The cut stops it."),
+        ("b", " took"), ("t", "heap beats grid"), ("p", "The cut stops it."),
         ("p", "healed"), ("w", "1,024 nodes"), ("u", "cluster ── 25 nodes, 48 "),
         (ENTER, "latency-dist"), ("q", "value sets"),
     ]:
@@ -190,9 +190,12 @@ def test_the_best_combinations_are_found_behind_the_screen(dashboard):
     session.press(ESCAPE)
     session.press("F")
     session.wait_for("the search has stopped")
+    # A search that has just begun may have no result, or only the present settings.
+    session.press("F")
+    session.wait_for_absence("the search has stopped")
+    session.wait_for_absence("▱", limit=PATIENCE)
     session.press(ENTER)
     session.wait_for("the cluster is now")
-    session.press("F")
     session.assert_quits()
 
 

@@ -5,11 +5,16 @@ import Files
 /// The effects of edits of the topology that need the model.
 extension DashboardModel {
     /// Starts a new run of `scenario`. If only nodes were added or removed since `previous`, the
-    /// value on the map starts again at the same node.
+    /// value on the map starts again at the same node. Another topology gets its comparison.
     mutating func restart(as scenario: Scenario, after previous: DashboardState) {
         clusters = Clusters(clusters.first.restarted(as: scenario))
-        guard scenario.overlay.edits != previous.snapshot.scenario.overlay.edits else { return }
+        let (old, new) = (previous.snapshot.scenario.overlay, scenario.overlay)
+        guard new.edits != old.edits || new.unseeded != old.unseeded else { return }
         updateState()
+        guard new.base.unseeded == old.base.unseeded else {
+            if state.demonstrates(in: clusters) { state.demonstrateComparison(in: &clusters) }
+            return
+        }
         let origin = previous.snapshot.spread(of: previous.shownValue)?.origin
         // A checked run must not get extra requests.
         guard state.speed.isWatchable, !state.hasOutcome, state.realNodes == nil,
@@ -18,7 +23,7 @@ extension DashboardModel {
         else { return }
         // The clients' first value goes first, so that the two do not overlap.
         clusters.advance(to: clusters.now + .milliseconds(50))
-        state.finishSpreading(before: [.change(.overlay(scenario.overlay))], in: &clusters)
+        if scenario.workload.rest != nil { _ = clusters.drain() }
         state.change(&clusters, by: [.broadcast(at: node)])
     }
 

@@ -32,9 +32,15 @@ extension DashboardModel {
     /// Applies `action` to the screen, and then performs its effect.
     mutating func perform(_ action: Action) {
         let previous = state
-        // Any key ends a pause for reading.
-        readingEnd = nil
-        guard let effect = state.apply(action) else { return }
+        // A key ends a pause for reading, unless it only shows or exports the same moment.
+        switch action {
+        case .view, .display, .output: break
+        case .quit, .close, .point, .help, .menu, .input, .selection, .message, .time, .cluster,
+            .run, .lesson, .puzzle, .front:
+            readingEnd = nil
+        }
+        guard let wanted = state.apply(action) else { return }
+        let effect = protectingValues(from: wanted)
         if !playPuzzle(effect, from: previous) {
             // While the user tries combinations, only the original cluster is kept on the stack.
             let replacesRun =

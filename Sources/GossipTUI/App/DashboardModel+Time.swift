@@ -133,6 +133,7 @@ extension DashboardModel {
         }
         if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
             readingEnd = clock.now + readingTime
+            if let notice = stop.notice { showNotice(notice, for: readingTime) }
             return
         }
         // Real nodes are never slower than their own time.

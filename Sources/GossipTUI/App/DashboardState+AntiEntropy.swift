@@ -18,23 +18,6 @@ extension DashboardState {
         return snapshot.scenario.withAntiEntropy
     }
 
-    /// Lets the value in flight reach every node, for at most 3 s, before a change of topology.
-    /// A flood whose links change midway misses nodes, and nothing would repair that yet.
-    func finishSpreading(before commands: [LiveCommand], in clusters: inout Clusters) {
-        let scenario = clusters.first.scenario
-        guard awaitsAntiEntropy, playback == .playing, scenario.workload.rest != nil,
-            scenario.nodeCount <= 2_000, case .change(let change)? = commands.first,
-            change.overlay != nil
-        else { return }
-        for _ in 0..<60 {
-            guard clusters.first.history.run.snapshot(newest: 0).statistics.incompleteCount > 0
-            else {
-                return
-            }
-            clusters.advance(to: clusters.now + .milliseconds(50))
-        }
-    }
-
     /// Switches deferred anti-entropy on if `commands` need it, with a recorded command, and says
     /// so. Returns true if that command replaced the rest of the run.
     mutating func startAntiEntropy(for commands: inout [LiveCommand], in clusters: inout Clusters)

@@ -12,9 +12,18 @@ extension DashboardState {
     mutating func change(_ clusters: inout Clusters, by commands: [LiveCommand]) {
         mode.behavior.noteCommand(in: &self)
         reachRoundTime(of: &clusters)
-        finishSpreading(before: commands, in: &clusters)
         var commands = commands
         var isFork = startAntiEntropy(for: &commands, in: &clusters)
+        // A paused picture stays where it is for a link that is only added.
+        if commands.changeTopology, isSingleSimulation,
+            playback != .paused || !onlyAddLinks(commands)
+        {
+            var drained = clusters
+            if let result = drained.drain() {
+                (clusters, isFork) = (drained, isFork || result.isFork)
+                commands += result.resumption
+            }
+        }
         let previous = clusters.first.snapshot(columns: columns)
         for command in commands {
             if clusters.apply(command) { isFork = true }
@@ -28,10 +37,21 @@ extension DashboardState {
         notice = notice.map { "\($0); \(outcome)" }
     }
 
+    /// Returns true if the topology of `commands` has all links of the present topology.
+    private func onlyAddLinks(_ commands: [LiveCommand]) -> Bool {
+        commands.compactMap(\.overlay).allSatisfy { overlay in
+            zip(snapshot.neighbors, overlay.neighbors(nodeCount: snapshot.neighbors.count))
+                .allSatisfy { $0.allSatisfy($1.contains) }
+        }
+    }
+
     /// Takes the latest snapshot and details from the clusters.
     mutating func updateState(from clusters: Clusters) {
         let (previous, columns) = (snapshot.now, columns)
-        snapshot = clusters.first.snapshot(columns: columns)
+        // Under load, the value of a comparison stays in the picture while many newer ones begin.
+        let held = feedback.flatMap { $0.isComparison && $0.value == focus ? $0.value : nil }
+        let depth = held.map { min(snapshot.valueCount - $0.index + 32, 512) } ?? 0
+        snapshot = clusters.first.snapshot(columns: max(columns, depth))
         updateMode(from: clusters)
         // While playback is paused, a change of speed must not change the picture.
         if playback != .paused || snapshot.now != previous || focus == nil {
@@ -107,9 +127,10 @@ extension DashboardState {
             return
         }
         let path = details.arrivals.flatMap { $0.value == focus ? $0 : nil }
+        let isResult = feedback.map { $0.isComparison && $0.value == focus } ?? false
         let rule = Focus(
             snapshot: snapshot, lastArrival: path?.arrivals.last?.at,
-            rest: speed.clusterTime(of: .seconds(1)),
+            rest: speed.clusterTime(of: isResult ? Feedback.readingTime : .seconds(1)),
             asked: feedback.flatMap { $0.value == focus ? $0.start : nil })
         focus = rule.following(focus)
     }

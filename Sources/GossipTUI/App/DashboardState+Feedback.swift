@@ -5,9 +5,10 @@ import Formats
 /// Feedback for commands: after each command, the picture follows a value that shows its effect.
 ///
 /// For a broadcast, that is the new value. For a partition, it is a value that the partition stops,
-/// and for healing, a value that gets through. After a change of topology or protocol, it is a new
-/// value from the same origin, and after an edit of links, one from the node that it affects most.
-/// If no suitable value exists, one is broadcast.
+/// and for healing, a value that gets through. After a change of protocol, it is a new value from
+/// the same origin, and after an edit of links, one from the node that it affects most. After a
+/// change of topology, it starts at the worst origin of the slower topology. If no suitable value
+/// exists, one is broadcast.
 extension DashboardState {
     /// A value that shows the effect of commands, or the node at which to broadcast it.
     private enum FeedbackValue {
@@ -22,14 +23,15 @@ extension DashboardState {
     mutating func giveFeedback(
         on commands: [LiveCommand], after previous: ClusterSnapshot, in clusters: inout Clusters
     ) {
-        guard mode.traits.demonstratesCommands, speed.isWatchable, snapshot.answers == nil,
-            !clusters.isOver
-        else { return }
+        guard demonstrates(in: clusters) else { return }
         let present = clusters.first.snapshot(columns: columns)
         if let words = present.scenario.words(forPrevious: previous.scenario) {
             previousCluster = PreviousCluster(
                 words: words, scenario: previous.scenario, end: present.now,
                 nextOverlay: present.scenario.overlay)
+        }
+        if present.overlay.base != previous.overlay.base, demonstrateComparison(in: &clusters) {
+            return
         }
         var feedback = Feedback(start: present.now, previousCount: present.valueCount)
         if case .broadcast(let node)? = commands.last {
@@ -45,6 +47,50 @@ extension DashboardState {
                 feedback.node = node
             }
         }
+        follow(feedback, in: &clusters)
+    }
+
+    /// Returns true if the picture shows the effect of commands on `clusters`.
+    func demonstrates(in clusters: Clusters) -> Bool {
+        mode.traits.demonstratesCommands && speed.isWatchable && snapshot.answers == nil
+            && !clusters.isOver
+    }
+
+    /// Follows a value from the worst origin of the slower of the last two topologies. Returns
+    /// false if there is no such origin.
+    @discardableResult
+    mutating func demonstrateComparison(in clusters: inout Clusters) -> Bool {
+        topologies.update(from: clusters.first.history)
+        let present = clusters.first.snapshot(columns: columns)
+        let origins = topologies.comparison?.worstOrigins { node in
+            node.index < present.nodeStates.count && present.nodeStates[node.index] == .running
+        }
+        guard let origins, var origin = origins.first, !present.ignoresLinks else { return false }
+        var known: ValueID?
+        if !hasOutcome {
+            _ = clusters.apply(.broadcast(at: origin))
+        } else if realNodes == nil {
+            // A checked run must not get extra requests, so it skips to a client's value.
+            if let value = clusters.skipToValue(from: origins) {
+                (origin, known) = (value.origin, value.value)
+            }
+        }
+        topologies.compare(from: origin, in: present.scenario)
+        follow(
+            Feedback(
+                start: present.now, previousCount: present.valueCount, node: origin, value: known,
+                isComparison: true),
+            in: &clusters)
+        if !hasOutcome, let comparison = topologies.comparison, comparison.isFromWorstOrigin,
+            notice == "topology \(present.overlay.title)"
+        {
+            let slower = comparison.loser.overlay.title
+            notice? += ": a value starts at \(present.names[origin]), \(slower)'s worst origin"
+        }
+        return true
+    }
+
+    private mutating func follow(_ feedback: Feedback, in clusters: inout Clusters) {
         clusters.settle()
         self.feedback = feedback
         focus = feedback.value
@@ -112,6 +158,22 @@ extension DashboardState {
             if spread?.holderCount ?? 0 > waiting.holderCount { return .known(waiting.value) }
         }
         return previous.nodeBesideCut.flatMap(present.running).map(FeedbackValue.wanted)
+    }
+}
+
+extension Clusters {
+    /// Runs until a client's value begins at the first of `origins` or, after 1.5 s, at any of
+    /// them. Returns that value; nil if there is none within 3 s.
+    fileprivate mutating func skipToValue(from origins: [NodeID]) -> ValueSpread? {
+        var count = first.snapshot(columns: 0).valueCount
+        for step in 0..<300 {
+            advance(to: now + .milliseconds(10))
+            let values = first.snapshot(columns: 0).recentValues.filter { $0.value.index >= count }
+            let wanted = origins.prefix(step < 150 ? 1 : origins.count)
+            if let value = values.first(where: { wanted.contains($0.origin) }) { return value }
+            count += values.count
+        }
+        return nil
     }
 }
 

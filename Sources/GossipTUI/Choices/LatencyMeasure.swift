@@ -10,9 +10,9 @@ enum LatencyMeasure: String, CaseIterable, Hashable {
     /// Descriptions for a title, longest first.
     var descriptions: [String] {
         switch self {
-        case .delivery: ["of each delivery to a node", "per delivery"]
-        case .lastNode: ["to the last node", "last node"]
-        case .stable: ["as Maelstrom measures it", "stable"]
+        case .delivery: ["time until a node has the value", "time to each node", "each node"]
+        case .lastNode: ["time to the last node", "last node"]
+        case .stable: ["stable, as Maelstrom measures it", "as Maelstrom measures it", "stable"]
         }
     }
 }

@@ -120,9 +120,11 @@ extension DashboardState {
         var changed = snapshot
         changed.scenario.overlay = next
         let remark = changed.ignoresLinks ? ": the nodes do not use its links" : ""
+        let commands: [LiveCommand] = [.change(.overlay(next))]
+        // After the end of a run, the next topology gets a new run.
+        if isOver, realNodes == nil, mode.traits.demonstratesCommands { return .commands(commands) }
         return change(
-            by: [.change(.overlay(next))],
-            notice: "topology \(next.title)\(remark)" + renamingNote(for: next))
+            by: commands, notice: "topology \(next.title)\(remark)" + renamingNote(for: next))
     }
 
     /// Cycles from immediate sending through longer and longer batches.

@@ -2,13 +2,22 @@ import Engine
 
 /// The reach and the cost of a flood over one topology, computed from its graph.
 struct FloodProfile: Hashable {
+    /// The way of a value from one node to the last node.
+    struct Flood: Hashable {
+        let origin: NodeID
+        let hopCount: Int
+        /// The time at mean latencies, with the longest wait for every batch.
+        let time: TimeSpan
+    }
+
     /// The number of links; of arcs if the graph is directed.
     let linkCount: Int
     /// The paths from all origins or, in a large graph, from a few; nil if some node cannot reach
     /// another.
     let hops: HopStatistics?
-    /// The time from the worst origin to the last node, at mean latencies and with the longest wait
-    /// for every batch; nil if there is no diameter.
+    /// The floods from the same origins, ascending.
+    let floods: [Flood]
+    /// The time of the slowest flood; nil if there is none.
     let worstLatency: TimeSpan?
 
     /// The limit of nodes times arcs for a search from every node: a grid of 2,500 nodes.
@@ -20,18 +29,15 @@ struct FloodProfile: Hashable {
         let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
         let graph = TopologyGraph(neighbors: neighbors)
         linkCount = graph.linkCount
-        hops = graph.hopStatistics(stepLimit: Self.maxWork, sampleLimit: 2)
-        let wait = scenario.broadcastProtocol.batching.interval ?? .zero
-        worstLatency = hops.map { hops in
-            guard let map = scenario.network.latencyMap else {
-                let latency = TimeSpan.milliseconds(
-                    Int64(scenario.network.latency.meanMilliseconds))
-                return (latency + wait) * Int64(hops.diameter)
-            }
-            return (hops.searches + [hops.longest])
-                .map { Self.latency(from: $0.origin.index, neighbors, map, wait: wait) }
-                .reduce(.zero, max)
+        hops = graph.hopStatistics(
+            stepLimit: Self.maxWork, sampleLimit: scenario.nodeCount > 20_000 ? 2 : 8)
+        let searches = hops.map { hops in
+            hops.searches.filter { $0.origin != hops.longest.origin } + [hops.longest]
         }
+        floods = (searches ?? []).sorted { $0.origin < $1.origin }.map {
+            Flood(from: $0.origin, hopCount: $0.hopCount, over: neighbors, in: scenario)
+        }
+        worstLatency = floods.map(\.time).max()
     }
 
     /// The largest number of hops between two nodes; a lower bound unless `isExact`.
@@ -43,25 +49,53 @@ struct FloodProfile: Hashable {
     var messageCount: Int? { hops?.floodMessageCounts.upperBound }
 
     /// Entry i is the number of hops from node i to the farthest node; empty unless `isExact`.
-    var eccentricities: [Int] { isExact ? hops?.searches.map(\.hopCount) ?? [] : [] }
+    var eccentricities: [Int] { isExact ? floods.map(\.hopCount) : [] }
 
-    /// Returns the time to the last node when links differ in latency (Bellman-Ford with a queue).
-    private static func latency(
-        from origin: Int, _ neighbors: [[NodeID]], _ map: LatencyMap, wait: TimeSpan
-    ) -> TimeSpan {
-        var times = [TimeSpan?](repeating: nil, count: neighbors.count)
-        times[origin] = .zero
-        var queue: ArraySlice<(node: Int, time: TimeSpan)> = [(origin, .zero)]
-        while let (node, time) = queue.popFirst() {
-            guard times[node] == time else { continue }
-            for next in neighbors[node] {
-                let latency = map.meanMilliseconds(from: NodeID(node), to: next)
-                let arrival = time + wait + TimeSpan.milliseconds(Int64(latency))
-                guard times[next.index].map({ arrival < $0 }) ?? true else { continue }
-                times[next.index] = arrival
-                queue.append((next.index, arrival))
+    /// Returns the flood from `origin` in the topology of `scenario`, and the number of nodes that
+    /// each hop reaches for the first time. O(n + links).
+    static func front(from origin: NodeID, in scenario: Scenario) -> (flood: Flood, sizes: [Int]) {
+        let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
+        let hops = distances(from: origin, over: neighbors) { _, _ in 1 }
+        var sizes = [Int](repeating: 0, count: Int(hops.max() ?? 0))
+        for hop in hops where hop > 0 { sizes[Int(hop) - 1] += 1 }
+        return (Flood(from: origin, hopCount: sizes.count, over: neighbors, in: scenario), sizes)
+    }
+
+    /// Returns the lengths of the shortest paths from `origin` to the nodes that it can reach
+    /// (Bellman-Ford with a queue).
+    fileprivate static func distances(
+        from origin: NodeID, over neighbors: [[NodeID]], length: (NodeID, NodeID) -> Int64
+    ) -> [Int64] {
+        var distances = [Int64](repeating: .max, count: neighbors.count)
+        distances[origin.index] = 0
+        var queue: ArraySlice<(node: NodeID, distance: Int64)> = [(origin, 0)]
+        while let (node, distance) = queue.popFirst() {
+            guard distances[node.index] == distance else { continue }
+            for next in neighbors[node.index] {
+                let longer = distance + length(node, next)
+                guard longer < distances[next.index] else { continue }
+                distances[next.index] = longer
+                queue.append((next, longer))
             }
         }
-        return times.compactMap(\.self).reduce(.zero, max)
+        return distances.filter { $0 < .max }
+    }
+}
+
+extension FloodProfile.Flood {
+    fileprivate init(
+        from origin: NodeID, hopCount: Int, over neighbors: [[NodeID]], in scenario: Scenario
+    ) {
+        (self.origin, self.hopCount) = (origin, hopCount)
+        let wait = scenario.broadcastProtocol.batching.interval ?? .zero
+        guard let map = scenario.network.latencyMap else {
+            let latency = TimeSpan.milliseconds(Int64(scenario.network.latency.meanMilliseconds))
+            time = (latency + wait) * Int64(hopCount)
+            return
+        }
+        let times = FloodProfile.distances(from: origin, over: neighbors) {
+            (wait + .milliseconds(Int64(map.meanMilliseconds(from: $0, to: $1)))).microseconds
+        }
+        time = .microseconds(times.max() ?? 0)
     }
 }

@@ -46,8 +46,7 @@ struct Focus {
     }
 }
 
-/// The value that shows the effect of the user's latest command. A stopwatch runs from the command
-/// until the last node has received the value.
+/// The value that shows the effect of the user's latest command.
 struct Feedback: Hashable {
     /// The time of the command.
     let start: Instant
@@ -57,7 +56,11 @@ struct Feedback: Hashable {
     var node: NodeID?
     /// The value; nil until it has begun.
     var value: ValueID?
+    /// True if the value belongs to a comparison of topologies.
+    var isComparison = false
 
+    /// The wall time for which the finished picture of a comparison stays.
+    static let readingTime = TimeSpan.seconds(6)
     /// The longest time for which the picture waits for the value.
     private static let timeout = TimeSpan.seconds(1)
 
@@ -77,6 +80,21 @@ struct Feedback: Hashable {
 }
 
 extension DashboardState {
+    /// The moment at which the clock waits, so that the finished picture of a comparison can be
+    /// read before the next value begins; nil if there is none ahead.
+    var readingStop: PlaybackStop? {
+        guard let feedback, feedback.isComparison, snapshot.scenario.workload.rate > 0,
+            let rest = snapshot.scenario.workload.rest,
+            snapshot.spread(of: feedback.value)?.holderCount ?? 0 >= snapshot.liveCount,
+            let path = details.arrivals, path.value == feedback.value, let last = path.arrivals.last
+        else { return nil }
+        let instant = last.at + .microseconds(rest.microseconds * 4 / 5)
+        guard snapshot.now < instant else { return nil }
+        return PlaybackStop(
+            instant: instant, readingTime: .microseconds(Feedback.readingTime.microseconds),
+            notice: "the clock waits for a few seconds")
+    }
+
     /// The value that the user has asked for while its node has not accepted it yet; nil otherwise.
     var awaitedValue: ValueSpread? {
         guard let feedback, feedback.isAwaited(at: snapshot.now) else { return nil }

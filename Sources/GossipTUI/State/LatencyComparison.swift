@@ -1,19 +1,22 @@
 import Engine
 
-/// The latencies of the previous topology, batch interval or protocol.
+/// The latencies of the previous batch interval, protocol or network.
 struct LatencyComparison: Hashable {
-    /// The setting that differed, in a word or two: `grid`.
+    /// The setting that differed, in a word or two: `unbatched`.
     let name: String
     @Indirect var statistics: RunFigures
 
-    init(_ stretch: WatchedRun.Stretch, before present: Scenario) {
+    /// Returns nil if `stretch` has no complete value, whose first hops would make it look fast. It
+    /// is also nil for another topology, which needs all origins: see `TopologyComparison`.
+    init?(_ stretch: WatchedRun.Stretch, before present: Scenario) {
+        guard stretch.statistics.propagation.count > 0, stretch.scenario.overlay == present.overlay
+        else { return nil }
         name = Self.difference(of: stretch.scenario, from: present)
         statistics = stretch.statistics
     }
 
     private static func difference(of old: Scenario, from new: Scenario) -> String {
         let (was, now) = (old.broadcastProtocol, new.broadcastProtocol)
-        if old.overlay != new.overlay { return old.overlay.title }
         if was.rule.name != now.rule.name { return was.rule.name }
         if was.batching != now.batching {
             return was.batching.interval.map { "\($0) batch" } ?? "unbatched"
@@ -48,6 +51,6 @@ extension DashboardState {
     mutating func showHistogram(of measure: LatencyMeasure?) {
         let next = measure ?? LatencyMeasure.allCases.element(1, after: latencyMeasure)
         preferences.latencyMeasure = next
-        notice = "histogram: latency \(next.descriptions[0])"
+        notice = "histogram: \(next.descriptions[0])"
     }
 }

@@ -1,3 +1,4 @@
+import Drawing
 import Engine
 
 /// The topologies that the user has tried, each with its profile under the present settings.
@@ -7,6 +8,7 @@ import Engine
 struct TopologyTable: Hashable {
     struct Row: Hashable {
         let overlay: Overlay
+        let nodeCount: Int
         let profile: FloodProfile
     }
 
@@ -26,6 +28,16 @@ struct TopologyTable: Hashable {
     private(set) var current: Int?
     private(set) var previous: Int?
 
+    /// These two rows compared; nil if there are not two.
+    private(set) var comparison: TopologyComparison?
+    /// True if the latest change of the cluster was to its topology, and the user has not closed
+    /// the comparison since.
+    var isComparing: Bool { comparison != nil && isLatestChange && !isClosed }
+
+    private var isLatestChange = true
+    private var isClosed = false
+    /// The topology before the present topology, even if it belonged to an earlier run.
+    private var former: Overlay?
     private var tried: [Overlay] = []
     private var conditions: Conditions?
     /// The topologies of the run up to the moment shown, as of the latest update.
@@ -38,10 +50,12 @@ struct TopologyTable: Hashable {
     mutating func update(from history: RunHistory) {
         let (scenario, moment) = (history.run.currentScenario, history.run.moment)
         var path = [history.run.scenario.overlay]
+        isLatestChange = true
         for entry in history.entries where entry.moment <= moment {
-            if case .change(let change) = entry.liveCommand, let overlay = change.overlay {
-                path.append(overlay)
-            }
+            if let overlay = entry.liveCommand.overlay { path.append(overlay) }
+            if case .broadcast = entry.liveCommand { continue }
+            if case .change(.rate) = entry.liveCommand { continue }
+            isLatestChange = entry.liveCommand.overlay != nil
         }
         update(path: path + [scenario.overlay], in: scenario)
     }
@@ -55,6 +69,7 @@ struct TopologyTable: Hashable {
             batchInterval: scenario.broadcastProtocol.batching.interval)
         guard present != conditions || path != self.path else { return }
         let known = present == conditions ? rows : []
+        if path.last != self.path.last { (former, isClosed) = (self.path.last, false) }
         (conditions, self.path) = (present, path)
         var scenarios: [Scenario] = []
         // Whoever adds links to the grid has the heap to beat.
@@ -80,14 +95,27 @@ struct TopologyTable: Hashable {
         }
         rows = (scenarios.count > 1 ? scenarios : []).map { variant in
             known.first { $0.overlay == variant.overlay }
-                ?? Row(overlay: variant.overlay, profile: FloodProfile(variant))
+                ?? Row(
+                    overlay: variant.overlay, nodeCount: variant.nodeCount,
+                    profile: FloodProfile(variant))
         }
         current = rows.firstIndex { $0.overlay == scenario.overlay }
-        let visited = path.compactMap { overlay in
+        let visited = ([former].compactMap(\.self) + path).compactMap { overlay in
             rows.firstIndex { $0.overlay == overlay.seeded(scenario.seed) }
         }
         previous = benchmark ?? (Array(rows.indices) + visited).last { $0 != current }
+        compare(from: nil, in: scenario)
     }
+
+    /// Compares the present and the previous topology from `origin`; nil for the worst origin.
+    mutating func compare(from origin: NodeID?, in scenario: Scenario) {
+        guard let current, let previous else { return comparison = nil }
+        guard origin == nil || origin != comparison?.origin else { return }
+        comparison = TopologyComparison(rows[current], rows[previous], from: origin, in: scenario)
+    }
+
+    /// Takes the comparison off the map until the topology changes again.
+    mutating func closeComparison() { isClosed = true }
 
     /// For an edited topology, the fastest unedited row that it beats, or else the slowest that
     /// beats it; nil if there is neither.
@@ -98,5 +126,17 @@ struct TopologyTable: Hashable {
             .sorted { times[$0] < times[$1] }
         return others.first { times[$0] > times[current] }
             ?? others.last { times[$0] < times[current] }
+    }
+}
+
+extension LiveCommand {
+    /// The topology that the command sets; nil if it does something else.
+    var overlay: Overlay? { if case .change(let change) = self { change.overlay } else { nil } }
+}
+
+extension DashboardState {
+    /// True if the map has a comparison of topologies beside it.
+    var comparesTopologies: Bool {
+        topologies.isComparing && !snapshot.ignoresLinks && snapshot.answers == nil
     }
 }

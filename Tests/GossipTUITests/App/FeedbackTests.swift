@@ -112,20 +112,6 @@ struct FeedbackTests {
         #expect(player.state.snapshot.recentValues.contains { $0.holderCount == 25 })
     }
 
-    @Test func anotherTopologyGetsTheSameNewsAndItsTimeIsCompared() throws {
-        var player = Player()
-        player.wait(18)
-        let previous = try #require(player.value)
-        #expect(previous.holderCount == 25)
-        player.press("t")
-        player.wait(5)
-        let value = try #require(player.value)
-        #expect(value.origin == previous.origin && value.holderCount <= 3)
-        let comparison = try #require(player.state.stopwatch?.comparison)
-        #expect(comparison.hasPrefix("the grid would take 40"))
-        #expect(render(player.state).text.contains(comparison))
-    }
-
     /// Every value is compared with the same one on the grid, where a step takes 100 ms.
     @Test func laterValuesAreComparedWithTheSameOnesToo() throws {
         var player = Player()
@@ -182,7 +168,7 @@ struct FeedbackTests {
         player.state.speed = .real
         player.wait(10)
         player.press("t")
-        #expect(player.clusters.first.history.entries.count == 1)
+        #expect(player.clusters.first.history.entries.isEmpty)
         player.wait(2)
         #expect(
             player.value.map { $0.acceptedAt >= player.state.feedback?.start ?? .distantFuture }

@@ -40,7 +40,7 @@ struct TopologyTableTests {
         #expect(long.hasSuffix("grid wins only from its middle, n12: 4 hops against 5."))
         let short = text(of: player, columns: 30, rows: 4)
         #expect(short.contains("grid 40 8 800 ms 56 › heap 48 5 500 ms 49-50"), "\(short)")
-        #expect(short.hasSuffix("heap wins: 5 hops, not 8"))
+        #expect(short.hasSuffix("heap wins: 5 hops, not 8."))
         for columns in [0, 1, 12, 29] {
             for rows in 0...3 {
                 #expect(text(of: player, columns: columns, rows: rows).count < 130)

@@ -76,7 +76,7 @@ import Testing
         snapshot.statistics.since = Instant(microseconds: 72_000_000)
         snapshot.scenario.workload.rate = 10
         let pane = LatencyPane(snapshot: snapshot)
-        #expect(pane.title == "latency ── of each delivery to a node, since 1:12")
+        #expect(pane.title == "latency ── time until a node has the value, since 1:12")
     }
 
     // MARK: Live
@@ -113,17 +113,17 @@ import Testing
         #expect(Self.picture(of: run).text.hasSuffix("median 300 p95 400 max 400"))
     }
 
-    @Test func `The previous topology stays as a labelled outline`() {
+    @Test func `The previous settings stay as a labelled outline, but another topology does not`() {
         var run = Self.grid()
         run.run(until: .zero + .seconds(1))
-        run.apply(.change(.overlay(.heap)))
+        var (other, batched) = (run, run.currentScenario.broadcastProtocol)
+        batched.batching = .every(.milliseconds(50), sendsEmpty: false)
+        run.apply(LiveCommand.change(.broadcastProtocol(batched)))
         #expect(run.snapshot(newest: 0).statistics.deliveries.count == 0)
         let text = Self.picture(of: run).text
-        #expect(text.contains("╭─") && text.contains("╭╮ grid median 300"), "\(text)")
-        // A topology that delivered nothing leaves no outline of its own.
-        run.run(until: .zero + .seconds(2))
-        run.apply(.change(.overlay(.line)))
-        #expect(Self.picture(of: run).text.contains("╭╮ grid"))
+        #expect(text.contains("╭─") && text.contains("╭╮ unbatched"), "\(text)")
+        other.apply(.change(.overlay(.heap)))
+        #expect(!Self.picture(of: other).text.contains("╭╮"))
     }
 
     @Test func `A node that recovers a value after a crash adds no sample`() {
@@ -144,8 +144,10 @@ import Testing
     @Test func `H goes through the measures`() {
         var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
         _ = state.apply(.display(.histogram(.delivery)))
-        for words in ["to the last node", "as Maelstrom measures it", "of each delivery to a node"]
-        {
+        for words in [
+            "time to the last node", "stable, as Maelstrom measures it",
+            "time until a node has the value",
+        ] {
             _ = state.action(for: "H").map { state.apply($0) }
             #expect(LatencyPane(state).title == "latency ── \(words)")
         }

@@ -18,6 +18,7 @@ import Testing
             content.outcomeRows = rows >= 10 && index % 7 < 3 ? 1 : 0
             (content.hasAdvice, content.hasKeys) = (index % 7 == 0, index % 11 == 0)
             (content.topologyRows, content.hasMembership) = (index % 3 * 4, index % 13 < 4)
+            content.comparesTopologies = index % 3 == 2
             content.answerRows = index % 11 < 2 ? (nodeCount + 1) / 2 : nil
             let layout = ScreenLayout(columns: columns, rows: rows, content)
             let size = "\(columns)x\(rows)"
@@ -58,18 +59,20 @@ import Testing
         }
     }
 
-    @Test(arguments: [0, 1], [0, 9])
-    func `From 80x24 on, the map view has legible value sets, histogram and table`(
-        outcomeRows: Int, topologyRows: Int
+    @Test(arguments: [0, 1], [false, true])
+    func `From 80x24 on, the map keeps its frame beside legible panes`(
+        outcomeRows: Int, isComparing: Bool
     ) throws {
         for (columns, rows) in Self.sizes + [(80, 24)] where columns >= 80 && rows >= 24 {
-            let content = ScreenLayout.Content(
-                nodeCount: 25, outcomeRows: outcomeRows, topologyRows: topologyRows)
+            var content = ScreenLayout.Content(nodeCount: 25, outcomeRows: outcomeRows)
+            let map = ScreenLayout(columns: columns, rows: rows, content).frame(of: .cluster)
+            (content.topologyRows, content.comparesTopologies) = (6, isComparing)
             let layout = ScreenLayout(columns: columns, rows: rows, content)
+            #expect(layout.frame(of: .cluster) == map)
             let least: [(PaneKind, Int)] = [
-                (.cluster, 12), (.values, 7), (.latency, 7), (.topologies, min(4, topologyRows)),
+                (.cluster, 14), (.latency, 5), isComparing ? (.comparison, 12) : (.values, 4),
             ]
-            for (pane, paneRows) in least where paneRows > 0 {
+            for (pane, paneRows) in least {
                 let area = PaneFrame.inside(of: try #require(layout.frame(of: pane)))
                 #expect(area.columns >= 30 && area.rows >= paneRows, "\(pane) \(columns)x\(rows)")
             }

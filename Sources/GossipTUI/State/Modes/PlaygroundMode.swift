@@ -13,7 +13,11 @@ struct PlaygroundMode: ModeBehavior, Hashable {
     }
 
     func close(in state: inout DashboardState) -> Effect? {
-        state.hasPreviousRun && state.snapshot.scenario == .wave ? .popRun() : nil
+        guard !state.comparesTopologies else {
+            state.topologies.closeComparison()
+            return nil
+        }
+        return state.hasPreviousRun && state.snapshot.scenario == .wave ? .popRun() : nil
     }
 
     /// A new run of real nodes ends the previous one.
@@ -24,6 +28,8 @@ struct PlaygroundMode: ModeBehavior, Hashable {
     func footer(in state: DashboardState) -> FooterKeys {
         state.usualFooter.calling(.run(.shrink), shrinkWord(in: state))
     }
+
+    func nextStop(in state: DashboardState) -> PlaybackStop? { state.readingStop }
 
     // MARK: Shrinking
 

@@ -15,6 +15,11 @@ enum MapView: DashboardView {
                 signs: (layout.frame(of: .statistics)?.rows ?? 0) >= 20 ? state.signs : [],
                 isJudged: state.realNodes?.verdict != nil)
         },
+        PaneSource(.comparison) { state, _ in
+            guard let comparison = state.topologies.comparison else { return TopologiesPane(state) }
+            let verdict = TopologyVerdict(comparison: comparison, snapshot: state.snapshot)
+            return ComparisonPane(verdict: verdict, glyphs: state.glyphs)
+        },
         PaneSource(.minimalRun) { state, _ in
             guard case .minimalRun(let mode) = state.mode else { return LogPane(state) }
             return MinimalRunPane(run: mode.run, now: state.now, isOver: state.phase == .finished)

@@ -6,8 +6,8 @@ extension ScreenLayout {
     private static let smallestCluster = (columns: 28, rows: 6)
     /// The rows that the value sets and the histogram each need to be legible.
     private static let legibleRows = 7
-    /// The rows of the stopwatch in large type, with the cost of a value.
-    private static let stopwatchRows = 11
+    /// The rows of the protocol's headline, with the cost of a value.
+    private static let headlineRows = 8
 
     mutating func layOutMap() {
         let smallest = Self.smallestCluster
@@ -23,10 +23,12 @@ extension ScreenLayout {
     }
 
     /// The pane in the last summary line. Advice takes priority.
-    private var lastLine: PaneKind { content.hasAdvice ? .challenge : .messages }
+    private var lastLine: PaneKind {
+        content.hasAdvice ? .challenge : content.comparesTopologies ? .comparison : .messages
+    }
 
-    /// The map over the table of topologies and the verdict; the stopwatch over the value sets over
-    /// the histogram.
+    /// The map over the verdict, beside the other panes. The map's frame does not depend on those
+    /// panes, so that nodes keep their places.
     private mutating func layOutTwoColumns() {
         let hasVerdict = content.outcomeRows > 0 && body.rows - content.verdictRows >= 21
         let hasAdviceLine = content.hasAdvice && !hasVerdict
@@ -37,11 +39,9 @@ extension ScreenLayout {
             ? min(max(34, columns * 39 / 100), 64) : min(max(40, columns * 45 / 100), 84)
 
         let verdictRows = hasVerdict ? content.verdictRows : 0
-        var mapRows = height - (hasVerdict ? verdictRows + 1 : 0)
-        let tableRows = min(content.topologyRows, max(mapRows >= 17 ? 5 : 4, mapRows / 4))
-        if tableRows > 0 { mapRows -= tableRows + 1 }
+        let mapRows = height - (hasVerdict ? verdictRows + 1 : 0)
         stack(
-            [(.cluster, mapRows), (.topologies, tableRows), (.challenge, verdictRows)],
+            [(.cluster, mapRows), (.challenge, verdictRows)],
             in: area.leftmost(columns - right))
         stack(sidePanes(height: height), in: area.droppingColumns(columns - right))
         if hasAdviceLine { addLines([.challenge], row: area.endRow) }
@@ -57,16 +57,45 @@ extension ScreenLayout {
             let keyRows = rest >= 22 ? 13 : rest
             return [(.values, keyRows), (.latency, replyRows), (.log, rest - keyRows - 1)]
         }
-        let hasStopwatch = height >= Self.stopwatchRows + 22
-        let shared = height - 1 - (hasStopwatch ? Self.stopwatchRows + 1 : 0)
-        // The value sets get a heading and a row for each node, if the histogram stays tall.
-        let fullRows = content.nodeCount + 2
-        let wanted = shared - fullRows >= 10 ? fullRows : shared * 45 / 100
-        let valueRows = min(
-            max(Self.legibleRows, wanted), shared - min(Self.legibleRows, shared / 2))
-        let latencyRows = hasStopwatch ? min(18, shared - valueRows) : shared - valueRows
-        let statisticsRows = hasStopwatch ? height - valueRows - latencyRows - 2 : 0
-        return [(.statistics, statisticsRows), (.values, valueRows), (.latency, latencyRows)]
+        var spare = height + 1
+        /// Returns as many `rows` as are spare, and one more for the pane's edge; 0 for no pane.
+        func take(_ rows: ClosedRange<Int>) -> Int {
+            let count = spare > rows.lowerBound ? min(rows.upperBound, spare - 1) : 0
+            if count > 0 { spare -= count + 1 }
+            return count
+        }
+        /// Gives a pane spare rows, up to a total of `limit`.
+        func grow(_ rows: inout Int, to limit: Int) {
+            let more = rows > 0 ? max(0, min(spare, limit - rows)) : 0
+            (rows, spare) = (rows + more, spare - more)
+        }
+        let isComparing = content.comparesTopologies
+        let tableRows = content.topologyRows - (isComparing ? TopologiesPane.verdictRows : 0)
+        var latency = take(4...4)
+        var (top, table) = (isComparing ? take(1...ComparisonPane.rows.least) : 0, 0)
+        grow(&latency, to: Self.legibleRows + 1)
+        var values = take(3...(isComparing ? 3 : 5))
+        if isComparing {
+            // With two topologies, the table would repeat the comparison.
+            if tableRows > 3 && spare >= 10 { table = take(3...min(tableRows, 5)) }
+            grow(&top, to: ComparisonPane.rows.most)
+        } else {
+            top = take(Self.headlineRows...Self.headlineRows)
+            if tableRows > 0 { table = take(4...min(tableRows, 7)) }
+        }
+        grow(&latency, to: 12)
+        grow(&values, to: 8)
+        grow(&table, to: tableRows)
+        // The value sets get a heading and a row for each node, if there is room for all.
+        if values + spare >= content.nodeCount + 2 { grow(&values, to: content.nodeCount + 2) }
+        grow(&latency, to: 18)
+        if isComparing { grow(&top, to: ComparisonPane.rows.most + 4) }
+        grow(&values, to: height)
+        grow(&latency, to: height)
+        return [
+            (isComparing ? .comparison : .statistics, top), (.topologies, table), (.values, values),
+            (.latency, latency),
+        ]
     }
 
     /// Places the cluster and the log beside the minimal run's events. A narrow screen has a small
@@ -97,10 +126,13 @@ extension ScreenLayout {
             : [.values, .latency, .traffic, lastLine]
         var clusterRows = body.rows - asLines.count - 2
         var below: [(PaneKind, Int)] = []
-        let preferredRows: [(PaneKind, Int)] = [
+        var preferredRows: [(PaneKind, Int)] = [
             (.values, Self.legibleRows), (.latency, Self.legibleRows + 1), (.traffic, 4),
             (lastLine, 5),
         ]
+        if lastLine == .comparison {
+            preferredRows = [(.comparison, ComparisonPane.rows.least)] + preferredRows.dropLast()
+        }
         for (pane, paneRows) in preferredRows where clusterRows - paneRows >= 14 {
             clusterRows -= paneRows
             below.append((pane, paneRows))

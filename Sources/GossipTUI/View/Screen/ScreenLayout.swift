@@ -56,6 +56,8 @@ struct ScreenLayout: Hashable {
         var hasKeys = false
         /// The rows that the whole table of topologies needs; 0 if there is no table.
         var topologyRows = 0
+        /// True if the map has a comparison of topologies beside it.
+        var comparesTopologies = false
         /// True if the nodes keep member lists.
         var hasMembership = false
         var frame = Frame.main
@@ -98,6 +100,7 @@ struct ScreenLayout: Hashable {
         content.hasKeys = state.snapshot.answers?.haveKeys ?? false
         content.hasMembership = state.hasMembership
         content.topologyRows = TopologiesPane.rows(for: state.topologies)
+        content.comparesTopologies = state.comparesTopologies
         switch state.mode {
         case .intro, .playground: break
         case .minimalRun: content.filling = .minimalRun

@@ -22,6 +22,8 @@ struct LatencyPane: Pane {
     var chosenMeasure: LatencyMeasure?
     /// The latencies before the latest change; nil if there are none.
     var previous: LatencyComparison?
+    /// True to show only the median and the maximum of the histogram's own measure.
+    var isBrief = false
 
     private var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
 
@@ -96,6 +98,10 @@ struct LatencyPane: Pane {
         return .milliseconds(Int64(network.latency.meanMilliseconds))
     }
 
+    /// True if times are shown without jitter. Stable latencies are estimates, and not multiples of
+    /// a hop.
+    private var isNominal: Bool { measure != .stable && !areLimitsMeant && !isJudged }
+
     private var propagation: LatencyHistogram { snapshot.statistics.propagation }
 
     private var areLimitsMeant: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
@@ -111,7 +117,7 @@ struct LatencyPane: Pane {
     /// Returns the lines below the chart, the most important first.
     private func lines(width: Int) -> [StyledText] {
         // Two measures are compared only in the challenges and in judged runs.
-        let hasBoth = areLimitsMeant || isJudged
+        let hasBoth = (areLimitsMeant || isJudged) && !isBrief
         let name = hasBoth && width >= 44 ? Self.name(of: measure) : ""
         var lines = [line(.label(name), latencies, width: width)]
         if let comparison {
@@ -164,7 +170,7 @@ struct LatencyPane: Pane {
         let choices: [(percents: [Int], isTight: Bool)] = [
             ([50, 95, 99], false), ([50, 95], false), ([50, 95], true), ([50], false), ([50], true),
         ]
-        for (percents, isTight) in choices {
+        for (percents, isTight) in choices where !isBrief || percents == [50] {
             let text = start + quantiles(percents, of: latencies, isTight: isTight)
             if text.columns <= width { return text }
         }
@@ -178,7 +184,9 @@ struct LatencyPane: Pane {
     ) -> StyledText {
         let parts = (percents + [100]).map { percent -> StyledText in
             let name = percent == 50 ? "median" : percent == 100 ? "max" : "p\(percent)"
-            let latency = latencies.quantile(Double(percent) / 100)
+            let latency = latencies.quantile(Double(percent) / 100).map {
+                isNominal ? snapshot.scenario.nominalTime($0) : $0
+            }
             return .label("\(name) ") + .metric(latency?.wholeMilliseconds ?? "—")
         }
         return isTight ? .joining(parts, by: " ") : .joining(parts) + .label(" ms")
@@ -191,6 +199,8 @@ extension LatencyPane {
             snapshot: state.snapshot, scale: state.preferences.latencyScale,
             earlierRun: state.details.earlierRun, isJudged: state.realNodes?.verdict != nil,
             chosenMeasure: state.preferences.latencyMeasure,
-            previous: state.details.previousLatencies)
+            previous: state.details.previousLatencies, isBrief: state.view == .map)
+        // Topologies are compared from all origins, and a histogram may have seen only a few.
+        if state.comparesTopologies { earlierRun = nil }
     }
 }

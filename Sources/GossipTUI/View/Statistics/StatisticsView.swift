@@ -21,7 +21,7 @@ enum StatisticsView: DashboardView {
             }
             return VerdictPane(nodes: nodes, keys: state.keys)
         },
-        PaneSource(.topologies) { state, _ in TopologiesPane(state) },
+        PaneSource(.topologies) { TopologiesPane($0, hasVerdict: !$1.shows(.comparison)) },
         PaneSource(.value) { state, _ in
             ValuePane(
                 snapshot: state.snapshot, value: state.shownValue,

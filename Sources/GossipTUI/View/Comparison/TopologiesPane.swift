@@ -13,8 +13,12 @@ import Text
 struct TopologiesPane: Pane {
     let table: TopologyTable
     let snapshot: ClusterSnapshot
+    /// False if another pane has the verdict.
+    let hasVerdict: Bool
 
-    init(_ state: DashboardState) { (table, snapshot) = (state.topologies, state.snapshot) }
+    init(_ state: DashboardState, hasVerdict: Bool = true) {
+        (table, snapshot, self.hasVerdict) = (state.topologies, state.snapshot, hasVerdict)
+    }
 
     private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
@@ -28,17 +32,16 @@ struct TopologiesPane: Pane {
 
     /// The verdict on the present and the previous topology, longest first.
     private var verdicts: [String] {
-        guard let current = table.current, let previous = table.previous else { return [] }
-        guard !snapshot.ignoresLinks else {
-            return [
-                "This protocol does not use the links; a flood would.", "the links are not used",
-            ]
-        }
-        return TopologyVerdict(table.rows[current], table.rows[previous], in: snapshot).texts
+        guard hasVerdict, let comparison = table.comparison else { return [] }
+        return TopologyVerdict(comparison: comparison, snapshot: snapshot).texts
     }
 
     /// Returns the rows for the heading, the table and the verdict; 0 if there is no table.
-    static func rows(for table: TopologyTable) -> Int { table.isShown ? table.rows.count + 4 : 0 }
+    static func rows(for table: TopologyTable) -> Int {
+        table.isShown ? 1 + table.rows.count + verdictRows : 0
+    }
+
+    static let verdictRows = 3
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard table.isShown else {
@@ -123,9 +126,7 @@ struct TopologiesPane: Pane {
         // Empty batches are sent with or without values.
         let counts = spreading.batching.sendsEmpty ? nil : profile.hops?.floodMessageCounts
         // The count may depend on the origin.
-        let messages = counts.map { counts in
-            counts.lowerBound.grouped + (counts.count > 1 ? "-\(counts.upperBound.grouped)" : "")
-        }
+        let messages = counts?.grouped
         return [row.overlay.title, profile.linkCount.grouped]
             + [hops, time, messages].map { $0 ?? "–" }
     }

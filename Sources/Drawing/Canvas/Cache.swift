@@ -1,16 +1,18 @@
 import Synchronization
 
 /// The most recently used results of a pure function, so that frames need not compute them again.
-final class Cache<Key: Equatable & Sendable, Value: Sendable>: Sendable {
+package final class Cache<Key: Equatable & Sendable, Value: Sendable>: Sendable {
     /// The entries, most recently used first.
     private let entries = Mutex<[(key: Key, value: Value)]>([])
     /// Enough for the four clusters of a race, each in two sizes.
     private let capacity = 8
 
+    package init() {}
+
     func contains(_ key: Key) -> Bool { entries.withLock { $0.contains { $0.key == key } } }
 
     /// Returns the value for `key`, and calls `compute` if it is not stored.
-    func value(for key: Key, compute: () -> Value) -> Value {
+    package func value(for key: Key, compute: () -> Value) -> Value {
         let stored: Value? = entries.withLock { entries in
             guard let index = entries.firstIndex(where: { $0.key == key }) else { return nil }
             if index > 0 { entries.insert(entries.remove(at: index), at: 0) }

@@ -1,0 +1,84 @@
+import Engine
+
+/// Two topologies, ranked by the time that a flood needs from the worst origin to the last node.
+struct TopologyComparison: Hashable {
+    /// One of the two topologies, with a flood from the comparison's origin.
+    struct Side: Hashable {
+        let overlay: Overlay
+        let profile: FloodProfile
+        /// Nil unless both topologies are connected.
+        fileprivate(set) var flood: FloodProfile.Flood?
+        /// The number of nodes that each hop of `flood` reaches for the first time.
+        fileprivate(set) var front: [Int] = []
+
+        /// A lower rank is better. Between equally fast topologies, the cost decides.
+        fileprivate var rank: (Int64, Int) {
+            (
+                time(of: profile.floods.max { time(of: $0) < time(of: $1) }),
+                profile.messageCount ?? 0
+            )
+        }
+
+        private func time(of flood: FloodProfile.Flood?) -> Int64 { flood?.length ?? .max }
+    }
+
+    private(set) var winner: Side
+    private(set) var loser: Side
+
+    /// Compares two rows under the settings of `scenario`. The floods start at `origin` or, if it
+    /// is nil, at the first of `worstOrigins`. O(n + links).
+    init(
+        _ one: TopologyTable.Row, _ other: TopologyTable.Row, from origin: NodeID?,
+        in scenario: Scenario
+    ) {
+        let sides = [one, other].map { Side(overlay: $0.overlay, profile: $0.profile) }
+        (winner, loser) =
+            sides[0].rank <= sides[1].rank ? (sides[0], sides[1]) : (sides[1], sides[0])
+        guard one.nodeCount == other.nodeCount, let origin = origin ?? worstOrigins().first,
+            origin.index < one.nodeCount, !loser.profile.floods.isEmpty
+        else { return }
+        let front = { (overlay: Overlay) -> (FloodProfile.Flood?, [Int]) in
+            var variant = scenario
+            (variant.overlay, variant.nodeCount) = (overlay, one.nodeCount)
+            return FloodProfile.front(from: origin, in: variant)
+        }
+        (winner.flood, winner.front) = front(winner.overlay)
+        (loser.flood, loser.front) = front(loser.overlay)
+    }
+
+    /// The winner and the loser.
+    var sides: [Side] { [winner, loser] }
+
+    /// The node at which the floods of both sides start; nil if there are none.
+    var origin: NodeID? { loser.flood?.origin }
+
+    /// True if no origin is worse for the loser than `origin`.
+    var isFromWorstOrigin: Bool { loser.flood?.length == loser.rank.0 }
+
+    /// True if the topologies are equally fast at worst.
+    var isTie: Bool { winner.rank.0 == loser.rank.0 }
+
+    /// Returns the origins from which the loser is slowest, of those that are `usable`; ascending.
+    func worstOrigins(where usable: (NodeID) -> Bool = { _ in true }) -> [NodeID] {
+        let floods = loser.profile.floods.filter { usable($0.origin) }
+        let longest = floods.map(\.length).max()
+        return floods.filter { $0.length == longest }.map(\.origin)
+    }
+
+    /// Returns the floods in which the loser is faster than the winner is from the same origin.
+    /// With `isReversed`, returns those in which the winner is faster.
+    func exceptions(isReversed: Bool = false) -> [(own: Flood, other: Flood)] {
+        let (own, other) = isReversed ? (winner, loser) : (loser, winner)
+        let others = Dictionary(other.profile.floods.map { ($0.origin, $0) }) { first, _ in first }
+        return own.profile.floods.compactMap { flood in
+            others[flood.origin].flatMap { flood.length < $0.length ? (flood, $0) : nil }
+        }
+    }
+
+    typealias Flood = FloodProfile.Flood
+}
+
+extension FloodProfile.Flood {
+    /// The measure by which floods are compared: microseconds, or hops if links take no time.
+    var length: Int64 { time > .zero ? time.microseconds : Int64(hopCount) }
+}

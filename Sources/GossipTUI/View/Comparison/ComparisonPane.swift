@@ -1,0 +1,212 @@
+import Drawing
+import Engine
+import Text
+
+/// The comparison of two topologies: which is faster, by how much, and why.
+///
+/// ```
+/// ╭ heap beats grid ───────────────╮
+/// │ At worst 500 ms against 800.   │
+/// │ ms to the last node, by origin │
+/// │      400  500  600  700  800   │
+/// │ heap ●●●● ●×21                 │
+/// │ grid ★    ●●●● ●×8  ●×8  ●●●●  │
+/// │ ★ grid wins only from its      │
+/// │   middle, n12.                 │
+/// │ Why: new nodes at each hop     │
+/// │ from n0, grid's worst origin   │
+/// │ heap 2 4 8 10           400 ms │
+/// │ grid 2 3 4 5 4 3 2 1    800 ms │
+/// ```
+struct ComparisonPane: Pane, Equatable {
+    let verdict: TopologyVerdict
+    let glyphs: GlyphSet
+
+    /// The fewest rows that have the whole argument, and the rows for large digits and all dots.
+    static let rows = (least: 12, most: 21)
+
+    /// The choices that trade detail for rows.
+    private struct Form {
+        /// The index of the sentences' length; 0 is the longest.
+        var brevity = 2
+        /// The most rows of dots for a topology.
+        var depth = 1
+        var hasGaps = false
+        var hasLargeDigits = false
+        /// The number of sentences beyond those that the plot needs.
+        var remarkCount = 0
+    }
+
+    /// The improvements of the smallest form, most important first.
+    private static let improvements: [@Sendable (inout Form) -> Void] = [
+        { $0.brevity = 1 }, { $0.hasGaps = true }, { $0.depth = 4 }, { $0.hasLargeDigits = true },
+        { $0.remarkCount = 1 }, { $0.brevity = 0 }, { $0.remarkCount = 2 },
+        { $0.remarkCount = 3 }, { $0.remarkCount = 4 },
+    ]
+
+    private var comparison: TopologyComparison { verdict.comparison }
+
+    var title: String { verdict.title }
+
+    func title(within columns: Int) -> String { title.columns <= columns ? title : "comparison" }
+
+    func summary(within columns: Int) -> StyledText {
+        .metric(verdict.texts.first { $0.columns <= columns } ?? "")
+    }
+
+    private struct Key: Equatable {
+        let pane: ComparisonPane
+        let size: Rect
+    }
+
+    private static let pictures = Cache<Key, Canvas>()
+
+    func draw(on canvas: inout Canvas, in area: Rect) {
+        let size = Rect(columns: area.columns, rows: area.rows)
+        let picture = Self.pictures.value(for: Key(pane: self, size: size)) {
+            var picture = Canvas(columns: size.columns, rows: size.rows)
+            compose(on: &picture, in: size)
+            return picture
+        }
+        canvas.draw(picture, column: area.column, row: area.row)
+    }
+
+    private func compose(on canvas: inout Canvas, in area: Rect) {
+        guard
+            let plot = OriginPlot(
+                comparison, present: verdict.scenario.overlay, glyphs: glyphs,
+                columns: area.columns)
+        else { return canvas.write(verdict.texts[0], wrappedIn: area, style: .metric) }
+        let lines = { (form: Form) in self.lines(plot, form, columns: area.columns) }
+        var form = Form()
+        for improve in Self.improvements {
+            var better = form
+            improve(&better)
+            better.hasLargeDigits = better.hasLargeDigits && fitsLargeDigits(in: area.columns)
+            if lines(better).joined().count <= area.rows { form = better }
+        }
+        var rest = area
+        // Sections are whole or absent.
+        for section in lines(form) where section.count <= rest.rows {
+            canvas.append(section, to: &rest)
+        }
+        guard form.hasLargeDigits else { return }
+        for (index, number) in largeDigits.enumerated() {
+            let half = area.droppingRows(1).droppingColumns(index * (area.columns / 2))
+            number.draw(on: &canvas, in: half, style: index == 0 ? .metric : .label)
+        }
+    }
+
+    /// Returns the sections of the pane. The rows of large digits have only their units.
+    private func lines(_ plot: OriginPlot, _ form: Form, columns: Int) -> [[StyledText]] {
+        let gap: [StyledText] = form.hasGaps ? [.empty] : []
+        let sentence = { (texts: [String], columns: Int) -> [StyledText] in
+            texts.prefix(form.brevity + 1).last?.wrapped(to: columns, style: .label) ?? []
+        }
+        var exception = sentence(verdict.exception, columns)
+        if let star = plot.star(depth: form.depth) {
+            exception = sentence(verdict.exception, columns - 2).enumerated().map { row, line in
+                (row == 0 ? star : .empty).padded(to: 2) + line
+            }
+        }
+        let remarks = [verdict.remainingGap, verdict.advantage, verdict.cost, verdict.average]
+            .filter { !$0.isEmpty }.prefix(form.remarkCount)
+        return [
+            result(form, columns: columns),
+            gap + [plotHeading(dot: plot.dot, columns: columns)] + plot.lines(depth: form.depth),
+            exception, sentence(verdict.caveat, columns), gap + fronts(form, columns: columns),
+            (remarks.isEmpty ? [] : gap) + remarks.flatMap { sentence($0, columns) },
+        ]
+    }
+
+    // MARK: The result
+
+    /// The slowest flood of the winner and of the loser.
+    private var worstFloods: [FloodProfile.Flood] {
+        comparison.sides.compactMap { $0.profile.floods.max { $0.length < $1.length } }
+    }
+
+    private var scale: FloodScale { FloodScale(longest: worstFloods[1]) }
+
+    private var isExact: Bool { comparison.sides.allSatisfy(\.profile.isExact) }
+
+    private var largeDigits: [LargeText] {
+        worstFloods.map { LargeText(scale.number($0.length), size: .half) }
+    }
+
+    private func fitsLargeDigits(in columns: Int) -> Bool {
+        glyphs != .ascii && !comparison.isTie
+            && largeDigits.allSatisfy { $0.columns + scale.unit.columns + 2 <= columns / 2 }
+    }
+
+    private func result(_ form: Form, columns: Int) -> [StyledText] {
+        let worst = isExact ? "at worst" : "worst found"
+        guard !form.hasLargeDigits else {
+            let halves = { (parts: [StyledText]) in parts[0].padded(to: columns / 2) + parts[1] }
+            let names = comparison.sides.map { side in
+                StyledText.metric(side.overlay.title.shortened(to: columns / 2 - worst.columns - 3))
+                    + .label(", \(worst)")
+            }
+            let units = largeDigits.map {
+                StyledText.empty.padded(to: $0.columns + 1) + .label(scale.unit)
+            }
+            return [halves(names)] + Array(repeating: .empty, count: LargeText.halfRows - 1)
+                + [halves(units)]
+        }
+        let times = worstFloods.map { scale.number($0.length) }
+        let margin =
+            "\(times[0]) \(scale.unit)" + (comparison.isTie ? " in both" : " against \(times[1])")
+        // The title has the names if they fit there.
+        let start = title.columns <= columns - 1 ? "" : "\(title): "
+        return "\(start)\(margin), \(worst)".wrapped(to: columns, style: .metric)
+    }
+
+    private func plotHeading(dot: String, columns: Int) -> StyledText {
+        let (unit, origin) = (scale.unit, isExact ? "origin" : "sample")
+        let texts = [
+            "\(unit) to the last node; each \(dot) is \(isExact ? "an" : "a sampled") origin",
+            "\(unit) to the last node, by \(origin)", "\(unit) to the last node",
+        ]
+        return StyledText(texts.first { $0.columns <= columns } ?? "", .title)
+    }
+
+    // MARK: The reason
+
+    /// Returns the floods from one origin, with the nodes that each hop reaches.
+    private func fronts(_ form: Form, columns: Int) -> [StyledText] {
+        guard let origin = comparison.origin.map({ verdict.names[$0] }) else { return [] }
+        let isWorst = comparison.isFromWorstOrigin
+        let places = [
+            "from \(origin), \(comparison.loser.overlay.title)'s worst origin",
+            "from \(origin), the worst origin",
+        ].filter { isWorst && $0.columns <= columns }
+        let place = places.first ?? "from \(origin)"
+        let why = "\(comparison.isTie ? "" : "why: ")new nodes at each hop"
+        let heading = verdict.countsHops ? [why, place] : [place]
+        let whole = heading.joined(separator: " ")
+        let names = comparison.sides.map { $0.overlay.title.shortened(to: columns / 3) }
+        let times = comparison.sides.map { side in
+            let hops = form.hasGaps && scale.unit != "hops" && verdict.countsHops
+            return (hops ? "\(side.front.count.grouped("hop")), " : "")
+                + "\(scale.number(side.flood?.length ?? 0)) \(scale.unit)"
+        }
+        let widths = [names, times].map { $0.map(\.columns).max() ?? 0 }
+        let room = columns - widths[0] - widths[1] - 2
+        return (whole.columns <= columns ? [whole] : heading).map { StyledText($0, .title) }
+            + comparison.sides.enumerated().map { index, side in
+                let isPresent = side.overlay == verdict.scenario.overlay
+                let sizes = verdict.countsHops ? side.front.map { "\($0)" } : []
+                return StyledText(
+                    names[index].padded(to: widths[0] + 1), isPresent ? .metric : .plain)
+                    + StyledText(
+                        sizes.joined(separator: " ").shortened(to: room).padded(to: room + 1),
+                        isPresent ? .bar : .plain)
+                    + .label(times[index].rightAligned(to: widths[1]))
+            }
+    }
+}
+
+extension PaneKind {
+    /// The comparison of the present topology with the previous topology.
+    static let comparison = PaneKind("comparison", in: .map)
+}

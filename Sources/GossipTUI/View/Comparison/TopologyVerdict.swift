@@ -1,0 +1,190 @@
+import Drawing
+import Engine
+import Formats
+import Text
+
+/// The sentences about a comparison of topologies. Each comes in several lengths, longest first.
+struct TopologyVerdict: Equatable {
+    let comparison: TopologyComparison
+    let scenario: Scenario
+    let names: NodeNames
+    private let ignoresLinks: Bool
+    private let hasFaults: Bool
+
+    init(comparison: TopologyComparison, snapshot: ClusterSnapshot) {
+        (self.comparison, scenario, names) = (comparison, snapshot.scenario, snapshot.names)
+        ignoresLinks = snapshot.ignoresLinks
+        hasFaults =
+            scenario.network.loss > 0 || !snapshot.faults.isEmpty || !snapshot.blockedLinks.isEmpty
+            || snapshot.liveCount < scenario.nodeCount
+    }
+
+    private var winner: TopologyComparison.Side { comparison.winner }
+    private var loser: TopologyComparison.Side { comparison.loser }
+    private var first: String { winner.overlay.title }
+    private var second: String { loser.overlay.title }
+
+    /// True if all links have the same latency, so that hops decide.
+    var countsHops: Bool { scenario.network.latencyMap == nil }
+
+    /// The result without its reason.
+    var title: String {
+        comparison.isTie ? "\(first) ties with \(second)" : "\(first) beats \(second)"
+    }
+
+    /// The result with its reason, and the exceptions if there is room.
+    var texts: [String] {
+        let results = result
+        guard let long = (remainingGap + exception).first,
+            let brief = (remainingGap.last ?? exception.last)
+        else { return results }
+        let short = results[results.count / 2]
+        return ["\(results[0]) \(long)", "\(short) \(long)", "\(short) \(brief)"] + results
+    }
+
+    private var result: [String] {
+        guard !ignoresLinks else {
+            return [
+                "This protocol does not use the links; a flood would.", "The links are not used.",
+            ]
+        }
+        guard let hops = winner.profile.diameter, let time = winner.profile.worstLatency else {
+            return ["Neither \(first) nor \(second) links all nodes.", "Both are disconnected."]
+        }
+        guard let more = loser.profile.diameter, let longer = loser.profile.worstLatency else {
+            return [
+                "\(title), where some nodes cannot reach each other.", "\(second) is disconnected.",
+            ]
+        }
+        guard !comparison.isTie else { return tie(hops: hops) }
+        guard countsHops else {
+            let times = "\(time.wholeMilliseconds) ms, not \(longer.wholeMilliseconds)"
+            return ["\(title): its slowest path takes \(times).", "\(first) wins: \(times)."]
+        }
+        let counts = "\(hops.grouped("hop")), not \(more.grouped)"
+        guard winner.profile.isExact else {
+            return ["\(title): the longest path found has \(counts).", "\(first): \(counts)."]
+        }
+        return [
+            "\(title): no node is more than \(hops.grouped("hop")) from another, "
+                + "against \(more.grouped).",
+            "\(first) wins: at most \(counts).", "\(first) wins: \(counts).",
+        ]
+    }
+
+    /// Returns the texts for equally fast topologies, between which the cost decides.
+    private func tie(hops: Int) -> [String] {
+        let costs = [winner, loser].map { $0.profile.messageCount ?? 0 }
+        let both =
+            countsHops
+            ? "Both need \(hops.grouped("hop")) at worst" : "Both are equally fast at worst"
+        guard costs[0] < costs[1] else { return ["\(both).", "It is a tie."] }
+        return [
+            "\(both), but \(first) sends \(costs[0].grouped("message")), not \(costs[1].grouped).",
+            "\(first) is as fast, and cheaper.",
+        ]
+    }
+
+    /// The two farthest nodes if the user's edits have not been enough, which shows where the next
+    /// link belongs.
+    var remainingGap: [String] {
+        let present = scenario.overlay
+        guard loser.overlay == present, !present.edits.isEmpty, countsHops, !ignoresLinks,
+            let longest = loser.profile.hops?.longest
+        else { return [] }
+        let (one, other) = (names[longest.origin], names[longest.farthest])
+        return [
+            "From \(one) to \(other) it is \(longest.hopCount.grouped("hop")).",
+            "Farthest: \(one), \(other).",
+        ]
+    }
+
+    /// The origins from which the loser is faster.
+    var exception: [String] {
+        let floods = loser.profile.floods
+        let exceptions = ignoresLinks ? [] : comparison.exceptions()
+        guard let best = exceptions.min(by: { $0.own.length < $1.own.length }) else { return [] }
+        let node = names[best.own.origin]
+        let margin =
+            countsHops
+            ? "\(best.own.hopCount.grouped("hop")) against \(best.other.hopCount.grouped)"
+            : "\(best.own.time.wholeMilliseconds) ms against \(best.other.time.wholeMilliseconds)"
+        let example = exceptions.count > 1 ? "such as \(node)" : node
+        let radius = floods.map(\.length).min()
+        guard loser.profile.isExact, exceptions.allSatisfy({ $0.own.length == radius }),
+            2 * floods.count(where: { $0.length == radius }) < floods.count
+        else {
+            let share =
+                "\(second) wins from \(exceptions.count.grouped) of \(originCount(of: loser))"
+            return ["\(share), \(example): \(margin).", "\(share)."]
+        }
+        let middle = "\(second) wins only from its middle"
+        return ["\(middle), \(example): \(margin).", "\(middle), \(example).", "\(middle)."]
+    }
+
+    /// In a tie, the origins from which the cheaper topology is faster.
+    var advantage: [String] {
+        let count = comparison.isTie ? comparison.exceptions(isReversed: true).count : 0
+        return count == 0
+            ? [] : ["\(first) wins from \(count.grouped) of \(originCount(of: winner))."]
+    }
+
+    private func originCount(of side: TopologyComparison.Side) -> String {
+        side.profile.floods.count.grouped(side.profile.isExact ? "origin" : "sampled origin")
+    }
+
+    /// The topology that sends fewer messages.
+    var cost: [String] {
+        guard !scenario.broadcastProtocol.batching.sendsEmpty,
+            let own = winner.profile.hops?.floodMessageCounts,
+            let other = loser.profile.hops?.floodMessageCounts
+        else { return [] }
+        if own.upperBound < other.lowerBound {
+            return ["\(first) \(comparison.isTie ? "" : "also ")sends fewer messages."]
+        }
+        guard other.upperBound < own.lowerBound else { return [] }
+        let counts = "\(own.grouped) against \(other.grouped)"
+        return [
+            "The price is more messages per value: \(counts).", "\(first) sends more messages.",
+        ]
+    }
+
+    /// The distance to an average node, unless the winner is clearly better there too. The median
+    /// of the histogram follows that distance, and not the verdict.
+    var average: [String] {
+        guard countsHops, !comparison.isTie, let own = winner.profile.hops?.meanHops,
+            let other = loser.profile.hops?.meanHops, own > other * 0.95
+        else { return [] }
+        let hops = "\(own.withOneDecimal) hops against \(other.withOneDecimal)"
+        let start = "An average node is \(own > other * 1.05 ? "farther" : "about as far")"
+        return ["\(start) (\(hops)), so the gain is at the last node.", "\(start)."]
+    }
+
+    /// The parts of the run that the computed times leave out.
+    var caveat: [String] {
+        let (spreading, network) = (scenario.broadcastProtocol, scenario.network)
+        let causes: [(isPresent: Bool, name: String)] = [
+            (
+                spreading.rule.name != Scenario.opening.broadcastProtocol.rule.name,
+                spreading.rule.name
+            ),
+            (hasFaults, "faults"), (spreading.antiEntropy != nil, "anti-entropy"),
+            (spreading.batching != .eager, "batches"),
+            (network.latency.distribution != .constant, "random latencies"),
+        ]
+        let present = causes.filter(\.isPresent).map(\.name)
+        guard let main = present.first else { return [] }
+        let wait = spreading.batching == .eager ? "" : ", with the longest wait for each batch"
+        let list = present.joined(separator: ", ")
+        return [
+            "These times are computed for a flood\(wait). The run differs (\(list)).",
+            "Computed for a flood; the run differs (\(list)).",
+            "Computed; the run differs (\(main)).",
+        ]
+    }
+}
+
+extension ClosedRange<Int> {
+    /// The range as `49-50`, or its only number.
+    var grouped: String { lowerBound.grouped + (count > 1 ? "-\(upperBound.grouped)" : "") }
+}

@@ -1,0 +1,185 @@
+import Drawing
+import Engine
+import Formats
+import Testing
+
+@testable import GossipTUI
+
+/// The screen after a change of topology.
+struct TopologyComparisonTests {
+    private static func player(
+        _ overlay: Overlay = .grid, seed: UInt64 = 42, size: (Int, Int) = (120, 40),
+        change: (inout Scenario) -> Void = { _ in }
+    ) -> Player {
+        var scenario = Scenario.playground.withoutAntiEntropy
+        (scenario.seed, scenario.overlay) = (seed, overlay)
+        change(&scenario)
+        return Player(scenario, columns: size.0, rows: size.1)
+    }
+
+    /// The words of the comparison on the screen, on one line.
+    private static func text(of player: Player) throws -> String {
+        let frame = try #require(ScreenLayout(player.state).frame(of: .comparison))
+        return render(player.state).text.split(separator: "\n", omittingEmptySubsequences: false)[
+            frame.rowRange
+        ]
+        .flatMap { $0.dropFirst(frame.column).split { " │─╭╮├┤".contains($0) } }.joined(
+            separator: " ")
+    }
+
+    /// Lets time pass until the value on the map has reached every node.
+    private static func finish(_ player: inout Player) -> TimeSpan? {
+        for _ in 0..<200 where player.value?.holderCount != player.state.snapshot.liveCount {
+            player.play(to: player.now + .milliseconds(50))
+        }
+        return player.state.details.arrivals?.duration
+    }
+
+    @Test(arguments: 0..<12)
+    func `At any moment and with any seed, the screen proves that the heap wins`(trial: Int) throws
+    {
+        var player = Self.player(seed: UInt64(trial), size: trial % 2 == 0 ? (80, 24) : (120, 40))
+        player.play(to: .zero + .milliseconds(Int64(trial * trial) * 37))
+        if trial % 3 == 2 { player.press(" ") }
+        player.press("t")
+        let time = try #require(Self.finish(&player))
+        #expect(player.value?.origin == NodeID(0) && abs(time.inMilliseconds - 400) < 15)
+        #expect(player.state.snapshot.recentValues.allSatisfy { $0.holderCount == 25 })
+        // The argument stays while values from other origins spread.
+        for _ in 0..<3 {
+            let text = try Self.text(of: player)
+            for words in [
+                "heap beats grid", "400 500 600 700 800", "★ grid wins only from its middle, n12",
+                "from n0, grid's worst origin", "heap 2 4 8 10", "grid 2 3 4 5 4 3 2 1",
+            ] {
+                #expect(text.contains(words), "\(text)")
+            }
+            let screen = render(player.state).text
+            #expect(!screen.contains("would take") && !screen.contains("╭╮ grid"), "\(screen)")
+            player.wait(22)
+        }
+    }
+
+    @Test(arguments: Scenario.topologyOrder.indices)
+    func `For any pair, the value starts at the worst origin and takes the stated time`(index: Int)
+        throws
+    {
+        let order = Scenario.topologyOrder.filter { $0.nodeCounts.contains(16) }
+        let (old, new) = (order[index % order.count], order[(index * 5 + 3) % order.count])
+        var player = Self.player(old, seed: UInt64(index), size: (80, 24)) { $0.nodeCount = 16 }
+        player.play(to: .zero + .milliseconds(130 * Int64(index)))
+        player.model.perform(.cluster(.commands([.change(.overlay(new))])))
+        guard let comparison = player.state.topologies.comparison, let origin = comparison.origin
+        else {
+            let rows = player.state.topologies.rows
+            return #expect(old == new || rows.contains { $0.profile.diameter == nil })
+        }
+        let time = try #require(Self.finish(&player))
+        let present = try #require(
+            comparison.sides.first { $0.overlay == player.state.snapshot.scenario.overlay })
+        #expect(player.value?.origin == origin && comparison.isFromWorstOrigin)
+        #expect(abs(time.inMilliseconds - 100 * Double(present.front.count)) < 30)
+        #expect(comparison.sides.allSatisfy { $0.front.reduce(1, +) == 16 })
+        #expect(comparison.winner.front.count <= comparison.loser.front.count)
+        // Wherever the dots favour the loser, a sentence says so.
+        let hops = comparison.sides.map(\.profile.eccentricities)
+        let text = try Self.text(of: player)
+        #expect(zip(hops[0], hops[1]).contains { $1 < $0 } == text.contains(" wins "), "\(text)")
+        #expect(text.contains("worst origin"), "\(text)")
+    }
+
+    @Test func `The way back to the grid has the same verdict`() throws {
+        var player = Self.player(.heap)
+        player.press("T")
+        let time = try #require(Self.finish(&player))
+        #expect(abs(time.inMilliseconds - 800) < 15)
+        #expect(try Self.text(of: player).hasPrefix("heap beats grid"))
+    }
+
+    @Test func `The clock waits before the next value, so that the picture can be read`() throws {
+        var player = Self.player()
+        player.press("t")
+        #expect(player.state.notice == "topology heap: a value starts at n0, grid's worst origin")
+        #expect(player.state.readingStop == nil)
+        _ = Self.finish(&player)
+        let (stop, value) = (try #require(player.state.readingStop), player.value)
+        player.play(to: stop.instant)
+        #expect(stop.readingTime == .seconds(6) && player.value == value)
+        #expect(player.state.readingStop == nil && player.state.snapshot.messages.isEmpty)
+    }
+
+    @Test(
+        arguments: [
+            "batch-interval 200ms", "rate 40", "latency 300 latency-dist exponential", "pause n1",
+        ], [Overlay.grid, .line])
+    func `No value is lost, whatever is in flight`(line: String, overlay: Overlay) throws {
+        var player = Self.player(overlay)
+        player.type(line)
+        for key: Key in ["t", "t", "T"] {
+            player.play(to: player.now + .milliseconds(730))
+            player.press(key)
+        }
+        let session = player.clusters.first.session
+        #expect(session.history.run.digest == session.digest)
+        player.type("resume")
+        player.type("rate 0")
+        player.play(to: player.now + .seconds(60))
+        #expect(player.state.snapshot.valueCount > 0)
+        #expect(player.state.snapshot.recentValues.allSatisfy { $0.holderCount == 25 })
+    }
+
+    @Test(arguments: [5, 60])
+    func `A judged run starts again, so that the heap has its own verdict`(seconds: Int64) throws {
+        var player = Player(Preset.maelstromGrid.scenario)
+        player.play(to: .zero + .seconds(seconds))
+        player.press("t")
+        let value = try #require(player.value)
+        #expect([0, 4, 20, 24].contains(value.origin.index) && player.state.hasPreviousRun)
+        #expect(try Self.text(of: player).hasPrefix("heap beats grid"))
+        player.play(to: .zero + .seconds(60))
+        var scenario = Preset.maelstromGrid.scenario
+        scenario.overlay = .heap
+        var own = WatchedRun(scenario)
+        own.run(until: .zero + .seconds(60))
+        #expect(player.clusters.first.history.run.digest == own.digest)
+        #expect(player.state.outcomes.first?.word == "3d PASSED")
+    }
+
+    @Test(arguments: [
+        ("batch-interval 50ms", "(batches)"), ("gossip-mode push", "(anti-entropy)"),
+        ("kill n0", "(faults"), ("latency-dist uniform", "(random latencies)"),
+    ])
+    func `The screen names what the computed times leave out`(line: String, cause: String) throws {
+        var player = Self.player(size: (80, 24))
+        player.type(line)
+        player.press("t")
+        let text = try Self.text(of: player)
+        #expect(text.contains(cause) && text.contains("worst origin"), "\(text)")
+        #expect(player.state.topologies.comparison?.origin == NodeID(line == "kill n0" ? 4 : 0))
+    }
+
+    @Test func `Esc and other experiments bring the usual panes back`() {
+        for key: Key in [.escape, "i", "p"] {
+            var player = Self.player(size: (80, 24))
+            player.press("t")
+            player.press(key)
+            #expect(player.state.shows(.values) && !player.state.shows(.comparison))
+            player.press("t")
+            #expect(player.state.shows(.comparison))
+        }
+    }
+
+    @Test func `The plot has every origin once, at any width`() throws {
+        var player = Self.player(.line)
+        player.model.perform(.cluster(.commands([.change(.overlay(.heap))])))
+        let comparison = try #require(player.state.topologies.comparison)
+        for columns in 20...70 {
+            let plot = try #require(
+                OriginPlot(comparison, present: .heap, glyphs: .ascii, columns: columns))
+            let lines = plot.lines(depth: 25)
+            #expect(lines.allSatisfy { $0.columns <= columns })
+            let text = lines.dropFirst().flatMap(\.spans).map(\.text).joined()
+            #expect(text.count { $0 == "o" } == 50, "\(text)")
+        }
+    }
+}
