@@ -172,11 +172,14 @@ extension Canvas {
     package func output(since previous: Canvas?, in theme: Theme) -> String {
         var output = ""
         var style: Style?
+        var sequences: [Style: String] = [:]
         for change in changes(since: previous) {
             output += "\u{1b}[\(change.row + 1);\(change.column + 1)H"
             for cell in change.cells where cell.glyph != Cell.covered {
                 if cell.style != style {
-                    output += theme.look(of: cell.style).sequence
+                    let sequence = sequences[cell.style] ?? theme.look(of: cell.style).sequence
+                    sequences[cell.style] = sequence
+                    output += sequence
                     style = cell.style
                 }
                 output.unicodeScalars.append(cell.glyph)

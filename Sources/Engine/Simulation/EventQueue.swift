@@ -90,10 +90,16 @@ struct EventQueue: Sendable {
 
     /// All events with their times, in no particular order. O(n).
     var events: [(instant: Instant, event: PendingEvent)] {
-        let ranked = (late.unordered + distant.unordered).map(\.entry)
-        return (current[cursor...] + buckets.joined() + ranked).map {
-            (Instant(microseconds: $0.time), $0.event)
+        var entries = Array(current[cursor...])
+        for word in occupancy.indices {
+            var bits = occupancy[word]
+            while bits != 0 {
+                entries += buckets[word << 6 + bits.trailingZeroBitCount]
+                bits &= bits - 1
+            }
         }
+        entries += (late.unordered + distant.unordered).map(\.entry)
+        return entries.map { (Instant(microseconds: $0.time), $0.event) }
     }
 
     // MARK: The current bucket

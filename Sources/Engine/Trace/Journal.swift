@@ -121,6 +121,18 @@ public struct Journal: Sendable {
         return found.sorted { $0.number < $1.number }.suffix(count)
     }
 
+    /// Returns the messages that the network lost after `start`, oldest first. Only the newest
+    /// `count` losses are searched.
+    package func lostMessages(after start: Instant, among count: Int) -> [Message] {
+        let notes = notes[Kind.losses.rawValue]
+        return (0..<min(count, notes.count)).reversed().compactMap { age in
+            let note = notes[age: age]
+            guard note.instant > start, case .dropped(let message, .lost) = entry(note).event
+            else { return nil }
+            return message
+        }
+    }
+
     /// Returns the events of these kinds from number `start` on that are still kept, oldest first.
     /// O(n log n) for n events found.
     func events(from start: Int, of kinds: some Sequence<Kind>) -> [NumberedEvent] {

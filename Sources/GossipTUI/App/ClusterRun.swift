@@ -315,12 +315,7 @@ struct ClusterRun: Sendable {
 
     /// Messages that the network lost within the last 60 ms.
     private var losses: [Message] {
-        let moment = TimeSpan.milliseconds(60)
-        return history.run.journal.latest(100, of: [.losses]).compactMap { entry in
-            guard case .dropped(let message, .lost) = entry.event, now - entry.instant < moment
-            else { return nil }
-            return message
-        }
+        history.run.journal.lostMessages(after: now + .milliseconds(-60), among: 100)
     }
 
     /// Returns the path of a value; nil if it is unknown.
@@ -331,7 +326,8 @@ struct ClusterRun: Sendable {
         let run = history.run
         var details = RunDetails()
         details.eventCount = run.journal.eventCount
-        if state.shows(.log) {
+        let layout = ScreenLayout(state)
+        if layout.includes(.log) {
             let entries = run.journal.latest(
                 state.rows + state.logBrowser.offset, of: state.logBrowser.filter.kinds,
                 about: state.logBrowser.filter.node, before: state.logBrowser.end ?? .max)
@@ -346,9 +342,9 @@ struct ClusterRun: Sendable {
         }
         details.losses = losses
         details.messageWindow = run.messageWindow(for: state)
-        if state.shows(.load) { details.loads = run.loads }
+        if layout.includes(.load) { details.loads = run.loads }
         details.failureRumor = run.failureRumor(about: state.selectedNode, memory: .seconds(4))
-        if state.shows(.node) { details.memberView = run.memberView(of: state.selectedNode) }
+        if layout.includes(.node) { details.memberView = run.memberView(of: state.selectedNode) }
         details.nodeReport = run.report(of: state.selectedNode)
         details.arrivals = state.shownValue.flatMap(run.arrivals)
         details.previousCut = details.arrivals.map(cut) ?? .none

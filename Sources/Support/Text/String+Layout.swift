@@ -46,7 +46,9 @@ extension String {
     /// longer piece has a line to itself. An empty text has no lines.
     package func wrapped(to width: Int = 80, apart separator: String = " ") -> [String] {
         var (lines, used) = ([String](), 0)
-        for piece in split(separator: separator).map({ String($0) }) {
+        // Searching for a character is several times faster than searching for a string.
+        let pieces = separator == " " ? split { $0 == " " } : split(separator: separator)
+        for piece in pieces.map({ String($0) }) {
             if !lines.isEmpty, used + separator.count + piece.columns <= width {
                 lines[lines.count - 1] += separator + piece
                 used += separator.columns + piece.columns
