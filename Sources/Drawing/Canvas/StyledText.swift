@@ -9,6 +9,8 @@ package struct StyledText: Hashable {
     }
 
     package private(set) var spans: [Span]
+    /// True if the line is part of a wrapped paragraph that continues in the next line.
+    package var isContinued = false
 
     package static let empty = StyledText(spans: [])
 
@@ -38,10 +40,13 @@ package struct StyledText: Hashable {
     }
 
     package static func + (left: StyledText, right: StyledText) -> StyledText {
-        StyledText(spans: left.spans + right.spans)
+        StyledText(spans: left.spans + right.spans, isContinued: right.isContinued)
     }
 
-    package static func += (left: inout StyledText, right: StyledText) { left.spans += right.spans }
+    package static func += (left: inout StyledText, right: StyledText) {
+        left.spans += right.spans
+        left.isContinued = right.isContinued
+    }
 
     /// Joins the parts with `separator` between them, as many as fit into `columns`.
     ///
@@ -68,6 +73,20 @@ package struct StyledText: Hashable {
 
     /// The width in cells.
     package var columns: Int { spans.reduce(0) { $0 + $1.text.columns } }
+
+    /// The text without its styles.
+    package var text: String { spans.map(\.text).joined() }
+
+    /// Returns the first `count` characters, followed by `ending` in the style of the last one.
+    func prefix(_ count: Int, ending: String) -> StyledText {
+        var (kept, room) = ([Span](), count)
+        for span in spans where room > 0 {
+            kept.append(Span(text: String(span.text.prefix(room)), style: span.style))
+            room -= span.text.count
+        }
+        if !kept.isEmpty { kept[kept.count - 1].text += ending }
+        return StyledText(spans: kept)
+    }
 }
 
 extension StyledText {
@@ -86,18 +105,11 @@ extension [StyledText] {
     }
 }
 
-extension String {
-    /// Returns the text in lines of at most `width` cells.
-    package func wrapped(to width: Int, style: Style) -> [StyledText] {
-        wrapped(to: width).map { StyledText($0, style) }
-    }
-}
-
 extension Canvas {
     /// Writes a line within `width` cells, cut after a whole word if necessary.
     package mutating func write(_ line: StyledText, column: Int, row: Int, width: Int) {
         let isShortened = line.columns > width
-        let kept = isShortened ? line.spans.map(\.text).joined().start(within: width - 1) : nil
+        let kept = isShortened ? line.text.start(within: width - 1) : nil
         let end = column + (kept?.columns ?? width)
         var next = column
         for span in line.spans {
@@ -118,9 +130,9 @@ extension Canvas {
         write(line, column: start, row: area.middle.row, width: line.columns)
     }
 
-    /// Writes lines one below the other, as many as fit into `area`.
+    /// Writes lines one below the other, abridged to the rows of `area`.
     package mutating func write(_ lines: [StyledText], in area: Rect) {
-        for (offset, line) in lines.prefix(max(0, area.rows)).enumerated() {
+        for (offset, line) in lines.abridged(toRows: area.rows).enumerated() {
             writeLine(line, in: area.line(offset))
         }
     }
@@ -133,15 +145,6 @@ extension Canvas {
 
     /// Writes a sentence, wrapped to `area`. The default style suits placeholder text.
     package mutating func write(_ sentence: String, wrappedIn area: Rect, style: Style = .faint) {
-        var lines = sentence.wrapped(to: area.columns)
-        if area.rows > 0, lines.count > area.rows {
-            // The last line ends in an ellipsis.
-            lines[(area.rows - 1)...] = [lines[(area.rows - 1)...].joined(separator: " ")]
-        }
-        for (offset, line) in lines.prefix(max(0, area.rows)).enumerated() {
-            write(
-                line.shortened(to: area.columns), column: area.column, row: area.row + offset,
-                style: style)
-        }
+        write(sentence.wrapped(to: area.columns, style: style), in: area)
     }
 }

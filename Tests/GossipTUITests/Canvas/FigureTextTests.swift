@@ -35,6 +35,31 @@ import Text
         #expect("extraordinary".wrapped(to: 5) == ["extraordinary"])
     }
 
+    @Test(arguments: [
+        ("The heap wins. It needs five hops, the grid eight.", "The heap wins."),
+        ("One. Two. The third sentence is far too long for two rows.", "One. Two."),
+        ("The heap is faster, because its front doubles at each hop.", "The heap is faster."),
+        ("Some messages were lost: nothing repairs that by itself.", "Some messages were\nlost."),
+        ("3d: The farthest nodes are eight hops apart.", "3d: The farthest\nnodes are eight …"),
+        (
+            "Press ? for a list of all the keys of this view.",
+            "Press ? for a list\nof all the keys of…"
+        ),
+    ])
+    func `A paragraph that has too few rows ends with a whole sentence`(text: String, shown: String)
+    {
+        var canvas = Canvas(columns: 20, rows: 2)
+        canvas.write(text, wrappedIn: canvas.bounds)
+        #expect(canvas.text.split(separator: "\n") == shown.split(separator: "\n"))
+    }
+
+    @Test func `Lines that are no paragraph are left out without a mark`() {
+        let lines = "One. Two three.".wrapped(to: 10, style: .label) + [.label("a"), .label("b")]
+        #expect(lines.abridged(toRows: 3).map(\.text) == ["One. Two", "three.", "a"])
+        #expect(lines.abridged(toRows: 1).map(\.text) == ["One."])
+        #expect(lines.abridged(toRows: -1).isEmpty)
+    }
+
     @Test func `A styled line keeps its styles when cut`() {
         var canvas = Canvas(columns: 10, rows: 1)
         canvas.write(.label("ab") + .metric("cdef"), column: 1, row: 0, width: 5)

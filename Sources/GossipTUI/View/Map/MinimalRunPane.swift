@@ -84,7 +84,7 @@ struct MinimalRunPane: Pane {
                 ("", .label), (run.command, .faint),
             ]
         return texts.flatMap { text, style in
-            text.isEmpty ? [.empty] : text.wrapped(to: columns).map { StyledText($0, style) }
+            text.isEmpty ? [.empty] : text.wrapped(to: columns, style: style)
         }
     }
 }

@@ -30,7 +30,7 @@ struct MessageDetails {
         var facts = facts(within: columns / 3)
         if lines[0].columns > columns { (lines, facts) = ([heading], [times] + facts) }
         lines += facts.joined(separator: "; ").wrapped(to: columns, style: .label)
-        lines = Array(lines.prefix(max(1, rows - 1)))
+        lines = lines.abridged(toRows: max(1, rows - 1))
         let json = Self.pieces(of: json, columns: columns, rows: rows - lines.count)
         return lines + json.map { StyledText($0, .plain) }
     }

@@ -23,7 +23,7 @@ struct MembershipPane: Pane {
 
     func summary(within columns: Int) -> StyledText {
         let (text, style) = matrix.finding(in: snapshot)
-        return text.wrapped(to: columns, style: style).first ?? .empty
+        return StyledText(text.abridged(to: columns), style)
     }
 
     /// The nodes by their side of a split brain or a partition, so that each side is a block.

@@ -13,7 +13,7 @@ struct ChallengePane: Pane {
 
     let title = "challenge"
 
-    func summary(within columns: Int) -> StyledText { .label(text.shortened(to: columns)) }
+    func summary(within columns: Int) -> StyledText { .label(text.abridged(to: columns)) }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         canvas.write(text, wrappedIn: area, style: .label)

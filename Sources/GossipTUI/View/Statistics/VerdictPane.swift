@@ -22,7 +22,7 @@ struct VerdictPane: Pane {
     }
 
     func summary(within columns: Int) -> StyledText {
-        .label((nodes.advice ?? placeholder).shortened(to: columns))
+        .label((nodes.advice ?? placeholder).abridged(to: columns))
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -41,7 +41,7 @@ struct VerdictPane: Pane {
         if let mistake = nodes.mistakes.first {
             let reason = nodes.verdict?.reason.lowercased() ?? ""
             if !reason.contains(mistake.brief.dropLast().lowercased()) {
-                finding += mistake.brief.wrapped(to: area.columns).map { StyledText($0, .fail) }
+                finding += mistake.brief.wrapped(to: area.columns, style: .fail)
             }
             if !mistake.evidenceLine.isEmpty {
                 evidence.append(.metric(mistake.evidenceLine.shortened(to: area.columns)))
@@ -53,11 +53,10 @@ struct VerdictPane: Pane {
         let last = [remark].compactMap(\.self)
         // If space is tight, the evidence is dropped first and the advice last.
         let room = max(0, area.rows - last.count)
-        advice = Array(advice.prefix(max(0, room - 1)))
-        finding = Array(finding.prefix(room - advice.count))
-        canvas.write(
-            finding + evidence.prefix(room - finding.count - advice.count) + advice + last, in: area
-        )
+        advice = advice.abridged(toRows: room - 1)
+        finding = finding.abridged(toRows: room - advice.count)
+        evidence = evidence.abridged(toRows: room - finding.count - advice.count)
+        canvas.write(finding + evidence + advice + last, in: area)
     }
 
     private var placeholder: String {
@@ -75,13 +74,12 @@ struct VerdictPane: Pane {
     private func wrapped(
         _ text: String, after word: String = "", _ style: Style = .label, in area: Rect
     ) -> [StyledText] {
-        let lines = (word + " " + text).wrapped(to: area.columns)
-        return lines.enumerated().map { index, line in
-            word.isEmpty
-                ? StyledText(line, style)
-                : index == 0
-                    ? StyledText(word, style) + .label(String(line.dropFirst(word.count)))
-                    : .label(line)
+        var lines = (word + " " + text).wrapped(
+            to: area.columns, style: word.isEmpty ? style : .label)
+        if !word.isEmpty, let first = lines.first {
+            lines[0] = StyledText(word, style) + .label(String(first.text.dropFirst(word.count)))
+            lines[0].isContinued = first.isContinued
         }
+        return lines
     }
 }
