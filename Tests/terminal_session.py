@@ -136,6 +136,10 @@ class TerminalSession:
             self._read(0)
         os.write(self.controller, keys.encode())
 
+    def press_escape(self):
+        """Presses Esc, and adds a status report, so that Esc and the next key are no Alt key."""
+        self.press("\x1b\x1b[0n")
+
     def resize(self, columns, rows):
         """Gives the terminal another size and a blank screen."""
         self._read(0)

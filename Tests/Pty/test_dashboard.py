@@ -118,7 +118,8 @@ def test_each_key_gets_its_answer_at_once(dashboard):
 def test_it_runs_in_one_cell_and_on_a_wall(start_in_terminal, columns, rows):
     session = start_in_terminal(DASHBOARD, columns=columns, rows=rows)
     session.wait_until(lambda: session.text.strip(), "anything on the screen")
-    session.press("v" + ENTER + ESCAPE)
+    session.press("v" + ENTER)
+    session.press_escape()
     session.assert_quits()
 
 
@@ -128,7 +129,7 @@ def test_a_storm_of_sizes_leaves_a_whole_screen(dashboard):
     for _ in range(60):
         session.resize(chance.randint(1, 250), chance.randint(1, 80))
         session.press(chance.choice(["", "t", "f", "6", "P", "v", "?", ESCAPE]))
-    session.press(ESCAPE)
+    session.press_escape()
     session.resize(120, 40)
     session.press(":view everything" + ENTER)
     session.wait_for("traffic")
@@ -187,7 +188,7 @@ def test_the_best_combinations_are_found_behind_the_screen(dashboard):
     session.wait_for("best for 25 nodes")
     session.press("?")
     session.wait_for("/ searches")
-    session.press(ESCAPE)
+    session.press_escape()
     session.press("F")
     session.wait_for("the search has stopped")
     # A search that has just begun may have no result, or only the present settings.
@@ -238,7 +239,8 @@ def test_a_pasted_text_is_no_keys(dashboard):
     session.wait_for("there is no command 'please'")
     session.press(f"?/{paste}")
     session.wait_for("please quit")
-    session.press(ESCAPE + ESCAPE)
+    session.press_escape()
+    session.press_escape()
     session.assert_quits()
 
 

@@ -13,7 +13,7 @@ import pytest
 
 from programs import DASHBOARD, PATIENCE
 
-CTRL_C, CTRL_Q, CTRL_S, CTRL_Z = "\x03", "\x11", "\x13", "\x1a"
+CTRL_C, CTRL_Z = "\x03", "\x1a"
 
 
 def fill(session):
@@ -25,20 +25,20 @@ def fill(session):
 
 
 def stop_output(session):
-    session.press(CTRL_S)
+    termios.tcflow(session.terminal, termios.TCOOFF)
     fill(session)
 
 
 def open_menu_and_line(session):
-    session.press("C\x1b\r:kill n")
+    session.press("C")
+    session.press_escape()
+    session.press("\r:kill n")
 
 
 STATES = {
     "as usual": lambda session: None,
     "with a menu and a line": open_menu_and_line,
-    "after Ctrl-S": stop_output,
-    "while another program holds output back":
-        lambda session: termios.tcflow(session.terminal, termios.TCOOFF),
+    "while another program holds output back": stop_output,
     "unread": fill,
 }
 
@@ -46,8 +46,9 @@ STATES = {
 @pytest.mark.parametrize("number, state", [
     (signal.SIGINT, "as usual"), (signal.SIGTERM, "as usual"), (signal.SIGHUP, "as usual"),
     (signal.SIGQUIT, "as usual"), (signal.SIGSEGV, "as usual"), (signal.SIGABRT, "as usual"),
-    (signal.SIGINT, "with a menu and a line"), (signal.SIGINT, "after Ctrl-S"),
-    (signal.SIGTERM, "after Ctrl-S"), (signal.SIGTERM, "while another program holds output back"),
+    (signal.SIGINT, "with a menu and a line"),
+    (signal.SIGINT, "while another program holds output back"),
+    (signal.SIGTERM, "while another program holds output back"),
     (signal.SIGINT, "unread"), (signal.SIGTERM, "unread"),
 ], ids=lambda value: getattr(value, "name", value))
 def test_a_signal_ends_it_and_restores_the_terminal(dashboard, number, state):
@@ -101,10 +102,11 @@ def test_control_c_quits_while_a_line_is_typed(dashboard):
     session.assert_ends(0)
 
 
-def test_q_after_control_s_quits_once_output_goes_on(dashboard):
+def test_q_quits_once_stopped_output_resumes(dashboard):
     session = dashboard("--speed", "10")
     stop_output(session)
-    session.press("q" + CTRL_Q)
+    session.press("q")
+    termios.tcflow(session.terminal, termios.TCOON)
     session.assert_ends(0)
 
 

@@ -35,3 +35,24 @@ def test_control_l_removes_what_another_program_wrote(dashboard, opener):
     session.wait_until(
         lambda: "Backup" not in session.text and "╭" in session.text, "the screen without the text"
     )
+
+
+@pytest.mark.parametrize("word_left", ["\x1bb", "\x1b[1;3D", "\x1b[1;5D", "\x1b\x1bOD"])
+def test_option_left_moves_by_a_word(dashboard, word_left):
+    session = dashboard()
+    session.press(f":topolgy ring{word_left}big ")
+    session.wait_for(":topolgy big ring")
+
+
+def test_control_s_stops_nothing(dashboard):
+    session = dashboard()
+    session.press("\x13 ")
+    session.wait_for("‖")
+    session.assert_quits()
+
+
+def test_the_window_counts_and_not_the_variables_for_its_size(dashboard):
+    session = dashboard(columns=120, rows=40, environment={"COLUMNS": "80", "LINES": "24"})
+    session.wait_until(lambda: "q quit" in session.row(39), "the footer in the last row")
+    session.resize(130, 45)
+    session.wait_until(lambda: "q quit" in session.row(44), "the footer in the new last row")

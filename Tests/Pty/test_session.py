@@ -154,7 +154,8 @@ def test_after_a_race_the_command_says_which_cluster_it_repeats(dashboard):
 
 def test_nothing_is_kept_if_nothing_was_done(dashboard):
     session = dashboard()
-    session.press(" v?" + ESCAPE)
+    session.press(" v?")
+    session.press_escape()
     session.assert_quits()
     assert session.text.strip() == ""
 

@@ -90,7 +90,7 @@ extension DashboardState {
         switch action {
         case .type(let text):
             popup = .commandLine
-            commandLine.begin(with: text)
+            commandLine.open(with: text)
         case .edit(let key): commandLine.edit(with: key)
         case .runLine:
             popup = nil

@@ -35,7 +35,7 @@ struct ConfigurationError: Error, Hashable, CustomStringConvertible {
 /// Parsing. Every error is a `ConfigurationError` that describes the first problem.
 extension Configuration {
     private static let names = ["theme", "glyphs", "speed", "fps", "intro", "scenario"]
-    /// The keys that the terminal handles itself: they stop the program or its output.
+    /// The keys that a terminal or a multiplexer may take, to stop the program or its output.
     private static let terminalKeys: [Key] = [.control("q"), .control("s"), .control("z")]
 
     /// Returns the path of the user's own file; nil if the environment does not determine it.

@@ -17,9 +17,18 @@ struct CommandLine: Hashable {
     private var draft = ""
     /// True once Tab has asked for all words on this line.
     private var listsAllWords = false
+    /// The latest line if it had a mistake, until it is offered for correction.
+    private var rejected: String?
+    /// True if the text is a line with a mistake, which typing replaces and other keys edit.
+    private(set) var isSelected = false
 
     /// Applies an editing key. Other keys are ignored.
     mutating func edit(with key: Key) {
+        if isSelected {
+            isSelected = false
+            if case .character = key { set("") }
+            if case .paste = key { set("") }
+        }
         switch key {
         // Completion may have added a blank already.
         case " " where left.hasSuffix(" "): break
@@ -29,10 +38,10 @@ struct CommandLine: Hashable {
         case .backspace: replace(last: min(1, cursor), with: "")
         case .delete: text = left + text.dropFirst(cursor + 1)
         case .control("k"): text = left
-        case .control("w"):
-            let blanks = left.reversed().prefix { $0 == " " }.count
-            let word = left.dropLast(blanks).reversed().prefix { $0 != " " }.count
-            replace(last: blanks + word, with: "")
+        case .control("w"): replace(last: Self.countOfWord(in: left.reversed()), with: "")
+        case .alt("d"): text = left + right.dropFirst(Self.countOfWord(in: right))
+        case .alt("b"): cursor -= Self.countOfWord(in: left.reversed())
+        case .alt("f"): cursor += Self.countOfWord(in: right)
         case .control("u"): set("")
         case .left: cursor = max(0, cursor - 1)
         case .right: cursor = min(text.count, cursor + 1)
@@ -43,6 +52,12 @@ struct CommandLine: Hashable {
         case .control("i"): complete()
         default: break
         }
+    }
+
+    /// Returns the number of characters up to the end of the first word.
+    private static func countOfWord(in characters: some Collection<Character>) -> Int {
+        let rest = characters.drop { $0 == " " }.drop { $0 != " " }
+        return characters.count - rest.count
     }
 
     /// Returns true for printable ASCII, and for the letters that names of nodes may have, as long
@@ -70,11 +85,21 @@ struct CommandLine: Hashable {
         return line
     }
 
+    /// Keeps `line`, which has a mistake, for correction if it is the line that was typed last.
+    mutating func reject(_ line: String) { if history.last == line { rejected = line } }
+
+    /// Starts a new line with `text` or, if that is empty, with the rejected line, selected.
+    mutating func open(with text: String) {
+        let offer = text.isEmpty ? rejected : nil
+        begin(with: offer ?? text)
+        (isSelected, rejected) = (offer != nil, nil)
+    }
+
     /// Starts a new line with `text`.
     mutating func begin(with text: String = "") {
         set(text)
         historyIndex = history.count
-        (draft, listsAllWords) = ("", false)
+        (draft, listsAllWords, isSelected) = ("", false, false)
     }
 
     /// The possible completions of the word at the cursor.
@@ -90,6 +115,7 @@ struct CommandLine: Hashable {
     var example: String? { TypedCommand.example(after: left) }
 
     private var left: String { String(text.prefix(cursor)) }
+    private var right: String { String(text.dropFirst(cursor)) }
 
     private mutating func complete() {
         listsAllWords = true
@@ -105,7 +131,7 @@ struct CommandLine: Hashable {
     /// Replaces the `count` characters before the cursor.
     private mutating func replace(last count: Int, with new: String) {
         let start = left.dropLast(count) + new
-        text = start + String(text.dropFirst(cursor))
+        text = start + right
         cursor = start.count
     }
 

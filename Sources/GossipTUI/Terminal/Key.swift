@@ -18,6 +18,8 @@ enum Key: Hashable {
     case paste(String)
     /// Control and a lower-case letter.
     case control(Character)
+    /// Alt, or Option, and a character.
+    case alt(Character)
 }
 
 extension Key: ExpressibleByExtendedGraphemeClusterLiteral {
@@ -72,6 +74,7 @@ extension Key {
         switch self {
         case .character(let character): String(character)
         case .control(let letter): "Ctrl-\(letter.uppercased())"
+        case .alt(let character): "Alt-\(character)"
         default: ""
         }
     }

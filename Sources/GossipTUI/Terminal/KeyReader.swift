@@ -1,33 +1,78 @@
 /// Turns input from curses into keys. A key or a mouse report may arrive in several pieces.
+///
+/// Esc is a key, the prefix of Alt keys, and the start of escape sequences. A character that
+/// arrives together with Esc is an Alt key. A lone Esc is held back for a moment, because a slow
+/// connection may bring the rest of a sequence later.
 struct KeyReader {
-    /// The longest pause within one key or report; shorter after Esc and one character, which a
-    /// person may have typed.
+    private typealias Inputs = ArraySlice<CursesScreen.Input>
+
+    /// The longest pause within one key or report; shorter if a person may have typed the pieces.
     private static let maxGap = (
         usual: Duration.milliseconds(500), typed: Duration.milliseconds(50)
     )
+    /// The time for which Esc is held back, after the 25 ms that curses waits.
+    private static let holdTime = Duration.milliseconds(125)
 
     /// The pieces of an incomplete key or report, and the time of the last one.
     private var unfinished: [CursesScreen.Input] = []
     private var arrival: ContinuousClock.Instant?
+    /// The keys that `unfinished` stands for unless it continues: Esc, and perhaps `[` or `O`.
+    private var held: [Key] = []
     /// The text that is being pasted; nil if there is none.
     private var pasted: String.UnicodeScalarView?
+
+    /// The time at which `keys(in:at:)` must be called even without input; nil if no key is held.
+    var deadline: ContinuousClock.Instant? {
+        held.isEmpty ? nil : arrival?.advanced(by: Self.holdTime)
+    }
 
     /// Returns the keys that `inputs`, which arrived at `now`, complete.
     ///
     /// Unknown keys are dropped with their whole escape sequence: read as Esc and letters, they
     /// would trigger actions.
     mutating func keys(in inputs: [CursesScreen.Input], at now: ContinuousClock.Instant) -> [Key] {
-        guard !inputs.isEmpty else { return [] }
-        let gap = unfinished.count <= 2 ? Self.maxGap.typed : Self.maxGap.usual
-        if let arrival, now - arrival > gap { unfinished = [] }
-        var rest = (unfinished + inputs)[...]
+        guard !inputs.isEmpty else {
+            guard let deadline, now >= deadline else { return [] }
+            // The sequence that begins with a released Esc may still arrive.
+            if held.count > 1 { unfinished = [] }
+            return takeHeld()
+        }
+        let pause = arrival.map { now - $0 } ?? .zero
         var keys: [Key] = []
-        if let arrival, isPasteOver(before: rest, after: now - arrival) { keys += endPaste() }
-        while let count = Self.countOfFirst(in: rest) {
-            // The rest of the end marker may still arrive.
-            if pasted != nil && rest.elementsEqual(Paste.end.prefix(1)) { break }
-            let first = rest.prefix(count)
-            rest = rest.dropFirst(count)
+        if !isContinued(by: inputs, after: pause) { (keys, unfinished) = (takeHeld(), []) }
+        let followsEscape = takeHeld() == [.escape]
+        var rest = (unfinished + inputs)[...]
+        if isPasteOver(before: rest, after: pause) { keys += endPaste() }
+        keys += takeKeys(from: &rest)
+        (unfinished, arrival) = (Array(rest), now)
+        if pasted == nil, unfinished == [.escape] || followsEscape && inputs.count == 1 {
+            held = unfinished.compactMap { Key.key(for: [$0]) }
+        }
+        return keys
+    }
+
+    private mutating func takeHeld() -> [Key] {
+        defer { held = [] }
+        return held
+    }
+
+    /// Returns true if `inputs`, which follow a `pause`, belong to the unfinished key.
+    private func isContinued(by inputs: [CursesScreen.Input], after pause: Duration) -> Bool {
+        guard pause <= Self.maxGap.usual else { return false }
+        guard unfinished.first == .escape, unfinished.count <= 2 else { return true }
+        let start = Array((unfinished + inputs).prefix(3))
+        if start.count < 3 { return start[1].opensSequence && (!held.isEmpty || pasted != nil) }
+        // After a pause, a typed key is as likely, so only what terminals send counts.
+        let isPrompt = unfinished.count == 2 && held.isEmpty && pause <= Self.maxGap.typed
+        return isPrompt || Key.isUsualSequence(start)
+    }
+
+    /// Removes the complete keys from the start of `inputs`, and returns them.
+    private mutating func takeKeys(from inputs: inout Inputs) -> [Key] {
+        var keys: [Key] = []
+        while let count = Self.countOfFirst(in: inputs, isPasted: pasted != nil) {
+            let first = inputs.prefix(count)
+            inputs = inputs.dropFirst(count)
             if first.elementsEqual(Paste.start) {
                 pasted = pasted ?? String.UnicodeScalarView()
             } else if first.elementsEqual(Paste.end) {
@@ -38,8 +83,6 @@ struct KeyReader {
                 keys.append(key)
             }
         }
-        unfinished = Array(rest)
-        arrival = now
         return keys
     }
 
@@ -48,12 +91,10 @@ struct KeyReader {
     ///
     /// Pasted text arrives in large chunks. A single key after a pause was pressed by a person,
     /// perhaps repeatedly because nothing happened.
-    private func isPasteOver(
-        before inputs: ArraySlice<CursesScreen.Input>, after pause: Duration
-    ) -> Bool {
+    private func isPasteOver(before inputs: Inputs, after pause: Duration) -> Bool {
         if pasted == nil || pause > Paste.maxGap { return true }
         return pause > Paste.typingGap && !inputs.elementsEqual(Paste.end)
-            && Self.countOfFirst(in: inputs) == inputs.count
+            && (inputs.count == 1 || Self.countOfFirst(in: inputs) == inputs.count)
     }
 
     private mutating func endPaste() -> [Key] {
@@ -64,9 +105,9 @@ struct KeyReader {
     /// Returns the length of the first key or report in `inputs`; nil if there is none or it is
     /// incomplete.
     ///
-    /// A sequence is Esc, `[` and everything up to a letter, or Esc, `O` and one character. Whether
-    /// curses recognizes the start of a mouse report depends on the terminfo entry.
-    private static func countOfFirst(in inputs: ArraySlice<CursesScreen.Input>) -> Int? {
+    /// A sequence is Esc, `[` or `O`, and everything up to a letter. Whether curses recognizes the
+    /// start of a mouse report depends on the terminfo entry.
+    private static func countOfFirst(in inputs: Inputs, isPasted: Bool = false) -> Int? {
         guard let first = inputs.first else { return nil }
         let rest = inputs.dropFirst()
         if first == .mouse {
@@ -76,23 +117,31 @@ struct KeyReader {
             let count = numbers.isEmpty ? 3 : numbers.count + 1
             return rest.count < count ? nil : 1 + count
         }
-        guard first == .character("\u{1b}"), let second = rest.first else { return 1 }
-        switch second {
-        case .character("O"): return inputs.count < 3 ? nil : 3
-        case .character("["):
-            let parts = rest.dropFirst().prefix(while: \.isPartOfSequence)
-            let count = 2 + parts.count
+        guard first == .escape else { return 1 }
+        guard let second = rest.first else { return nil }
+        if second.opensSequence {
+            let count = 2 + rest.dropFirst().prefix(while: \.isPartOfSequence).count
             guard count < inputs.count else { return nil }
             // A character that cannot be in a sequence ends it early.
             return inputs[inputs.startIndex + count].endsSequence ? count + 1 : count
-        default: return 1
         }
+        if isPasted || second == .mouse { return 1 }
+        guard second == .escape else { return 2 }
+        // Some terminals send Alt and an arrow as Esc and the arrow's sequence.
+        guard rest.dropFirst().first?.opensSequence == true else { return 1 }
+        guard let count = countOfFirst(in: rest) else { return 1 }
+        let key = Key.key(for: rest.prefix(count))
+        return [.left, .right, .up, .down].contains(key) ? 1 + count : 1
     }
 }
 
 extension CursesScreen.Input {
+    fileprivate static let escape = character("\u{1b}")
+
     /// The character; nil for a named key.
     var scalar: Unicode.Scalar? { if case .character(let scalar) = self { scalar } else { nil } }
+
+    fileprivate var opensSequence: Bool { self == .character("[") || self == .character("O") }
 
     fileprivate var isPartOfReport: Bool {
         if case .character("0"..."9") = self { true } else { self == .character(";") }
@@ -116,8 +165,30 @@ extension Key {
         if rest.starts(with: Mouse.start) {
             return Mouse(report: rest.dropFirst(Mouse.start.count)).map(Key.mouse)
         }
+        guard rest.first?.opensSequence == true else { return key(for: rest)?.withAlt }
         let sequence = String(String.UnicodeScalarView(rest.compactMap(\.scalar)))
-        return sequences[sequence] ?? keypad[sequence]
+        return sequences[sequence] ?? overriddenSequences[sequence]
+    }
+
+    /// The key with Alt held down; nil if that has no meaning.
+    private var withAlt: Key? {
+        switch self {
+        case .character(let character): .alt(character)
+        case .left: .alt("b")
+        case .right: .alt("f")
+        case .backspace: .control("w")
+        default: nil
+        }
+    }
+
+    /// Returns true if three inputs are a sequence that terminals send, or the start of one.
+    fileprivate static func isUsualSequence(_ start: [CursesScreen.Input]) -> Bool {
+        guard start[1].opensSequence else { return false }
+        return switch start[2] {
+        // `O` is missing, because it is a key that people repeat.
+        case .character("0"..."<"), .character("A"..."N"), .character("P"..."Z"): true
+        default: key(for: start[...]) != nil
+        }
     }
 
     private static func key(for input: CursesScreen.Input) -> Key? {
@@ -144,8 +215,12 @@ extension Key {
         "[3~": .delete, "[5~": .pageUp, "[6~": .pageDown,
     ]
 
-    /// The sequences of the numeric keypad in application mode, which curses switches on.
-    static let keypad: [String: Key] = [
+    /// The sequences that curses must not decode, because terminfo entries disagree about them.
+    static let overriddenSequences: [String: Key] = [
+        // The arrows with Alt, Control and Meta, which move by words.
+        "[1;3D": .alt("b"), "[1;5D": .alt("b"), "[1;9D": .alt("b"),
+        "[1;3C": .alt("f"), "[1;5C": .alt("f"), "[1;9C": .alt("f"),
+        // The numeric keypad in application mode, which curses switches on.
         "Oj": "*", "Ok": "+", "Ol": ",", "Om": "-", "On": ".", "Oo": "/", "OX": "=",
         "Op": "0", "Oq": "1", "Or": "2", "Os": "3", "Ot": "4",
         "Ou": "5", "Ov": "6", "Ow": "7", "Ox": "8", "Oy": "9",

@@ -29,6 +29,10 @@ final class Terminal {
         // Always needed, because it sets the encoding for curses.
         let usual = GlyphSet.adoptingEnvironment()
         self.glyphs = glyphs ?? usual
+        // Curses would prefer these variables to the window's size, also after a resize.
+        if Self.windowSize != nil {
+            for name in ["COLUMNS", "LINES"] { Environment.set(name, to: nil) }
+        }
         let undo = try CursesScreen.restoreSequence(typeName: typeName)
         // Both before curses starts, which would otherwise install its own signal handlers.
         guard unsafe terminal_guard_arm(STDOUT_FILENO, undo, undo.count) == 0 else {
@@ -81,15 +85,20 @@ final class Terminal {
         if isOpen && Environment.value(of: "TERM") != "linux" { screen.copy(text) }
     }
 
+    /// The size of the window; nil if it is unknown, as on a serial line.
+    private static var windowSize: (columns: Int, rows: Int)? {
+        var window = winsize()
+        guard unsafe ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &window) == 0, window.ws_col > 0,
+            window.ws_row > 0
+        else { return nil }
+        return (Int(window.ws_col), Int(window.ws_row))
+    }
+
     /// Reads the terminal's size; true if it changed.
     @discardableResult
     func adoptSize() -> Bool {
-        var window = winsize()
-        guard unsafe ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &window) == 0 else { return false }
-        // A serial line reports no size.
-        guard window.ws_col > 0, window.ws_row > 0 else { return false }
-        guard (Int(window.ws_col), Int(window.ws_row)) != size else { return false }
-        screen.resize(columns: Int(window.ws_col), rows: Int(window.ws_row))
+        guard let window = Self.windowSize, window != size else { return false }
+        screen.resize(columns: window.columns, rows: window.rows)
         size = screen.size
         shown = nil
         return true
@@ -123,6 +132,7 @@ final class Terminal {
     ///
     /// Handles Ctrl-Z itself and returns once the program continues.
     func events(waitingAtMost limit: Duration?) -> [TerminalEvent] {
+        let limit = [limit, keyReader.deadline.map { $0 - .now }].compactMap(\.self).min()
         // Rounded up, because after a shorter wait the caller would only wait again.
         let milliseconds = limit.map { Int(max(0, $0 / .milliseconds(1)).rounded(.up)) }
         // A signal interrupts the call, but its byte is in the pipe by then.

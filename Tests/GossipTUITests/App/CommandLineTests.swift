@@ -37,6 +37,28 @@ import Testing
         #expect(edited("kill n3", by: [.left, .left, .control("k")]) == "kill |")
     }
 
+    @Test func `Alt keys move and delete by words`() {
+        #expect(edited("cut n3 n7", by: [.alt("b"), .alt("b")]) == "cut |n3 n7")
+        #expect(edited("cut n3 n7", by: [.control("a"), .alt("b"), .alt("f")]) == "cut| n3 n7")
+        #expect(edited("cut n3 n7", by: [.control("a"), .alt("f"), .alt("d")]) == "cut| n7")
+        #expect(edited("cut n3 n7", by: [.alt("f"), .alt("x")]) == "cut n3 n7|")
+    }
+
+    @Test func `A mistyped line comes back, to be corrected or typed over`() {
+        var player = Player(columns: 80, rows: 24)
+        player.type("topolgy ring")
+        player.press(":")
+        #expect(player.state.commandLine.text == "topolgy ring")
+        for key in [.alt("b"), .left, .left, .left, "o"] as [Key] { player.press(key) }
+        #expect(player.state.commandLine.text == "topology ring")
+        player.press(.escape)
+        player.type("topolgy ring")
+        player.type("pause")
+        #expect(player.state.commandLine.history.last == "pause")
+        player.press(":")
+        #expect(player.state.commandLine.text.isEmpty)
+    }
+
     @Test func aPastedTextIsOneLineWithoutRunning() {
         let text = "topology\ttree4\n\u{1b}é loss 0.1\r\n"
         #expect(edited("x ", by: [.control("a"), .paste(text)]) == "topology tree4 é loss 0.1|x ")

@@ -41,9 +41,11 @@ struct KeyInputTests {
         #expect(reader.keys(in: typed("\u{1b}[200~please "), at: start) == [])
         // The network may pause, too, but then brings more than a key.
         #expect(reader.keys(in: typed("quit"), at: start + .milliseconds(300)) == [])
-        let keys = reader.keys(in: typed(pressed), at: start + .milliseconds(500))
+        let keys =
+            reader.keys(in: typed(pressed), at: start + .milliseconds(500))
+            + reader.keys(in: [], at: start + .milliseconds(700))
         #expect(keys == [.paste("please quit"), pressed == "t" ? "t" : .escape])
-        #expect(reader.keys(in: typed("u"), at: start + .milliseconds(520)) == ["u"])
+        #expect(reader.keys(in: typed("u"), at: start + .milliseconds(720)) == ["u"])
     }
 
     @Test("The mark at the end of a paste may come in two pieces, wherever it is cut")
@@ -58,11 +60,39 @@ struct KeyInputTests {
         }
     }
 
-    @Test("Esc alone, or before a letter, is Esc")
-    func escape() {
-        #expect(Self.keys(in: typed("\u{1b}")) == [.escape])
-        #expect(Self.keys(in: typed("\u{1b}q")) == [.escape, "q"])
+    @Test func `A lone Esc is a key after a moment`() {
+        var reader = KeyReader()
+        let now = ContinuousClock.now
+        #expect(reader.keys(in: typed("\u{1b}"), at: now) == [])
+        #expect(reader.deadline == now + .milliseconds(125))
+        #expect(reader.keys(in: [], at: now + .milliseconds(125)) == [.escape])
+        #expect(reader.deadline == nil)
         #expect(Self.keys(in: typed("\u{1b}\u{1b}")) == [.escape, .escape])
+    }
+
+    @Test(
+        arguments: [
+            ("b", [.alt("b")]), ("q", [.alt("q")]), ("[1;3D", [.alt("b")]), ("[1;5C", [.alt("f")]),
+            ("\u{1b}[D", [.alt("b")]), ("\u{7f}", [.control("w")]), ("\r", []), ("\u{1b}[A", []),
+            ("O5D", []),
+        ] as [(String, [Key])])
+    func `An Alt key is never two keys`(rest: String, keys: [Key]) {
+        #expect(Self.keys(in: typed("x\u{1b}" + rest + "y")) == ["x"] + keys + ["y"])
+    }
+
+    @Test(arguments: [15, 75, 150, 400], ["q", "O", "[", ":"] as [Character])
+    func `A key that is typed after Esc counts`(milliseconds: Int, character: Character) {
+        let found = keys(in: ["\u{1b}", String(character)], gap: .milliseconds(milliseconds))
+        #expect(found == [.escape, .character(character)])
+    }
+
+    @Test(
+        arguments: [("OA", .up), ("OD", .left), ("[A", .up), ("[5~", .pageUp)] as [(String, Key)])
+    func `A sequence that lags behind its Esc is not typed`(sequence: String, key: Key) {
+        let single = ["\u{1b}"] + sequence.map { String($0) }
+        #expect(keys(in: single, gap: .milliseconds(75)) == [key])
+        #expect(keys(in: ["\u{1b}", sequence], gap: .milliseconds(75)) == [key])
+        #expect(keys(in: ["\u{1b}", sequence], gap: .milliseconds(400)) == [.escape, key])
     }
 
     @Test(
@@ -133,15 +163,13 @@ struct KeyInputTests {
         ] as [(String, Key)])
     func pieces(sequence: String, key: Key) {
         let inputs = typed("\u{1b}" + sequence)
-        // The first piece is longer than Esc alone, which is the Esc key: curses waits for the rest
-        // of a sequence.
-        for length in 2..<inputs.count {
+        for length in 1..<inputs.count {
             var reader = KeyReader()
             let now = ContinuousClock.now
             #expect(reader.keys(in: Array(inputs.prefix(length)), at: now) == [])
             #expect(reader.keys(in: [], at: now + .milliseconds(10)) == [])
             let rest = Array(inputs.dropFirst(length)) + typed("q")
-            let gap = Duration.milliseconds(length == 2 ? 40 : 300)
+            let gap = Duration.milliseconds(length == 1 ? 90 : 300)
             #expect(reader.keys(in: rest, at: now + gap) == [key, "q"])
         }
     }
@@ -163,10 +191,24 @@ struct KeyInputTests {
         #expect(Self.keys(in: typed("\u{1b}[1") + [.key(.up)]) == [.up])
     }
 
-    /// Returns the keys for inputs that arrive together.
+    /// Returns the keys for inputs that arrive together, and are followed by silence.
     private static func keys(in inputs: [CursesScreen.Input]) -> [Key] {
         var reader = KeyReader()
-        return reader.keys(in: inputs, at: .now)
+        let now = ContinuousClock.now
+        return reader.keys(in: inputs, at: now) + reader.keys(in: [], at: now + .seconds(1))
+    }
+
+    /// Returns the keys for pieces that arrive `gap` apart, with the reader woken at its deadlines.
+    private func keys(in pieces: [String], gap: Duration) -> [Key] {
+        var (reader, keys, now) = (KeyReader(), [Key](), ContinuousClock.now)
+        for piece in pieces {
+            keys += reader.keys(in: typed(piece), at: now)
+            now += gap
+            if let deadline = reader.deadline, deadline < now {
+                keys += reader.keys(in: [], at: deadline)
+            }
+        }
+        return keys + reader.keys(in: [], at: now + .seconds(1))
     }
 
     private func typed(_ text: String) -> [CursesScreen.Input] {

@@ -42,7 +42,9 @@ struct Footer {
         canvas.write(":", column: 1, row: row, style: .key, width: width)
         let room = max(0, width - 2)
         let skipped = max(0, line.cursor - room)
-        canvas.write(String(line.text.dropFirst(skipped)), column: 2, row: row, width: room + 1)
+        canvas.write(
+            String(line.text.dropFirst(skipped)), column: 2, row: row,
+            style: line.isSelected ? .selected : .plain, width: room + 1)
         let cursor = 2 + line.cursor - skipped
         canvas[cursor, row].style = .selected
         let candidates = line.candidates
@@ -78,8 +80,8 @@ struct Footer {
         let shown = bindings.filter { $0.footer != nil && !$0.keys.isEmpty }
         var room = width + 2
         var kept: [Int] = []
-        for index in priorities.compactMap({ action in shown.firstIndex { $0.action == action } })
-        where !kept.contains(index) {
+        let actions = shown.map(\.action)
+        for index in priorities.compactMap(actions.firstIndex) where !kept.contains(index) {
             let needed = Self.entry(for: shown[index]).columns + 2
             guard needed <= room else { continue }
             room -= needed
