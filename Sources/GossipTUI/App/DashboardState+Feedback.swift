@@ -84,8 +84,8 @@ extension DashboardState {
         if !hasOutcome, let comparison = topologies.comparison, comparison.isFromWorstOrigin,
             notice == "topology \(present.overlay.title)"
         {
-            let slower = comparison.loser.overlay.title
-            notice? += ": a value starts at \(present.names[origin]), \(slower)'s worst origin"
+            notice? +=
+                ": a value starts at \(present.names[origin]), \(comparison.worstOriginPhrase)"
         }
         return true
     }

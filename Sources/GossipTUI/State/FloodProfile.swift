@@ -88,13 +88,16 @@ extension FloodProfile.Flood {
     ) {
         (self.origin, self.hopCount) = (origin, hopCount)
         let wait = scenario.broadcastProtocol.batching.interval ?? .zero
-        guard let map = scenario.network.latencyMap else {
-            let latency = TimeSpan.milliseconds(Int64(scenario.network.latency.meanMilliseconds))
-            time = (latency + wait) * Int64(hopCount)
+        let hop = { (source: NodeID, destination: NodeID) -> TimeSpan in
+            let latency = scenario.network.latency(from: source, to: destination)
+            return wait + .milliseconds(Int64(latency.meanMilliseconds))
+        }
+        guard scenario.network.latencyMap != nil else {
+            time = hop(origin, origin) * Int64(hopCount)
             return
         }
         let times = FloodProfile.distances(from: origin, over: neighbors) {
-            (wait + .milliseconds(Int64(map.meanMilliseconds(from: $0, to: $1)))).microseconds
+            hop($0, $1).microseconds
         }
         time = .microseconds(times.max() ?? 0)
     }

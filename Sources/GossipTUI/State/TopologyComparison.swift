@@ -2,6 +2,8 @@ import Engine
 
 /// Two topologies, ranked by the time that a flood needs from the worst origin to the last node.
 struct TopologyComparison: Hashable {
+    typealias Flood = FloodProfile.Flood
+
     /// One of the two topologies, with a flood from the comparison's origin.
     struct Side: Hashable {
         let overlay: Overlay
@@ -11,15 +13,15 @@ struct TopologyComparison: Hashable {
         /// The number of nodes that each hop of `flood` reaches for the first time.
         fileprivate(set) var front: [Int] = []
 
-        /// A lower rank is better. Between equally fast topologies, the cost decides.
-        fileprivate var rank: (Int64, Int) {
-            (
-                time(of: profile.floods.max { time(of: $0) < time(of: $1) }),
-                profile.messageCount ?? 0
-            )
-        }
+        /// The slowest flood; nil if the topology is not connected.
+        var worstFlood: Flood? { profile.floods.max { $0.length < $1.length } }
 
-        private func time(of flood: FloodProfile.Flood?) -> Int64 { flood?.length ?? .max }
+        /// A lower rank is better: the worst flood decides, then the mean, and then the cost.
+        fileprivate var rank: (Int64, Double, Int) {
+            let total = profile.floods.reduce(0) { $0 + $1.length }
+            let mean = Double(total) / Double(max(1, profile.floods.count))
+            return (worstFlood?.length ?? .max, mean, profile.messageCount ?? 0)
+        }
     }
 
     private(set) var winner: Side
@@ -55,6 +57,13 @@ struct TopologyComparison: Hashable {
     /// True if no origin is worse for the loser than `origin`.
     var isFromWorstOrigin: Bool { loser.flood?.length == loser.rank.0 }
 
+    /// The words for such an origin: `grid's worst origin`.
+    var worstOriginPhrase: String {
+        let name = loser.overlay.title
+        return name.hasSuffix("s") || name.contains(" ")
+            ? "the worst origin for \(name)" : "\(name)'s worst origin"
+    }
+
     /// True if the topologies are equally fast at worst.
     var isTie: Bool { winner.rank.0 == loser.rank.0 }
 
@@ -74,8 +83,6 @@ struct TopologyComparison: Hashable {
             others[flood.origin].flatMap { flood.length < $0.length ? (flood, $0) : nil }
         }
     }
-
-    typealias Flood = FloodProfile.Flood
 }
 
 extension FloodProfile.Flood {

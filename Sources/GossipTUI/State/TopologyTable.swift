@@ -64,7 +64,7 @@ struct TopologyTable: Hashable {
     mutating func update(path: [Overlay], in scenario: Scenario) {
         let present = Conditions(
             nodeCount: scenario.overlay.baseNodeCount ?? scenario.nodeCount, seed: scenario.seed,
-            latency: scenario.network.latency.meanMilliseconds,
+            latency: scenario.network.latency(from: NodeID(0), to: NodeID(0)).meanMilliseconds,
             latencyMap: scenario.network.latencyMap,
             batchInterval: scenario.broadcastProtocol.batching.interval)
         guard present != conditions || path != self.path else { return }

@@ -109,12 +109,13 @@ struct ComparisonPane: Pane, Equatable {
                 (row == 0 ? star : .empty).padded(to: 2) + line
             }
         }
-        let remarks = [verdict.remainingGap, verdict.advantage, verdict.cost, verdict.average]
+        let remarks = [verdict.remainingGap, verdict.cost, verdict.average]
             .filter { !$0.isEmpty }.prefix(form.remarkCount)
         return [
             result(form, columns: columns),
             gap + [plotHeading(dot: plot.dot, columns: columns)] + plot.lines(depth: form.depth),
-            exception, sentence(verdict.caveat, columns), gap + fronts(form, columns: columns),
+            exception + sentence(verdict.advantage, columns), sentence(verdict.caveat, columns),
+            gap + fronts(form, columns: columns),
             (remarks.isEmpty ? [] : gap) + remarks.flatMap { sentence($0, columns) },
         ]
     }
@@ -123,28 +124,30 @@ struct ComparisonPane: Pane, Equatable {
 
     /// The slowest flood of the winner and of the loser.
     private var worstFloods: [FloodProfile.Flood] {
-        comparison.sides.compactMap { $0.profile.floods.max { $0.length < $1.length } }
+        comparison.sides.compactMap { $0.worstFlood }
     }
 
     private var scale: FloodScale { FloodScale(longest: worstFloods[1]) }
 
     private var isExact: Bool { comparison.sides.allSatisfy(\.profile.isExact) }
 
+    private var worst: String { isExact ? "at worst" : "worst found" }
+
     private var largeDigits: [LargeText] {
         worstFloods.map { LargeText(scale.number($0.length), size: .half) }
     }
 
     private func fitsLargeDigits(in columns: Int) -> Bool {
-        glyphs != .ascii && !comparison.isTie
+        glyphs != .ascii && !comparison.isTie && title.columns < columns
+            && comparison.sides.allSatisfy { "\($0.overlay.title), \(worst)".columns < columns / 2 }
             && largeDigits.allSatisfy { $0.columns + scale.unit.columns + 2 <= columns / 2 }
     }
 
     private func result(_ form: Form, columns: Int) -> [StyledText] {
-        let worst = isExact ? "at worst" : "worst found"
         guard !form.hasLargeDigits else {
             let halves = { (parts: [StyledText]) in parts[0].padded(to: columns / 2) + parts[1] }
             let names = comparison.sides.map { side in
-                StyledText.metric(side.overlay.title.shortened(to: columns / 2 - worst.columns - 3))
+                StyledText.metric(side.overlay.title)
                     + .label(", \(worst)")
             }
             let units = largeDigits.map {
@@ -177,7 +180,7 @@ struct ComparisonPane: Pane, Equatable {
         guard let origin = comparison.origin.map({ verdict.names[$0] }) else { return [] }
         let isWorst = comparison.isFromWorstOrigin
         let places = [
-            "from \(origin), \(comparison.loser.overlay.title)'s worst origin",
+            "from \(origin), \(comparison.worstOriginPhrase)",
             "from \(origin), the worst origin",
         ].filter { isWorst && $0.columns <= columns }
         let place = places.first ?? "from \(origin)"

@@ -36,23 +36,26 @@ struct OriginPlot {
         let scale = FloodScale(longest: longest)
         let names = comparison.sides.map { $0.overlay.title.shortened(to: max(5, columns / 3)) }
         let most = comparison.sides.map(\.profile.floods.count).max() ?? 0
-        let least = max(scale.number(longest.length).columns, "\(most)".columns + 2) + 1
         let widest = names.map(\.columns).max() ?? 0
         let unit = max(1, floods.reduce(0) { Self.divisor($0, longest.length - $1.length) })
-        let steps = (longest.length - shortest) / unit
-        // Bins that cover several times need room for the words before their labels.
-        isExact = steps < (columns - widest) / least
+        let width = { (top: Int64) in max(scale.number(top).columns, "\(most)".columns + 2) + 1 }
+        isExact = (longest.length - shortest) / unit < (columns - widest) / width(longest.length)
         nameColumns = max(widest, isExact ? 0 : Self.upTo.columns) + 1
         let room = columns - nameColumns + 1
-        let step = unit * (steps / Int64(max(1, room / least)) + 1)
-        let count = Int((longest.length - shortest) / step) + 1
-        binColumns = max(least, min(room / count, 14))
-        labels = (0..<count).reversed().map { scale.number(longest.length - Int64($0) * step) }
+        var (step, top) = (unit, longest.length)
+        // Bins that cover several times end at round numbers.
+        for round in Self.roundNumbers where !isExact {
+            (step, top) = (round, (longest.length + round - 1) / round * round)
+            if (top - shortest) / step < max(1, room / width(top)) { break }
+        }
+        let count = Int((top - shortest) / step) + 1
+        binColumns = max(width(top), min(room / count, 14))
+        labels = (0..<count).reversed().map { scale.number(top - Int64($0) * step) }
         let stars = Set(comparison.exceptions().map(\.own.origin))
         rows = zip(comparison.sides, names).map { side, name in
             var bins = [Bin](repeating: Bin(), count: count)
             for flood in side.profile.floods {
-                let index = count - 1 - Int((longest.length - flood.length) / step)
+                let index = count - 1 - Int((top - flood.length) / step)
                 bins[index].count += 1
                 if side.overlay == comparison.loser.overlay && stars.contains(flood.origin) {
                     bins[index].starCount += 1
@@ -65,6 +68,9 @@ struct OriginPlot {
     }
 
     private static let upTo = "up to"
+    /// 1, 2, 5, 10, 20 and so on.
+    private static let roundNumbers: [Int64] = sequence(first: 1) { $0 * 10 }.prefix(17)
+        .flatMap { [$0, 2 * $0, 5 * $0] }
 
     /// Returns the greatest common divisor.
     private static func divisor(_ one: Int64, _ other: Int64) -> Int64 {

@@ -74,14 +74,17 @@ struct TopologyVerdict: Equatable {
 
     /// Returns the texts for equally fast topologies, between which the cost decides.
     private func tie(hops: Int) -> [String] {
-        let costs = [winner, loser].map { $0.profile.messageCount ?? 0 }
+        let sides = comparison.sides.sorted {
+            $0.profile.messageCount ?? 0 < $1.profile.messageCount ?? 0
+        }
+        let (costs, name) = (sides.map { $0.profile.messageCount ?? 0 }, sides[0].overlay.title)
         let both =
             countsHops
             ? "Both need \(hops.grouped("hop")) at worst" : "Both are equally fast at worst"
         guard costs[0] < costs[1] else { return ["\(both).", "It is a tie."] }
         return [
-            "\(both), but \(first) sends \(costs[0].grouped("message")), not \(costs[1].grouped).",
-            "\(first) is as fast, and cheaper.",
+            "\(both), but \(name) sends \(costs[0].grouped("message")), not \(costs[1].grouped).",
+            "\(name) is as fast, and cheaper.",
         ]
     }
 
@@ -111,7 +114,8 @@ struct TopologyVerdict: Equatable {
             : "\(best.own.time.wholeMilliseconds) ms against \(best.other.time.wholeMilliseconds)"
         let example = exceptions.count > 1 ? "such as \(node)" : node
         let radius = floods.map(\.length).min()
-        guard loser.profile.isExact, exceptions.allSatisfy({ $0.own.length == radius }),
+        guard countsHops, loser.profile.isExact, loser.overlay.edits.isEmpty,
+            exceptions.allSatisfy({ $0.own.length == radius }),
             2 * floods.count(where: { $0.length == radius }) < floods.count
         else {
             let share =
@@ -122,7 +126,7 @@ struct TopologyVerdict: Equatable {
         return ["\(middle), \(example): \(margin).", "\(middle), \(example).", "\(middle)."]
     }
 
-    /// In a tie, the origins from which the cheaper topology is faster.
+    /// In a tie, the origins from which the topology with the better mean is faster.
     var advantage: [String] {
         let count = comparison.isTie ? comparison.exceptions(isReversed: true).count : 0
         return count == 0
@@ -143,6 +147,7 @@ struct TopologyVerdict: Equatable {
             return ["\(first) \(comparison.isTie ? "" : "also ")sends fewer messages."]
         }
         guard other.upperBound < own.lowerBound else { return [] }
+        guard !comparison.isTie else { return ["\(second) sends fewer messages."] }
         let counts = "\(own.grouped) against \(other.grouped)"
         return [
             "The price is more messages per value: \(counts).", "\(first) sends more messages.",
@@ -171,6 +176,8 @@ struct TopologyVerdict: Equatable {
             (hasFaults, "faults"), (spreading.antiEntropy != nil, "anti-entropy"),
             (spreading.batching != .eager, "batches"),
             (network.latency.distribution != .constant, "random latencies"),
+            (!countsHops && network.delivery == .maelstrom, "head-of-line blocking"),
+            (network.nodeBandwidth != nil || network.linkBandwidth != nil, "bandwidth"),
         ]
         let present = causes.filter(\.isPresent).map(\.name)
         guard let main = present.first else { return [] }

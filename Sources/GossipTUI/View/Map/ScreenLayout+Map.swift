@@ -131,7 +131,7 @@ extension ScreenLayout {
             (lastLine, 5),
         ]
         if lastLine == .comparison {
-            preferredRows = [(.comparison, ComparisonPane.rows.least)] + preferredRows.dropLast()
+            preferredRows = [(.comparison, ComparisonPane.rows.least), (.latency, 6), (.values, 4)]
         }
         for (pane, paneRows) in preferredRows where clusterRows - paneRows >= 14 {
             clusterRows -= paneRows
