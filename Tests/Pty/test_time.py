@@ -59,7 +59,7 @@ def test_two_clusters_race(dashboard):
     session.press("P")
     session.wait_for("heap wins: it needs fewer messages and is faster")
     session.press("P")
-    session.wait_for("first so far")
+    session.wait_for("wins so far")
     session.press("r")
     session.wait_for("the race is over; grid continues")
     session.press("rhe\t" + ENTER)

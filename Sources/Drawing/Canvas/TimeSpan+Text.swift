@@ -12,18 +12,13 @@ extension TimeSpan {
         return tenths < 1_000 ? "\((Double(tenths) / 10).fixed(1)) s" : "\(tenths / 10) s"
     }
 
-    /// The seconds in three digits or more, rounded down: `0.52`, `12.3`, `240`.
-    package var onStopwatch: String {
-        let hundredths = microseconds / 10_000
-        if hundredths < 1_000 { return (Double(hundredths) / 100).fixed(2) }
-        return hundredths < 10_000 ? (Double(hundredths / 10) / 10).fixed(1) : "\(hundredths / 100)"
+    /// The number and the unit of a result: `1,200 ms` and, from ten seconds, `12.3 s`.
+    package var reading: (number: String, unit: String) {
+        self < .milliseconds(9_999) ? (wholeMilliseconds, "ms") : (inSeconds.fixed(1), "s")
     }
 
-    /// Returns the time since `earlier` as the difference of two stopwatch readings.
-    package func onStopwatch(after earlier: TimeSpan) -> String {
-        let hundredths = microseconds / 10_000 - earlier.microseconds / 10_000
-        return TimeSpan.milliseconds(10 * hundredths).onStopwatch
-    }
+    /// The `reading` as one text.
+    package var readingText: String { "\(reading.number) \(reading.unit)" }
 }
 
 extension Instant {

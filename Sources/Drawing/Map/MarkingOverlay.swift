@@ -87,14 +87,21 @@ struct MarkingOverlay {
     private func drawTiles(on canvas: inout Canvas, nodeCount: Int) {
         let tiles = TileGrid(nodeCount: nodeCount, columns: canvas.columns, rows: canvas.rows)
         let markers: [Style] = [.cut, .crashed, .paused, .selected]
+        // In colour, one symbol in the middle of a node's tile is enough.
+        let isSparse = scale == .colors && canvas.columns >= 2 * tiles.side
         for row in 0..<canvas.rows {
             let first = tiles.nodeRows(at: row).lowerBound * tiles.side
             for column in 0..<canvas.columns where !markers.contains(canvas[column, row].style) {
                 let index = first + tiles.nodeColumns(at: column).lowerBound
-                guard index < nodeCount, let mark = marking.mark(of: NodeID(index)) else {
+                guard index < nodeCount else { continue }
+                let isMiddle = tiles.middle(of: index).column == column
+                guard let mark = marking.mark(of: NodeID(index)) else {
+                    // The picture below would show a neighbour in the same cell as a fourth state.
+                    if canvas[column, row].style != .frame { canvas[column, row] = .blank }
                     continue
                 }
                 canvas[column, row] = cell(of: mark)
+                if isSparse && !isMiddle { canvas[column, row].glyph = " " }
             }
         }
     }
@@ -137,14 +144,23 @@ extension ClusterPane {
     }
 
     /// Returns the protocol's sentence below the picture in at most `columns`; nil if it has none.
-    package func protocolCaption(within columns: Int) -> StyledText? {
-        guard let caption = marking?.caption else { return nil }
+    /// With `hasHeadline`, it states the protocol's result, because no other pane does.
+    package func protocolCaption(within columns: Int, hasHeadline: Bool = true) -> StyledText? {
+        var versions = marking?.caption?.versions ?? []
+        var tone = marking?.caption?.tone ?? .neutral
+        if hasHeadline, let headline = snapshot.protocolState.headline, !headline.captions.isEmpty,
+            headline.value == nil || headline.value == focus?.value
+        {
+            versions = headline.captions
+            if headline.value != marking?.value { tone = .neutral }
+        }
+        guard !versions.isEmpty else { return nil }
         let style: Style =
-            switch caption.tone {
+            switch tone {
             case .neutral: .plain
             case .success: .pass
             case .warning: .warning
             }
-        return StyledText(caption.versions.first { $0.columns <= columns } ?? "", style)
+        return StyledText(versions.first { $0.columns <= columns } ?? "", style)
     }
 }

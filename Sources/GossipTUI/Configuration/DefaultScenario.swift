@@ -45,7 +45,8 @@ extension DefaultScenario {
     /// anti-entropy and gets it at the first fault: nobody has chosen it, and nothing needs it yet.
     func defersAntiEntropy(in scenario: Scenario, with options: ScenarioOptions) -> Bool {
         leavesAntiEntropyOpen && !Setting.antiEntropyNames.contains(where: options.given.contains)
-            && scenario.broadcastProtocol.rule.floods && !scenario.needsAntiEntropy
+            && !scenario.broadcastProtocol.traits.hasOwnDefaults
+            && scenario.broadcastProtocol.traits.ownRepair == nil && !scenario.needsAntiEntropy
     }
 
     /// Returns the scenario with the command line's options applied to it. A preset replaces it.

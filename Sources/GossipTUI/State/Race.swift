@@ -17,6 +17,14 @@ struct Race: Hashable {
     var trials: [ClusterSnapshot] = []
     /// The time at which the latest value was given to a client.
     var latestStart: Instant?
+    /// The measure of the chart.
+    var measure = CurveChart.Measure.reached
+
+    /// True if values spread in rounds in some cluster, whose map then explains little.
+    var hasGossip: Bool { scenarios.contains { $0.gossipTime > .zero } }
+
+    /// True if the screen has a chart of the value's progress, where it fits.
+    var hasChart: Bool { hasGossip || names.count == 3 }
 
     /// The word for all clusters together: `both` or `all`.
     var everyone: String { names.count == 2 ? "both" : "all" }

@@ -18,14 +18,17 @@ struct RaceCourse: Hashable {
         /// The number of live nodes, and of those that know the value.
         var nodeCount = 0
         var holderCount = 0
-        /// The time until the last node knew it; nil if some do not.
+        /// The time until the last node knew it, as shown; nil if some do not.
         var time: TimeSpan?
         /// The number of hops on the longest path so far.
         var hopCount = 0
-        /// The number of messages that count towards the value so far; nil if it is not known.
+        /// The number of messages that have carried the value so far; nil if it is not known.
         var messageCount: Int?
         /// The time from the start to the latest arrival.
         var latest = TimeSpan.zero
+
+        /// The time to the last node or, until then, to the latest arrival.
+        var elapsed: TimeSpan { time ?? latest }
     }
 
     /// The result of a heat.
@@ -35,8 +38,31 @@ struct RaceCourse: Hashable {
         case tie
     }
 
+    /// A cluster, and the origin from which its last node is farthest.
+    struct WorstCase: Hashable {
+        let side: Int
+        let origin: NodeID
+    }
+
     /// The heats so far, in order.
     private(set) var heats: [Heat] = []
+    /// The cluster whose links make it slowest, and its worst origin; nil if no cluster has links
+    /// that lead to every node.
+    private(set) var worstCase: WorstCase?
+
+    /// Creates the course of a race between `scenarios`.
+    init(_ scenarios: [Scenario] = []) {
+        var longest = (time: TimeSpan.zero, hopCount: 0)
+        for (side, scenario) in scenarios.enumerated()
+        where scenario.broadcastProtocol.routing == .given {
+            let profile = FloodProfile(scenario)
+            guard let hops = profile.hops, let time = profile.worstLatency,
+                (time, hops.diameter) > longest
+            else { continue }
+            longest = (time, hops.diameter)
+            worstCase = WorstCase(side: side, origin: hops.longest.origin)
+        }
+    }
 
     /// Updates the heats from all clusters. `arrivals` returns the path of a value on one side.
     mutating func follow(
@@ -65,7 +91,7 @@ struct RaceCourse: Hashable {
     ) -> Run {
         let previous = heat.runs[side]
         var run = Run()
-        var last = path.acceptedAt
+        var last = (at: path.acceptedAt, hop: 0)
         for (latest, state) in zip(
             path.latest(nodeCount: cluster.nodeStates.count), cluster.nodeStates)
         where state != .down {
@@ -73,10 +99,12 @@ struct RaceCourse: Hashable {
             guard let latest else { continue }
             run.holderCount += 1
             run.hopCount = max(run.hopCount, latest.hop)
-            last = max(last, latest.arrival.at)
+            if latest.arrival.at > last.at { last = (latest.arrival.at, latest.hop) }
         }
-        run.latest = last - path.acceptedAt
-        run.time = run.holderCount == run.nodeCount ? run.latest : nil
+        run.latest = last.at - path.acceptedAt
+        if run.holderCount == run.nodeCount {
+            run.time = cluster.scenario.nominalTime(run.latest, hops: last.hop)
+        }
         let wasOver = previous.time != nil && run.time != nil
         run.messageCount = wasOver ? previous.messageCount : path.messageCount
         return run
@@ -92,13 +120,20 @@ struct RaceCourse: Hashable {
     /// Returns the results of all heats so far.
     func outcomes(at now: Instant) -> [Outcome] { heats.compactMap { $0.outcome(at: now) } }
 
-    /// Returns the origin of the next value. A stride coprime to the node count gives every node a
-    /// turn, and jumps back and forth across the cluster.
+    /// Returns a cluster's slowest finished run; nil if no value has reached all its nodes.
+    func slowestRun(of side: Int) -> Run? {
+        heats.lazy.map { $0.runs[side] }.filter { $0.time != nil }
+            .max { ($0.elapsed, $0.hopCount) < ($1.elapsed, $1.hopCount) }
+    }
+
+    /// Returns the origin of the next value, beginning with the worst case. A stride coprime to the
+    /// node count gives every node a turn, and jumps back and forth across the cluster.
     func nextOrigin(in cluster: ClusterSnapshot) -> NodeID {
         let nodeCount = cluster.neighbors.count
         var step = nodeCount * 414 / 1_000 + 1
         while step > 1 && Self.gcd(of: step, nodeCount) > 1 { step += 1 }
-        let order = (0..<nodeCount).lazy.map { (1 + (heats.count + $0) * step) % nodeCount }
+        let first = worstCase?.origin.index ?? 1
+        let order = (0..<nodeCount).lazy.map { (first + (heats.count + $0) * step) % nodeCount }
         return NodeID(order.first { cluster.nodeStates[$0] == .running } ?? 0)
     }
 

@@ -35,6 +35,11 @@ package struct Chapter: Hashable, Sendable {
         case values, latency, membership
         /// The share of the nodes that have the value, over time.
         case curves
+        /// The same curves, which turn to the nodes that are still missing, on a logarithmic axis,
+        /// once the question is answered.
+        case missing
+
+        package var hasCurves: Bool { self == .curves || self == .missing }
     }
 
     /// A multiple-choice question, at which the clock stops.

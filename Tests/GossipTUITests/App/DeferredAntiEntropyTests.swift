@@ -73,7 +73,8 @@ struct DeferredAntiEntropyTests {
         ("", true), ("--topology heap --rate 100", true), ("--gossip-mode none", false),
         ("--gossip-interval 1s", false), ("--no-gossip-relay", false), ("--loss 0.1", false),
         ("--nemesis partition", false), ("--dissemination none", false),
-        ("--preset maelstrom-grid", false),
+        ("--preset maelstrom-grid", false), ("--dissemination rumor", true),
+        ("--dissemination plumtree", true), ("--dissemination memberlist", false),
     ])
     func `Options that choose or need it are respected`(line: String, isDeferred: Bool) throws {
         let (options, none) = (

@@ -41,7 +41,9 @@ struct RaceCourseTests {
         }
         /// The sentence below the score.
         var sentence: String {
-            state.race.map { RaceCommentary(race: $0, own: state.snapshot).sentence } ?? ""
+            guard let race = state.race else { return "" }
+            return RaceCommentary(race: race, own: state.snapshot)
+                .sentence(hasTimes: true, fitting: Rect(columns: 500, rows: 1))
         }
     }
 
@@ -84,7 +86,7 @@ struct RaceCourseTests {
             }
             #expect(paths[0]?.acceptedAt == heat.start && paths[1]?.acceptedAt == heat.start)
             #expect(paths[0]?.origin == heat.origin && paths[1]?.origin == heat.origin)
-            // The clocks show what theory says.
+            // The times are what theory says.
             for (run, topology) in zip(heat.runs, [Overlay.grid, .heap]) {
                 let steps = distance(from: heat.origin, in: topology)
                 #expect(run.hopCount == steps, "\(heat.origin) in \(topology)")
@@ -96,37 +98,47 @@ struct RaceCourseTests {
             return steps[0] == steps[1] ? .tie : .first(steps[0] < steps[1] ? 0 : 1)
         }
         #expect(Array(stage.outcomes.prefix(25)) == expected)
-        #expect(stage.sentence.hasPrefix("heap: 0.50 s at most. grid: 0.80 s. "))
-        #expect(stage.sentence.hasSuffix("farthest node is shorter: 5 hops instead of 8."))
+        #expect(stage.sentence.hasPrefix("Worst so far: heap 500 ms, grid 800 ms. "))
+        #expect(stage.sentence.contains("farthest node is shorter: 5 hops instead of 8."))
     }
 
-    @Test func `The first clock to stop turns green, and the other runs on`() throws {
+    @Test func `The first value starts at the worst origin, and the first cluster turns green`()
+        throws
+    {
         for (columns, rows) in [(120, 40), (80, 24), (160, 50)] {
             var stage = gridAgainstHeap(columns: columns, rows: rows)
             try stage.play { $0.race?.course.heats.first?.runs[1].time != nil }
             try stage.play { [end = stage.state.now + .milliseconds(50)] in $0.now >= end }
             let picture = render(stage.state)
-            let green = picture.cells(styled: .informed).filter {
-                picture[$0.column, $0.row].glyph == "█" && $0.row < rows * 2 / 3
+            let corners = picture.cells(styled: .informed).filter { $0.row == 1 }
+            #expect(!corners.isEmpty && corners.allSatisfy { $0.column >= columns / 2 })
+            for words in ["heap ── first!", "15 of 25", "400 ms  49 messages", "origin for grid"] {
+                #expect(picture.text.contains(words), "\(picture.text)")
             }
-            #expect(green.count > 60 && green.allSatisfy { $0.column >= columns / 2 })
-            #expect(picture.text.contains("heap ── first!"))
-            #expect(picture.text.contains("grid ── running"))
-            #expect(picture.text.contains("25 of 25"))
             try stage.play { $0.race?.course.heats.first?.isOver == true }
-            #expect(render(stage.state).text.contains("grid ── 0.20 s later"))
+            #expect(render(stage.state).text.contains("grid ── 400 ms later"))
+        }
+    }
+
+    @Test func `The large result stays while the next value spreads`() throws {
+        var stage = gridAgainstHeap()
+        try stage.play { $0.race?.course.heats.count == 2 }
+        let text = render(stage.state).text
+        for number in ["800", "400"] {
+            let lines = LargeNumber(number: number, unit: "ms").lines(style: .metric)
+            #expect(lines.allSatisfy { text.contains(plain($0)) }, "\(text)")
         }
     }
 
     @Test func `If the middle of the grid wins, the sentence says so`() throws {
         var stage = gridAgainstHeap()
-        try stage.play { $0.race?.course.heats.count == 2 }
+        try stage.play { $0.race?.course.heats.last?.origin == NodeID(12) }
         try stage.play { $0.race?.course.heats.last?.isOver == true }
         #expect(
             stage.sentence
-                == "From n12, in the middle of the grid, grid is first by 0.10 s: 4 hops instead of 5."
+                == "From n12, in the middle of the grid, grid is first by 100 ms: 4 hops instead of 5."
         )
-        #expect(render(stage.state).text.contains("grid: from the middle"))
+        #expect(render(stage.state).text.contains("grid only from its middle"))
     }
 
     @Test func `Longer steps are a reason, too`() throws {
@@ -136,8 +148,8 @@ struct RaceCourseTests {
         try stage.play { $0.race?.course.heats.first?.isOver == true }
         #expect(
             stage.sentence
-                == "near: 0.70 s at most. far: 1.05 s. A hop takes less time: 0.10 s instead of 0.15."
-        )
+                == "Worst so far: near 800 ms, far 1,200 ms. A hop takes less time: 100 ms instead of "
+                + "150 ms. The value started at n0, the worst origin for far.")
     }
 
     @Test func `A cut goes through the middle of both, and the sentence tells where values end`()
@@ -151,7 +163,7 @@ struct RaceCourseTests {
         try stage.play { [end = stage.state.now + .milliseconds(600)] in $0.now >= end }
         #expect(
             stage.sentence
-                == "The cut stops the value: 10 of 25 nodes know it in grid, 15 of 25 nodes know it in "
+                == "The cut stops the value: 10 of 25 nodes know it in grid, 10 of 25 nodes know it in "
                 + "heap.")
         // The next value comes all the same.
         try stage.play { $0.race?.course.heats.count == 2 }
@@ -192,7 +204,7 @@ struct RaceCourseTests {
             var stage = gridAgainstHeap(columns: columns, rows: rows)
             try stage.play { $0.race?.course.heats.first?.isOver == true }
             let text = render(stage.state).text
-            if columns >= 30 { #expect(text.contains("heap  0.50 s  first!"), "\(text)") }
+            if columns >= 30 { #expect(text.contains("heap  400 ms  first!"), "\(text)") }
         }
     }
 }

@@ -26,10 +26,10 @@ struct RaceOfFourTests {
         #expect(heat.runs.map(\.hopCount) == [8, 4, 12, 3])
         #expect(heat.runs.map(\.messageCount) == [56, 49, 26, 76])
         let text = render(player.state).text
-        for words in ["chords ── first!", "ring ── 0.90 s later", "56 messages", "chords 1"] {
+        for words in ["chords ── first!", "ring ── 900 ms later", "56 messages", "chords 1"] {
             #expect(text.contains(words), "\(text)")
         }
-        #expect(text.contains("p partition") && text.ranges(of: "in flight").count == 4)
+        #expect(text.contains("p partition"))
         // The rows of the grid touch, the ring has numbers, and the chords have no names.
         #expect(text.contains("some links are hidden") && !text.contains("n4  ╮"))
         #expect(text.ranges(of: "●").count == 25 && text.contains("23─24─0 ─1 ─2"))
@@ -70,6 +70,16 @@ struct RaceOfFourTests {
         let text = render(state).text
         #expect(text.contains("● push  ○ pull") && text.contains("rounds"))
         #expect(text.contains("250 ms rounds") && !text.contains("no dissemination"))
+    }
+
+    @Test func `The axis key turns the curves to the missing nodes, and the footer says so`() throws
+    {
+        var player = try race(["push", "pull"])
+        #expect(render(player.state).text.contains("y missing"))
+        player.press("y")
+        let text = render(player.state).text
+        #expect(text.contains("nodes still missing, logarithmic") && text.contains("y reached"))
+        #expect(player.state.preferences.latencyScale == .linear)
     }
 
     @Test(arguments: [

@@ -80,6 +80,13 @@ struct MarkingOverlayTests {
 
     @Test func aRumorIsInfectiveUntilItDiesOut() {
         #expect(picture(of: .rumor(), after: 1).contains(" infective, 0 removed"))
-        #expect(picture(of: .rumor(), after: 15).contains("has died out"))
+        #expect(picture(of: .rumor(), after: 15).contains("rumour 0"))
+        #expect(picture(of: .rumor(), after: 15).contains(": residue "))
+    }
+
+    @Test func aLargeClusterShowsOnlyTheThreeStatesOfARumor() {
+        let text = picture(of: .rumor(counter: 1), nodeCount: 400, after: 15)
+        #expect(text.contains("has died out: residue ") && text.contains("✓"))
+        #expect(!text.contains("█"))
     }
 }

@@ -1,3 +1,4 @@
+import Drawing
 import Engine
 import Lessons
 
@@ -30,6 +31,7 @@ extension LessonMode {
             isAnswered && !chapter.more.isEmpty
                 ? ("m", "m", shown.showsMore ? "less" : "more") : nil,
             stage == .asking ? ("m", "m", shown.showsMore ? "question" : "text") : nil,
+            chapter.view.hasCurves ? ("y", "y", shown.measure.other.word) : nil,
             ("c", "c", "courses"), (.escape, "Esc", "leave"), ("R", "R", "again"),
             ("L", "L", isNarrow ? "keep" : "keep this cluster"),
         ]

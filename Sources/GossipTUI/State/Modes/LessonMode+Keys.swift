@@ -29,6 +29,7 @@ extension LessonMode {
         case "c":
             let index = state.preferences.catalog.lessons.firstIndex { $0.id == shown.lesson.id }
             return .lesson(.showContents(ContentsSelection(lesson: index ?? 0)))
+        case "y" where shown.chapter.view.hasCurves: return .display(.nextLatencyScale)
         case "L": return .lesson(.chapter(nil))
         case .character(let character) where stage == .asking:
             let choice = (character.wholeNumberValue ?? 0) - 1

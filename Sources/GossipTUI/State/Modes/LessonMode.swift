@@ -1,3 +1,4 @@
+import Drawing
 import Engine
 import Formats
 import Lessons
@@ -28,6 +29,11 @@ struct LessonMode: ModeBehavior, Hashable {
         switch action {
         case .lesson(let action): return .handled(apply(action, in: &state))
         case .help(.toggle): return .handled(apply(.toggleHelp, in: &state))
+        case .display(.nextLatencyScale):
+            var next = self
+            next.shown.chosenMeasure = shown.measure.other
+            state.mode = .lesson(next)
+            return .handled(nil)
         case .input(.runLine) where shown.puzzle != nil && state.commandLine.text.contains(","):
             state.popup = nil
             return .handled(.puzzle(.add(state.commandLine.take())))

@@ -12,7 +12,7 @@ struct RaceMode: ModeBehavior, Hashable {
     var traits: ModeTraits {
         ModeTraits(
             demonstratesCommands: false, isJudged: false,
-            headerClock: "value \(race.course.heats.count)")
+            headerClock: "value \(race.course.heats.last?.value.index ?? 0)")
     }
 
     var rivals: [ClusterSnapshot] { race.rivals }
@@ -31,6 +31,11 @@ struct RaceMode: ModeBehavior, Hashable {
         case .run(.shrink):
             let key = state.keys.label(for: .run(.toggleRace))
             return .handled(state.refuse("a race cannot be shrunk; \(key) ends it"))
+        case .display(.nextLatencyScale) where showsChart(in: state):
+            var next = self
+            next.race.measure = race.measure.other
+            state.mode = .race(next)
+            return .handled(nil)
         // Once the user has chosen a node, a broadcast starts there.
         case .cluster(.broadcast(at: nil)) where !state.marksSelection,
             .time(.step(nil)) where race.course.heats.last?.isOver ?? true:
@@ -100,16 +105,23 @@ struct RaceMode: ModeBehavior, Hashable {
 
     // MARK: The screen
 
+    private func showsChart(in state: DashboardState) -> Bool {
+        race.hasChart && state.view != .statistics
+    }
+
     func footer(in state: DashboardState) -> FooterKeys {
-        let next: [Action] = [
+        let axis = Action.display(.nextLatencyScale)
+        var next: [Action] = [
             .time(.togglePause), .run(.toggleRace), .view(.toggleStatistics), .cluster(.toggleCut),
         ]
+        if showsChart(in: state) { next.insert(axis, at: 3) }
         // A narrow screen drops some keys, but keeps the key that ends the race.
         let isNarrow = state.columns < 100
         var omitted: [Action] = [
             .time(.step(nil)), .time(.stepBack(nil)), .time(.skip(.seconds(-1))), .menu(.open),
             .lesson(.chapter(nil)), .run(.wave), .run(.again), .run(.newSeed),
         ]
+        if !race.hasChart && state.view != .statistics { omitted.append(axis) }
         if isNarrow { omitted += [.time(.faster), .time(.slower)] }
         if state.timeline.isLive { omitted.append(.time(.goLive)) }
         let footer = FooterKeys(
@@ -119,6 +131,7 @@ struct RaceMode: ModeBehavior, Hashable {
                 .cluster(.broadcast(at: nil)): isNarrow ? "next" : "next value",
                 .view(.toggleStatistics): state.view == .statistics ? "the race" : "statistics",
                 .run(.toggleRace): "end the race",
+                axis: showsChart(in: state) ? race.measure.other.word : "axis",
             ])
         return omitted.reduce(footer) { $0.calling($1, nil) }
     }
@@ -164,7 +177,11 @@ struct RaceMode: ModeBehavior, Hashable {
             return speed.commandTime(
                 at: .zero + min(speed.clusterTime(of: .seconds(1)), .seconds(1)))
         }
-        let rest = min(speed.clusterTime(of: .seconds(4)), .seconds(1))
+        // The next value replaces the curves, which take longer to read than the maps.
+        let rest =
+            race.hasChart
+            ? min(speed.clusterTime(of: .seconds(8)), .seconds(60))
+            : min(speed.clusterTime(of: .seconds(4)), .seconds(1))
         if heat.isOver { return speed.commandTime(at: heat.latest + rest) }
         let isUnderWay = snapshots.contains { cluster in
             cluster.messages.contains {
@@ -196,7 +213,8 @@ extension DashboardState {
         let times = scenarios.map { max(ArrivalMap.expectedTime(in: $0), $0.gossipTime) }
         speed = .slowMotion(of: times.reduce(.zero, max))
         let race = Race(
-            names: names, rivals: scenarios.dropFirst().map(placeholder), scenarios: scenarios)
+            names: names, rivals: scenarios.dropFirst().map(placeholder),
+            course: RaceCourse(scenarios), scenarios: scenarios)
         mode = .race(RaceMode(race: race))
         notice =
             "\(Race.title(of: names)): the same value starts in \(race.everyone). "

@@ -17,6 +17,7 @@ struct LessonHelp {
             return [
                 ("→ space", "go to the question, the answer, the next chapter"),
                 ("1-5", "choose an answer"), ("m", "the text again; more about the answer"),
+                ("y", "in curves: the nodes reached, or those still missing"),
                 ("R ←", "start again; go back"),
             ] + common
         }

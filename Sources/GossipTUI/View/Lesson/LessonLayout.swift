@@ -49,7 +49,7 @@ extension ScreenLayout {
         if content.mainPane.view != .map, body.rows >= 4, columns >= 20 {
             return content.mainPane.view.definition.layOut(&self)
         }
-        let map = LessonLayout.halves(of: body, hasSide: side != nil || view == .curves)
+        let map = LessonLayout.halves(of: body, hasSide: side != nil || view.hasCurves)
         // The map has no frame, so its slot lies around it.
         let frame = Rect(
             column: map.left.column + 1, row: map.left.row - 1,

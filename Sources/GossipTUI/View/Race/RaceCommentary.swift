@@ -10,7 +10,7 @@ struct RaceCommentary {
     /// `both` or `all`.
     private let everyone: String
     private let clusters: [ClusterSnapshot]
-    private let heats: [RaceCourse.Heat]
+    private let course: RaceCourse
     private let now: Instant
     /// The results so far.
     let outcomes: [RaceCourse.Outcome]
@@ -19,92 +19,97 @@ struct RaceCommentary {
     init(race: Race, own: ClusterSnapshot) {
         clusters = [own] + race.rivals
         everyone = race.everyone
-        heats = race.course.heats
+        course = race.course
         now = race.rivals.reduce(own.now) { max($0, $1.now) }
         outcomes = race.course.outcomes(at: now)
         names = race.names.map(\.inSentence)
     }
 
+    private var heats: [RaceCourse.Heat] { course.heats }
+
     // MARK: One cluster
 
-    /// Returns the state of a cluster in one or two words: `first!`, `0.30 s later`.
+    /// Returns the state of a cluster in one or two words: `first!`, `300 ms later`; empty
+    /// while its value spreads.
     func status(of side: Int) -> String {
         guard let heat = heats.last else { return "" }
         let leaders = heat.leaders(at: now)
         if leaders.contains(side) { return leaders.count == 1 ? "first!" : "tie" }
-        guard let time = heat.runs[side].time else { return "running" }
+        guard let time = heat.runs[side].time else { return "" }
         guard !leaders.isEmpty, let best = heat.runs.compactMap(\.time).min() else { return "" }
-        return "\(time.onStopwatch(after: best)) s later"
+        return "\((time - best).readingText) later"
     }
 
     // MARK: The sentence
 
-    /// The most important fact at the moment.
-    var sentence: String {
-        guard let heat = heats.last else {
-            return
-                "The same value is about to start in \(everyone). Which cluster will finish first?"
-        }
-        if let stop = stop(of: heat) { return stop }
-        if heat.isOver, let upset = upset(in: heat) { return upset }
-        return summary ?? winner(of: heat)
-            ?? "The same value started at \(clusters[0].names[heat.origin]) in \(everyone). "
-            + "Which cluster will finish first?"
+    /// Returns the most important facts at the moment: as many whole sentences as fit into `area`.
+    /// Without `hasTimes`, they leave out the worst times, which the screen shows elsewhere.
+    func sentence(hasTimes: Bool, fitting area: Rect) -> String {
+        let sentences = sentences(hasTimes: hasTimes).filter { !$0.isEmpty }
+        let choices = sentences.indices.reversed().map { sentences[...$0].joined(separator: " ") }
+        return choices.first { text in
+            text.wrapped(to: max(1, area.columns), style: .metric).count <= area.rows
+        } ?? ""
     }
 
-    /// Returns a sentence that names the heat's winner; nil if there is no winner yet, or a tie.
-    private func winner(of heat: RaceCourse.Heat) -> String? {
-        guard case .first(let side)? = heat.outcome(at: now), let time = heat.runs[side].time else {
-            return nil
+    private func sentences(hasTimes: Bool) -> [String] {
+        let question = "Which cluster will finish first?"
+        guard let heat = heats.last else {
+            return ["The same value is about to start in \(everyone).", question]
         }
-        return "\(names[side]) is first, after \(time.onStopwatch) s."
+        if let stop = stop(of: heat) { return [stop] }
+        if let upset = upset(in: heat) { return [upset] }
+        let origin = clusters[0].names[heat.origin]
+        var start = "The value started at \(origin) in \(everyone)."
+        if let worst = course.worstCase, worst.origin == heat.origin {
+            start = "The value started at \(origin), the worst origin for \(names[worst.side])."
+        }
+        if let summary = summary(hasTimes: hasTimes) { return summary + [start] }
+        guard case .first(let side)? = heat.outcome(at: now) else { return [start, question] }
+        return ["\(names[side]) is first.", start]
     }
 
     /// Each cluster's slowest run among the finished heats; nil until a heat has finished.
     private var slowest: [RaceCourse.Run]? {
-        let over = heats.filter(\.isOver)
-        guard !over.isEmpty else { return nil }
-        return clusters.indices.compactMap { side in
-            over.map { $0.runs[side] }
-                .max { ($0.latest, $0.hopCount) < ($1.latest, $1.hopCount) }
-        }
+        heats.contains(where: \.isOver) ? clusters.indices.compactMap(course.slowestRun) : nil
     }
 
     /// The clusters by their maximum latency, lowest first; empty until a heat has finished.
     private var ranking: [Int] {
         guard let runs = slowest else { return [] }
-        return runs.indices.sorted { (runs[$0].latest, $0) < (runs[$1].latest, $1) }
+        return runs.indices.sorted { (runs[$0].elapsed, $0) < (runs[$1].elapsed, $1) }
     }
 
     /// The first cluster whose maximum latency is clearly above the lowest; nil for a tie.
     private var slower: Int? {
         guard let runs = slowest, let best = ranking.first else { return nil }
-        return ranking.first { !RaceCourse.areTied(runs[$0].latest, runs[best].latest) }
+        return ranking.first { !RaceCourse.areTied(runs[$0].elapsed, runs[best].elapsed) }
     }
 
-    /// All clusters' maximum latencies, and the reason for the lead; nil until a heat has finished.
-    private var summary: String? {
+    /// Returns the clusters' worst times and the reason for the lead; nil until a heat has finished.
+    private func summary(hasTimes: Bool) -> [String]? {
         guard let runs = slowest, let best = ranking.first, let last = ranking.last else {
             return nil
         }
-        let times = runs.map(\.latest.onStopwatch)
         guard let slower else {
-            return "\(runs.count == 2 ? "Both" : "All") need \(times[last]) s at most."
+            let time = hasTimes ? ": \(runs[last].elapsed.readingText) at worst" : " at worst"
+            return ["\(runs.count == 2 ? "Both" : "All") are equally fast\(time)."]
         }
-        let others: [String] = ranking.dropFirst().map { side in
-            let rounds = roundCount(of: side).map { " (\($0))" } ?? ""
-            return "\(names[side]): \(times[side]) s\(rounds). "
+        let times = ranking.map { side in
+            "\(names[side]) \(roundCount(of: side)?.grouped("round") ?? runs[side].elapsed.readingText)"
         }
-        let rounds = roundCount(of: best).map { " (\($0.grouped("round")))" } ?? ""
-        return "\(names[best]): \(times[best]) s\(rounds) at most. " + others.joined()
-            + (gossipReason(best, slower) ?? reason(runs[best], runs[slower]))
+        let result =
+            hasTimes
+            ? "Worst so far: \(times.joined(separator: ", "))."
+            : "\(names[best]) reaches the last node sooner."
+        return [result, gossipReason(best, slower) ?? reason(runs[best], runs[slower])]
     }
 
     /// Returns the most rounds that a cluster has needed, counted as in the chart; nil unless all
     /// clusters have the same rounds.
     private func roundCount(of side: Int) -> Int? {
         guard let length = clusters.commonRound?.microseconds else { return nil }
-        let counts: [Int] = heats.filter(\.isOver).map { heat in
+        let counts: [Int] = heats.filter { $0.runs[side].time != nil }.map { heat in
             let end: Instant = heat.start + heat.runs[side].latest
             return Int(end.microseconds / length - heat.start.microseconds / length)
         }
@@ -128,16 +133,16 @@ struct RaceCommentary {
     /// Returns the reason why `better` was faster: fewer hops, or faster hops.
     private func reason(_ better: RaceCourse.Run, _ worse: RaceCourse.Run) -> String {
         let hops = (Double(max(1, better.hopCount)), Double(max(1, worse.hopCount)))
-        let times = (better.latest.inSeconds, worse.latest.inSeconds)
+        let times = (better.elapsed.inSeconds, worse.elapsed.inSeconds)
         // The larger factor is the reason.
         if hops.1 / hops.0 >= (times.1 / hops.1) / (times.0 / hops.0) {
             return "The path to the farthest node is shorter: "
                 + "\(better.hopCount.grouped("hop")) instead of \(worse.hopCount)."
         }
-        let seconds = [times.0 / hops.0, times.1 / hops.1].map {
-            TimeSpan.milliseconds(10 * Int64(($0 * 100).rounded())).onStopwatch
+        let perHop = [times.0 / hops.0, times.1 / hops.1].map {
+            TimeSpan.milliseconds(Int64(($0 * 1_000).rounded())).readingText
         }
-        return "A hop takes less time: \(seconds[0]) s instead of \(seconds[1])."
+        return "A hop takes less time: \(perHop[0]) instead of \(perHop[1])."
     }
 
     /// Returns a remark if the usually slower cluster won this heat; otherwise nil.
@@ -149,21 +154,22 @@ struct RaceCommentary {
         let location =
             isInMiddle(heat.origin, of: side) ? ", in the middle of the \(topology)," : ""
         let (better, worse) = (heat.runs[side], heat.runs[usual])
+        let start = "From \(clusters[0].names[heat.origin])\(location) \(names[side]) is first"
+        guard heat.isOver else { return start + "." }
         let hops =
             better.hopCount < worse.hopCount && gossipReason(side, usual) == nil
             ? ": \(better.hopCount.grouped("hop")) instead of \(worse.hopCount)" : ""
-        return "From \(clusters[0].names[heat.origin])\(location) \(names[side]) is first by "
-            + "\(worse.latest.onStopwatch(after: better.latest)) s\(hops)."
+        return "\(start) by \((worse.elapsed - better.elapsed).readingText)\(hops)."
     }
 
-    /// `grid: from the middle` if the slower cluster won only heats that started in its middle.
+    /// `grid only from its middle` if the slower cluster won only heats that started in its middle.
     var upsets: String? {
         guard let slower else { return nil }
         let origins = heats.filter { $0.outcome(at: now) == .first(slower) }.map(\.origin)
         guard !origins.isEmpty, origins.allSatisfy({ isInMiddle($0, of: slower) }) else {
             return nil
         }
-        return "\(names[slower]): from the middle"
+        return "\(names[slower]) only from its middle"
     }
 
     private func isInMiddle(_ node: NodeID, of side: Int) -> Bool {

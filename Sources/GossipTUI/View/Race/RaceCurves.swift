@@ -1,35 +1,45 @@
 import Drawing
 import Engine
+import Text
 
-/// The share of nodes that the current value has reached in each cluster of a race, in one chart.
+/// The progress of the current value in each cluster of a race, in one chart.
 /// The axis counts rounds if all clusters gossip in the same rounds, and milliseconds otherwise.
 struct RaceCurves {
     let names: [String]
     let clusters: [ClusterSnapshot]
     /// The arrivals of the value in each cluster; nil before it starts.
     let paths: [ValueArrivals?]
+    var measure = CurveChart.Measure.reached
 
     /// The curve of each cluster.
     var curves: [CurveChart.Curve] {
         let round = clusters.commonRound
         return zip(names, zip(clusters, paths)).map { name, side in
             CurveChart.Curve(
-                name: name, points: side.1.map { Self.points(of: $0, in: side.0, round) } ?? [])
+                name: name, points: side.1.map { Self.points(of: $0, in: side.0, round) } ?? [],
+                nodeCount: side.0.liveCount)
         }
     }
 
     func draw(on canvas: inout Canvas, in frame: Rect, glyphs: GlyphSet) {
-        canvas.drawFrame(frame, title: "nodes reached")
+        let titles =
+            measure == .reached
+            ? ["nodes reached"] : ["nodes still missing, logarithmic", "nodes missing"]
+        let title = titles.first { $0.columns + 6 <= frame.columns } ?? titles[titles.count - 1]
+        canvas.drawFrame(frame, title: title)
         let round = clusters.commonRound
         let expected = clusters.map(\.scenario.gossipTime).reduce(.zero, max).inMilliseconds
         let chart = CurveChart(
-            curves: curves, unit: round == nil ? "ms" : "rounds",
-            leastEnd: expected / (round?.inMilliseconds ?? 1), glyphs: glyphs)
-        let edge = frame.droppingColumns(17).leftmost(frame.columns - 19)
+            curves: curves, measure: measure,
+            reaching: (expected / (round?.inMilliseconds ?? 1), round == nil ? "ms" : "rounds"),
+            glyphs: glyphs)
+        let edge = frame.leftmost(frame.columns - 2).droppingColumns(title.columns + 4)
         let legend = [chart.legend(gap: "  "), chart.legend(gap: " ")].first {
             $0.columns + 2 <= edge.columns
         }
         var area = PaneFrame.inside(of: frame)
+        // A single curve needs no legend.
+        guard names.count > 1 else { return chart.draw(on: &canvas, in: area) }
         if let legend {
             canvas.writeLine(.label(" ") + legend + .label(" "), in: edge)
         } else {
@@ -44,7 +54,7 @@ struct RaceCurves {
     ) -> [CurveChart.Point] {
         let position = { (instant: Instant) -> Double in
             guard let length = round?.microseconds else {
-                return (instant - path.acceptedAt).inMilliseconds
+                return cluster.scenario.nominalTime(instant - path.acceptedAt).inMilliseconds
             }
             return Double(instant.microseconds / length - path.acceptedAt.microseconds / length)
         }

@@ -14,22 +14,22 @@ struct RaceLayout {
     /// The frames of the clusters, and the pictures in them.
     let frames: [Rect]
     let pictures: [Rect]
-    /// The area from the stopwatch down to the end of the frame.
-    let clocks: [Rect]
+    /// The line below each picture, about the current value.
+    let progress: [Rect]
+    /// The areas of the results in large digits; empty if there is no room for them.
+    let results: [Rect]
     /// The frame of the chart of the nodes reached; nil if there is none.
     let chart: Rect?
     let score: Rect
     let words: Rect
-    /// The size of the stopwatches' digits; nil if each has one line.
-    let digits: LargeText.Size?
 
-    /// Creates the layout of `count` clusters; nil if `area` has room only for lines of text.
-    init?(in area: Rect, count: Int, needsChart: Bool) {
+    /// Creates the layout of `race`; nil if `area` has room only for lines of text.
+    init?(of race: Race, in area: Rect, glyphs: GlyphSet) {
+        let (count, needsChart) = (race.names.count, race.hasGossip)
         let isDuel = count == 2 && !needsChart
         guard area.columns >= 60, area.rows >= (isDuel ? 14 : 17) else { return nil }
-        let isHigh = area.rows >= 34
         words = area.lowest(2).inset(columns: 2)
-        score = area.highest(area.rows - 2).lowest(isHigh && isDuel ? 4 : 1)
+        score = area.highest(area.rows - 2).lowest(1).inset(columns: 2)
         let body = area.highest(score.row - area.row)
         let topRows = needsChart ? max(8, body.rows * 4 / 9) : body.rows / 2
         let (top, bottom) = (body.highest(topRows), body.droppingRows(topRows))
@@ -41,12 +41,13 @@ struct RaceLayout {
             frames = Array((top.halves + bottom.halves).prefix(count))
             chart = count == 3 ? bottom.halves[1] : nil
         }
-        let size: LargeText.Size = isHigh && area.columns >= 114 ? .double : .full
-        digits = isDuel ? size : nil
-        // Below large digits are a blank row, the bar and, with enough room, two facts.
-        let below = isDuel ? size.rawValue + 2 + (isHigh ? 2 : 0) : 1
+        let hasResults =
+            isDuel && area.rows >= 32 && area.columns >= 100 && LargeNumber.canBeDrawn(with: glyphs)
+        let below = hasResults ? LargeNumber.rows + 1 : 1
         pictures = frames.map { $0.inner.highest($0.inner.rows - below) }
-        clocks = frames.map { $0.inner.lowest(below) }
+        let text = frames.map { $0.inner.lowest(below).inset(columns: 1) }
+        progress = text.map { $0.line(0) }
+        results = hasResults ? text.map { $0.droppingRows(1) } : []
     }
 }
 

@@ -2,18 +2,17 @@ import Drawing
 import Engine
 import Text
 
-/// Two to four clusters side by side, in which the same value starts at the same moment, with a
-/// stopwatch below each. The first clock to stop turns green.
+/// Two to four clusters side by side, in which the same value starts at the same moment. The frame
+/// of the first cluster to finish turns green.
 ///
 /// ```
 /// ╭ grid ──────────────────────────╮╭ heap ── first! ────────────────╮
 /// │   n0 ── n1 ── n2 ── n3 ── n4   ││              n0                │
 /// │                                ││                                │
-/// │   0.52                         ││   0.50                         │
-/// │   ██████████░░░  23 of 25      ││   ██████████████  25 of 25     │
+/// │ ███████░░░ 19 of 25  5 hops    ││ 400 ms  4 hops  49 messages    │
 /// ╰────────────────────────────────╯╰────────────────────────────────╯
-///  GRID 1 : 16 HEAP
-///  heap: 0.51 s at most. grid: 0.81 s. The path to the farthest node is shorter: 5 hops …
+///  wins so far   grid 0   heap 1
+///  heap is first. The value started at n0, the worst origin for grid.
 /// ```
 ///
 /// In the statistics view, the screen shows `RaceMetrics` instead.
@@ -22,8 +21,7 @@ struct RaceScreen {
     let race: Race
 
     private func plan(in area: Rect) -> RaceLayout? {
-        let hasGossip = state.snapshots.contains { $0.scenario.gossipTime > .zero }
-        return RaceLayout(in: area, count: race.names.count, needsChart: hasGossip)
+        RaceLayout(of: race, in: area, glyphs: state.glyphs)
     }
 
     /// Returns the areas of the clusters' pictures; empty if there is no room, or if the
@@ -40,28 +38,31 @@ struct RaceScreen {
         guard let plan = plan(in: area) else { return drawLines(commentary, on: &canvas, in: area) }
         for side in race.names.indices {
             drawFrame(side, commentary.status(of: side), on: &canvas, plan)
-            clusterPane(side).drawPicture(on: &canvas, in: plan.pictures[side])
-            drawClock(side, plan, on: &canvas)
+            drawCluster(side, on: &canvas, plan)
         }
+        for (side, area) in plan.results.enumerated() { drawResult(side, on: &canvas, in: area) }
         if let frame = plan.chart {
-            RaceCurves(names: race.names, clusters: state.snapshots, paths: state.shownArrivals)
-                .draw(on: &canvas, in: frame, glyphs: state.glyphs)
+            RaceCurves(
+                names: race.names, clusters: state.snapshots, paths: state.shownArrivals,
+                measure: race.measure
+            ).draw(on: &canvas, in: frame, glyphs: state.glyphs)
         }
-        RaceScore(names: race.names, outcomes: commentary.outcomes, remark: commentary.upsets)
-            .draw(on: &canvas, in: plan.score, hasLargeLetters: state.glyphs != .ascii)
-        canvas.write(commentary.sentence, wrappedIn: plan.words, style: .metric)
+        canvas.writeLine(score(commentary, within: plan.score.columns), in: plan.score)
+        let sentence = commentary.sentence(hasTimes: plan.results.isEmpty, fitting: plan.words)
+        canvas.write(sentence, wrappedIn: plan.words, style: .metric)
     }
 
-    /// Redraws only the moving parts: the clusters and the stopwatches. Returns false if the whole
+    /// Redraws only the moving parts: the clusters and their progress. Returns false if the whole
     /// screen must be redrawn.
     func drawMotion(on canvas: inout Canvas, in area: Rect) -> Bool {
         guard state.view != .statistics, let plan = plan(in: area) else { return false }
-        for side in race.names.indices {
-            clusterPane(side).drawPicture(on: &canvas, in: plan.pictures[side])
-            canvas.fill(plan.clocks[side], with: .blank)
-            drawClock(side, plan, on: &canvas)
-        }
+        for side in race.names.indices { drawCluster(side, on: &canvas, plan) }
         return true
+    }
+
+    private func score(_ commentary: RaceCommentary, within columns: Int) -> StyledText {
+        RaceScore(names: race.names, outcomes: commentary.outcomes, remark: commentary.upsets)
+            .line(within: columns)
     }
 
     private var heat: RaceCourse.Heat? { race.course.heats.last }
@@ -73,8 +74,16 @@ struct RaceScreen {
 
     // MARK: Clusters
 
-    /// Draws the frame, with the name and the state in its upper edge and the scale of the map and
-    /// the number of messages in flight in the lower one.
+    /// Draws a cluster's picture, and the line below it.
+    private func drawCluster(_ side: Int, on canvas: inout Canvas, _ plan: RaceLayout) {
+        clusterPane(side).drawPicture(on: &canvas, in: plan.pictures[side])
+        let area = plan.progress[side]
+        canvas.fill(area, with: .blank)
+        canvas.writeLine(progress(of: side, within: area.columns), in: area)
+    }
+
+    /// Draws the frame, with the name and the state in its upper edge. The lower edge has the
+    /// legend of the map, unless the previous frame has the same.
     private func drawFrame(
         _ side: Int, _ status: String, on canvas: inout Canvas, _ plan: RaceLayout
     ) {
@@ -98,16 +107,12 @@ struct RaceScreen {
         canvas.writeLine(
             StyledText(" \(name) ", .title) + (status.isEmpty || isNarrow ? .empty : note),
             in: edges)
-        let pane = clusterPane(side)
-        let count = StyledText.label(" ") + pane.inFlight(isBrief: true) + .label(" ")
-        if count.columns + 2 <= area.columns {
-            let start = area.endColumn - 1 - count.columns
-            canvas.write(count, column: start, row: area.endRow - 1, width: count.columns)
+        let legends = (max(0, side - 1)...side).map {
+            clusterPane($0).legend(
+                ofPictureIn: plan.pictures[0], within: plan.frames[0].columns - 5)
         }
-        // The room for the count is fixed, so that the scale does not change with it.
-        let legend = pane.legend(
-            ofPictureIn: plan.pictures[side], within: area.columns - 5 - max(15, count.columns))
-        guard legend.columns > 0 else { return }
+        guard let legend = legends.last, legend.columns > 0, side == 0 || legend != legends[0]
+        else { return }
         canvas.writeLine(.label(" ") + legend + .label(" "), in: edges.lowest(1))
     }
 
@@ -118,72 +123,75 @@ struct RaceScreen {
         let cuts = state.details.rivalPreviousCuts
         if cuts.indices.contains(side - 1) { pane.previousCut = cuts[side - 1] }
         pane.glimpse = state.pictureSpeed.glimpse
+        // Beside a cluster that only spreads values, estimates would hide the race.
+        if state.snapshots.contains(where: { $0.scenario.broadcastProtocol.traits.goal == nil }) {
+            pane.snapshot.protocolState.markings.removeAll { $0.value == nil }
+        }
         return pane
     }
 
-    // MARK: Stopwatches
+    // MARK: Results
 
-    /// The time on the stopwatch of a cluster.
-    private func time(_ side: Int) -> TimeSpan {
-        guard let heat else { return .zero }
-        return heat.runs[side].time ?? max(.zero, state.now - heat.start)
+    /// Returns the nodes that the current value has reached or, once it has reached all, its time;
+    /// then its hops and messages.
+    private func progress(of side: Int, within columns: Int) -> StyledText {
+        guard let run = heat?.runs[side] else { return .empty }
+        var start = StyledText(run.time?.readingText ?? "", hasWon(side) ? .informed : .metric)
+        if run.time == nil {
+            let cells = columns >= 50 ? 12 : 0
+            let filled = cells * run.holderCount / max(1, run.nodeCount)
+            start = .joining(
+                [
+                    .bar(filled, of: cells, .partlyInformed),
+                    .metric("\(run.holderCount.grouped) of \(run.nodeCount.grouped)"),
+                ], by: " ")
+        }
+        let lines = ["message", "msg"].map { noun in
+            let facts = [run.messageCount?.grouped(noun) ?? "", run.hopCount.grouped("hop")]
+            return [start] + facts.map(StyledText.label)
+        }
+        let isShort = StyledText.joining(Array(lines[0].prefix(2))).columns > columns
+        return .joining(lines[isShort ? 1 : 0], within: columns)
     }
 
-    private func drawClock(_ side: Int, _ plan: RaceLayout, on canvas: inout Canvas) {
-        let area = plan.clocks[side].inset(columns: 1)
-        let run = heat?.runs[side]
-        guard let size = plan.digits else {
-            return canvas.writeLine(clockLine(side, within: area.columns), in: area)
+    /// Draws a cluster's longest time to the last node, which stays while the next value spreads.
+    private func drawResult(_ side: Int, on canvas: inout Canvas, in area: Rect) {
+        let times = race.names.indices.map { race.course.slowestRun(of: $0)?.time }
+        let runs = race.course.heats.map { $0.runs[side] }
+        let missed = runs.dropLast().count { $0.time == nil }
+        var words: [StyledText] = [StyledText("time to the last node", .title), .label("not yet")]
+        var rest = area
+        if let time = times[side] {
+            let number = LargeNumber(number: time.reading.number, unit: time.reading.unit)
+            let isBest = times.indices.allSatisfy { other in
+                other == side
+                    || times[other].map { $0 > time && !RaceCourse.areTied($0, time) } ?? true
+            }
+            canvas.write(number.lines(style: isBest ? .informed : .metric), in: area)
+            rest = area.droppingColumns(number.columns + 2)
+            words[1] = .label("worst so far")
         }
-        let digits = LargeText(time(side).onStopwatch, size: size)
-        let isRunning = run != nil && run?.time == nil
-        let hasColors = state.shownTheme != .monochrome
-        digits.draw(
-            on: &canvas, in: area,
-            style: hasWon(side) ? .informed : isRunning ? .partlyInformed : .metric,
-            fill: isRunning && !hasColors ? "▒" : "█")
-        canvas.writeLine(
-            .label("s"), in: area.line(digits.height - 1).droppingColumns(digits.columns + 1))
-        let underline = hasWon(side) && !hasColors ? min(digits.columns, area.columns) : 0
-        let count = run.map { "\($0.holderCount.grouped) of \($0.nodeCount.grouped)" } ?? ""
-        let cells = max(0, area.columns - 13)
-        let filled = run.map { cells * $0.holderCount / max(1, $0.nodeCount) } ?? 0
-        let bar = StyledText.bar(filled, of: cells, run?.time == nil ? .partlyInformed : .informed)
-        var rest = area.droppingRows(digits.height)
-        canvas.append(
-            [.sign("▀", .informed, count: underline), bar + .metric(" \(count)")], to: &rest)
-        guard let run else { return }
-        let hops = run.hopCount.grouped("hop")
-        let facts = [
-            run.messageCount.map { $0.grouped("message") + " for this value" },
-            run.time == nil ? "\(hops) so far" : "the farthest node is \(hops) away",
-        ].compactMap(\.self)
-        canvas.write(facts.map(StyledText.label), in: rest)
-    }
-
-    /// Returns the stopwatch, the nodes reached and the messages in one line.
-    private func clockLine(_ side: Int, within columns: Int) -> StyledText {
-        let clock = StyledText("\(time(side).onStopwatch) s", hasWon(side) ? .informed : .metric)
-        guard let run = heat?.runs[side] else { return clock }
-        let reached = "\(run.holderCount.grouped) of \(run.nodeCount.grouped)"
-        let room = columns - clock.columns - reached.columns - 4
-        let cost = run.messageCount.map { (count: Int) -> String in
-            count.grouped(count.grouped("message").columns <= room ? "message" : "msg")
-        }
-        let facts: [String?] = [reached, cost, run.hopCount.grouped("hop")]
-        return .joining([clock] + facts.compactMap(\.self).map(StyledText.label), within: columns)
+        if missed > 0 { words.append(StyledText("\(missed.grouped("value")) stopped", .warning)) }
+        if words[0].columns > rest.columns { words[0] = StyledText("last node", .title) }
+        canvas.write(words, in: rest.droppingRows(1))
     }
 
     // MARK: Small screens
 
     private func drawLines(_ commentary: RaceCommentary, on canvas: inout Canvas, in area: Rect) {
+        let area = area.inset(columns: 1)
         let clusters = race.names.indices.map { side in
-            StyledText("\(race.names[side])  ", .title)
-                + StyledText("\(time(side).onStopwatch) s", hasWon(side) ? .informed : .metric)
+            let run = heat?.runs[side]
+            let text = run.map {
+                $0.time?.readingText ?? "\($0.holderCount.grouped) of \($0.nodeCount.grouped)"
+            }
+            return StyledText("\(race.names[side])  ", .title)
+                + StyledText(text ?? "", hasWon(side) ? .informed : .metric)
                 + .label("  \(commentary.status(of: side))")
         }
-        let score = RaceScore(names: race.names, outcomes: commentary.outcomes, remark: nil).line
-        let words = commentary.sentence.wrapped(to: max(1, area.columns - 2), style: .metric)
-        canvas.write(clusters + [score] + words, in: area.inset(columns: 1))
+        var rest = area
+        canvas.append(clusters + [score(commentary, within: area.columns)], to: &rest)
+        let sentence = commentary.sentence(hasTimes: true, fitting: rest)
+        canvas.write(sentence, wrappedIn: rest, style: .metric)
     }
 }

@@ -129,7 +129,14 @@ struct RaceTable {
     private var cost: Row { row(.messagesPerOperation) }
 
     private func values(of metric: Metric) -> [Double?] {
-        snapshots.map { $0[metric].map { $0 * metric.scale } }
+        snapshots.map { snapshot in
+            guard let value = snapshot[metric] else { return nil }
+            guard metric.isTime else { return value * metric.scale }
+            let measured = TimeSpan.microseconds(Int64((value * 1_000).rounded()))
+            let nominal = snapshot.scenario.nominalTime(measured).inMilliseconds
+            // Reads come at any time, so a stable latency has only the jitter that exceeds a hop.
+            return [.stable(0.5), .stable(1)].contains(metric) ? min(value, nominal) : nominal
+        }
     }
 
     /// The clusters that have no overdue values.

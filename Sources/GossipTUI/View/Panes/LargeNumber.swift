@@ -1,0 +1,46 @@
+import Drawing
+import Text
+
+/// A result in large digits, with its unit beside the last digit.
+///
+/// The digits have five by seven pixels. In a coarser font, 505 would read as SOS.
+///
+/// ```
+/// █▀▀▀▀ ▄▀▀▀▄ █▀▀▀▀
+/// ▀▀▀▀▄ █   █ ▀▀▀▀▄
+/// ▄   █ █   █ ▄   █
+///  ▀▀▀   ▀▀▀   ▀▀▀  ms
+/// ```
+struct LargeNumber {
+    /// Digits, commas and a point; other characters are omitted.
+    let number: String
+    let unit: String
+
+    static let rows = 4
+
+    private static let font: [Character: [String]] = [
+        "0": ["▄▀▀▀▄", "█   █", "█   █", " ▀▀▀ "], "1": [" ▄█  ", "  █  ", "  █  ", " ▀▀▀ "],
+        "2": ["▄▀▀▀▄", "   ▄▀", " ▄▀  ", "▀▀▀▀▀"], "3": ["▄▀▀▀▄", "  ▄▄▀", "▄   █", " ▀▀▀ "],
+        "4": ["  ▄█ ", "▄▀ █ ", "▀▀▀█▀", "   ▀ "], "5": ["█▀▀▀▀", "▀▀▀▀▄", "▄   █", " ▀▀▀ "],
+        "6": [" ▄▀▀ ", "█▄▄▄ ", "█   █", " ▀▀▀ "], "7": ["▀▀▀▀█", "  ▄▀ ", " █   ", " ▀   "],
+        "8": ["▄▀▀▀▄", "▀▄▄▄▀", "█   █", " ▀▀▀ "], "9": ["▄▀▀▀▄", "▀▄▄▄█", "   ▄▀", " ▀▀  "],
+        ".": [" ", " ", " ", "▀"], ",": ["  ", "  ", "  ", "▄▀"],
+    ]
+
+    private func digits(inRow row: Int) -> String {
+        number.compactMap { Self.font[$0]?[row] }.joined(separator: " ")
+    }
+
+    /// The width with the unit.
+    var columns: Int { digits(inRow: 0).columns + (unit.isEmpty ? 0 : 1 + unit.columns) }
+
+    /// Returns true if `glyphs` has the half blocks of the digits.
+    static func canBeDrawn(with glyphs: GlyphSet) -> Bool { glyphs != .ascii }
+
+    func lines(style: Style) -> [StyledText] {
+        (0..<Self.rows).map { row in
+            let isLast = row == Self.rows - 1 && !unit.isEmpty
+            return StyledText(digits(inRow: row), style) + (isLast ? .label(" \(unit)") : .empty)
+        }
+    }
+}
