@@ -36,13 +36,11 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case addedLink = "A"
     /// A link over which the followed value spread.
     case tree = "t"
-    /// The followed value among others.
-    case followed = "v"
     /// A link that a partition blocks.
     case cut = "X"
     /// A useful message: it carries a value that is new to the receiver.
     case useful = "u"
-    /// A useful message without the value in focus, and a link with much traffic.
+    /// Traffic that has nothing to do with the value in focus.
     case traffic = "y"
     /// A redundant message.
     case redundant = "r"
@@ -60,10 +58,26 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case warning = "w"
     /// The node or entry that keys act upon.
     case selected = "s"
+    /// A value, wherever it appears. Consecutive values take turns.
+    case value0 = "a", value1 = "e", value2 = "i"
+    /// The same colours for a value in the background.
+    case faintValue0 = "c", faintValue1 = "d", faintValue2 = "j"
     /// The background of a node by the value's arrival time, earliest first.
     case heard0 = "0", heard1 = "1", heard2 = "2", heard3 = "3", heard4 = "4"
     case heard5 = "5", heard6 = "6", heard7 = "7", heard8 = "8", heard9 = "9"
 
     /// The styles from `heard0` to `heard9`.
     package static let heard = Array(allCases.drop { $0 != .heard0 })
+
+    /// The number of consecutive values that have different colours.
+    static let valueColorCount = 3
+
+    /// Returns the style of the value with this number.
+    package static func value(_ number: Int, isFaint: Bool = false) -> Style {
+        switch number % valueColorCount {
+        case 0: isFaint ? .faintValue0 : .value0
+        case 1: isFaint ? .faintValue1 : .value1
+        default: isFaint ? .faintValue2 : .value2
+        }
+    }
 }

@@ -29,6 +29,7 @@ extension Theme {
     private static func contrasting(_ style: Style) -> Appearance {
         switch style {
         case .frame, .faint, .link, .redundant: return Appearance(nil)
+        case .faintValue0, .faintValue1, .faintValue2: return Appearance(colored(style).color)
         case .crashed: return Appearance(.red, [.bold, .underline])
         case .plain, .label, .title, .metric, .key, .useful, .selected, .comparison:
             return colored(style)
@@ -47,6 +48,8 @@ extension Theme {
         case .missing: Appearance(.magenta)
         case .cut, .fail, .crashed: Appearance(.magenta, .bold)
         case .repair: Appearance(.yellow, .underline)
+        case .value1: Appearance(nil, .bold)
+        case .faintValue1: Appearance(nil, .dim)
         default: colored(style)
         }
     }
@@ -65,7 +68,14 @@ extension Theme {
         case .cut, .fail, .crashed: Appearance(.red, .bold)
         case .paused: Appearance(.yellow, [.bold, .underline])
         // The strongest contrast on both dark and light backgrounds.
-        case .useful, .followed: Appearance(nil, .bold)
+        case .useful: Appearance(nil, .bold)
+        // Red is for faults and magenta for anti-entropy, which share the map with values.
+        case .value0: Appearance(.yellow, .bold)
+        case .value1: Appearance(.green, .bold)
+        case .value2: Appearance(.cyan, .bold)
+        case .faintValue0: Appearance(.yellow, .dim)
+        case .faintValue1: Appearance(.green, .dim)
+        case .faintValue2: Appearance(.cyan, .dim)
         case .tree: Appearance(.green, .bold)
         case .addedLink: Appearance(.yellow, .bold)
         case .repair: Appearance(.magenta)
@@ -80,8 +90,10 @@ extension Theme {
         switch style {
         case .plain, .label, .partlyInformed, .bar, .traffic, .pass, .comparison: []
         case .title, .metric, .key, .informed, .cut, .useful, .tree, .addedLink: .bold
+        case .value0, .value1, .value2: .bold
+        case .faintValue0, .faintValue1, .faintValue2: []
         case .frame, .faint, .missing, .link, .redundant: .dim
-        case .repair, .warning, .paused, .followed: .underline
+        case .repair, .warning, .paused: .underline
         case .fail, .crashed: [.bold, .underline]
         case .selected: [.reverse, .bold, .underline]
         case .holder: .reverse

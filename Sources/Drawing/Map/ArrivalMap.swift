@@ -133,30 +133,42 @@ package struct ArrivalMap: Hashable, Sendable {
     /// The scale in one line, at most `columns` wide; empty if that is too narrow.
     ///
     /// ```
-    /// latency 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ anti-entropy
+    /// reached after 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ anti-entropy
     /// latency digits: 0 = 0 ms, 5 = 2.6 s   late: 6 = 4.8 s, 9 = over 7.0 s
     /// ```
     package func legend(within columns: Int, _ form: ArrivalScale) -> StyledText {
+        legends(form).first { $0.columns <= columns } ?? .empty
+    }
+
+    /// Returns the width of the shortest scale that has a heading.
+    func minLegendColumns(_ form: ArrivalScale) -> Int {
+        legends(form).dropLast(2).last?.columns ?? 0
+    }
+
+    /// Returns the forms of the scale, longest first. The last two have no heading.
+    private func legends(_ form: ArrivalScale) -> [StyledText] {
         let mark =
             repairedNodes.isEmpty ? .empty : StyledText("◆", .repair) + .faint(" anti-entropy")
-        let (wide, narrow, brief) =
+        let heading = "reached after "
+        let (wide, medium, narrow, brief) =
             form == .colors
-            ? (scale(width: 2), scale(width: 1), scale(width: 1, hasWords: false))
-            : (key("latency digits: ", form), key("digit ", form), key("", form))
-        let texts: [StyledText] = [
-            .joining(wide + [mark], by: "   "), .joining(wide, by: "   "),
-            .joining(narrow, by: "   "), .joining(brief), brief[0],
-        ]
-        return texts.first { $0.columns <= columns } ?? .empty
+            ? (scale(heading, width: 2), scale(heading), scale("latency "), scale(""))
+            : (
+                key("latency digits: ", form), key("arrival digit ", form), key("digit ", form),
+                key("", form)
+            )
+        let long = [wide + [mark], wide, medium, narrow]
+        return long.map { .joining($0, by: "   ") } + [.joining(brief), brief[0]]
     }
 
     /// Returns the blue and the orange part of the scale with their time ranges. Each colour is
     /// `width` cells wide. The orange part is empty if no arrival was late.
-    private func scale(width: Int, hasWords: Bool = true) -> [StyledText] {
+    private func scale(_ heading: String, width: Int = 1) -> [StyledText] {
         let steps = Style.heard.map { StyledText.sign(" ", $0, count: width) }
         let count = Self.expectedBounds.count
+        let hasWords = !heading.isEmpty
         let early =
-            .faint(hasWords ? "latency 0 " : "0 ") + steps.prefix(count).reduce(.empty, +)
+            .faint("\(heading)0 ") + steps.prefix(count).reduce(.empty, +)
             + .faint(" \(usual.brief)")
         guard let late = lateTimes else { return [early, .empty] }
         return [

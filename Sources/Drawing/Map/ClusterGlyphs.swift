@@ -12,6 +12,8 @@ package struct ClusterGlyphs {
     /// The symbols for a node that is down and for a paused node.
     package var down: Unicode.Scalar { pick("⊗", "!", "!") }
     package var paused: Unicode.Scalar { pick("‖", "║", "\"") }
+    /// A value that a node lacks.
+    package var missingValue: Unicode.Scalar { pick("·", "·", ".") }
     /// A real node that made a mistake.
     package var mistake: Unicode.Scalar { pick("!", "?", "?") }
     /// The symbols for messages with one new value and with several.

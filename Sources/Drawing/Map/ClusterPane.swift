@@ -141,14 +141,6 @@ package struct ClusterPane {
         return LinkPlan.plan(for: input)
     }
 
-    /// Returns the arrival time scale for a picture in `area`, at most `columns` wide.
-    package func legend(ofPictureIn area: Rect, within columns: Int) -> StyledText {
-        if let marks { return marks.legend(within: columns) }
-        guard arrivalMap != nil else { return .empty }
-        let layout = ClusterLayout(snapshot, columns: area.columns, rows: area.rows)
-        return arrivalMap?.legend(within: columns, scale(in: layout)) ?? .empty
-    }
-
     /// Returns the form of the scale. A territory shows no names, so its colours can be stippled.
     func scale(in layout: ClusterLayout) -> ArrivalScale {
         scale == .digitsOnColors && layout.isTerritory ? .colors : scale
@@ -169,22 +161,6 @@ package struct ClusterPane {
         draft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
         canvas.draw(drawn, column: area.column, row: area.row)
         return layout
-    }
-
-    /// Returns the arrival time scale, and a note if some links between groups are hidden.
-    private func legend(of layout: ClusterLayout, within columns: Int) -> StyledText {
-        if let membership { return membership.legend(names: snapshot.names, within: columns) }
-        if let marks { return marks.legend(within: columns) }
-        let scale = arrivalMap?.legend(within: columns, scale(in: layout)) ?? .empty
-        guard let groups = layout.groups, groups.hiddenLinkCount > 0 else { return scale }
-        let shown = groups.links.count
-        let count = shown + groups.hiddenLinkCount
-        let notes =
-            shown == 0
-            ? ["links are not drawn"]
-            : ["the busiest \(shown) of \(count) links are drawn", "\(shown) of \(count) links"]
-        let lines = notes.map { StyledText.joining([scale, .faint($0)], by: "   ") }
-        return lines.first { $0.columns <= columns } ?? scale
     }
 
     /// Returns the picture's area inside the pane's frame. If there is room, one row each is

@@ -1,10 +1,11 @@
 import Engine
 
-/// The messages in flight. Each has a head and a tail, and a batch also has its size.
+/// The messages in flight. Each has a head and a tail in the colour of its value, and the value's
+/// number if there is room. A batch has its size instead.
 ///
 /// ```
-/// ──·•▶───   the value in focus       ──·•────   another value
-/// ──·[5]▶─   a batch of five          ━•━◦━•━━   a link under load
+/// ──·7▶───   the value in focus       ──·8•───   another value
+/// ──·[5]▶─   a batch of five          ━•━◦━■5▶   a link under load
 /// ```
 extension ClusterPicture {
     /// The place of a message on its way.
@@ -33,6 +34,8 @@ extension ClusterPicture {
     /// True if the picture is so small and busy that only permanent lines show their traffic.
     var isCramped: Bool { isBusy && layout.showsNumbers }
 
+    private var focusValue: ValueID? { pane.focus?.value }
+
     /// Returns the messages to draw: those in flight, and those that were too quick to be seen,
     /// slowed down.
     static func visibleMessages(in pane: ClusterPane) -> [InFlightMessage] {
@@ -57,7 +60,7 @@ extension ClusterPicture {
         guard !messages.isEmpty else { return }
         let (copied, rule) = (copiedNumbers, snapshot.scenario.broadcastProtocol.rule)
         let ranks = messages.map(rank)
-        var tails: [(index: Int, place: MessagePlace, style: Style)] = []
+        var tails: [(index: Int, place: MessagePlace, style: Style, rank: Rank)] = []
         // Among nodes without the `n`, a size without brackets would look like a node.
         let isAmongNumbers = layout.showsNumbers
         var sizesLeft = isAmongNumbers ? Self.maxSizesAmongNumbers : Int.max
@@ -78,26 +81,78 @@ extension ClusterPicture {
                     if leavesLineVisible(place.head) { put(look, at: place.head, for: index) }
                 } else if showsSize && drawBatch(index, at: &place, look, isCompact: isCompact) {
                     sizesLeft -= 1
-                    tails.append((index, place, look.style))
+                    tails.append((index, place, look.style, rank))
                 } else if isVacant(place.head) {
                     // So many squares would bury the small nodes.
                     let isPlain = isAmongNumbers && !showsSize
                     if size > 1 && message.role == .useful && !isPlain { look.glyph = glyphs.batch }
                     put(look, at: place.head, for: index)
-                    if !isProminent { place.tail.1 = nil }
-                    tails.append((index, place, look.style))
+                    tails.append((index, place, look.style, rank))
                 }
             }
         }
-        for (index, place, style) in tails {
-            guard let near = place.tail.0, isVacant(near) else { continue }
-            let isLong = (style == .useful || style == .selected) && place.tail.1 != nil
-            put(
-                Cell(glyph: isLong ? glyphs.thickTail : glyphs.tail, style: style), at: near,
-                for: index)
-            guard isLong, let far = place.tail.1, isVacant(far) else { continue }
-            put(Cell(glyph: glyphs.tail, style: style), at: far, for: index)
+        for tail in tails { drawTail(of: tail.index, tail.rank, at: tail.place, style: tail.style) }
+    }
+
+    /// Draws the tail of a message and, unless it is redundant or one of many, its value's number.
+    private mutating func drawTail(
+        of index: Int, _ rank: Rank, at place: MessagePlace, style: Style
+    ) {
+        let isLeading = rank == .selected || rank == .bringingFocus
+        if isLeading || rank == .useful && !isBusy, !layout.showsNumbers, layout.size != .dot,
+            let value = singleValue(of: messages[index]),
+            drawNumber(value, of: index, at: place, style: style)
+        {
+            return
         }
+        guard let near = place.tail.0, isVacant(near) else { return }
+        let isLong = isLeading && place.tail.1 != nil
+        let glyph = isLong ? glyphs.thickTail : glyphs.tail
+        put(Cell(glyph: glyph, style: style), at: near, for: index)
+        guard isLong, let far = place.tail.1, isVacant(far) else { return }
+        put(Cell(glyph: glyphs.tail, style: style), at: far, for: index)
+    }
+
+    /// Draws the number of a value between the head and the tail of its message. Returns false if
+    /// there is no room.
+    private mutating func drawNumber(
+        _ value: ValueID, of index: Int, at place: MessagePlace, style: Style
+    ) -> Bool {
+        guard let near = place.tail.0 else { return false }
+        var digits: [Cell] = []
+        digits.append(digitsOf: value.index, style: style)
+        // The number lies along a horizontal line, and across any other line.
+        let isAlong = near.row == place.head.row
+        let isLeft = near.column < place.head.column
+        let shift = !isAlong ? digits.count / 2 : isLeft ? digits.count - 1 : 0
+        let first = near.column - shift
+        let cells = digits.indices.map { Point(column: first + $0, row: near.row) }
+        let ends = [first - 1, first + digits.count].map { Point(column: $0, row: near.row) }
+        // Beside another number or a bare name, it would read as a part of that. A node with the
+        // value in focus is filled.
+        let areNamesBare = layout.size.rows < 3 && !(isAlong && value == focusValue)
+        let isApart = !ends.contains {
+            isCovered($0) ? areNamesBare : ("0"..."9").contains(canvas[$0].glyph)
+        }
+        guard isApart, cells.allSatisfy(isVacant) else { return false }
+        for (digit, cell) in zip(digits, cells) { put(digit, at: cell, for: index) }
+        let end = isAlong && digits.count > 1 ? ends[isLeft ? 0 : 1] : place.tail.1
+        if let end, isVacant(end) {
+            put(Cell(glyph: glyphs.tail, style: style), at: end, for: index)
+        }
+        return true
+    }
+
+    /// Returns the only value of a message; nil if it has several, or none that was broadcast.
+    private func singleValue(of message: InFlightMessage) -> ValueID? {
+        let value: ValueID? =
+            switch message.content.payload {
+            case .one(let value): value
+            case .batch(let values) where values.count == 1: values[0]
+            default: nil
+            }
+        let count = snapshot.answers == nil ? snapshot.valueCount : 0
+        return value.flatMap { $0.index < count ? $0 : nil }
     }
 
     /// Returns the message that is drawn at a cell or, failing that, right beside it.
@@ -134,10 +189,10 @@ extension ClusterPicture {
         if message.number == pane.selectedMessage { return .selected }
         if message.fate == .lost { return .lost }
         if message.role == .repair { return .repair }
-        guard let focus = pane.focus else {
+        guard let focus = focusValue else {
             return message.role == .redundant ? .redundant : isBusy ? .useful : .bringingFocus
         }
-        guard message.content.carries(focus.value) else {
+        guard message.content.carries(focus) else {
             return message.role == .useful ? .useful : .redundant
         }
         return message.role == .useful ? .bringingFocus : .carryingFocus
@@ -145,26 +200,31 @@ extension ClusterPicture {
 
     /// Returns the head of a message.
     private func look(of message: InFlightMessage, _ rank: Rank, heading: Direction) -> Cell {
-        switch rank {
+        // A batch has the colour of the value in focus, if it carries that.
+        let carriesFocus = rank == .bringingFocus || rank == .carryingFocus
+        let value = (carriesFocus ? focusValue : nil) ?? singleValue(of: message)
+        let isFaint = isBusy && (rank == .carryingFocus || rank == .useful)
+        let style = value.map { Style.value($0.index, isFaint: isFaint) }
+        return switch rank {
         case .selected: Cell(glyph: glyphs.head(heading), style: .selected)
-        case .bringingFocus: Cell(glyph: glyphs.head(heading), style: .useful)
+        case .bringingFocus: Cell(glyph: glyphs.head(heading), style: style ?? .useful)
         case .repair: Cell(glyph: glyphs.repair, style: .repair)
-        case .carryingFocus: Cell(glyph: glyphs.hollowHead(heading), style: .label)
-        case .useful: Cell(glyph: glyphs.useful, style: .traffic)
+        case .carryingFocus: Cell(glyph: glyphs.hollowHead(heading), style: style ?? .label)
+        case .useful: Cell(glyph: glyphs.useful, style: style ?? .label)
         case .redundant: Cell(glyph: glyphs.hollow, style: .redundant)
         case .lost: Cell(glyph: glyphs.hollow, style: .faint)
         }
     }
 
     /// Draws a batch as its size and a head: on its line or, if that is taken, beside it. Returns
-    /// false if there is no room. A compact batch has neither brackets nor a tail, and stays on its
-    /// line.
+    /// false if there is no room. A compact batch has a square for its brackets and no tail, and
+    /// stays on its line.
     private mutating func drawBatch(
         _ index: Int, at place: inout MessagePlace, _ look: Cell, isCompact: Bool
     ) -> Bool {
         let size = messages[index].content.valueCount
         let number = size < 1_000 ? "\(size)" : "\(size / 1_000)k"
-        let text = Array((isCompact ? number : "[\(number)]").unicodeScalars)
+        let text = Array((isCompact ? "\(glyphs.batch)\(number)" : "[\(number)]").unicodeScalars)
         let (heading, start) = (place.heading, place.head)
         // The size follows the head. Upward and downward batches prefer different sides of their
         // line.

@@ -1,17 +1,22 @@
 import Engine
 import Text
 
-/// The nodes. A node that holds the value in focus is filled with the colour of its arrival time. A
-/// node that lacks other values shows their count after its name.
+/// The nodes. A node that holds the value in focus is filled with the colour of its arrival time.
+/// If it shows its value set, only the row of its name is filled, so that the values keep their own
+/// colours. A node that lacks other values shows their count after its name.
 ///
 /// ```
-/// ███████   ╭─────╮
-/// █ n12 █   │ n13 │    n14
-/// ███████   ╰─────╯
+/// ██ n10 ██   ╭─ n11 ─╮   ███████   ╭─────╮
+/// │ 0-2 3 │   │ 0-2 · │   █ n12 █   │ n13 │    n14
+/// ╰───────╯   ╰───────╯   ███████   ╰─────╯
 /// ```
 extension ClusterPicture {
     mutating func drawNodes() {
         guard !layout.isTerritory else { return drawShares() }
+        let sets =
+            layout.size.hasValueSet
+            ? ValueSetLine(snapshot, heldRanges: pane.heldRanges, focus: pane.focus, glyphs: glyphs)
+            : nil
         for index in layout.positions.indices {
             let appearance = NodeAppearance(of: NodeID(index), in: self)
             if layout.size == .dot {
@@ -23,23 +28,41 @@ extension ClusterPicture {
                 canvas[layout.positions[index]] = Cell(
                     glyph: sign, style: index == pane.selectedNode?.index ? .selected : style)
             } else {
+                if let sets { drawValueSet(of: index, from: sets, appearance) }
                 drawBody(of: index, appearance)
             }
         }
     }
 
+    /// Draws the border of a node, and its values in the row below its name.
+    private mutating func drawValueSet(
+        of index: Int, from sets: ValueSetLine, _ appearance: NodeAppearance
+    ) {
+        let area = layout.area(of: index)
+        let style = appearance.lineStyle == .informed ? .frame : appearance.lineStyle
+        canvas.drawBox(area, style: style)
+        // Without a lower edge, the values may take the place of the corners.
+        let row = area.line(1).inset(columns: area.rows > 2 ? 1 : 0)
+        let cells = sets.cells(of: NodeID(index), within: row.columns)
+        guard !cells.isEmpty else { return }
+        canvas.fill(row, with: .blank)
+        let start = row.column + (row.columns - cells.count) / 2
+        for (offset, cell) in cells.enumerated() { canvas[start + offset, row.row] = cell }
+    }
+
     private mutating func drawBody(of index: Int, _ appearance: NodeAppearance) {
         let area = layout.area(of: index)
-        let middle = layout.size.hasValueSet ? area.row : area.middle.row
+        let body = layout.size.hasValueSet ? area.highest(1) : area
+        let middle = body.middle.row
         if appearance.isPresumed {
             let style = appearance.age == nil ? appearance.lineStyle : appearance.fillStyle
-            canvas.fill(area, with: Cell(glyph: "░", style: style))
+            canvas.fill(body, with: Cell(glyph: "░", style: style))
         } else if appearance.isFilled {
-            canvas.fill(area, with: Cell(glyph: " ", style: appearance.fillStyle))
-        } else if area.rows > 2 {
-            canvas.drawBox(area, style: appearance.lineStyle)
-        } else {
-            canvas.fill(area, with: .blank)
+            canvas.fill(body, with: Cell(glyph: " ", style: appearance.fillStyle))
+        } else if body.rows > 2 {
+            canvas.drawBox(body, style: appearance.lineStyle)
+        } else if body == area {
+            canvas.fill(body, with: .blank)
         }
         // A sign may replace the n of n12, but not the first letter of a long name.
         let signColumns = appearance.sign != nil && area.columns > 5 ? 1 : 0
@@ -47,10 +70,11 @@ extension ClusterPicture {
         let isOnFill = appearance.isFilled && (!appearance.isPresumed || appearance.age != nil)
         let textStyle = isOnFill ? appearance.fillStyle : appearance.textStyle
         let start = area.column + max(signColumns, (area.columns - name.columns) / 2)
-        if layout.size.hasValueSet {
-            drawValueSet(of: NodeID(index), in: area, style: textStyle)
-            if !appearance.isFilled {
-                frameName(from: start, to: start + name.columns, in: area, appearance.lineStyle)
+        if body != area && !appearance.isFilled {
+            // The upper edge has a gap on each side of the name, if that leaves its corners.
+            for column in [start - 1, start + name.columns]
+            where body.inset(columns: 1).columnRange.contains(column) {
+                canvas[column, middle] = .blank
             }
         }
         canvas.write(
@@ -62,27 +86,15 @@ extension ClusterPicture {
         {
             canvas[max(area.column, start - 1), middle] = Cell(glyph: sign, style: textStyle)
         }
-        if let digit = appearance.digit, appearance.isFilled {
-            draw(digit, in: area, afterName: start + name.columns, style: textStyle)
-        }
         let mark = missingCountGlyph(at: index) ?? hop(of: index)
+        if let digit = appearance.digit, appearance.isFilled {
+            let end = start + name.columns + (mark != nil && body != area ? 1 : 0)
+            draw(digit, in: area, afterName: end, style: textStyle)
+        }
         if start + name.columns < area.endColumn, let mark {
             canvas[start + name.columns, middle] = Cell(glyph: mark, style: textStyle)
         }
         drawWaiting(at: index, in: area)
-    }
-
-    /// Draws the upper edge of an empty node, with a gap for its name.
-    private mutating func frameName(from start: Int, to end: Int, in area: Rect, _ style: Style) {
-        canvas.fill(area.highest(1), with: Cell(glyph: "─", style: style))
-        canvas[area.column, area.row].glyph = "╭"
-        canvas[area.endColumn - 1, area.row].glyph = "╮"
-        for column in start - 1...end { canvas[column, area.row] = .blank }
-        for column in [area.column, area.endColumn - 1]
-        where area.rows == 2 && canvas[column, area.row + 1] == .blank {
-            canvas[column, area.row + 1] = Cell(
-                glyph: column == area.column ? "╰" : "╯", style: style)
-        }
     }
 
     /// Returns the name of a node or, in small pictures, its number.
@@ -93,23 +105,25 @@ extension ClusterPicture {
             : snapshot.names[node].shortened(to: columns)
     }
 
-    /// Draws the number of values queued for the node's next batch, in its lower edge or, if the
-    /// node is one row high, beside it.
+    /// Draws the number of values queued for the node's next batch, in its edge or, if the node is
+    /// small, beside it.
     private mutating func drawWaiting(at index: Int, in area: Rect) {
         guard snapshot.waitingCounts.indices.contains(index), snapshot.waitingCounts[index] > 0
         else { return }
-        // A node that is one row high has no room after its name.
-        let column = area.endColumn - (area.rows > 1 ? 2 : 0)
+        // A small node has no room after its name.
+        let isInside = area.rows > 2 || area.rows == 2 && area.columns > 7
+        let column =
+            area.endColumn - (!isInside ? 0 : layout.size.hasValueSet && area.rows > 2 ? 3 : 2)
         let row = area.rows == 2 ? area.row : area.endRow - 1
         let hasRoom = (0...2).allSatisfy { offset in
             let cell = Point(column: column + offset, row: row)
             return cell.column < canvas.columns && !isCovered(cell) && messageAt[cell] < 0
         }
         // On a busy link, the number would look like a batch, and among numbers like a node.
-        guard area.rows > 1 || hasRoom && !isBusy && !layout.showsNumbers else { return }
+        guard isInside || hasRoom && !isBusy && !layout.showsNumbers else { return }
         // Within a filled node, the number keeps the node's colour.
         let style =
-            area.rows > 1 && canvas[column, row].glyph == " " ? canvas[column, row].style : .label
+            isInside && canvas[column, row].glyph == " " ? canvas[column, row].style : .label
         canvas[column, row] = Cell(glyph: glyphs.batch, style: style)
         canvas[column + 1, row] = Cell(
             glyph: ClusterGlyphs.count(snapshot.waitingCounts[index]), style: style)
@@ -123,7 +137,13 @@ extension ClusterPicture {
         // Beside a number, the digit would look like a part of it.
         guard area.columns > 2 else { return }
         let last = area.endColumn - 1
-        if area.rows > 1 {
+        if layout.size.hasValueSet {
+            // The name is in the same row. If they would touch, the digit takes the lower corner.
+            let row = end < last ? area.row : area.endRow - 1
+            if row != area.row + 1 || !("0"..."9").contains(canvas[last, row].glyph) {
+                canvas[last, row] = Cell(glyph: digit, style: style)
+            }
+        } else if area.rows > 1 {
             canvas[last - 1, area.row] = Cell(glyph: digit, style: style)
         } else {
             // At the edge of the picture, there is only room beside a short name.

@@ -15,6 +15,12 @@ package struct ValueSets {
             values = first...ranges[ranges.endIndex - 1].values.upperBound
         }
 
+        /// The nodes that hold all of the values.
+        var holders: NodeSet {
+            let first = ranges[ranges.startIndex].holders
+            return ranges.dropFirst().reduce(first) { $0.intersection($1.holders) }
+        }
+
         /// Returns the numbers of the values, or only the last number if `columns` are too few.
         func label(within columns: Int = .max) -> String {
             let whole = ValueSets.text(of: values)
@@ -29,6 +35,11 @@ package struct ValueSets {
     package var end: Int?
     /// A value that is marked, and never folded into a range; nil for none.
     package var selected: ValueID?
+    /// The value that the map follows, which is not folded either; nil for none.
+    package var focus: ValueID?
+
+    /// The largest number of newest values that are unfolded to fill spare room.
+    private static let maxUnfolded = 12
 
     package init(_ ranges: [HeldRange], liveCount: Int) {
         (self.ranges, self.liveCount) = (ranges, liveCount)
@@ -36,26 +47,17 @@ package struct ValueSets {
 
     package var isEmpty: Bool { ranges.isEmpty }
 
-    /// The ranges before `end`, in which the newest and the selected value stand alone.
-    private var shownRanges: [HeldRange] {
+    /// The number of the value that must have its own entry; nil for none.
+    private var single: Int? { (selected ?? focus)?.index }
+
+    /// Returns the ranges before `end`. The selected value stands alone, and so do the newest
+    /// values, until there are `count` ranges.
+    private func shownRanges(filling count: Int) -> [HeldRange] {
         let last = min(end.map { $0 - 1 } ?? .max, ranges.last?.values.upperBound ?? 0)
-        let singles = Set([selected?.index ?? last, last]).sorted()
-        var shown: [HeldRange] = []
-        for range in ranges where range.values.lowerBound <= last {
-            var (first, piece) = (range.values.lowerBound, range)
-            let limit = min(last, range.values.upperBound)
-            for single in singles where single >= first && single <= limit {
-                if first < single {
-                    piece.values = first...single - 1
-                    shown.append(piece)
-                }
-                piece.values = single...single
-                shown.append(piece)
-                first = single + 1
-            }
-            guard first <= limit else { continue }
-            piece.values = first...limit
-            shown.append(piece)
+        var shown = ranges.separating([single ?? last, last])
+        shown.removeAll { $0.values.lowerBound > last }
+        for age in 1..<Self.maxUnfolded where shown.count < count {
+            shown = shown.separating([last - age])
         }
         return shown
     }
@@ -63,12 +65,12 @@ package struct ValueSets {
     /// Returns at most `count` entries that cover all values. The oldest ranges are merged first,
     /// apart from a first range that all nodes hold; ranges after the selected value come next.
     func entries(atMost count: Int) -> [Entry] {
-        let shown = shownRanges
+        let shown = shownRanges(filling: count)
         guard shown.count > count else { return shown.indices.map { Entry(shown[$0...$0]) } }
         guard count > 1 else { return count == 1 ? [Entry(shown[...])] : [] }
         let head = shown[0].holders.count >= liveCount ? 1 : 0
         var singles = shown.count - (count - head - 1)..<shown.count
-        if let index = shown.firstIndex(where: { $0.values.lowerBound == selected?.index }),
+        if let index = shown.firstIndex(where: { $0.values.lowerBound == single }),
             index >= head, index < singles.lowerBound, singles.count > 1
         {
             singles = index..<index + singles.count - 1
@@ -79,11 +81,20 @@ package struct ValueSets {
         return parts.filter { !$0.isEmpty }.map { Entry(shown[$0]) }
     }
 
-    /// Returns the style of an entry's label and of the nodes that hold it.
+    /// Returns the style of the nodes that hold an entry: the colour of a single value, which is
+    /// faint if the map follows another value, and this value is complete or one of many.
     func style(of entry: Entry) -> Style {
-        if let selected, entry.values == selected.index...selected.index { return .followed }
         let isComplete = entry.ranges.allSatisfy { $0.holders.count >= max(1, liveCount) }
-        return isComplete ? .informed : .partlyInformed
+        guard entry.values.count == 1 else { return isComplete ? .faint : .label }
+        let number = entry.values.lowerBound
+        let isOneOfMany = single != nil && ranges.count > Self.maxUnfolded
+        return .value(number, isFaint: number != single && (isComplete || isOneOfMany))
+    }
+
+    /// Returns the style of an entry's label.
+    func labelStyle(of entry: Entry) -> Style {
+        guard entry.values.count == 1 else { return .label }
+        return entry.values.lowerBound == selected?.index ? .selected : style(of: entry)
     }
 
     static func text(of values: ClosedRange<Int>) -> String {

@@ -21,6 +21,13 @@ struct ThemeTests {
         }
     }
 
+    @Test(arguments: [Theme.terminal, .highContrast, .colorBlind])
+    func `Consecutive values differ in colour from each other and from faults`(theme: Theme) {
+        let colors = (7...9).map { theme.look(of: .value($0)).color }
+        #expect(Set(colors).count == 3 && !colors.contains(theme.look(of: .fail).color))
+        #expect((7...9).map { theme.look(of: .value($0, isFaint: true)).color } == colors)
+    }
+
     @Test("Without colour, no style has one")
     func monochrome() {
         for style in Style.allCases {

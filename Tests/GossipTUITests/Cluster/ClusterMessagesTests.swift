@@ -82,14 +82,17 @@ struct ClusterMessagesTests {
         #expect(look(.repair, [1], .ascii) == ".+ R")
     }
 
-    @Test("All messages are drawn, and those with the value in focus are brightest")
+    @Test("A message has the number and the colour of its value")
     func otherValuesAreQuiet() {
         let both = pair.knowing([0]).knowing([0])
             .sending(.useful, from: 0, to: 1, hundredths: 20, values: [0])
             .sending(.useful, from: 0, to: 1, hundredths: 80, values: [1])
         let picture = both.picture(40, 1, about: 1)
-        #expect(look(picture) == "·•·•▶ uy")
-        #expect(picture.cells(styled: .useful).count == 3)
+        for (value, text) in ["·0•", "·1▶"].enumerated() {
+            #expect(
+                picture.cells(styled: .value(value)).map { "\(picture[$0].glyph)" }.joined() == text
+            )
+        }
     }
 
     @Test func `A link under load is heavy, and stays visible between its messages`() {
@@ -99,12 +102,12 @@ struct ClusterMessagesTests {
             !pair.sending(.useful, from: 0, to: 1, hundredths: 9).picture(40, 1).text.contains("━"))
     }
 
-    @Test func `Among many messages, a batch is only its size and a head`() {
+    @Test func `Among many messages, a batch is a square with its size and a head`() {
         let busy = (0..<30).reduce(pair) { busy, _ in
             busy.sending(.useful, from: 0, to: 1, hundredths: 50, values: [1, 2, 3])
         }
         let text = busy.picture(40, 1).text
-        #expect(text.contains("3▶") && !text.contains("["))
+        #expect(text.contains("■3▶") && !text.contains("["))
     }
 
     @Test func `A click finds the message below it, and the selected message is marked`() throws {

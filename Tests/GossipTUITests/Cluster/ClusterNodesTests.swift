@@ -42,12 +42,12 @@ struct ClusterNodesTests {
             let picture = snapshot.picture(columns, rows, about: 0)
             let layout = snapshot.layout(columns, rows)
             let filled = (0..<25).filter { node in
-                picture.cells(in: layout.area(of: node)).allSatisfy { $0.style == .holder }
+                picture.cells(in: layout.nameArea(of: node)).allSatisfy { $0.style == .holder }
             }
             #expect(filled == holders, "\(columns)x\(rows)")
             #expect(
                 picture.cells(styled: .holder).count
-                    == holders.count * layout.size.columns * layout.size.rows)
+                    == holders.count * picture.cells(in: layout.nameArea(of: 0)).count)
         }
     }
 
@@ -80,7 +80,10 @@ struct ClusterNodesTests {
         var canvas = Canvas(columns: columns, rows: rows)
         pane.draw(on: &canvas, in: canvas.bounds)
         // The names have the digits 0 to 3, and the ages are 0, 3 and 5.
-        let text = canvas.text.replacing("{0}", with: "")
+        let layout = snapshot.layout(columns, rows)
+        let sets = (0..<4).map { layout.area(of: $0).droppingRows(1) }
+        for area in sets where layout.size.hasValueSet { canvas.fill(area, with: .blank) }
+        let text = canvas.text
         #expect("035".map { digit in text.count { $0 == digit } } == [2, 2, 1])
     }
 
@@ -129,24 +132,37 @@ struct ClusterNodesTests {
     }
 
     @Test(arguments: Overlay.all, [2, 5, 6, 9])
-    func `With up to nine nodes, each shows its value set`(topology: Overlay, nodeCount: Int) {
+    func `In a small cluster, each node shows its value set`(topology: Overlay, nodeCount: Int) {
         let snapshot = (0..<8).reduce(ClusterSnapshot.example(topology, nodeCount: nodeCount)) {
             $0.knowing((5...6).contains($1) ? [0] : [0, 1])
         }
         for (columns, rows) in [(44, 14), (68, 28), (198, 56)] {
             let text = snapshot.picture(columns, rows, about: 7).text
-            #expect(text.contains("{0-7}") && text.contains("{0-4 7}"), "\(columns)x\(rows)")
-            #expect(text.ranges(of: "{}").count == nodeCount - 2, "\(columns)x\(rows)")
+            #expect(text.contains("0-7"), "\(columns)x\(rows)")
+            #expect(text.contains("0-4 7"), "\(columns)x\(rows)")
         }
     }
 
-    @Test func `A value set that does not fit keeps its newest values`() {
-        let values = [0...1, 2...2, 5...5, 7...7, 100...101]
-        let texts = [20, 12, 9, 3].map {
-            ClusterPicture.setText(values, hasOlder: false, within: $0)
+    @Test(arguments: [ArrivalScale.colors, .digitsOnColors, .digits])
+    func `A node of the first screen has both its arrival time and its values`(
+        scale: ArrivalScale
+    ) throws {
+        var player = Player()
+        player.play(to: .zero + .milliseconds(1_750))
+        var pane = Screen(state: player.state).clusterPane(in: nil)
+        pane.scale = scale
+        let (focus, area) = (try #require(pane.focus), try #require(player.state.clusterArea))
+        var canvas = Canvas(columns: area.columns, rows: area.rows)
+        let layout = try #require(pane.drawPicture(on: &canvas, in: canvas.bounds))
+        try #require(layout.size.hasValueSet && focus.holderCount > 0)
+        for node in 0..<25 {
+            let (box, holds) = (layout.area(of: node), focus.holders.contains(NodeID(node)))
+            let values = canvas.cells(in: box.line(1)).filter {
+                $0.style == .value(focus.value.index)
+            }
+            #expect(values.map { "\($0.glyph)" }.joined() == (holds ? "\(focus.value)" : ""))
+            #expect(Style.heard.contains(canvas[box.column, box.row].style) == holds)
         }
-        #expect(texts == ["{0-2 5 7 100-101}", "{…7 100-101}", "{…101}", "{…}"])
-        #expect(ClusterPicture.setText([70...71], hasOlder: true, within: 9) == "{…70-71}")
     }
 
     @Test("The name of the selected node stands out, and no other")
@@ -159,11 +175,18 @@ struct ClusterNodesTests {
     }
 }
 
+extension ClusterLayout {
+    /// Returns the cells of a node without its value set.
+    fileprivate func nameArea(of node: Int) -> Rect {
+        size.hasValueSet ? area(of: node).highest(1) : area(of: node)
+    }
+}
+
 extension Canvas {
-    /// Returns the words within the nodes, without the labels of links.
+    /// Returns the words within the nodes, without their values and the labels of links.
     fileprivate func words(in layout: ClusterLayout) -> [String] {
         var nodes = Canvas(columns: columns, rows: rows)
-        for area in layout.positions.indices.map(layout.area) {
+        for area in layout.positions.indices.map(layout.nameArea) {
             for row in area.rowRange {
                 for column in area.columnRange { nodes[column, row] = self[column, row] }
             }

@@ -50,19 +50,52 @@ import Testing
         let canvas = drawn(pane, columns: 32, rows: 6)
         #expect(
             canvas.text == """
-                       n0        n10       n20
-                       0123456789012345678901234
-                  0-30 ■■■■■■■■■■■■■■■■■■■■■■■■■
+                 value n0   n5   n10  n15  n20
+                  0-28 ■■■■■■■■■■■■■■■■■■■■■■■■■
+                    29 ■■■■■■■■■■■■■■■■■■■■■■■■■
+                    30 ■■■■■■■■■■■■■■■■■■■■■■■■■
                     31 ■■■■■■■■·················
-
                 n7 has {0-31}
                 """)
-        #expect(pane.value(at: Point(column: 9, row: 3), in: canvas.bounds) == ValueID(31))
+        #expect(pane.value(at: Point(column: 9, row: 4), in: canvas.bounds) == ValueID(31))
+        // A value that is on its way has its own colour, and nothing is red.
+        #expect(canvas[7, 4].style == .value(31) && canvas[31, 4].style == .faint)
+    }
+
+    private static func text(names: [String], holders: Int) -> String {
+        var snapshot = Scene.quiet(nodeCount: names.count)
+        snapshot.names = NodeNames(names)
+        let nodes = NodeSet((0..<holders).map(NodeID.init))
+        let pane = ValuesPane(
+            snapshot: snapshot, glyphs: .braille, ranges: [HeldRange(values: 0...0, holders: nodes)]
+        )
+        return String(drawn(pane, columns: 44, rows: 3).text.prefix { $0 != "\n" })
+    }
+
+    @Test func `Nodes without a row or a numbered column are listed by name`() {
+        let names = [
+            "MIT", "UTAH", "東京", "CASE", "RAND", "SDC", "SRI", "UCLA", "USC", "NBS", "ARPA", "ETAC",
+            "UCSB", "AMES",
+        ]
+        let endings = [
+            (2, " MIT, UTAH"), (3, " MIT, UTAH, 東京"), (7, " MIT, UTAH, 東京, CASE and 3 more"),
+            (12, " all but UCSB, AMES"), (14, " all 14 nodes"), (0, " no node"),
+        ]
+        for (holders, ending) in endings {
+            #expect(Self.text(names: names, holders: holders).hasSuffix(ending))
+        }
+    }
+
+    @Test func `Long names keep the part in which they differ`() {
+        let names = (0..<20).map { "gossip-prod-eu-west-\($0).cluster.example.org" }
+        #expect(Self.text(names: names, holders: 2).hasSuffix(" west-0, west-1"))
+        let alike = (0..<20).map { String(repeating: "x", count: 50) + "\($0)" }
+        #expect(Self.text(names: alike, holders: 2).hasSuffix(" 2 of 20 nodes"))
     }
 
     @Test func `A thousand nodes are counted, and the selected node has its set`() {
         let text = drawn(Self.spreading(nodeCount: 1_000), columns: 32, rows: 8).text
-        #expect(text.contains("1,000 nodes") && text.contains(" 8 nodes"))
+        #expect(text.contains("1,000 nodes") && text.contains(" n0, n1, n2 and 5 more"))
         #expect(text.hasSuffix("n7 has {0-31}"))
     }
 
@@ -108,7 +141,7 @@ import Testing
         #expect(
             plain(pane.summary(within: 80))
                 == "3 broadcast  all nodes are down  of the newest 3")
-        #expect(drawn(pane, columns: 32, rows: 5).text.contains("n0⊗  ─  ─"))
+        #expect(drawn(pane, columns: 32, rows: 5).text.contains("n0⊗ ─ ─ ─"))
     }
 
     @Test func `What all live nodes know is known to all that can`() {
@@ -118,7 +151,7 @@ import Testing
         snapshot.nodeStates[3] = .down
         let pane = ValuesPane(snapshot: snapshot, glyphs: .braille)
         #expect(plain(pane.summary(within: 80)).contains("all complete"))
-        #expect(drawn(pane, columns: 32, rows: 5)[4, 1].style == .informed)
+        #expect(drawn(pane, columns: 32, rows: 5)[4, 1].style == .value(0, isFaint: true))
         snapshot.nodeStates[3] = .paused
         #expect(
             plain(ValuesPane(snapshot: snapshot, glyphs: .braille).summary(within: 80))
@@ -126,7 +159,7 @@ import Testing
     }
 
     @Test func `When room runs out, older values are merged`() {
-        let text = drawn(Self.pane, columns: 10, rows: 4).text
+        let text = drawn(Self.pane, columns: 10, rows: 3).text
         #expect(text.hasSuffix("0 ■■■■\n  1-2 ▒▒·▒"), "\(text)")
     }
 

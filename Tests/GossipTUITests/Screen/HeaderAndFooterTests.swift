@@ -19,9 +19,22 @@ import Text
         let line = Self.header(120)
         #expect(
             line.hasPrefix(
-                " GossipTUI  grid · flood · push to 5 peers every 5 s · links 100 ms · 100 requests/s · seed 42  "
+                " GossipTUI  grid · flood · push to 5 peers every 5 s · 100 ms per link · 100 requests/s  "
             ))
-        #expect(line.hasSuffix("  ▶ x0.25  0:12.34"))
+        #expect(line.hasSuffix("  ▶ x0.25 speed  0:12.34"))
+        #expect(Self.header(130) { $0.snapshot.scenario.seed = 7 }.contains("/s · seed 7  "))
+    }
+
+    @Test(arguments: [(80, 24), (120, 40)])
+    func `The first screen explains its terms, and has each figure once`(columns: Int, rows: Int) {
+        var player = Player(Scenario.playground.withoutAntiEntropy, columns: columns, rows: rows)
+        player.play(to: .zero + .milliseconds(1_750))
+        let text = render(player.state).text
+        for words in ["flood: forward", "x0.25 speed", "timeline", "▷ redundant", "· lacks"] {
+            #expect(text.contains(words), "\(words) in \(text)")
+        }
+        #expect(!text.contains("anti-entropy") && !text.contains("seed"))
+        #expect(text.ranges(of: "per value").count == 1, "\(text)")
     }
 
     @Test func `A topology whose links are not used is not named`() {
@@ -120,8 +133,8 @@ import Text
         }
         #expect(
             header(150).contains(
-                " · kill one at 2s for 4s · links 100 ms · 100 requests/s · seed 42  "))
-        #expect(header(130).contains(" · 1 fault · links 100 ms · 100 requests/s · seed 42  "))
+                " · kill one at 2s for 4s · 100 ms per link · 100 requests/s  "))
+        #expect(header(130).contains(" · 1 fault · 100 ms per link · 100 requests/s  "))
         #expect(header(90).contains("push to 5 peers every 5 s · 1 fault  "))
     }
 

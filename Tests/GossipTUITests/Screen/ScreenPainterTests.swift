@@ -6,14 +6,19 @@ import Testing
 @testable import GossipTUI
 
 struct ScreenPainterTests {
-    /// Returns the same screen a moment later, when more messages are under way and one more value
-    /// has come.
+    /// Returns a busy screen on which a message has just left n12.
+    private func watched(columns: Int, rows: Int) -> DashboardState {
+        var state = Scene.watched(columns: columns, rows: rows)
+        state.snapshot = state.snapshot.sending(
+            .useful, from: 12, to: 13, hundredths: 5, values: [1_235])
+        return state
+    }
+
+    /// Returns the same screen a moment later, when the messages have moved on.
     private func later(_ state: DashboardState) -> DashboardState {
         var state = state
-        state.snapshot.now = state.snapshot.now + .milliseconds(30)
-        state.snapshot.valueCount += 1
+        state.snapshot.now = state.snapshot.now + .milliseconds(90)
         state.snapshot.statistics.traffic.serverSendCount += 900
-        state.snapshot = state.snapshot.sending(.useful, from: 12, to: 13, hundredths: 50)
         return state
     }
 
@@ -28,10 +33,10 @@ struct ScreenPainterTests {
     }
 
     @Test(arguments: GlyphSet.allCases)
-    func `The cluster moves in each frame, and the rest ten times a second`(
+    func `Messages move in each frame, and the rest ten times a second`(
         glyphs: GlyphSet
     ) throws {
-        var first = Scene.watched(columns: 120, rows: 40)
+        var first = watched(columns: 120, rows: 40)
         first.preferences.glyphs = glyphs
         let second = later(first)
         let (old, new) = (render(first), render(second))
@@ -44,6 +49,28 @@ struct ScreenPainterTests {
         #expect(brief.cells(in: header) == old.cells(in: header))
         #expect(brief.cells(in: header) != new.cells(in: header))
         #expect(picture(of: second, after: first, seconds: 0.1) == new)
+    }
+
+    @Test(arguments: [false, true])
+    func `The caption counts the nodes that are lit, in every frame`(isLoaded: Bool) throws {
+        var player = Player(isLoaded ? Scenario() : .playground)
+        var (painter, counts) = (ScreenPainter(), Set<Int>())
+        for frame in 0..<40 {
+            player.play(to: .zero + .milliseconds(Int64(1_450 + 20 * frame)))
+            player.model.state.playback = .playing
+            let canvas = painter.picture(of: player.state, at: Double(frame) / 30)
+            guard let match = canvas.text.firstMatch(of: /(\d+) of 25 nodes know/) else { continue }
+            let (area, layout) = (
+                try #require(player.state.clusterArea), player.state.clusterLayout
+            )
+            let litCount = (0..<25).map(layout.area).count {
+                (Style.heard + [.holder]).contains(
+                    canvas[area.column + $0.column, area.row + $0.row].style)
+            }
+            #expect(Int(match.output.1) == litCount, "frame \(frame)")
+            counts.insert(litCount)
+        }
+        #expect(counts.count > 2)
     }
 
     @Test func `After a key, in menus and on a screen that stays, everything is right`() {
@@ -65,9 +92,11 @@ struct ScreenPainterTests {
 
     @Test(arguments: [(120, 40), (80, 24), (60, 20)])
     func `Both clusters of a race move`(columns: Int, rows: Int) throws {
-        var first = Scene.watched(columns: columns, rows: rows)
+        var first = watched(columns: columns, rows: rows)
         _ = first.start(race: [Scenario(), Scenario()], names: ["grid", "heap"])
         first.playback = .playing
+        let rival = first.snapshot
+        first.race?.rivals[0] = rival
         var second = first
         second.snapshot = later(first).snapshot
         second.race?.rivals[0] = later(first).snapshot

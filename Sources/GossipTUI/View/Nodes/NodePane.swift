@@ -127,8 +127,10 @@ struct NodePane: Pane {
         let start = starts.first { $0.columns <= columns } ?? starts[starts.count - 1]
         let room = columns - start.columns - 8
         guard !lacked.isEmpty, room >= 5 else { return start }
+        // Values that are still on their way are no fault.
+        let style: Style = snapshot.outdatedNodes.contains(node) ? .missing : .label
         return start + .label(", lacks ")
-            + StyledText(InFlightPane.payload(.batch(lacked), columns: room), .missing)
+            + StyledText(InFlightPane.payload(.batch(lacked), columns: room), style)
     }
 
     private func neighborLine(within columns: Int) -> StyledText {

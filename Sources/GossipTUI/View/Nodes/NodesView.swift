@@ -6,7 +6,7 @@ enum NodesView: DashboardView {
     static let kind = ViewKind.nodes
 
     static let panes = [
-        PaneSource(.values, name: valuesName) { state, _ in valuesPane(of: state) },
+        PaneSource(.values, name: valuesName) { valuesPane(of: $0, in: $1) },
         PaneSource(.node) { state, _ in NodePane(state) },
         PaneSource(.membership) { state, _ in
             if let pane = MembershipPane(state) { pane } else { NodePane(state) }
@@ -45,12 +45,12 @@ enum NodesView: DashboardView {
 
     /// Returns the value sets, or the membership matrix while the map shows the failure detector.
     /// Workloads that broadcast no values have logs, registers, or only the selected node.
-    private static func valuesPane(of state: DashboardState) -> any Pane {
+    private static func valuesPane(of state: DashboardState, in layout: ScreenLayout) -> any Pane {
         guard let answers = state.snapshot.answers else {
             if state.view == .map, state.suspicionView != nil, let pane = MembershipPane(state) {
                 return pane
             }
-            return ValuesPane(state)
+            return ValuesPane(state, in: layout)
         }
         guard answers.haveKeys else { return NodePane(state) }
         if answers.operations.count == 0 {

@@ -2,11 +2,10 @@ import Drawing
 import Engine
 import Text
 
-/// The values that each node holds: a matrix, and below it the set of the selected node.
+/// The values that each node holds: a chart, and below it the set of the selected node.
 ///
 /// ```
-///        n0        n10       n20
-///        0123456789012345678901234
+///  value n0   n5   n10  n15  n20
 ///   0-30 ■■■■■■■■■■■■■■■■■■■■■■■■■
 ///     31 ··■···■■■·■■■■■·■■■···■··
 ///  n12 has {0-31}
@@ -22,22 +21,34 @@ struct ValuesPane: Pane {
     var selected: ValueID?
     /// The node whose set is written out; nil for none.
     var node: NodeID?
+    /// The value that the map follows; nil for none.
+    var focus: ValueID?
+    /// The area that the pane will get, which decides what its title explains; nil if unknown.
+    var area: Rect?
 
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
         let hasPresumed = snapshot.recentValues.contains { !$0.presumedHolders.isEmpty }
         let presumed = ClusterGlyphs(glyphs).pick("□", "o", "o")
-        var notes = ["■ has it", "■ has"]
+        let lacks = "\(ClusterGlyphs(glyphs).missingValue) lacks"
+        var notes = ["■ has  \(lacks)  ▒ has some", "■ has  \(lacks)", "■ has"]
+        if !hasManyIncomplete { notes.removeFirst() }
+        if let area, !chart(of: sets, in: area).isMatrix {
+            notes = ["who has each value", "who has it"]
+        }
         if hasPresumed { notes = ["■ read, \(presumed) inferred", "\(presumed) inferred"] }
         if let end { notes = ["up to \(end - 1), PgDn for newer", "up to \(end - 1)"] }
         return notes.map { "value sets ── \($0)" }.first { $0.columns <= columns } ?? "value sets"
     }
 
+    /// True if the chart may have to merge values that different nodes hold.
+    private var hasManyIncomplete: Bool { (ranges?.count ?? 0) >= max(3, area?.rows ?? 0) }
+
     private var sets: ValueSets {
         let all = ranges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
         var sets = ValueSets(all, liveCount: snapshot.liveCount)
-        (sets.end, sets.selected) = (end, selected)
+        (sets.end, sets.selected, sets.focus) = (end, selected, focus)
         return sets
     }
 
@@ -77,8 +88,10 @@ struct ValuesPane: Pane {
             return canvas.write(text, wrappedIn: area)
         }
         chart(of: sets, in: area).draw(on: &canvas)
-        guard let node, snapshot.nodeStates.indices.contains(node.index) else { return }
         let below = area.lowest(setRows(in: area))
+        guard let node, snapshot.nodeStates.indices.contains(node.index), below.rows > 0 else {
+            return
+        }
         let name = StyledText.metric(snapshot.label(of: node))
         guard snapshot.nodeStates[node.index] != .down else {
             return canvas.writeLine(name + StyledText(" is down", .crashed), in: below)
@@ -91,7 +104,7 @@ struct ValuesPane: Pane {
     /// Returns the number of rows for the selected node's set. It never takes a row that would
     /// let each node have its own.
     private func setRows(in area: Rect) -> Int {
-        guard node != nil else { return 0 }
+        guard node != nil, area.rows > 2 else { return 0 }
         let spare = area.rows - 1 - snapshot.nodeStates.count
         if spare >= 0 { return min(3, spare) }
         return snapshot.nodeStates.count > area.columns ? max(1, area.rows / 4) : 1
@@ -105,9 +118,13 @@ struct ValuesPane: Pane {
 }
 
 extension ValuesPane {
-    init(_ state: DashboardState) {
+    init(_ state: DashboardState, in layout: ScreenLayout? = nil) {
+        // Beside the map, a node is singled out only if the map marks it, too.
+        let hasNode = state.view != .map || state.marksSelection
         self.init(
             snapshot: state.snapshot, glyphs: state.glyphs, ranges: state.details.heldRanges,
-            end: state.valuesBrowser.end, selected: state.selectedValue, node: state.selectedNode)
+            end: state.valuesBrowser.end, selected: state.selectedValue,
+            node: hasNode ? state.selectedNode : nil, focus: state.focus,
+            area: layout?.frame(of: .values).map(PaneFrame.inside))
     }
 }

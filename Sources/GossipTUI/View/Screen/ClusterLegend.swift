@@ -47,7 +47,9 @@ struct ClusterLegend {
         add(
             StyledText(state.glyphs == .braille ? " n1₂" : " n12", .heard3),
             "the small number: other values that the node lacks", if: mayLack && !isTerritory)
-        add(.label("{0-4}"), "the values that a node has", if: false)
+        add(
+            .label("0-2 ") + StyledText("3 ", .value(3)) + .sign(signs.missingValue, .faint),
+            "a node has the values 0 to 3, and lacks 4", if: false)
         if let nodes = state.realNodes {
             add(
                 StyledText("░n1░", .informed),
@@ -97,17 +99,18 @@ struct ClusterLegend {
         let repairs = spreading.repairsLosses && state.realNodes == nil
         let tail = "\(signs.tail)"
         add(
-            StyledText("\(tail)\(signs.thickTail)\(signs.head(.right))", .useful),
-            "a message with the current value", if: hasMessages)
+            StyledText("\(tail)3\(signs.head(.right))", .value(3)),
+            "a message with the current value, 3", if: hasMessages)
         add(
-            StyledText("\(tail)\(signs.useful)", .traffic), "a message with another value",
+            StyledText("\(tail)\(signs.useful)", .value(4)), "a message with another value",
             if: hasMessages)
         add(
             StyledText("\(tail)\(signs.hollowHead(.right)) \(tail)\(signs.hollow)", .redundant),
             "a redundant message", if: hasMessages && (repairs || !state.snapshot.overlay.isTree))
+        let head = signs.batchHead(.right, isHollow: false)
         let hasBatches = spreading.batching != .eager
         add(
-            StyledText("[3]\(signs.batchHead(.right, isHollow: false))", .useful),
+            StyledText("[3]\(head) \(signs.batch)3\(head)", .useful),
             "a batch of three values", if: hasMessages && (repairs || hasBatches))
         add(.label("\(signs.batch)3"), "values queued for a batch", if: hasMessages && hasBatches)
         add(.sign(signs.repair, .repair), "anti-entropy, or a node that it reached", if: repairs)

@@ -6,13 +6,17 @@ import Text
 /// The first line: the scenario, the speed and the cluster's clock.
 ///
 /// ```
-///  GossipTUI  grid · flood · no anti-entropy · 100 ms · 10 op/s · seed 42  ▶ x0.25  0:12.34
+///  GossipTUI  grid · flood · 100 ms per link · 10 requests/s · seed 7   ▶ x0.25 speed  0:12.34
 /// ```
 ///
 /// If space is tight, parts are dropped in this order: the details of faults, the scenario from
 /// right to left, the keys for another run, the speed, the program's name, the topology.
 struct Header {
     let state: DashboardState
+
+    /// The width from which the speed is called so.
+    private static let minLabelledColumns = 80
+    private static let defaultSeed = Scenario().seed
 
     func draw(on canvas: inout Canvas) {
         let width = canvas.columns
@@ -23,6 +27,7 @@ struct Header {
         let gap = StyledText.label("  ")
         let fits = { (line: StyledText) in line.columns + 2 <= width }
 
+        let pace = pace(isLabelled: width >= Self.minLabelledColumns)
         var right = clock
         if fits(title + gap + topology + gap + pace + gap + clock) {
             right = pace + gap + clock
@@ -40,7 +45,7 @@ struct Header {
                 scenarios.append(Array(brief[..<index]) + [spreading.rule.name])
             }
         }
-        let choices = scenarios.filter { !$0.isEmpty }
+        let choices = (scenarios.compactMap(explained) + scenarios).filter { !$0.isEmpty }
             .map { title + gap + .label($0.joined(separator: " · ")) }
         let left = (choices + [topology]).first { fits($0 + gap + right) } ?? .empty
         let margin = width > right.columns ? 1 : 0
@@ -55,31 +60,49 @@ struct Header {
         if snapshot.ignoresLinks && parts.first == snapshot.scenario.overlay.title {
             parts.removeFirst()
         }
+        let scenario = snapshot.scenario
+        let latency = scenario.network.latencyPhrase
+        // A feature that is off and the default seed would only raise questions.
+        let omitted = ["no anti-entropy", "seed \(Self.defaultSeed)"]
         return state.mode.behavior.headerPhrases(parts, from: words, in: state)
+            .filter { !omitted.contains($0) }
+            .map { $0 == "links \(latency)" ? "\(latency) per link" : $0 }
     }
 
-    /// The playback state, with the speed unless the run is over.
-    private var pace: StyledText {
-        (state.isPast ? StyledText("past", .warning) + .label(" ") : .empty) + motion
+    /// Returns the phrases with an explanation of flooding; nil unless the cluster is as simple as
+    /// the first, since any other has more to say.
+    private func explained(_ phrases: [String]) -> [String]? {
+        let scenario = state.snapshot.scenario
+        guard phrases.count > 1, phrases[1] == "flood", scenario.workload.rest != nil,
+            scenario.broadcastProtocol.antiEntropy == nil, scenario.faults.isEmpty,
+            scenario.nemesis.families.isEmpty, scenario.seed == Self.defaultSeed
+        else { return nil }
+        return [phrases[0], "flood: forward to all neighbours"] + phrases.dropFirst(2)
     }
 
-    private var motion: StyledText {
+    /// Returns the playback state, with the speed unless the run is over.
+    private func pace(isLabelled: Bool) -> StyledText {
+        let past = state.isPast ? StyledText("past", .warning) + .label(" ") : .empty
+        return past + motion(unit: isLabelled ? .label(" speed") : .empty)
+    }
+
+    private func motion(unit: StyledText) -> StyledText {
         switch (state.phase, state.playback) {
         case (.finished, _): StyledText("finished", .warning)
         case _ where state.isFull: StyledText("value limit reached", .warning)
-        case (_, .playing): StyledText("▶ ", .pass) + .metric(state.speed.label) + held
+        case (_, .playing): StyledText("▶ ", .pass) + .metric(state.speed.label) + (held ?? unit)
         case (_, .heading(let goal)):
             StyledText(state.glyphs == .ascii ? ">>" : "▶▶", .pass)
                 + .label(" to \(goal.milestone?.eventName ?? goal.limit.fineClock)")
         case (_, .paused):
             StyledText(state.glyphs == .ascii ? "||" : "‖", .warning) + .label(" ")
-                + .metric(state.speed.label)
+                + .metric(state.speed.label) + unit
         }
     }
 
-    /// The actual speed, if the machine cannot keep up.
-    private var held: StyledText {
-        guard let held = state.actualSpeed else { return .empty }
+    /// The actual speed, if the machine cannot keep up; nil if it can.
+    private var held: StyledText? {
+        guard let held = state.actualSpeed else { return nil }
         let pace = held >= 10 ? held.whole : held.withTwoDecimals
         return StyledText(" actual x\(pace)", .warning)
     }

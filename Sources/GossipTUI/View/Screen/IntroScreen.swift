@@ -16,7 +16,8 @@ struct IntroScreen {
         pane.drawPicture(on: &canvas, in: screen.highest(top))
         var lines = words.map(StyledText.metric)
         if isHigh {
-            let legend = pane.legend(ofPictureIn: screen.highest(top), within: screen.columns)
+            let legend = pane.legendWithSymbols(
+                ofPictureIn: screen.highest(top), within: screen.columns)
             lines = [legend] + lines + [.empty, .faint(IntroMode.keysText)]
         }
         for (offset, line) in lines.enumerated() {

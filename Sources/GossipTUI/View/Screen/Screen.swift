@@ -90,7 +90,6 @@ struct Screen {
         case .playground, .minimalRun: break
         }
         guard let frame = layout.frame(of: .cluster) else { return false }
-        // The caption is not redrawn, so that its numbers match the other panes.
         clusterPane(in: nil).drawPicture(on: &canvas, in: ClusterPane.pictureArea(in: frame.inner))
         return true
     }
@@ -99,7 +98,8 @@ struct Screen {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
         layout.viewBar?.draw(on: &canvas)
         if let edge = counterEdge(in: layout) {
-            TrafficCounter(snapshot: state.snapshot).draw(on: &canvas, in: edge)
+            TrafficCounter(snapshot: state.snapshot, showsCost: !layout.shows(.statistics)).draw(
+                on: &canvas, in: edge)
         }
         let nameColumns = layout.lines.map { name(of: $0.pane).columns }.max() ?? 0
         for line in layout.lines {

@@ -1,13 +1,17 @@
 import Drawing
+import Engine
 
-/// Draws the screen frame by frame. While the clusters are animated, the other panes are redrawn
-/// only ten times a second: that is enough for reading, and they take most of the drawing time.
+/// Draws the screen frame by frame. The whole screen is redrawn only ten times a second: that is
+/// enough for reading, and the panes take most of the drawing time. In between, only the messages
+/// move, so that the nodes, the caption and the panes always show the same instant.
 struct ScreenPainter {
     /// The time between full redraws in seconds. It is just under 0.1 to allow for jitter.
     private static let interval = 0.09
 
     /// The latest frame, in Unicode; nil if the next frame must be a full redraw.
     private var latest: Canvas?
+    /// The state of the latest full redraw.
+    @Indirect private var whole: DashboardState?
     /// The time of the latest full redraw, in seconds.
     private var wholeTime = 0.0
 
@@ -16,16 +20,54 @@ struct ScreenPainter {
 
     /// Returns the picture of `state`; `time` is in seconds.
     mutating func picture(of state: DashboardState, at time: Double) -> Canvas {
-        let screen = Screen(state: state)
         // A still screen is always redrawn in full. `take()` avoids a copy of the canvas.
         if state.isMoving, time - wholeTime < Self.interval, var canvas = latest.take(),
-            screen.drawMotion(on: &canvas)
+            let moved = whole.flatMap(state.movingOnlyMessages),
+            Screen(state: moved).drawMotion(on: &canvas)
         {
             latest = canvas
             return canvas.shown(with: state.glyphs)
         }
-        let canvas = screen.drawing
-        (latest, wholeTime) = (canvas, time)
+        let canvas = Screen(state: state).drawing
+        (latest, whole, wholeTime) = (canvas, state, time)
         return canvas.shown(with: state.glyphs)
+    }
+}
+
+extension DashboardState {
+    /// Returns this state with the nodes and values of an earlier state; nil if its clusters have
+    /// other links.
+    fileprivate func movingOnlyMessages(since earlier: DashboardState) -> DashboardState? {
+        let (old, new) = (earlier.snapshots, snapshots)
+        guard old.elementsEqual(new, by: { $0.neighbors == $1.neighbors }) else { return nil }
+        let moved = zip(old, new).map { $0.movingMessages(to: $1, focus: earlier.shownValue) }
+        var state = self
+        (state.snapshot, state.details) = (moved[0], earlier.details)
+        (state.focus, state.selectedValue) = (earlier.focus, earlier.selectedValue)
+        state.feedback = earlier.feedback
+        if case .race = mode, case .race(var race) = earlier.mode {
+            race.race.rivals = Array(moved.dropFirst())
+            state.mode = .race(race)
+        }
+        return state
+    }
+}
+
+extension ClusterSnapshot {
+    /// The largest number of messages that the eye can compare with their count on the screen.
+    private static let maxCountableMessages = 24
+
+    /// Returns this snapshot with the time and the messages of a later snapshot, as far as they
+    /// agree with the rest. A message that has delivered the value in focus waits at its receiver.
+    fileprivate func movingMessages(to later: ClusterSnapshot, focus: ValueID?) -> ClusterSnapshot {
+        var moved = self
+        moved.now = later.now
+        guard messages.count > Self.maxCountableMessages else { return moved }
+        (moved.messages, moved.arrivedMessages) = (later.messages, later.arrivedMessages)
+        if let focus, spread(of: focus)?.holderCount != later.spread(of: focus)?.holderCount {
+            moved.messages.removeAll { $0.content.carries(focus) }
+            moved.messages += messages.filter { $0.content.carries(focus) }
+        }
+        return moved
     }
 }

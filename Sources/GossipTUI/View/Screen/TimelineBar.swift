@@ -5,17 +5,21 @@ import Engine
 /// faults, changes, the user's broadcasts and the mistakes of real nodes.
 ///
 /// ```
-///  ◀━━━━━━━╳━━━✓━━t━━━━━━━━━━━━┃───────────▶  0:08.20 of 0:12.34  0 back to now
+///  timeline ◀━━━━━━━╳━━━✓━━t━━━━━━┃────────▶  0:08.20 of 0:12.34  0 back to now
 /// ```
 struct TimelineBar {
     private let state: DashboardState
+    /// The word before the line; empty on a narrow screen.
+    private let name: StyledText
     /// The first column of the line and its length.
-    private let start = 2
+    private let start: Int
     private let length: Int
     private let words: StyledText
 
     init(state: DashboardState, columns: Int) {
         self.state = state
+        name = columns >= 60 ? .faint("timeline ") : .empty
+        start = name.columns + 2
         let end = state.timeline.end.fineClock
         words =
             state.timeline.isLive
@@ -32,6 +36,7 @@ struct TimelineBar {
 
     func draw(on canvas: inout Canvas, row: Int) {
         guard length > 0 else { return }
+        canvas.write(name, column: 1, row: row, width: name.columns)
         canvas[start - 1, row] = Cell(glyph: "◀", style: .frame)
         canvas[start + length, row] = Cell(glyph: "▶", style: .frame)
         let here = column(of: state.now)

@@ -1,0 +1,70 @@
+import Engine
+
+/// The line that explains the colours and the main symbols of the picture.
+///
+/// ```
+/// reached after 0 ████████████ 800 ms  ▶ new to its receiver  ▷ redundant
+/// ```
+extension ClusterPane {
+    /// Returns the arrival time scale for a picture in `area`, at most `columns` wide.
+    package func legend(ofPictureIn area: Rect, within columns: Int) -> StyledText {
+        if let marks { return marks.legend(within: columns) }
+        guard arrivalMap != nil else { return .empty }
+        let layout = ClusterLayout(snapshot, columns: area.columns, rows: area.rows)
+        return arrivalMap?.legend(within: columns, scale(in: layout)) ?? .empty
+    }
+
+    /// Returns the same scale, and the main symbols if there is room.
+    package func legendWithSymbols(ofPictureIn area: Rect, within columns: Int) -> StyledText {
+        legend(of: ClusterLayout(snapshot, columns: area.columns, rows: area.rows), within: columns)
+    }
+
+    /// Returns the arrival time scale with the main symbols, or with a note if some links between
+    /// groups are hidden.
+    func legend(of layout: ClusterLayout, within columns: Int) -> StyledText {
+        if let membership { return membership.legend(names: snapshot.names, within: columns) }
+        if let marks { return marks.legend(within: columns) }
+        let form = scale(in: layout)
+        guard let groups = layout.groups, groups.hiddenLinkCount > 0 else {
+            let room = columns - 2 - (arrivalMap?.minLegendColumns(form) ?? 0)
+            let symbols = symbols(in: layout).first { $0.columns <= room } ?? .empty
+            let rest = symbols.columns > 0 ? columns - 2 - symbols.columns : columns
+            return .joining([arrivalMap?.legend(within: rest, form) ?? .empty, symbols])
+        }
+        let scale = arrivalMap?.legend(within: columns, form) ?? .empty
+        let shown = groups.links.count
+        let count = shown + groups.hiddenLinkCount
+        let notes =
+            shown == 0
+            ? ["links are not drawn"]
+            : ["the busiest \(shown) of \(count) links are drawn", "\(shown) of \(count) links"]
+        let lines = notes.map { StyledText.joining([scale, .faint($0)], by: "   ") }
+        return lines.first { $0.columns <= columns } ?? scale
+    }
+
+    /// Returns explanations of the symbols for the value in focus, longest first.
+    private func symbols(in layout: ClusterLayout) -> [StyledText] {
+        let signs = ClusterGlyphs(glyphs)
+        if layout.isTerritory && !layout.isGrouped {
+            let node = StyledText.sign("·", .frame) + .faint(" node")
+            guard arrivalMap != nil else { return [node] }
+            let origin = StyledText.sign(signs.fullNode, .plain) + .faint(" origin")
+            let next = StyledText.sign("░", .frame) + .faint(" next")
+            let long = [origin, next + .faint(" to get it"), node + .faint(" without it")]
+            return [long, [origin, next, node], [origin, next]].map { .joining($0) }
+        }
+        guard let number = focus?.value.index else { return [] }
+        let new = StyledText.sign(signs.head(.right), .value(number))
+        let copy = StyledText.sign(signs.hollowHead(.right), .value(number))
+        let redundant = copy + .faint(" redundant")
+        guard followed == nil else {
+            let path = StyledText("──", .tree) + .faint(" its path")
+            let long = StyledText("──", .tree) + .faint(" the value's path")
+            return [.joining([long, redundant]), .joining([path, redundant]), path]
+        }
+        return [
+            new + .faint(" new to its receiver  ") + redundant, new + .faint(" new ") + redundant,
+            new + .faint(" new ") + copy + .faint(" known"),
+        ]
+    }
+}
