@@ -65,7 +65,7 @@ extension GlyphSet {
         case "▕": "["
         case "▏": "]"
         case "→", "▶", "›": ">"
-        case "←", "◀", "‹": "<"
+        case "←", "◀", "‹", "≤": "<"
         case "↑": "^"
         case "↓": "v"
         case "✗": "x"

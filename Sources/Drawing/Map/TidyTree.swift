@@ -1,5 +1,5 @@
-/// A tree in heap order, drawn as narrow as its layers allow: nodes of a layer are at least 1
-/// apart, parents are centred above their children, and equal subtrees look the same.
+/// A tree, drawn as narrow as its layers allow: nodes of a layer are at least 1 apart, parents are
+/// centred above their children, and equal subtrees look the same.
 ///
 /// After Reingold and Tilford, "Tidier Drawings of Trees" (1981), with whole contours instead of
 /// threads: O(n · depth).
@@ -10,20 +10,40 @@ struct TidyTree {
     /// The distance from the leftmost to the rightmost node.
     let width: Double
 
+    /// Creates a tree of points in heap order.
     init(nodeCount: Int, arity: Int) {
-        var offsets = [Double](repeating: 0, count: nodeCount)
-        var contours = [Contour](repeating: Contour(), count: nodeCount)
-        for node in (0..<nodeCount).reversed() {
-            let first = arity * node + 1
-            let children = min(first, nodeCount)..<min(first + arity, nodeCount)
-            var merged = Contour(left: [], right: [])
-            for child in children { offsets[child] = merged.append(contours[child]) }
-            let middle = (offsets[children].max() ?? 0) / 2
-            for child in children { offsets[child] -= middle }
-            contours[node].left += merged.left.map { $0 - middle }
-            contours[node].right += merged.right.map { $0 - middle }
+        self.init(parents: (0..<nodeCount).map { $0 == 0 ? nil : ($0 - 1) / arity })
+    }
+
+    /// Creates any tree. A parent comes before its children, and siblings are in their order.
+    ///
+    /// With `cells`, positions are whole numbers, and entry i has the cells that node i takes,
+    /// counted from its position. If `coversChildren`, it also takes those above its children.
+    init(parents: [Int?], cells: [ClosedRange<Int>]? = nil, coversChildren: Bool = false) {
+        var children = [[Int]](repeating: [], count: parents.count)
+        for case (let node, let parent?) in parents.enumerated() { children[parent].append(node) }
+        var offsets = [Double](repeating: 0, count: parents.count)
+        var contours = [Contour](repeating: Contour(), count: parents.count)
+        for node in parents.indices.reversed() {
+            var merged = Contour()
+            for child in children[node] { offsets[child] = merged.append(contours[child]) }
+            let span = children[node].last.map { offsets[$0] } ?? 0
+            var middle = span / 2
+            if cells != nil {
+                // A line that misses a child by one cell would look like a flaw.
+                let inner = children[node].dropFirst().dropLast().map { offsets[$0] }
+                middle = inner.first { abs($0 - span / 2) < 2 } ?? middle.rounded(.down)
+            }
+            for child in children[node] { offsets[child] -= middle }
+            let own = cells?[node] ?? 0...0
+            let left = min(Double(own.lowerBound), coversChildren ? -middle : 0)
+            let right = max(Double(own.upperBound), coversChildren ? span - middle : 0)
+            contours[node].left = [left] + merged.left.map { $0 - middle }
+            contours[node].right = [right] + merged.right.map { $0 - middle }
         }
-        for node in 1..<max(1, nodeCount) { offsets[node] += offsets[(node - 1) / arity] }
+        for case (let node, let parent?) in parents.enumerated() {
+            offsets[node] += offsets[parent]
+        }
         let leftmost = offsets.min() ?? 0
         positions = offsets.map { $0 - leftmost }
         width = positions.max() ?? 0
@@ -36,8 +56,8 @@ struct TidyTree {
 
     /// The ends of a subtree's layers, from the root down.
     private struct Contour {
-        var left = [0.0]
-        var right = [0.0]
+        var left: [Double] = []
+        var right: [Double] = []
 
         /// Places `other` as close as possible to the right of this contour, and returns its
         /// offset.

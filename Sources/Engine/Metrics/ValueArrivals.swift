@@ -45,6 +45,9 @@ public struct ValueArrivals: Hashable, Sendable {
     /// The number of messages that have carried the value; nil if that is not known. A message with
     /// all values of its sender counts only for the newest value of the run.
     package internal(set) var messageCount: Int?
+    /// Entry i is the number of redundant copies that node i has received; empty if that is not
+    /// known, as for old values and in large clusters.
+    package internal(set) var redundantCounts: [Int] = []
 
     /// Creates the arrivals of `value`, in order; there must be at least one.
     public init(of value: ValueID, _ arrivals: [Arrival]) {

@@ -9,6 +9,7 @@ struct WatchLog: Sendable {
     private(set) var deliveries = DeliveryLatencies()
     /// The messages that it took to spread each value.
     private(set) var costs = CostLog()
+    private(set) var redundancy: RedundancyLog
     /// The latest suspicions.
     private(set) var alarms: SuspicionLog
     /// The purpose and sending time of the latest message delivered, which brought the values
@@ -23,6 +24,7 @@ struct WatchLog: Sendable {
     init(nodeCount: Int) {
         loads = Array(repeating: NodeLoad(), count: nodeCount)
         alarms = SuspicionLog(nodeCount: nodeCount)
+        redundancy = RedundancyLog(nodeCount: nodeCount)
     }
 
     mutating func fold(_ event: RunEvent, at instant: Instant) {
@@ -31,7 +33,7 @@ struct WatchLog: Sendable {
         switch event {
         case .sent(let message): count(message.content, sentBy: message.source)
         case .delivered(let message):
-            count(message.content.kind, sentAt: message.sentAt, to: message.destination)
+            count(message.content, sentAt: message.sentAt, to: message.destination)
         case .learned(let node, let value, let source):
             learn(value, by: node, from: source, at: instant)
         case .believed(let node, let status, let other):
@@ -70,7 +72,7 @@ struct WatchLog: Sendable {
     ) {
         messages.recordDelivery(of: message.number, at: instant)
         journal.recordDelivery(of: content, in: message, at: instant)
-        count(content.kind, sentAt: message.sentAt, to: message.destination)
+        count(content, sentAt: message.sentAt, to: message.destination)
     }
 
     @inline(never)
@@ -96,10 +98,13 @@ struct WatchLog: Sendable {
 
     @inline(__always)
     private mutating func count(
-        _ kind: Message.Kind, sentAt: Instant, to destination: NodeID
+        _ content: Message.Content, sentAt: Instant, to destination: NodeID
     ) {
-        if isNode(destination) { loads[destination.index].receivedCount += 1 }
-        carrier = (kind, sentAt)
+        if isNode(destination) {
+            loads[destination.index].receivedCount += 1
+            redundancy.countDelivery(of: content, to: destination)
+        }
+        carrier = (content.kind, sentAt)
         wasUseful = false
     }
 
@@ -110,11 +115,13 @@ struct WatchLog: Sendable {
         deliveries.learn(value, at: node, instant: instant)
         guard let source, isNode(source) else {
             costs.begin(value)
+            redundancy.begin(value)
             return arrivals.learn(value, by: ValueArrivals.Arrival(node: node, at: instant))
         }
         let arrival = ValueArrivals.Arrival(
             node: node, source: source, kind: carrier.kind, sentAt: carrier.sentAt, at: instant)
         arrivals.learn(value, by: arrival)
+        redundancy.countUseful(value, at: node)
         if !wasUseful { costs.countUseful(value) }
         wasUseful = true
     }

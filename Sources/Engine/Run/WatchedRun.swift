@@ -262,6 +262,7 @@ public struct WatchedRun: Sendable {
     public func arrivals(of value: ValueID) -> ValueArrivals? {
         var arrivals = cluster.watchLog.arrivals[value]
         arrivals?.messageCount = cluster.watchLog.costs.carrierCount(of: value)
+        arrivals?.redundantCounts = cluster.watchLog.redundancy[value]
         return arrivals
     }
 }

@@ -12,6 +12,7 @@ extension DashboardModel {
         speed: Speed? = nil, isDeferred: Bool = false
     ) {
         state.preferences.lessonSpeed = speed
+        state.preferences.opensChaptersWithSpread = state.showsSpread
         if playsItself {
             // A talk is nobody's progress.
             (autoplay, progressPath, state.preferences.catalog) = (Autoplay(), nil, LessonCatalog())

@@ -133,7 +133,8 @@ extension DashboardState {
         switch action {
         case .next: mainPane = ViewKind.allCases.element(1, after: view).mainPane
         case .previous: mainPane = ViewKind.allCases.element(-1, after: view).mainPane
-        case .open(let view): self.view = view
+        case .open(let view): open(view)
+        case .toggleSpread: toggleSpread()
         case .show(let pane): mainPane = pane
         case .toggleStatistics: view = view == .map ? .statistics : .map
         case .zoom(let isZoomed): zoom(isZoomed ?? !self.isZoomed)
@@ -147,7 +148,7 @@ extension DashboardState {
         switch action {
         case .move(let direction):
             marksSelection = true
-            selectedNode = clusterLayout.neighbor(of: selectedNode, toward: direction)
+            selectedNode = neighbor(of: selectedNode, toward: direction)
         case .node(let node):
             (marksSelection, selectedNode) = (true, node)
             notice = "\(snapshot.names[node]) is selected"

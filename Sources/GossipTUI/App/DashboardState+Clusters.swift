@@ -70,6 +70,7 @@ extension DashboardState {
             details.rivalPreviousCuts.append(arrivals.map(rival.cut) ?? .none)
         }
         if clusters.rivals.isEmpty { topologies.update(from: clusters.first.history) }
+        updateForecasts(from: clusters)
         timeline = clusters.timeline
         if comparedCluster != nil, let origin = snapshot.spread(of: shownValue)?.origin {
             let scenario = snapshot.scenario

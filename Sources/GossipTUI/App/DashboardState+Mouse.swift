@@ -82,12 +82,18 @@ extension DashboardState {
         if drag.start?.point == mouse.point, let message = message(at: mouse.point) {
             return .message(.selectNumber(message.number))
         }
+        if showsSpread, let start = drag.start, start.point != mouse.point,
+            drag.node == nil || drag.node != node(at: mouse.point)
+        {
+            return refuse("the spread has no links to edit: drag on the map")
+        }
         if let source = drag.node, let node = node(at: mouse.point) {
             if source != node { return join(source, node) }
             // After the key that starts a link, a click chooses its other end.
             if linkStart != nil { return markOrToggleLink() }
             return switch mode.traits.click {
-            case .broadcast: canStartValue(at: node) ? broadcast() : nil
+            // In the spread, a click shows the node's path, which a new value would replace.
+            case .broadcast: !showsSpread && canStartValue(at: node) ? broadcast() : nil
             case .crash: change(.killOrRestart)
             case .nothing: nil
             }
@@ -133,27 +139,42 @@ extension DashboardState {
 
     /// Returns the node whose symbol or name is at this cell or near it; nil if there is none.
     private func node(at point: Point) -> NodeID? {
-        pictures.lazy.compactMap { area, layout in
+        guard !showsSpread else {
+            return spreads.lazy.compactMap { $0.node(at: point, in: $1) }.first
+        }
+        return pictures.lazy.compactMap { area, layout in
             layout.node(near: point.relative(to: area), reach: Self.reach)
         }.first
     }
 
     /// Returns the message that the map shows at this cell or beside it; nil if there is none.
     private func message(at point: Point) -> InFlightMessage? {
-        guard let area = slot(.cluster)?.inner else { return nil }
+        guard !showsSpread, let area = slot(.cluster)?.inner else { return nil }
         return Screen(state: self).clusterPane(in: nil)
             .message(atColumn: point.column, row: point.row, in: area)
     }
 
     /// The pictures of clusters on the screen, with the places of their nodes.
     var pictures: [(area: Rect, layout: ClusterLayout)] {
-        guard case .race(let mode) = mode else {
-            return clusterArea.map { [($0, clusterLayout)] } ?? []
-        }
-        let areas = RaceScreen(state: self, race: mode.race).pictures(in: ScreenLayout(self).body)
-        return zip(areas, snapshots).map { area, cluster in
+        zip(pictureAreas, snapshots).map { area, cluster in
             (area, ClusterLayout(cluster, columns: area.columns, rows: area.rows))
         }
+    }
+
+    /// The spreads on the screen; empty while it shows maps.
+    private var spreads: [(pane: SpreadPane, area: Rect)] {
+        SpreadPane.panes(self, in: pictureAreas)
+    }
+
+    private var pictureAreas: [Rect] {
+        guard case .race(let mode) = mode else { return clusterArea.map { [$0] } ?? [] }
+        return RaceScreen(state: self, race: mode.race).pictures(in: ScreenLayout(self).body)
+    }
+
+    /// Returns the next node in a direction in the first picture; `node` itself if there is none.
+    func neighbor(of node: NodeID, toward direction: Direction) -> NodeID {
+        spreads.first.flatMap { $0.neighbor(of: node, toward: direction, in: $1) }
+            ?? clusterLayout.neighbor(of: node, toward: direction)
     }
 
     /// The area of the cluster's picture; nil if there is none.

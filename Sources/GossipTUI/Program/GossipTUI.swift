@@ -94,7 +94,7 @@ struct GossipTUI: ParsableCommand {
         let speed = options.presetWasGiven ? .real : opening.speed
         let hasIntro =
             !noIntro && configuration.hasIntro && configuration.scenario == nil
-            && options.given.isEmpty && configuration.speed == nil
+            && options.given.isEmpty && configuration.speed == nil && configuration.view == nil
         let isWritten = try output.write(
             hasIntro ? ClusterRun(Intro.scene) : run, speed: hasIntro ? .real : speed,
             configuration

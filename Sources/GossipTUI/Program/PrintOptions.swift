@@ -89,6 +89,13 @@ struct PrintOptions: ParsableArguments {
             glyphs: configuration.glyphs ?? .braille, speed: .real)
         _ = state.start(race: scenarios, names: names)
         (state.speed, state.notice) = (configuration.speed ?? state.speed, nil)
+        state.open(configuration.view ?? .map)
+        if state.view == .statistics, case .race(var racing) = state.mode {
+            var trial = RaceTrial(racing.race.scenarios)
+            trial.advance { true }
+            racing.race.trials = trial.snapshots
+            state.mode = .race(racing)
+        }
         let (clusters, end) = (
             Clusters(runs[0], against: Array(runs.dropFirst())),
             at.map { .zero + $0 } ?? Self.defaultMoment

@@ -163,12 +163,14 @@ extension Configuration {
             glyphs: glyphs, columns: size.columns, rows: size.rows)
         (state.preferences.theme, state.preferences.keys) = (theme ?? .terminal, keys)
         state.preferences.isForProjector = isForProjector
-        if let view { state.view = view }
+        if let view { state.open(view) }
         return state
     }
 }
 
-extension ViewKind: ExpressibleByArgument {}
+extension ViewKind: ExpressibleByArgument {
+    static var allValueStrings: [String] { named.map(\.rawValue) }
+}
 
 extension GlyphSet: ExpressibleByArgument {}
 

@@ -14,7 +14,7 @@ struct WatchRaceCommand: FirstWordCommand {
             usage: "gossip-tui race <a> <b> [<c> [<d>]] [<screen options>] [<scenario options>]",
             discussion: """
                 The same value starts in all at the same moment, in slow motion, and then the next one at another \
-                node. P shows statistics over a thousand values. A contender is the name of a preset, a topology, push, pull or push-pull, \
+                node. Y shows the tree along which it travels, and P statistics over a thousand values. A contender is the name of a preset, a topology, push, pull or push-pull, \
                 options of a scenario in quotes, or a file that 'gossip-lab run --format json' or 'gossip-lab trace' has written. \
                 Options of a scenario outside of quotes are for all. For example: gossip-tui race grid \
                 '--topology tree4 --batch-interval 50ms' --loss 0.01
@@ -43,6 +43,9 @@ struct WatchRaceCommand: FirstWordCommand {
     private var contenders: Contenders?
 
     mutating func validate() throws {
+        if let view = screen.view, ![.map, .spread, .statistics].contains(view) {
+            throw ValidationError("a race has no view '\(view)': choose map, spread or statistics.")
+        }
         contenders = try Contenders(
             arguments, of: "gossip-tui race", allowsNoTimeLimit: true, maxCount: Contenders.maxCount
         )
@@ -62,6 +65,7 @@ struct WatchRaceCommand: FirstWordCommand {
         let run = ClusterRun(scenarios[0].forRace)
         try screen.openDashboard(on: run, speed: .real, configuration) {
             $0.begin(with: .run(.race(scenarios, names: names)), speed: configuration.speed)
+            $0.state.open(configuration.view ?? .map)
             let remarks = [unused, contenders.ignoredCommandsNote].compactMap(\.self)
             guard !remarks.isEmpty else { return }
             $0.showNotice(remarks.joined(separator: "; "), for: DashboardModel.longNoticeDuration)

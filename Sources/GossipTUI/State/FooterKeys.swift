@@ -11,6 +11,11 @@ struct FooterKeys {
     /// The actions that every footer begins with.
     static let first: [Action] = [.quit, .help(.toggle), .run(.back), .run(.shrink)]
 
+    /// The actions that the footer of the map keeps on a narrow screen.
+    static let ofMap: [Action] = [
+        .time(.togglePause), .cluster(.nextTopology), .cluster(.toggleCut), .view(.toggleSpread),
+    ]
+
     /// The experiments with a cluster.
     static let experiments: [Action] = [
         .cluster(.nextTopology), .cluster(.toggleCut), .cluster(.broadcast(at: nil)),
@@ -57,6 +62,7 @@ extension DashboardState {
         footer.actions =
             FooterKeys.first + footer.actions + KeyTable.ofViews.map(\.action) + next
             + FooterKeys.common
+        if showsSpread { footer = footer.calling(.view(.toggleSpread), "map") }
         if hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
         if playback == .paused { footer = footer.calling(.time(.togglePause), "resume") }
         // Protocols that choose their own peers ignore the topology.

@@ -43,6 +43,9 @@ enum KeyTable {
             "broadcast", ["b"], "broadcast at the selected node", footer: "broadcast", .essential,
             .cluster(.broadcast(at: nil))),
         .init(
+            "spread", ["Y"], "the value's tree, or the map", footer: "spread", .essential,
+            .view(.toggleSpread)),
+        .init(
             "kill-node", ["x"], "kill or restart selected node", footer: "kill", .cluster,
             .cluster(.killOrRestart)),
         .init(

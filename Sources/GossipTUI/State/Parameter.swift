@@ -23,6 +23,7 @@ struct Parameter: Hashable {
         let ofScenario = (sorted + Setting.all.prefix(1)).map(Parameter.init)
         return ofScenario + [
             Parameter(name: "speed", group: "run", steps: Speed.all.map(\.label)),
+            Parameter(name: "view", group: "screen", steps: ViewKind.named.map(\.rawValue)),
             Parameter(name: "theme", group: "screen", steps: Theme.allCases.map(\.rawValue)),
             Parameter(name: "glyphs", group: "screen", steps: GlyphSet.allCases.map(\.rawValue)),
         ]
@@ -135,6 +136,7 @@ extension DashboardState {
     func value(of parameter: Parameter) -> String {
         switch parameter.name {
         case "speed": return speed.label
+        case "view": return namedView.rawValue
         case "theme": return preferences.theme.rawValue
         case "glyphs": return glyphs.rawValue
         default:

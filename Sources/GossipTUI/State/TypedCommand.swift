@@ -116,7 +116,7 @@ struct TypedCommand: Sendable {
         TypedCommand(name: "log", choices: ["all"] + Journal.Kind.allCases.map(\.word)) {
             .view(.filterLog(try LogFilter(words: $0.references, nodes: $0.nodes)))
         },
-        command("view", choices: ViewKind.allCases.map(\.rawValue), example: "nodes") {
+        command("view", choices: ViewKind.named.map(\.rawValue), example: "nodes") {
             try formerViews[$0] ?? .view(.open(choice($0, of: "view")))
         },
         command("tab", choices: PaneKind.shortcuts.map(\.name), example: "load") { name in

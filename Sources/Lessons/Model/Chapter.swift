@@ -30,7 +30,7 @@ package struct Chapter: Hashable, Sendable {
 
     /// The picture above the text.
     package enum View: String, CaseIterable, Sendable {
-        case map, messages, nodes, statistics, log
+        case map, spread, messages, nodes, statistics, log
         /// The map with one pane beside it.
         case values, latency, membership
         /// The share of the nodes that have the value, over time.

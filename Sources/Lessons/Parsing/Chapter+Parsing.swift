@@ -63,8 +63,9 @@ extension Chapter {
                 "there is no view '\(name.shortened(to: 30))'"
                     + name.suggestion(among: names, or: ": use \(names.joined(separator: ", "))"))
         }
-        guard scenes.count == 1 || view == .map || view.hasCurves else {
-            throw ValidationError("compared clusters have the views map, curves and missing")
+        guard scenes.count == 1 || view == .map || view == .spread || view.hasCurves else {
+            throw ValidationError(
+                "compared clusters have the views map, spread, curves and missing")
         }
         guard view != .membership || scenes[0].scenario.detectsFailures else {
             throw ValidationError(

@@ -52,7 +52,7 @@ import Text
     @Test func `The footer has the keys of the view, also under a notice`() {
         var state = state
         state.notice = "a notice"
-        for entry in ["t topology", "p partition", "b broadcast", "i batch", "r race", "? help"] {
+        for entry in ["t topology", "p partition", "b broadcast", "Y spread", "space", "? help"] {
             #expect(lines(state)[23].contains(entry))
         }
         #expect(lines(state)[22].hasPrefix(" a notice  ") && lines(state)[22].hasSuffix("live"))
@@ -71,9 +71,9 @@ import Text
         var state = state
         _ = state.apply(.help(.toggle))
         let essential = KeyTable.watching.filter { $0.group == .essential }
-        #expect(essential.count == 13)
+        #expect(essential.count == 14)
         let labels = Set(essential.map(\.label))
-        #expect(labels.isSuperset(of: ["t", "p", "b", "i", "r", "a", "o", "d"]))
+        #expect(labels.isSuperset(of: ["t", "p", "b", "i", "r", "a", "o", "d", "Y"]))
         let page = render(state).text
         for binding in essential { #expect(page.contains(binding.summary.prefix(20))) }
         _ = state.apply(.help(.search("theme of the screen")))

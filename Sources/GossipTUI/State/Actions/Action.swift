@@ -85,6 +85,8 @@ enum ViewAction: Hashable {
     case show(PaneKind)
     /// Switches between the map and the statistics.
     case toggleStatistics
+    /// Switches between the map and the spread.
+    case toggleSpread
     /// Gives the main pane the whole screen if true; nil toggles.
     case zoom(Bool?)
     /// Scrolls the log or the values by this many lines, down if positive.

@@ -71,8 +71,8 @@ extension Action {
 extension ViewAction {
     fileprivate var features: [Feature] {
         switch self {
-        // A race has a map and statistics of its own.
-        case .toggleStatistics, .open(.map), .open(.statistics): []
+        // A race has maps, spreads and statistics of its own.
+        case .toggleStatistics, .toggleSpread, .open(.map), .open(.spread), .open(.statistics): []
         case .show(.value), .show(.tradeOff): [.values, .panes]
         case .next, .previous, .open, .show, .zoom, .scroll, .filterLog: [.panes]
         }

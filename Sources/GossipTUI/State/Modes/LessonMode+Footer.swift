@@ -32,9 +32,18 @@ extension LessonMode {
                 ? ("m", "m", shown.showsMore ? "less" : "more") : nil,
             stage == .asking ? ("m", "m", shown.showsMore ? "question" : "text") : nil,
             chapter.view.hasCurves ? ("y", "y", shown.measure.other.word) : nil,
-            ("c", "c", "courses"), (.escape, "Esc", "leave"), ("R", "R", "again"),
+            spreadEntry(in: state), ("c", "c", "courses"), (.escape, "Esc", "leave"),
+            ("R", "R", "again"),
             ("L", "L", isNarrow ? "keep" : "keep this cluster"),
         ]
+    }
+
+    private func spreadEntry(in state: DashboardState) -> Entry? {
+        let key = state.keys.watching.first { $0.action == .view(.toggleSpread) }?.keys.first
+        // The lesson's own keys come first.
+        guard let key, action(for: key, in: state) == .view(.toggleSpread) || shown.showsHelp
+        else { return nil }
+        return (key, key.label, state.showsSpread ? "map" : "spread")
     }
 
     private func entries(at puzzle: Puzzle, in state: DashboardState) -> [Entry?] {
@@ -57,7 +66,7 @@ extension LessonMode {
             entry(.menu(.open), "settings", if: !state.parameters.isEmpty),
             isSolved ? ("s", "s", "share") : nil, hasMoves ? ("u", "u", "undo") : nil,
             more.map { ("m", "m", shown.showsMore ? "back" : $0) },
-            shown.isLast ? nil : ("n", "n", "next"), ("c", "c", "courses"),
+            shown.isLast ? nil : ("n", "n", "next"), spreadEntry(in: state), ("c", "c", "courses"),
             (.escape, "Esc", "leave"), hasMoves ? ("R", "R", "reset") : nil,
             (" ", "space", "replay"),
             shown.index == 0 ? nil : ("p", "p", "previous"),

@@ -31,11 +31,13 @@ extension LessonMode {
             return .lesson(.showContents(ContentsSelection(lesson: index ?? 0)))
         case "y" where shown.chapter.view.hasCurves: return .display(.nextLatencyScale)
         case "L": return .lesson(.chapter(nil))
-        case .character(let character) where stage == .asking:
+        case .character(let character) where stage == .asking && character.isWholeNumber:
             let choice = (character.wholeNumberValue ?? 0) - 1
             let count = shown.chapter.question?.choices.count ?? 0
             return (0..<count).contains(choice) ? .lesson(.answer(choice)) : nil
-        default: return nil
+        default:
+            let usual = KeyMap.action(for: key, in: state.keys.watching)
+            return usual == .view(.toggleSpread) ? usual : nil
         }
     }
 

@@ -34,6 +34,10 @@ struct LessonMode: ModeBehavior, Hashable {
             next.shown.chosenMeasure = shown.measure.other
             state.mode = .lesson(next)
             return .handled(nil)
+        case .view(.toggleSpread) where state.showsSpread:
+            state.spread.isShown = false
+            state.open(shown.viewWithoutSpread)
+            return .handled(nil)
         case .input(.runLine) where shown.puzzle != nil && state.commandLine.text.contains(","):
             state.popup = nil
             return .handled(.puzzle(.add(state.commandLine.take())))
@@ -118,12 +122,27 @@ extension DashboardState {
     /// Shows a chapter, or another attempt at its puzzle, from the start of its run.
     mutating func show(_ shown: ChapterState) {
         let scenarios = shown.scenes.map(\.scenario)
+        var hasSpread = shown.chapter.view == .spread || preferences.opensChaptersWithSpread
+        // The user's choice lasts through the attempts at a puzzle.
+        if case .lesson(let old) = mode, old.shown.lesson.id == shown.lesson.id,
+            old.shown.index == shown.index, shown.puzzle != nil
+        {
+            hasSpread = showsSpread
+        }
         reset(nodeCount: scenarios[0].nodeCount)
         var lesson = LessonMode(shown: shown, rivals: scenarios.dropFirst().map(placeholder))
         lesson.shown.hasEnded = false
         mode = .lesson(lesson)
         speed = preferences.lessonSpeed ?? shown.speed
-        view = ViewKind(rawValue: shown.chapter.view.rawValue) ?? .map
+        spread.isShown = false
+        open(hasSpread ? .spread : shown.viewWithoutSpread)
         messageBrowser.scope = .all
+    }
+}
+
+extension ChapterState {
+    /// The view that the chapter has while the spread is not shown.
+    fileprivate var viewWithoutSpread: ViewKind {
+        ViewKind.allCases.first { $0.rawValue == chapter.view.rawValue } ?? .map
     }
 }

@@ -112,7 +112,8 @@ struct RaceMode: ModeBehavior, Hashable {
     func footer(in state: DashboardState) -> FooterKeys {
         let axis = Action.display(.nextLatencyScale)
         var next: [Action] = [
-            .time(.togglePause), .run(.toggleRace), .view(.toggleStatistics), .cluster(.toggleCut),
+            .time(.togglePause), .run(.toggleRace), .view(.toggleSpread), .view(.toggleStatistics),
+            .cluster(.toggleCut),
         ]
         if showsChart(in: state) { next.insert(axis, at: 3) }
         // A narrow screen drops some keys, but keeps the key that ends the race.
@@ -130,7 +131,8 @@ struct RaceMode: ModeBehavior, Hashable {
             words: [
                 .cluster(.broadcast(at: nil)): isNarrow ? "next" : "next value",
                 .view(.toggleStatistics): state.view == .statistics ? "the race" : "statistics",
-                .run(.toggleRace): "end the race",
+                .view(.toggleSpread): state.showsSpread ? "map" : "spread",
+                .run(.toggleRace): isNarrow ? "end" : "end the race",
                 axis: showsChart(in: state) ? race.measure.other.word : "axis",
             ])
         return omitted.reduce(footer) { $0.calling($1, nil) }

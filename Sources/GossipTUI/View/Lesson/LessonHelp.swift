@@ -10,6 +10,7 @@ struct LessonHelp {
 
     private var entries: [(keys: String, words: String)] {
         let common = [
+            (keys.label(for: .view(.toggleSpread)), "the tree along which the value travelled"),
             ("n p", "the next and the previous chapter"), ("c", "the list of courses"),
             ("L", "leave the lesson, and keep its cluster"), ("Esc q", "leave the lesson; quit"),
         ]

@@ -6,13 +6,18 @@ enum MapView: DashboardView {
     static let kind = ViewKind.map
 
     static let panes = [
-        PaneSource(.cluster) { Screen(state: $0).clusterPane(in: $1) },
+        PaneSource(.cluster) { state, layout in
+            let map = Screen(state: state).clusterPane(in: layout)
+            guard let spread = SpreadPane.panes(state).first else { return map }
+            return spread.replacing(map)
+        },
         PaneSource(.statistics) { state, layout in
             MetricsPane(
                 snapshot: state.snapshot, glyphs: state.glyphs, value: state.shownValue,
                 stopwatch: state.suspicionView?.stopwatch(
                     step: state.speed.clusterTime(of: .milliseconds(400))) ?? state.stopwatch,
-                signs: (layout.frame(of: .statistics)?.rows ?? 0) >= 20 ? state.signs : [],
+                signs: (layout.frame(of: .statistics)?.rows ?? 0) >= 20 && !state.showsSpread
+                    ? state.signs : [],
                 isJudged: state.realNodes?.verdict != nil)
         },
         PaneSource(.comparison) { state, _ in
@@ -30,9 +35,10 @@ enum MapView: DashboardView {
 
     static func footer(in state: DashboardState) -> FooterKeys {
         var actions = state.selectedMessage == nil ? [] : FooterKeys.messageCommands
+        actions += FooterKeys.ofMap
         if state.hasMembership { actions += FooterKeys.faults }
         actions += FooterKeys.experiments
-        actions += [.view(.next), .time(.togglePause), .message(.move(1)), .cluster(.toggleLink)]
+        actions += [.view(.next), .message(.move(1)), .cluster(.toggleLink)]
         if !state.snapshot.overlay.edits.isEmpty { actions.append(.output(.saveTopology(nil))) }
         return FooterKeys(actions: actions)
     }

@@ -20,9 +20,12 @@ extension ViewKind {
 extension ViewKind: CaseIterable, RawRepresentable {
     static let allCases = views.map { $0.kind }
 
+    /// The views that can be opened by name. The spread shares the map's place in the row.
+    static let named = allCases.flatMap { $0 == .map ? [$0, .spread] : [$0] }
+
     init?(rawValue: String) {
         self.init(named: rawValue)
-        guard Self.allCases.contains(self) else { return nil }
+        guard Self.named.contains(self) else { return nil }
     }
 }
 

@@ -90,7 +90,12 @@ struct Screen {
         case .playground, .minimalRun: break
         }
         guard let frame = layout.frame(of: .cluster) else { return false }
-        clusterPane(in: nil).drawPicture(on: &canvas, in: ClusterPane.pictureArea(in: frame.inner))
+        let area = ClusterPane.pictureArea(in: frame.inner)
+        if let spread = SpreadPane.panes(state).first {
+            spread.drawPicture(on: &canvas, in: area)
+        } else {
+            clusterPane(in: nil).drawPicture(on: &canvas, in: area)
+        }
         return true
     }
 
@@ -118,7 +123,7 @@ struct Screen {
         let layout = ScreenLayout(state)
         for slot in layout.slots {
             if slot.pane == .cluster, slot.frame.row < layout.body.row {
-                clusterPane(in: layout).draw(on: &canvas, in: slot.frame.inner)
+                pane(.cluster, in: layout).draw(on: &canvas, in: slot.frame.inner)
             } else {
                 draw(slot, of: layout, on: &canvas)
             }

@@ -43,6 +43,8 @@ struct ScreenLayout: Hashable {
         var nodeCount: Int
         /// The pane that the user asked for, which also determines the view.
         var mainPane = PaneKind.cluster
+        /// True if the spread takes the place of the map.
+        var hasSpread = false
         /// True if the main pane has the whole screen.
         var isZoomed = false
         /// The rows for the outcome below the header; 0 if the run has none.
@@ -93,6 +95,7 @@ struct ScreenLayout: Hashable {
     init(_ state: DashboardState) {
         var content = Content(nodeCount: state.snapshot.scenario.nodeCount)
         (content.mainPane, content.isZoomed) = (state.mainPane, state.isZoomed)
+        content.hasSpread = state.spread.isShown
         content.outcomeRows = OutcomeBar.rows(for: state)
         content.verdictRows = state.realNodes.map { $0.counterexample == nil ? 7 : 11 } ?? 4
         content.hasAdvice = state.realNodes?.advice != nil
@@ -150,7 +153,7 @@ struct ScreenLayout: Hashable {
         return slots.last.map {
             ViewBar(
                 edge: Rect(row: $0.frame.endRow - 1, columns: columns, rows: 1),
-                current: content.mainPane.view)
+                current: content.mainPane.view, hasSpread: content.hasSpread)
         }
     }
 

@@ -12,15 +12,17 @@ struct ViewBar {
     /// The lower edge of the panes, corners included.
     let edge: Rect
     let current: ViewKind
+    /// True if the map view shows the spread, and has that name.
+    let hasSpread: Bool
 
     /// The views with their cells, left to right.
     var entries: [(view: ViewKind, area: Rect)] {
         for views in [ViewKind.allCases, [current]] {
             var rest = edge.inset(columns: 1).droppingColumns(1)
-            guard views.reduce(0, { $0 + Self.columns(of: $1) }) <= rest.columns else { continue }
+            guard views.reduce(0, { $0 + columns(of: $1) }) <= rest.columns else { continue }
             return views.map { view in
-                defer { rest = rest.droppingColumns(Self.columns(of: view)) }
-                return (view, rest.leftmost(Self.columns(of: view)))
+                defer { rest = rest.droppingColumns(columns(of: view)) }
+                return (view, rest.leftmost(columns(of: view)))
             }
         }
         return []
@@ -31,11 +33,15 @@ struct ViewBar {
 
     func draw(on canvas: inout Canvas) {
         for (view, area) in entries {
-            let name = view.rawValue
+            let name = name(of: view)
             let text = view == current ? StyledText("[\(name)]", .selected) : .label(" \(name) ")
             canvas.writeLine(text, in: area)
         }
     }
 
-    private static func columns(of view: ViewKind) -> Int { view.rawValue.columns + 2 }
+    private func name(of view: ViewKind) -> String {
+        (view == .map && hasSpread ? .spread : view).rawValue
+    }
+
+    private func columns(of view: ViewKind) -> Int { name(of: view).columns + 2 }
 }

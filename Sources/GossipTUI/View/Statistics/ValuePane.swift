@@ -29,12 +29,12 @@ struct ValuePane: Pane {
     /// The minimum number of rows for showing the slowest hop.
     private static let fullRows = 8
 
-    /// The nodes that got the value at this hop.
+    /// The live nodes that got the value at this hop.
     private struct Hop {
         let number: Int
-        var nodes: [NodeID] = []
+        let nodes: [NodeID]
         /// The time until the last of them had it.
-        var latency = TimeSpan.zero
+        let latency: TimeSpan
     }
 
     var title: String { value.map { "value \($0) ── how it spread" } ?? "value" }
@@ -103,13 +103,11 @@ struct ValuePane: Pane {
     }
 
     private func hops(of arrivals: ValueArrivals) -> [Hop] {
-        var hops: [Hop] = []
-        for case let (arrival, hop)? in arrivals.held(by: snapshot.nodeStates) {
-            while hops.count <= hop { hops.append(Hop(number: hops.count)) }
-            hops[hop].nodes.append(arrival.node)
-            hops[hop].latency = max(hops[hop].latency, arrival.at - arrivals.acceptedAt)
+        SpreadTree(arrivals, in: snapshot).hops.enumerated().compactMap { number, hop in
+            let live = hop.nodes.filter { snapshot.nodeStates[$0.index] != .down }
+            return live.isEmpty
+                ? nil : Hop(number: number, nodes: live.sorted(), latency: hop.latency)
         }
-        return hops.filter { !$0.nodes.isEmpty }
     }
 
     /// Returns a line for each hop; if there are too many, the last line sums up the rest.

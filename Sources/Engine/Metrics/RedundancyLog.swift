@@ -1,0 +1,80 @@
+/// The redundant copies of the newest values at each node: messages that brought the node a value
+/// that it already had.
+struct RedundancyLog: Sendable {
+    /// The largest cluster in which copies are counted.
+    private static let maxNodeCount = 1_024
+    /// The number of counters that are kept, for all values and nodes together.
+    private static let capacity = 32_768
+    /// The number of values that are looked up in a message with a node's whole set.
+    private static let fullSetDepth = 32
+
+    private let nodeCount: Int
+    /// The number of values that are kept; 0 in a large cluster.
+    private let valueCapacity: Int
+    /// A ring with `nodeCount` counters for each value. They wrap around.
+    private var counts: [UInt16] = []
+    /// The number of values so far.
+    private var valueCount = 0
+
+    init(nodeCount: Int) {
+        self.nodeCount = nodeCount
+        valueCapacity = (1...Self.maxNodeCount).contains(nodeCount) ? Self.capacity / nodeCount : 0
+    }
+
+    /// Makes room for a new value.
+    mutating func begin(_ value: ValueID) {
+        while valueCapacity > 0, valueCount <= value.index {
+            let start = valueCount % valueCapacity * nodeCount
+            let old = start..<min(start + nodeCount, counts.count)
+            counts.replaceSubrange(old, with: repeatElement(0, count: nodeCount))
+            valueCount += 1
+        }
+    }
+
+    /// Counts the values in a delivered message as redundant, until `countUseful` says otherwise.
+    ///
+    /// Anti-entropy repeats whole sets for ever, so these count only for the newest values.
+    @inline(__always)
+    mutating func countDelivery(of content: Message.Content, to node: NodeID) {
+        guard valueCapacity > 0 else { return }
+        switch content.payload {
+        case .one(let value): count(value, at: node)
+        case .batch(let values), .difference(let values, _):
+            for value in values { count(value, at: node) }
+        case .all(let values):
+            for index in max(0, valueCount - Self.fullSetDepth)..<valueCount
+            where values.contains(ValueID(index)) {
+                count(ValueID(index), at: node)
+            }
+        case .digest: break
+        }
+    }
+
+    /// Takes back the copy from which `node` has just learned `value`.
+    @inline(__always)
+    mutating func countUseful(_ value: ValueID, at node: NodeID) {
+        guard let index = start(of: value).map({ $0 + node.index }), counts[index] > 0 else {
+            return
+        }
+        counts[index] -= 1
+    }
+
+    /// The redundant copies of `value`, by node; empty if they are not kept.
+    subscript(value: ValueID) -> [Int] {
+        start(of: value).map { counts[$0..<$0 + nodeCount].map(Int.init) } ?? []
+    }
+
+    @inline(__always)
+    private mutating func count(_ value: ValueID, at node: NodeID) {
+        if let start = start(of: value) { counts[start + node.index] &+= 1 }
+    }
+
+    /// Returns the index of the first counter of `value`; nil if the value is not kept.
+    @inline(__always)
+    private func start(of value: ValueID) -> Int? {
+        guard value.index < valueCount, value.index >= valueCount - valueCapacity else {
+            return nil
+        }
+        return value.index % valueCapacity * nodeCount
+    }
+}

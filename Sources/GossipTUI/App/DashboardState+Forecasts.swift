@@ -1,0 +1,29 @@
+import Engine
+
+extension DashboardState {
+    /// The largest cluster in which the shown value is simulated in advance.
+    private static let maxForecastNodes = 2_048
+
+    /// Looks ahead at the tree of the shown value, once for each value and after each command.
+    mutating func updateForecasts(from clusters: Clusters) {
+        let previous = spread.forecasts
+        guard showsSpread, snapshot.nodeStates.count <= Self.maxForecastNodes else {
+            if !previous.isEmpty { spread.forecasts = [] }
+            return
+        }
+        spread.forecasts = zip(clusters.all, shownArrivals).enumerated().map { side, cluster in
+            guard let actual = cluster.1 else { return nil }
+            let (run, entries) = (cluster.0.history.run, cluster.0.history.entries)
+            let commands = Array(entries.prefix { $0.moment <= run.moment })
+            if side < previous.count, let known = previous[side], known.commands == commands,
+                known.agrees(with: actual)
+            {
+                return known
+            }
+            // The last nodes may wait for several rounds of gossip.
+            let round = run.currentScenario.broadcastProtocol.roundInterval ?? .zero
+            return run.expectedArrivals(of: actual.value, patience: max(.seconds(3), round * 8))
+                .map { SpreadState.Forecast(arrivals: $0, commands: commands) }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+import Drawing
+import Engine
+
+/// The choice between the map and the spread, and the forecasts that keep the spread steady.
+struct SpreadState: ViewState {
+    /// The arrivals that the shown value will have in one cluster.
+    struct Forecast: Hashable {
+        let arrivals: ValueArrivals
+        /// The commands that it takes into account.
+        let commands: [RunHistory.Entry]
+
+        /// Returns true if the arrivals so far are those of the forecast.
+        func agrees(with actual: ValueArrivals) -> Bool {
+            arrivals.value == actual.value && arrivals.arrivals.starts(with: actual.arrivals)
+        }
+    }
+
+    /// True if the spread takes the place of the map.
+    var isShown = false
+    /// Entry i is the forecast for cluster i; nil where there is none.
+    var forecasts: [Forecast?] = []
+
+    mutating func reset(nodeCount: Int) { forecasts = [] }
+}
+
+extension ViewKind {
+    /// The map view with the spread in place of the map.
+    static let spread = ViewKind(named: "spread")
+}
+
+extension DashboardState {
+    var spread: SpreadState {
+        get { views[SpreadState.self] }
+        set { views[SpreadState.self] = newValue }
+    }
+
+    /// True if the screen shows the spread.
+    var showsSpread: Bool { view == .map && spread.isShown }
+
+    /// The view as the user calls it, which tells the spread from the map.
+    var namedView: ViewKind { showsSpread ? .spread : view }
+
+    /// Opens a view with all its panes.
+    mutating func open(_ named: ViewKind) {
+        if named == .map || named == .spread { spread.isShown = named == .spread }
+        view = named == .spread ? .map : named
+    }
+
+    /// Shows the spread, or the map again.
+    mutating func toggleSpread() {
+        if view == .map { spread.isShown.toggle() } else { open(.spread) }
+    }
+}

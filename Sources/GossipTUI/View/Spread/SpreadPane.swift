@@ -1,0 +1,130 @@
+import Drawing
+import Engine
+import Text
+
+/// The spread of the shown value in one cluster, in the place and with the caption of its map.
+struct SpreadPane: Pane {
+    /// The picture; nil if there is no value to show.
+    private let picture: SpreadPicture?
+    /// The trees of all clusters on the screen, which share the scale of hops.
+    private let plans: [SpreadTree]
+    private let value: ValueID?
+    /// The reason why there is no picture.
+    private let placeholder: String
+    /// The sentence below the picture.
+    var caption = StyledText.empty
+    /// The height of the lowest picture with the same scale.
+    var commonLines = Int.max
+
+    /// Returns a pane for each cluster; empty while the screen shows maps.
+    static func panes(_ state: DashboardState) -> [SpreadPane] {
+        guard state.showsSpread else { return [] }
+        let forecasts = state.spread.forecasts
+        let pictures: [SpreadPicture?] = state.shownArrivals.enumerated().map { side, arrivals in
+            guard let arrivals, state.awaitedValue == nil else { return nil }
+            var map = ClusterPane(state, side: side)
+            map.selectedNode = state.marksSelection ? state.selectedNode : nil
+            let forecast = side < forecasts.count ? forecasts[side] : nil
+            let expected = forecast.flatMap { $0.agrees(with: arrivals) ? $0.arrivals : nil }
+            return SpreadPicture(arrivals, expected: expected, on: map)
+        }
+        let plans = pictures.compactMap { $0?.plan }
+        return pictures.map {
+            SpreadPane(
+                picture: $0, plans: plans, value: state.shownValue,
+                placeholder: $0 == nil ? placeholder(in: state) : "")
+        }
+    }
+
+    private static func placeholder(in state: DashboardState) -> String {
+        func hint(_ action: Action, _ words: String) -> String {
+            let key = state.keys.label(for: action)
+            let works = state.mode.traits.hasMainKeys && state.refusal(of: action) == nil
+            return works && !key.isEmpty ? " \(key) \(words)." : ""
+        }
+        if state.snapshot.answers != nil {
+            return "The nodes of this workload spread no values, so there is no tree."
+                + hint(.view(.toggleSpread), "shows the map")
+        }
+        if let awaited = state.awaitedValue {
+            return "The next value starts at \(state.snapshot.label(of: awaited.origin))."
+        }
+        if let value = state.shownValue, value.index < state.snapshot.valueCount {
+            return "The path of value \(value) is unknown: it is too old, or no node accepted it."
+        }
+        guard state.shownValue == nil, !state.snapshot.recentValues.isEmpty else {
+            return "No value has started yet. Its tree will grow here, a row for each hop."
+                + hint(.cluster(.broadcast(at: nil)), "broadcasts a value")
+        }
+        return "At this speed, no value is followed."
+            + hint(.selection(.toggleValue), "shows the tree of the newest value")
+    }
+
+    var title: String { title(within: .max) }
+
+    func title(within columns: Int) -> String {
+        let name = picture == nil ? "spread" : "spread of value \(value.map { "\($0)" } ?? "")"
+        let notes = ["each node below the node that told it", "who told whom"]
+        return notes.map { "\(name) ── \($0)" }.first { $0.columns <= columns } ?? name
+    }
+
+    /// The new nodes of each hop: `1 2 4 8 10 new nodes by hop`.
+    func summary(within columns: Int) -> StyledText {
+        guard let picture else { return .label(placeholder.shortened(to: columns)) }
+        let counts = picture.tree.hops.prefix(200).map { StyledText.metric($0.nodes.count.grouped) }
+        return .joining([.label("new nodes by hop:")] + counts, by: " ", within: columns)
+    }
+
+    func draw(on canvas: inout Canvas, in area: Rect) {
+        let top = ClusterPane.pictureArea(in: area)
+        drawPicture(on: &canvas, in: top)
+        let below = area.droppingRows(top.rows).inset(columns: 1)
+        let lines = [legend(ofPictureIn: top, within: below.columns), caption]
+        canvas.write(Array(lines.suffix(below.rows)), in: below)
+    }
+
+    /// Draws the tree, without any text below it, over all of `area`.
+    func drawPicture(on canvas: inout Canvas, in area: Rect) {
+        if let picture { return picture.draw(on: &canvas, in: area, scale: scale(in: area)) }
+        canvas.fill(area, with: .blank)
+        canvas.write(placeholder, wrappedIn: area.inset(columns: 1), style: .label)
+    }
+
+    /// Returns the meaning of the marks and colours of the picture in `area`.
+    func legend(ofPictureIn area: Rect, within columns: Int) -> StyledText {
+        picture?.legend(ofPictureIn: area, scale: scale(in: area), within: columns) ?? .empty
+    }
+
+    /// Returns the node at a cell of the picture in `area`; nil if there is none.
+    func node(at point: Point, in area: Rect) -> NodeID? {
+        picture?.node(at: point, in: area, scale: scale(in: area))
+    }
+
+    /// Returns the next node in a direction; nil if there is no picture.
+    func neighbor(of node: NodeID, toward direction: Direction, in area: Rect) -> NodeID? {
+        picture?.neighbor(of: node, toward: direction, in: area, scale: scale(in: area))
+    }
+
+    private func scale(in area: Rect) -> HopScale {
+        HopScale(plans, lines: min(area.rows, commonLines))
+    }
+}
+
+extension SpreadPane {
+    /// Returns the panes with their `areas`, all on one scale; empty while the screen shows maps.
+    static func panes(_ state: DashboardState, in areas: [Rect]) -> [(pane: SpreadPane, area: Rect)]
+    {
+        zip(panes(state), areas).map { pane, area in
+            var pane = pane
+            pane.commonLines = areas.map(\.rows).min() ?? .max
+            return (pane, area)
+        }
+    }
+
+    /// Returns the pane with the caption of `map`.
+    func replacing(_ map: ClusterPane) -> SpreadPane {
+        var pane = self
+        pane.caption = map.caption ?? .empty
+        return pane
+    }
+}
