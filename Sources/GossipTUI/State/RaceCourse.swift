@@ -1,4 +1,6 @@
+import Drawing
 import Engine
+import Text
 
 /// The values of a race. They start in all clusters at the same node and the same moment, one
 /// after the other.
@@ -20,6 +22,8 @@ struct RaceCourse: Hashable {
         var holderCount = 0
         /// The time until the last node knew it, as shown; nil if some do not.
         var time: TimeSpan?
+        /// The number of rounds until then; nil also unless all clusters have the same rounds.
+        var roundCount: Int?
         /// The number of hops on the longest path so far.
         var hopCount = 0
         /// The number of messages that have carried the value so far; nil if it is not known.
@@ -29,6 +33,9 @@ struct RaceCourse: Hashable {
 
         /// The time to the last node or, until then, to the latest arrival.
         var elapsed: TimeSpan { time ?? latest }
+
+        /// The rounds or else the time to the last node, as text; nil if some nodes lack the value.
+        var result: String? { roundCount?.grouped("round") ?? time?.readingText }
     }
 
     /// The result of a heat.
@@ -81,7 +88,11 @@ struct RaceCourse: Hashable {
         for index in heats.indices where heats[index].mayChange(at: clusters[0].now) {
             for side in clusters.indices {
                 guard let path = arrivals(side, heats[index].value) else { continue }
-                heats[index].runs[side] = run(of: path, in: clusters[side], heats[index], side)
+                var run = run(of: path, in: clusters[side], heats[index], side)
+                if run.time != nil, let length = clusters.commonRound {
+                    run.roundCount = path.round(at: path.acceptedAt + run.latest, length: length)
+                }
+                heats[index].runs[side] = run
             }
         }
     }
@@ -166,5 +177,14 @@ extension RaceCourse.Heat {
     func outcome(at now: Instant) -> RaceCourse.Outcome? {
         let leaders = leaders(at: now)
         return leaders.count > 1 ? .tie : leaders.first.map(RaceCourse.Outcome.first)
+    }
+}
+
+extension ValueArrivals {
+    /// Returns the number of rounds that have begun between the value's start and `instant`.
+    func round(at instant: Instant, length: TimeSpan) -> Int {
+        Int(
+            instant.microseconds / length.microseconds - acceptedAt.microseconds
+                / length.microseconds)
     }
 }

@@ -125,7 +125,8 @@ struct RaceCourseTests {
         try stage.play { $0.race?.course.heats.count == 2 }
         let text = render(stage.state).text
         for number in ["800", "400"] {
-            let lines = LargeNumber(number: number, unit: "ms").lines(style: .metric)
+            let lines = LargeNumber(number: number, unit: "ms", glyphs: .braille).lines(
+                style: .metric)
             #expect(lines.allSatisfy { text.contains(plain($0)) }, "\(text)")
         }
     }

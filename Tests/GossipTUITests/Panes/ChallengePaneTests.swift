@@ -66,6 +66,8 @@ import Testing
             var lost = late
             late.statistics.oldestIncompleteAge = .seconds(9)
             late.statistics.incompleteCount = 3
+            #expect(reasons(late).hasPrefix("Some values are still spreading"))
+            late.phase = .finished
             // Lost before the latest change, so that the statistics do not count it.
             lost.outdatedNodes = NodeSet([NodeID(4)])
             for run in [late, lost] {

@@ -72,7 +72,7 @@ struct MetricsPane: Pane {
 
     /// The maximum latency, with the median as a note.
     private var slowest: Readout {
-        let waiting = OverdueValues(statistics)
+        let waiting = OverdueValues(snapshot)
         let heading = waiting == nil ? "max latency" : "max latency so far"
         // Some values will never reach every node, as the verdict says.
         if isJudged && statistics.incompleteCount > 0 {

@@ -15,6 +15,7 @@ struct LargeNumber {
     /// Digits, commas and a point; other characters are omitted.
     let number: String
     let unit: String
+    let glyphs: GlyphSet
 
     static let rows = 4
 
@@ -27,15 +28,22 @@ struct LargeNumber {
         ".": [" ", " ", " ", "▀"], ",": ["  ", "  ", "  ", "▄▀"],
     ]
 
+    private static let asciiFont: [Character: [String]] = [
+        "0": [" __ ", #"/  \"#, "|  |", #"\__/"#], "1": ["    ", " /| ", "  | ", " _|_"],
+        "2": [" __ ", #"/  \"#, " __/", "/___"], "3": ["___ ", " __)", #"   \"#, #"\__/"#],
+        "4": ["    ", " /| ", "/_|_", "  | "], "5": ["____", "|__ ", #"   \"#, #"\__/"#],
+        "6": [" __ ", "/__ ", #"|  \"#, #"\__/"#], "7": ["____", "   /", "  / ", " /  "],
+        "8": [" __ ", "(__)", #"/  \"#, #"\__/"#], "9": [" __ ", #"/  \"#, #"\__|"#, " __/"],
+        ".": [" ", " ", " ", "."], ",": [" ", " ", " ", ","],
+    ]
+
     private func digits(inRow row: Int) -> String {
-        number.compactMap { Self.font[$0]?[row] }.joined(separator: " ")
+        let font = glyphs == .ascii ? Self.asciiFont : Self.font
+        return number.compactMap { font[$0]?[row] }.joined(separator: " ")
     }
 
     /// The width with the unit.
     var columns: Int { digits(inRow: 0).columns + (unit.isEmpty ? 0 : 1 + unit.columns) }
-
-    /// Returns true if `glyphs` has the half blocks of the digits.
-    static func canBeDrawn(with glyphs: GlyphSet) -> Bool { glyphs != .ascii }
 
     func lines(style: Style) -> [StyledText] {
         (0..<Self.rows).map { row in

@@ -37,6 +37,12 @@ struct RaceCommentary {
         if leaders.contains(side) { return leaders.count == 1 ? "first!" : "tie" }
         guard let time = heat.runs[side].time else { return "" }
         guard !leaders.isEmpty, let best = heat.runs.compactMap(\.time).min() else { return "" }
+        if let count = heat.runs[side].roundCount,
+            let fewest = heat.runs.compactMap(\.roundCount).min(),
+            count > fewest
+        {
+            return "\((count - fewest).grouped("round")) later"
+        }
         return "\((time - best).readingText) later"
     }
 
@@ -92,28 +98,15 @@ struct RaceCommentary {
             return nil
         }
         guard let slower else {
-            let time = hasTimes ? ": \(runs[last].elapsed.readingText) at worst" : " at worst"
+            let time = hasTimes ? ": \(runs[last].result ?? "") at worst" : " at worst"
             return ["\(runs.count == 2 ? "Both" : "All") are equally fast\(time)."]
         }
-        let times = ranking.map { side in
-            "\(names[side]) \(roundCount(of: side)?.grouped("round") ?? runs[side].elapsed.readingText)"
-        }
+        let times = ranking.map { "\(names[$0]) \(runs[$0].result ?? "")" }
         let result =
             hasTimes
             ? "Worst so far: \(times.joined(separator: ", "))."
             : "\(names[best]) reaches the last node sooner."
         return [result, gossipReason(best, slower) ?? reason(runs[best], runs[slower])]
-    }
-
-    /// Returns the most rounds that a cluster has needed, counted as in the chart; nil unless all
-    /// clusters have the same rounds.
-    private func roundCount(of side: Int) -> Int? {
-        guard let length = clusters.commonRound?.microseconds else { return nil }
-        let counts: [Int] = heats.filter { $0.runs[side].time != nil }.map { heat in
-            let end: Instant = heat.start + heat.runs[side].latest
-            return Int(end.microseconds / length - heat.start.microseconds / length)
-        }
-        return counts.max()
     }
 
     /// Returns the reason why the cluster `better` is faster if gossip alone spreads the values of

@@ -53,10 +53,10 @@ struct RaceCurves {
         of path: ValueArrivals, in cluster: ClusterSnapshot, _ round: TimeSpan?
     ) -> [CurveChart.Point] {
         let position = { (instant: Instant) -> Double in
-            guard let length = round?.microseconds else {
+            guard let round else {
                 return cluster.scenario.nominalTime(instant - path.acceptedAt).inMilliseconds
             }
-            return Double(instant.microseconds / length - path.acceptedAt.microseconds / length)
+            return Double(path.round(at: instant, length: round))
         }
         var isKnown = cluster.nodeStates.map { $0 == .down }
         let liveCount = Double(max(1, isKnown.count { !$0 }))

@@ -24,7 +24,7 @@ struct RaceLayout {
     let words: Rect
 
     /// Creates the layout of `race`; nil if `area` has room only for lines of text.
-    init?(of race: Race, in area: Rect, glyphs: GlyphSet) {
+    init?(of race: Race, in area: Rect) {
         let (count, needsChart) = (race.names.count, race.hasGossip)
         let isDuel = count == 2 && !needsChart
         guard area.columns >= 60, area.rows >= (isDuel ? 14 : 17) else { return nil }
@@ -41,8 +41,7 @@ struct RaceLayout {
             frames = Array((top.halves + bottom.halves).prefix(count))
             chart = count == 3 ? bottom.halves[1] : nil
         }
-        let hasResults =
-            isDuel && area.rows >= 32 && area.columns >= 100 && LargeNumber.canBeDrawn(with: glyphs)
+        let hasResults = isDuel && area.rows >= 32 && area.columns >= 100
         let below = hasResults ? LargeNumber.rows + 1 : 1
         pictures = frames.map { $0.inner.highest($0.inner.rows - below) }
         let text = frames.map { $0.inner.lowest(below).inset(columns: 1) }

@@ -21,7 +21,7 @@ struct RaceScreen {
     let race: Race
 
     private func plan(in area: Rect) -> RaceLayout? {
-        RaceLayout(of: race, in: area, glyphs: state.glyphs)
+        RaceLayout(of: race, in: area)
     }
 
     /// Returns the areas of the clusters' pictures; empty if there is no room, or if the
@@ -136,7 +136,7 @@ struct RaceScreen {
     /// then its hops and messages.
     private func progress(of side: Int, within columns: Int) -> StyledText {
         guard let run = heat?.runs[side] else { return .empty }
-        var start = StyledText(run.time?.readingText ?? "", hasWon(side) ? .informed : .metric)
+        var start = StyledText(run.result ?? "", hasWon(side) ? .informed : .metric)
         if run.time == nil {
             let cells = columns >= 50 ? 12 : 0
             let filled = cells * run.holderCount / max(1, run.nodeCount)
@@ -162,7 +162,8 @@ struct RaceScreen {
         var words: [StyledText] = [StyledText("time to the last node", .title), .label("not yet")]
         var rest = area
         if let time = times[side] {
-            let number = LargeNumber(number: time.reading.number, unit: time.reading.unit)
+            let number = LargeNumber(
+                number: time.reading.number, unit: time.reading.unit, glyphs: state.glyphs)
             let isBest = times.indices.allSatisfy { other in
                 other == side
                     || times[other].map { $0 > time && !RaceCourse.areTied($0, time) } ?? true
@@ -183,7 +184,7 @@ struct RaceScreen {
         let clusters = race.names.indices.map { side in
             let run = heat?.runs[side]
             let text = run.map {
-                $0.time?.readingText ?? "\($0.holderCount.grouped) of \($0.nodeCount.grouped)"
+                $0.result ?? "\($0.holderCount.grouped) of \($0.nodeCount.grouped)"
             }
             return StyledText("\(race.names[side])  ", .title)
                 + StyledText(text ?? "", hasWon(side) ? .informed : .metric)

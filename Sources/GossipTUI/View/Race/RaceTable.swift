@@ -143,7 +143,7 @@ struct RaceTable {
     private var complete: [Int] {
         snapshots.indices.filter { side in
             let snapshot = snapshots[side]
-            return OverdueValues(snapshot.statistics) == nil
+            return OverdueValues(snapshot) == nil
                 && !(snapshot.phase == .finished && snapshot.statistics.incompleteCount > 0)
         }
     }

@@ -27,6 +27,9 @@ struct ChallengePane: Pane {
                     : ", and nothing repairs that: try :gossip-mode push.")
         }
         let verdicts = ChallengeLimits.all.map { ChallengeVerdict(limits: $0, snapshot: snapshot) }
+        if verdicts.contains(where: \.isMissingValues) {
+            return "Some values are still spreading, and have already taken too long."
+        }
         let cost = snapshot.settledMessagesPerValue
         let causes: [(challenge: String, text: String)] = verdicts.compactMap { verdict in
             guard let excess = verdict.excesses.first else { return nil }
@@ -46,6 +49,6 @@ struct ChallengePane: Pane {
 
     /// True if nodes lack old values, which fails both challenges regardless of other metrics.
     private var isMissingValues: Bool {
-        !snapshot.outdatedNodes.isEmpty || OverdueValues(snapshot.statistics) != nil
+        !snapshot.outdatedNodes.isEmpty || OverdueValues(snapshot) != nil
     }
 }

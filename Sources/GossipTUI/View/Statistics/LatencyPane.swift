@@ -153,7 +153,7 @@ struct LatencyPane: Pane {
     /// Returns a warning about values that should have reached every node by now; nil if there are
     /// none.
     private func warning(within width: Int) -> StyledText? {
-        guard let values = OverdueValues(snapshot.statistics) else { return nil }
+        guard let values = OverdueValues(snapshot) else { return nil }
         // At the end of a run without changes, stable latencies cover all values.
         let isFinal =
             snapshot.phase == .finished && snapshot.statistics.since == .zero
@@ -161,7 +161,7 @@ struct LatencyPane: Pane {
         // The verdict counts only values that no read returned. A second count would confuse.
         let text =
             isJudged ? "lost values are only in stable" : isFinal ? values.finalText : values.text
-        return StyledText(text.columns <= width || isJudged ? text : values.briefText, .fail)
+        return StyledText(text.columns <= width || isJudged ? text : values.briefText, values.style)
     }
 
     /// Returns as many quantiles as fit after `start`.
