@@ -99,18 +99,17 @@ package struct ClusterPane {
         let drawn = ClusterPicture(
             self, layout: layout, columns: picture.columns, rows: picture.rows)
         let cell = Point(column: column - picture.column, row: row - picture.row)
-        return drawn.isCovered(cell) ? nil : drawn.message(near: cell)
+        return drawn.isCovered(cell) && drawn.messageAt[cell] < 0 ? nil : drawn.message(near: cell)
     }
 
     /// Returns the cells of the line that is drawn for an arc in a picture of the size of `area`,
-    /// counted from its corner; nil if the arc has no permanent line.
+    /// counted from its corner; nil if the arc has no line.
     package func line(from source: NodeID, to destination: NodeID, inPicture area: Rect) -> [Point]?
     {
         let layout = layout(columns: area.columns, rows: area.rows)
         guard !layout.isTerritory else { return nil }
         let plan = linkPlan(for: layout, columns: area.columns, rows: area.rows)
-        guard let index = plan.link(from: source, to: destination), !plan.links[index].isLatent
-        else { return nil }
+        guard let index = plan.link(from: source, to: destination) else { return nil }
         let cells = plan.links[index].route.steps.map(\.cell)
         return plan.links[index].source == source ? cells : cells.reversed()
     }
@@ -136,6 +135,8 @@ package struct ClusterPane {
                 input.ranks = nodes.indices.map { overlay.editNumber(of: NodeID($0)) }
             }
         }
+        input.isHeap = overlay.base.hasMinorLinks
+        input.isSerpentine = overlay.base.outline == .line
         input.added = overlay.addedArcs
         input.isMoving = morph.map { $0.share < 1 } ?? false
         return LinkPlan.plan(for: input)

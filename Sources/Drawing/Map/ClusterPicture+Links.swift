@@ -6,21 +6,10 @@ import Text
 extension ClusterPicture {
     /// The number of messages in flight from which a link is drawn heavy.
     private static let heavyTraffic = 4
-    /// The largest number of labelled links that get a line for any message. More would be a
-    /// tangle, so then only the links that deliver the value in focus do.
-    private static let maxLatentLines = 4
 
     mutating func drawLinks() {
-        let busyCount = plan.links.indices.count { plan.links[$0].isLatent && traffic[$0] > 0 }
         for (index, link) in plan.links.enumerated() {
-            if link.isLatent {
-                let isUsed = traffic[index] > 0 && busyCount <= Self.maxLatentLines
-                if !isCramped && (isUsed || isDelivering(over: link)) || isTravelled(link)
-                    || link.source == pane.selectedNode
-                {
-                    drawExtra(link)
-                }
-            } else if traffic[index] >= Self.heavyTraffic {
+            if traffic[index] >= Self.heavyTraffic {
                 // Without braille, heavy lines would be translated to blocks.
                 let weight = pane.glyphs == .braille ? LineWeight.heavy : LineWeight.double
                 restyle(link, .traffic, weight: weight)
@@ -29,15 +18,13 @@ extension ClusterPicture {
             }
         }
         if plan.omitsLinks || pane.chosenLinks != nil && !layout.isGrouped { drawOmittedLinks() }
-        for link in plan.links where !link.isLatent && isSelected(link) {
+        for link in plan.links where isSelected(link) {
             restyle(link, .title, weight: LineWeight.double)
         }
-        for link in plan.links where !link.isLatent && link.isAdded { drawAdded(link) }
-        for link in plan.links where !link.isLatent && isTravelled(link) { restyle(link, .tree) }
-        for link in plan.links where !link.isLatent {
-            if isCut(link, by: snapshot.blockedLinks) { drawBroken(link) }
-        }
-        for link in plan.links where !link.isLatent { drawArrowheads(of: link) }
+        for link in plan.links where link.isAdded { drawAdded(link) }
+        for link in plan.links where isTravelled(link) { restyle(link, .tree) }
+        for link in plan.links where isCut(link, by: snapshot.blockedLinks) { drawBroken(link) }
+        for link in plan.links { drawArrowheads(of: link) }
     }
 
     /// True for a link of the selected node, unless its protocol has chosen other links.
@@ -50,23 +37,13 @@ extension ClusterPicture {
     }
 
     /// True if the followed value first reached `destination` from `source`.
-    private func isTravelled(from source: NodeID, to destination: NodeID) -> Bool {
+    func isTravelled(from source: NodeID, to destination: NodeID) -> Bool {
         pane.followed?.sources[destination.index] == source
     }
 
     private func isTravelled(_ link: LinkPlan.Link) -> Bool {
         isTravelled(from: link.source, to: link.destination)
             || link.isMutual && isTravelled(from: link.destination, to: link.source)
-    }
-
-    /// True if a message on the link is about to deliver the value in focus.
-    private func isDelivering(over link: LinkPlan.Link) -> Bool {
-        guard let focus = pane.focus, !focus.holders.contains(link.destination) else {
-            return false
-        }
-        return messages.contains {
-            $0.source == link.source && $0.destination == link.destination && $0.brings(focus.value)
-        }
     }
 
     private func isCut(_ link: LinkPlan.Link, by cut: BlockedLinks) -> Bool {
@@ -93,11 +70,18 @@ extension ClusterPicture {
         }
     }
 
-    /// Draws an added link over the lines that it crosses, with a plus sign in its middle.
+    /// Draws an added link over the lines that it crosses, with a plus sign in its middle. It joins
+    /// a line that it runs along, or would hide completely.
     private mutating func drawAdded(_ link: LinkPlan.Link) {
         for step in link.route.steps {
-            let isCrossing = plan.router.strokes[step.cell] != step.stroke
-            let glyph = isCrossing ? step.stroke.glyph : canvas[step.cell].glyph
+            let below = plan.router.strokes[step.cell]
+            var glyph = below == step.stroke ? canvas[step.cell].glyph : step.stroke.glyph
+            if case .box(let own) = step.stroke, case .box(let other)? = below, own != other {
+                let isHidden = Direction.all.allSatisfy {
+                    other & $0.bit == 0 || isCovered(step.cell.moved($0))
+                }
+                if own & other != 0 || isHidden { glyph = LineWeight.light[Int(own | other)] }
+            }
             canvas[step.cell] = Cell(glyph: glyph, style: .addedLink)
         }
         if link.route.steps.count > 2 { canvas[link.route.middle].glyph = "+" }
@@ -111,10 +95,11 @@ extension ClusterPicture {
         }
     }
 
-    /// Draws a link that has no permanent line, below the other lines.
+    /// Draws a link that has no line in the plan, below the other lines.
     private mutating func drawExtra(_ link: LinkPlan.Link) {
         let style: Style = isTravelled(link) ? .tree : isSelected(link) ? .title : .label
-        for step in link.route.steps where plan.router.strokes[step.cell] == nil {
+        for step in link.route.steps
+        where plan.router.strokes[step.cell] == nil && !isCovered(step.cell) {
             var stroke = step.stroke
             let old = canvas[step.cell].glyph.value
             if case .dots(let dots) = stroke, old >> 8 == 0x28 {
@@ -144,7 +129,9 @@ extension ClusterPicture {
         // Arcs are too slow to find for hundreds of links in every frame.
         let bulges = arcs.count <= 64 ? LinkPlan.bulges : []
         for (source, destination) in arcs
-        where source != destination && plan.link(from: source, to: destination) == nil {
+        where source != destination && plan.link(from: source, to: destination) == nil
+            && !plan.isIndirect(from: source, to: destination)
+        {
             let route =
                 plan.router.curve(from: source.index, to: destination.index, bulges: bulges)
                 ?? plan.direct(from: source.index, to: destination.index)
@@ -190,28 +177,7 @@ extension ClusterPicture {
         return (moved, glyphs.arrows[Direction(from: moved, to: nearest).rawValue])
     }
 
-    /// Draws the labels of links without a line. A label is highlighted like a line.
-    mutating func drawLabels() {
-        for label in plan.labels {
-            let isUsed = label.destinations.contains { destination in
-                plan.link(from: label.source, to: destination).map { traffic[$0] > 0 }
-                    ?? messages.contains {
-                        $0.source == label.source && $0.destination == destination
-                    }
-            }
-            let isTravelled = label.destinations.contains {
-                self.isTravelled(from: label.source, to: $0)
-            }
-            let isSelected =
-                label.source == pane.selectedNode
-                || label.destinations.contains { $0 == pane.selectedNode }
-            let style: Style =
-                isTravelled ? .tree : isSelected ? .title : isUsed ? .traffic : .label
-            canvas.write(label.text, column: label.area.column, row: label.area.row, style: style)
-        }
-    }
-
-    /// Draws marks on impaired and cut links.
+    /// Draws marks on the lines of impaired and cut links.
     mutating func drawFaultMarks() {
         for fault in snapshot.faults {
             guard let sign = sign(of: fault), let impaired = fault.links else { continue }
@@ -219,32 +185,20 @@ extension ClusterPicture {
             where impaired.contains(from: link.source, to: link.destination)
                 || link.isMutual && impaired.contains(from: link.destination, to: link.source)
             {
-                canvas[markCell(of: link)] = Cell(glyph: sign, style: .warning)
+                canvas[link.route.middle] = Cell(glyph: sign, style: .warning)
             }
         }
         for link in plan.links where !isAtWall(link) {
             let isCutNow = isCut(link, by: snapshot.blockedLinks)
             guard isCutNow || isCut(link, by: pane.previousCut) else { continue }
-            canvas[markCell(of: link)] = Cell(glyph: glyphs.cut, style: isCutNow ? .cut : .faint)
+            canvas[link.route.middle] = Cell(glyph: glyphs.cut, style: isCutNow ? .cut : .faint)
         }
         for case .next(let source, let destination) in pane.drops.map(\.target) {
             guard let index = plan.link(from: source, to: destination) else { continue }
             let link = plan.links[index]
             let end = link.source == source ? link.route.steps.last : link.route.steps.first
-            let cell = link.isLatent ? nil : end?.cell
-            canvas[cell ?? markCell(of: link)] = Cell(glyph: glyphs.cut, style: .cut)
+            canvas[end?.cell ?? link.route.middle] = Cell(glyph: glyphs.cut, style: .cut)
         }
-    }
-
-    /// Returns the middle of a line or, for a labelled link, the arrow of its label.
-    private func markCell(of link: LinkPlan.Link) -> Point {
-        guard link.isLatent,
-            let label = plan.labels.first(where: {
-                $0.source == link.source && $0.destinations.contains(link.destination)
-            })
-        else { return link.route.middle }
-        let arrow = label.text.prefix { $0 != "→" }
-        return Point(column: label.area.column + String(arrow).columns, row: label.area.row)
     }
 
     /// The sign of links that lose, duplicate or delay messages; nil for other faults.

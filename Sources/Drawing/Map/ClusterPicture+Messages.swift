@@ -31,8 +31,8 @@ extension ClusterPicture {
     /// room.
     var isBusy: Bool { messages.count > Self.maxProminentMessages }
 
-    /// True if the picture is so small and busy that only permanent lines show their traffic.
-    var isCramped: Bool { isBusy && layout.showsNumbers }
+    /// True if the picture is so small and busy that most messages must leave the lines visible.
+    private var isCramped: Bool { isBusy && layout.showsNumbers }
 
     private var focusValue: ValueID? { pane.focus?.value }
 
@@ -67,8 +67,12 @@ extension ClusterPicture {
         for rank in Rank.allCases {
             for index in ranks.indices where ranks[index] == rank {
                 let message = messages[index]
-                if isCramped, rank != .selected, isOnLatentLink(message) { continue }
                 let isProminent = rank.rawValue <= Rank.carryingFocus.rawValue
+                if plan.isIndirect(from: message.source, to: message.destination) {
+                    let heads = Direction.all.map { self.look(of: message, rank, heading: $0) }
+                    lightLabel(for: index, heads: heads, isQuiet: isBusy && !isProminent)
+                    continue
+                }
                 guard var place = place(of: message, isProminent: isProminent) else { continue }
                 var look = look(of: message, rank, heading: place.heading)
                 if copied.contains(message.number) { look.glyph = glyphs.duplication }
@@ -165,11 +169,6 @@ extension ClusterPicture {
 
     private func isVacant(_ cell: Point) -> Bool {
         messageAt[cell] < 0 && !isCovered(cell) && canvas.bounds.contains(cell)
-    }
-
-    private func isOnLatentLink(_ message: InFlightMessage) -> Bool {
-        plan.link(from: message.source, to: message.destination).map { plan.links[$0].isLatent }
-            ?? false
     }
 
     /// True if a message in `cell` would hide no bend, fork or arrowhead, and touch no other.
@@ -295,6 +294,10 @@ extension ClusterPicture {
                 cells[ends.0 < ends.1 ? $0 : cells.count - 1 - $0]
             }
         }
+        guard !plan.isIndirect(from: source, to: destination) else {
+            let label = plan.label(from: source, to: destination)
+            return label.map { MessagePlace(head: $0.markCell, heading: .right) }
+        }
         guard let index = plan.link(from: source, to: destination) else {
             guard let line = route(from: source, to: destination) else { return nil }
             return Self.place(at: share, count: line.visible.count, heading: line.path.heading) {
@@ -333,7 +336,8 @@ extension ClusterPicture {
 
     /// Draws dotted lines for anti-entropy messages, which do not follow the topology's links.
     mutating func drawRepairPaths() {
-        for repairPath in pane.repairPaths {
+        for repairPath in pane.repairPaths
+        where !plan.isIndirect(from: repairPath.source, to: repairPath.destination) {
             let line = route(from: repairPath.source, to: repairPath.destination)
             guard let line else { continue }
             for step in line.visible where step.isMultiple(of: line.visible.count > 30 ? 3 : 2) {

@@ -130,7 +130,7 @@ extension ClusterPicture {
     }
 
     /// Draws the digit for the arrival time where it cannot be mistaken for part of the name: in
-    /// the node's upper edge or, if the node is one row high, after it.
+    /// the node's upper edge or, if the node is one row high, after or above it.
     private mutating func draw(
         _ digit: Unicode.Scalar, in area: Rect, afterName end: Int, style: Style
     ) {
@@ -146,11 +146,21 @@ extension ClusterPicture {
         } else if area.rows > 1 {
             canvas[last - 1, area.row] = Cell(glyph: digit, style: style)
         } else {
-            // At the edge of the picture, there is only room beside a short name.
-            let position = end < last || last + 1 == canvas.columns ? last : last + 1
-            if position >= end && messageAt[position, area.row] < 0 {
-                canvas[position, area.row] = Cell(glyph: digit, style: .label)
+            let after = Point(column: end < last ? last : last + 1, row: area.row)
+            let isApart = end < last || !isCovered(after) && !isCovered(after.moved(.right))
+            if area.columns > 3, end <= last, isApart, after.column < canvas.columns {
+                if messageAt[after] < 0 { canvas[after] = Cell(glyph: digit, style: .label) }
+                return
             }
+            // A name that fills its node gets a tab with the node's background.
+            let tabs = [
+                Point(column: last, row: area.row - 1), Point(column: last + 2, row: area.row),
+            ]
+            let tab = tabs.first { cell in
+                canvas.bounds.contains(cell) && canvas[cell] == .blank
+                    && ![cell, cell.moved(.left), cell.moved(.right)].contains(where: isCovered)
+            }
+            if let tab { canvas[tab] = Cell(glyph: digit, style: style) }
         }
     }
 

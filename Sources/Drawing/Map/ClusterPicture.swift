@@ -1,7 +1,7 @@
 import Engine
 import Text
 
-/// The picture of the cluster. From bottom to top: links, messages, cuts, nodes.
+/// The picture of the cluster. From bottom to top: links, labels, messages, cuts, nodes.
 struct ClusterPicture {
     @Indirect var pane: ClusterPane
     @Indirect var snapshot: ClusterSnapshot
@@ -22,6 +22,8 @@ struct ClusterPicture {
     private(set) var traffic: [Int]
     /// The index in `messages` of the message that is drawn in a cell; -1 for none.
     var messageAt: CellMap<Int32>
+    /// The nodes to which a message is on its way over a labelled link, with that message's style.
+    var litNodes: [(node: NodeID, style: Style)] = []
 
     init(_ pane: ClusterPane, layout: ClusterLayout, columns: Int, rows: Int) {
         (self.pane, self.layout, snapshot) = (pane, layout, pane.snapshot)
@@ -42,18 +44,20 @@ struct ClusterPicture {
         if let groups = layout.groups { drawGroups(of: groups) }
         drawLinks()
         if !layout.isGrouped { drawRepairPaths() }
-        drawMessages()
         drawLabels()
+        drawMessages()
         drawLosses()
         drawWall()
         drawFaultMarks()
+        drawFaultsOnLabels()
         if let groups = layout.groups { drawMarks(of: groups) }
         drawNodes()
+        lightReceivers()
         drawServices()
         drawNote()
     }
 
-    /// True if a node, a group or a service covers the cell.
+    /// True if a node, a label, a group or a service covers the cell.
     func isCovered(_ cell: Point) -> Bool { plan.router.owners[cell] >= 0 }
 
     /// Returns the part of the path between two nodes or services that the endpoints do not cover;

@@ -1,7 +1,7 @@
 import Engine
 import Text
 
-/// One line of text that stands for arcs without a line: `→ n6 n7`, or `↺` for a self-loop.
+/// One line of text that stands for arcs without a line: `→n6`, or `↺` for a self-loop.
 struct LinkLabel: Sendable {
     let source: NodeID
     let destinations: [NodeID]
@@ -10,6 +10,15 @@ struct LinkLabel: Sendable {
 
     /// The rows for the labels below a leaf of the heap.
     static let rows = 2
+
+    /// True if the label has more than the sign of a self-loop.
+    var hasArrow: Bool { text.unicodeScalars.contains("→") }
+
+    /// The cell of the arrow, where messages and faults are marked.
+    var markCell: Point {
+        let start = hasArrow ? String(text.unicodeScalars.prefix { $0 != "→" }).columns : 0
+        return Point(column: area.column + start, row: area.row)
+    }
 }
 
 /// Finds room for labels: below or beside their nodes, or else in a list in a free corner.
@@ -23,14 +32,16 @@ struct LabelPlacement {
 
     /// The forms of a label, most readable first.
     private enum Form: CaseIterable {
-        /// `→ n6 n7`
-        case wide
         /// `→n6` above `→n7`
         case stacked
         /// `→6` above `→7`
         case stackedNumbers
+        /// `→ n6 n7`
+        case wide
         /// `→6,7`
         case numbers
+        /// The same as `stackedNumbers`, but only its arrow separates a label from the next.
+        case packed
     }
 
     init(_ input: LinkPlan.Input, router: LinkRouter) {
@@ -40,24 +51,46 @@ struct LabelPlacement {
 
     /// Places a label for each node i with `targets[i]`. Returns false if some have no room.
     mutating func place(_ targets: [[NodeID]]) -> Bool {
-        let nodes = targets.indices.filter { !targets[$0].isEmpty }
+        var rest = targets.indices.filter { !targets[$0].isEmpty }
         // Labels of one form are easier to read, so the form that fits most often comes first.
         let misfits = Form.allCases.map { form in
             var trial = self
-            return nodes.count { !trial.place(targets[$0], of: $0, form, isBeside: false) }
+            return trial.place(targets, of: rest, form).count
         }
         let best = Form.allCases[misfits.firstIndex(of: misfits.min() ?? 0) ?? 0]
-        var rest = nodes.filter { !place(targets[$0], of: $0, best, isBeside: false) }
-        for isBeside in [false, true] {
-            for form in Form.allCases {
-                rest = rest.filter { !place(targets[$0], of: $0, form, isBeside: isBeside) }
-            }
-        }
+        for form in [best] + Form.allCases { rest = place(targets, of: rest, form) }
         // A partial list would look complete.
         var listed = self
         guard rest.allSatisfy({ listed.list(targets[$0], of: $0) }) else { return false }
         self = listed
         return true
+    }
+
+    /// Returns an explanation of `labels` for the upper corners; empty if there is no room.
+    func key(to labels: [LinkLabel]) -> [(text: StyledText, area: Rect)] {
+        var entries: [StyledText] = []
+        let example = labels.first { $0.text.hasPrefix("→") && $0.destinations.count == 1 }
+        if let example {
+            let name = input.names[example.destinations[0]]
+            entries.append(.faint("\(example.text): sends to \(name)"))
+        }
+        if labels.contains(where: { $0.text.hasSuffix("↺") }) {
+            entries.append(.faint(example == nil ? "↺: sends to itself" : "↺: to itself"))
+        }
+        var (placement, key) = (self, [(text: StyledText, area: Rect)]())
+        for entry in entries {
+            let areas = edgeAreas(columns: entry.columns, rows: key.isEmpty ? [0] : [1, 0])
+            let free = areas.first { area in
+                placement.isFree(area, for: -1)
+                    && [area.column - 1, area.endColumn].allSatisfy {
+                        router.strokes[$0, area.row] == nil
+                    }
+            }
+            guard let free else { break }
+            placement.isLabel.fill(free, with: true)
+            key.append((entry, free))
+        }
+        return key
     }
 
     private func lines(_ targets: [NodeID], of node: Int, _ form: Form) -> [Line] {
@@ -67,64 +100,87 @@ struct LabelPlacement {
         guard !others.isEmpty else { return loop }
         let names = others.map { target in
             let name = input.names[target]
-            let isNumber = (form == .stackedNumbers || form == .numbers) && name == "\(target)"
-            return isNumber ? "\(target.index)" : name
+            let isNumbered = name.hasPrefix("n") && Int(name.dropFirst()) != nil
+            return isNumbered && form != .stacked && form != .wide ? String(name.dropFirst()) : name
         }
         switch form {
         case .wide: return [("→ " + (names + loop.map(\.text)).joined(separator: " "), targets)]
         case .numbers: return [("→" + names.joined(separator: ",") + (hasLoop ? "↺" : ""), targets)]
-        case .stacked, .stackedNumbers: return zip(names, others).map { ("→" + $0, [$1]) } + loop
+        case .stacked, .stackedNumbers, .packed:
+            return zip(names, others).map { ("→" + $0, [$1]) } + loop
         }
     }
 
-    private mutating func place(_ targets: [NodeID], of node: Int, _ form: Form, isBeside: Bool)
-        -> Bool
-    {
-        let (lines, box) = (lines(targets, of: node, form), input.boxes[node])
-        let width = lines.map(\.text.columns).max() ?? 0
+    /// Places the labels of `nodes` in one form, and returns the nodes whose labels have no room.
+    private mutating func place(_ targets: [[NodeID]], of nodes: [Int], _ form: Form) -> [Int] {
+        let texts = nodes.map { lines(targets[$0], of: $0, form) }
+        let widest = texts.joined().map(\.text.columns).max() ?? 0
+        return zip(nodes, texts).filter { node, lines in
+            let size = Rect(columns: lines.map(\.text.columns).max() ?? 0, rows: lines.count)
+            let free = areas(of: size, at: input.boxes[node], widest: widest).first {
+                isFree($0, for: node, mayTouch: form == .packed)
+            }
+            if let free { add(lines, of: node, in: free) }
+            return free == nil
+        }.map(\.0)
+    }
+
+    /// Returns the places for a label at a node, best first. Below the nodes, labels up to the
+    /// width `widest` start in the same column.
+    private func areas(of size: Rect, at box: Rect, widest: Int) -> [Rect] {
+        let width = max(size.columns, min(widest, box.columns))
         let below = Point(column: box.column + (box.columns - width) / 2, row: box.endRow)
-        var corners = isBeside ? [] : [below]
-        if width == 1 {
+        var corners = [below]
+        if size.columns == 1 {
             let (right, left) = (box.endColumn, box.column - 1)
             corners =
                 [right, left].map { Point(column: $0, row: box.row) } + [below]
                 + [box.endRow, box.row - 1].map { Point(column: right - 1, row: $0) }
-        } else if isBeside && lines.count <= box.rows {
-            corners = [Point(column: box.endColumn, row: box.row + (box.rows - lines.count) / 2)]
+        } else if router.strokes[box.middle.column, box.endRow] != nil {
+            // A line leaves the node there, so the label goes beside that line.
+            corners += [2, 1, -size.columns].map {
+                Point(column: box.middle.column + $0, row: box.endRow)
+            }
         }
-        let areas = corners.map {
-            Rect(column: $0.column, row: $0.row, columns: width, rows: lines.count)
+        if size.columns > 1 && size.rows <= box.rows {
+            corners.append(Point(column: box.endColumn, row: box.row + (box.rows - size.rows) / 2))
         }
-        guard let area = areas.first(where: { isFree($0, for: node) }) else { return false }
-        add(lines, of: node, in: area)
-        return true
+        return corners.map {
+            Rect(column: $0.column, row: $0.row, columns: size.columns, rows: size.rows)
+        }
     }
 
     /// Places `n12 → n0 n1` at the left or right edge, as high as possible.
     private mutating func list(_ targets: [NodeID], of node: Int) -> Bool {
         let text = input.names[NodeID(node)] + " " + lines(targets, of: node, .wide)[0].text
-        for row in input.bounds.rowRange {
-            for column in [0, input.bounds.columns - text.columns] {
-                let area = Rect(column: column, row: row, columns: text.columns, rows: 1)
-                guard isFree(area, for: -1) else { continue }
-                add([(text, targets)], of: node, in: area)
-                return true
-            }
-        }
-        return false
+        let areas = edgeAreas(columns: text.columns, rows: Array(input.bounds.rowRange))
+        guard let area = areas.first(where: { isFree($0, for: -1) }) else { return false }
+        add([(text, targets)], of: node, in: area)
+        return true
     }
 
-    /// True if the area is empty, and no other label or node is right beside it.
-    private func isFree(_ area: Rect, for node: Int) -> Bool {
+    /// Returns the lines of this width at the left and right end of each row.
+    private func edgeAreas(columns: Int, rows: [Int]) -> [Rect] {
+        rows.flatMap { row in
+            [0, input.bounds.columns - columns].map {
+                Rect(column: $0, row: row, columns: columns, rows: 1)
+            }
+        }
+    }
+
+    /// True if the area is empty, and no other node is right beside it. Unless it `mayTouch`,
+    /// neither is another label.
+    private func isFree(_ area: Rect, for node: Int, mayTouch: Bool = false) -> Bool {
         guard area.column >= 0, area.row >= 0, area.endColumn <= input.bounds.columns,
             area.endRow <= input.bounds.rows
         else { return false }
         return area.rowRange.allSatisfy { row in
             (area.column - 1...area.endColumn).allSatisfy { column in
                 let owner = router.owners[column, row]
-                guard !isLabel[column, row] else { return false }
-                guard area.columnRange.contains(column) else { return owner < 0 || owner == node }
-                return owner < 0 && router.strokes[column, row] == nil
+                guard area.columnRange.contains(column) else {
+                    return (mayTouch || !isLabel[column, row]) && (owner < 0 || owner == node)
+                }
+                return owner < 0 && !isLabel[column, row] && router.strokes[column, row] == nil
             }
         }
     }
@@ -135,7 +191,7 @@ struct LabelPlacement {
             labels.append(
                 LinkLabel(
                     source: NodeID(node), destinations: line.destinations, text: line.text,
-                    area: area.line(offset)))
+                    area: area.line(offset).leftmost(line.text.columns)))
         }
     }
 }

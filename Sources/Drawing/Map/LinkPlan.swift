@@ -1,10 +1,12 @@
 import Engine
+import Text
 
 /// The lines and labels of all links: a function of the nodes' boxes and the adjacency lists, which
 /// is computed once for all frames.
 ///
 /// A link is the first of these that passes behind no other node: a straight line, a slanted line,
-/// an arc, an orthogonal detour. If none does, it is a label at its source.
+/// an arc, an orthogonal detour. If none does, it is a label at its source. In a directed tree, all
+/// arcs but those from a parent to its children are labels.
 struct LinkPlan: Sendable {
     /// Everything that the plan depends on.
     struct Input: Equatable, Sendable {
@@ -18,6 +20,10 @@ struct LinkPlan: Sendable {
         var arity: Int?
         /// Entry i is the place of node i in that order; empty if it is i.
         var ranks: [Int] = []
+        /// True for the heap, which is directed even if it is so small that each arc has a reverse.
+        var isHeap = false
+        /// True if the boxes form a line that turns at the ends of its rows.
+        var isSerpentine = false
         /// The arcs that edits have added. They always get a line, and are routed last.
         var added: Set<Arc> = []
         /// True while the nodes move. Then all lines are straight, and may pass behind nodes.
@@ -31,6 +37,10 @@ struct LinkPlan: Sendable {
         init(_ source: Int, _ destination: Int) {
             (self.source, self.destination) = (source, destination)
         }
+
+        init(from source: NodeID, to destination: NodeID) {
+            self.init(source.index, destination.index)
+        }
     }
 
     /// One line, for the arc from `source` to `destination` and perhaps the reverse arc.
@@ -39,8 +49,6 @@ struct LinkPlan: Sendable {
         let destination: NodeID
         let isMutual: Bool
         let route: LinkRoute
-        /// True if a label stands for the link, and the line appears only while it is in use.
-        var isLatent = false
         /// True if an edit has added the link.
         var isAdded = false
     }
@@ -48,6 +56,8 @@ struct LinkPlan: Sendable {
     let input: Input
     private(set) var links: [Link] = []
     private(set) var labels: [LinkLabel] = []
+    /// The explanation of a tree's labels, where there is room for it.
+    private(set) var key: [(text: StyledText, area: Rect)] = []
     /// True if some links have neither a line nor a label, because there are too many.
     private(set) var omitsLinks = false
     /// True if some arc has no reverse arc.
@@ -55,15 +65,15 @@ struct LinkPlan: Sendable {
     /// True if every end that receives has an arrowhead. In most undirected graphs they would be
     /// clutter.
     private(set) var hasAllArrowheads = false
-    /// The router, with the cells of all boxes and permanent lines.
+    /// The router, with the cells of all boxes, lines and labels.
     private(set) var router: LinkRouter
-    /// The permanent lines.
+    /// The lines.
     private(set) var canvas: Canvas
     /// Entry i lists the arcs from node i that have a route, with their indices in `links`.
     private var arcs: [[(destination: NodeID, link: Int)]]
+    /// The arcs that never have a line, with their indices in `labels`; -1 if there is no room.
+    private var labelIndices: [Arc: Int] = [:]
 
-    /// The largest tree in which the arcs outside the tree are lines instead of labels.
-    static let largestFullyDrawnTree = 9
     /// The largest cluster whose undirected links have arrowheads.
     private static let largestWithAllArrowheads = 9
     /// The number of arcs above which no lines are planned.
@@ -92,17 +102,23 @@ struct LinkPlan: Sendable {
             return
         }
         var (pairs, labelled) = classifyArcs()
+        for pair in labelled { labelIndices[Arc(pair.source, pair.destination)] = -1 }
         let added = pairs.filter(isAdded)
         pairs.removeAll(where: isAdded)
         if isDense(pairs) { (pairs, omitsLinks) = (pairs.filter(isExample), true) }
         // Between rows that touch, a few detours at the edges would suggest another graph.
-        if hasNames, input.arity == nil, 2 * pairs.count(where: isStacked) > input.boxes.count {
+        if hasNames, input.arity == nil, !input.isSerpentine,
+            2 * pairs.count(where: isStacked) > input.boxes.count
+        {
             (pairs, omitsLinks) = (pairs.filter { !isStacked($0) }, true)
         }
-        for pair in route(pairs) + route(added: added) where !omitsLinks && hasNames {
-            labelled.append((pair.source, pair.destination, false))
-            if pair.isMutual { labelled.append((pair.destination, pair.source, false)) }
-        }
+        let labelRows = Set(labelled.map { input.boxes[$0.source].row })
+        let unrouted = route(pairs, clearingLabelsOf: labelRows)
+        label(labelled + (omitsLinks || !hasNames ? [] : unrouted))
+        let unroutedAdded = route(added: added)
+        if !omitsLinks && hasNames { label(unroutedAdded) }
+        if input.arity != nil { key = LabelPlacement(input, router: router).key(to: labels) }
+        for line in key { router.reserve(line.area) }
         for link in links {
             for step in link.route.steps {
                 canvas[step.cell] = Cell(
@@ -117,13 +133,26 @@ struct LinkPlan: Sendable {
         }
         hasAllArrowheads =
             isDirected || isSimple && input.arity == nil && count <= Self.largestWithAllArrowheads
-        if !input.isMoving { label(labelled) }
     }
 
     /// Returns the index in `links` of the line for an arc; nil if it has none.
     func link(from source: NodeID, to destination: NodeID) -> Int? {
         guard source.index < arcs.count else { return nil }
         return arcs[source.index].first { $0.destination == destination }?.link
+    }
+
+    /// True if a message must not cross the picture, but is shown at its label and its receiver.
+    /// In the heap, that holds for all messages outside the lines, with or without a label.
+    func isIndirect(from source: NodeID, to destination: NodeID) -> Bool {
+        if input.isHeap && max(source, destination).index < input.neighbors.count {
+            return link(from: source, to: destination) == nil
+        }
+        return !labelIndices.isEmpty && labelIndices[Arc(from: source, to: destination)] != nil
+    }
+
+    /// Returns the label for an arc; nil if it has none.
+    func label(from source: NodeID, to destination: NodeID) -> LinkLabel? {
+        labelIndices[Arc(from: source, to: destination)].flatMap { $0 < 0 ? nil : labels[$0] }
     }
 
     /// False if the nodes are single cells, which labels could not name, and which are too close
@@ -143,8 +172,10 @@ struct LinkPlan: Sendable {
                 ordered.append((source, node.index))
             }
         }
-        isDirected = ordered.contains { !all.contains($1 * count + $0) }
-        let labelsOthers = isDirected && input.arity != nil && count > Self.largestFullyDrawnTree
+        isDirected =
+            input.isHeap && !ordered.isEmpty
+            || ordered.contains { !all.contains($1 * count + $0) }
+        let labelsOthers = isDirected && input.arity != nil
         var (lines, labels): ([Pair], [Pair]) = ([], [])
         for (source, destination) in ordered {
             let isNew = input.added.contains(Arc(source, destination))
@@ -208,19 +239,28 @@ struct LinkPlan: Sendable {
 
     // MARK: Routing
 
-    /// Adds the lines, simplest first, and returns the pairs for which there is no room.
-    private mutating func route(_ pairs: [Pair]) -> [Pair] {
-        if input.isMoving || !hasNames {
-            return pairs.filter { !add($0, direct(from: $0.source, to: $0.destination)) }
+    /// Adds the lines, simplest first, and returns the pairs for which there is no room. The forks
+    /// of a tree leave room for the labels of nodes that start in `labelRows`.
+    private mutating func route(_ pairs: [Pair], clearingLabelsOf labelRows: Set<Int> = [])
+        -> [Pair]
+    {
+        var rest = pairs
+        if input.isSerpentine && !input.isMoving {
+            rest = rest.filter { pair in
+                let (source, destination) = (pair.source, pair.destination)
+                let turn = isStacked(pair) ? router.turn(from: source, to: destination) : nil
+                return !add(pair, turn ?? router.straight(from: source, to: destination))
+            }
         }
-        // An arrowhead on a shared stem would not tell which child sends to the parent.
-        let sharesStems = !isDirected || input.boxes.count > Self.largestFullyDrawnTree
+        if input.isMoving || !hasNames {
+            return rest.filter { !add($0, direct(from: $0.source, to: $0.destination)) }
+        }
         // Parents without room are pushed to the left, so those on the right get the upper rows.
-        var rest = (input.arity == nil ? pairs : pairs.reversed()).filter { pair in
+        rest = (input.arity == nil ? rest : rest.reversed()).filter { pair in
             guard isBranch(pair.source, pair.destination) else { return true }
-            let bundle = sharesStems ? pair.source : nil
-            let elbow = router.elbow(from: pair.source, to: pair.destination, bundle: bundle)
-            return !add(pair, elbow, bundle: bundle)
+            let stem = labelRows.contains(input.boxes[pair.source].row) ? LinkLabel.rows : 0
+            let elbow = router.elbow(from: pair.source, to: pair.destination, stem: stem)
+            return !add(pair, elbow, bundle: pair.source)
         }
         rest = rest.filter { !add($0, router.straight(from: $0.source, to: $0.destination)) }
         // Among horizontal and vertical lines, a detour looks better than an arc.
@@ -244,9 +284,10 @@ struct LinkPlan: Sendable {
         router.searchBudget = max(router.searchBudget, 200_000)
         return pairs.filter { pair in
             let (source, destination) = (pair.source, pair.destination)
-            // A slanted line of a cell or two would be a speck.
-            let slanted = router.curve(from: source, to: destination, bulges: [0])
-                .flatMap { $0.steps.count > 2 ? $0 : nil }
+            // A slanted line needs a few cells of its own, or it would be a speck that hides a link.
+            let slanted = router.curve(from: source, to: destination, bulges: [0]).flatMap { line in
+                line.steps.count { router.strokes[$0.cell] == nil } > 2 ? line : nil
+            }
             let route =
                 router.straight(from: source, to: destination) ?? slanted
                 ?? router.detour(from: source, to: destination, mayOverlap: false)
@@ -264,37 +305,36 @@ struct LinkPlan: Sendable {
     }
 
     /// Adds a link, and returns true, unless `route` is nil.
-    @discardableResult
-    private mutating func add(
-        _ pair: Pair, _ route: LinkRoute?, bundle: Int? = nil, isLatent: Bool = false
-    ) -> Bool {
+    private mutating func add(_ pair: Pair, _ route: LinkRoute?, bundle: Int? = nil) -> Bool {
         guard let route else { return false }
         let (source, destination) = (NodeID(pair.source), NodeID(pair.destination))
-        if !isLatent { router.add(route, bundle: bundle ?? input.boxes.count + links.count) }
+        router.add(route, bundle: bundle ?? input.boxes.count + links.count)
         arcs[pair.source].append((destination, links.count))
         if pair.isMutual { arcs[pair.destination].append((source, links.count)) }
         links.append(
             Link(
                 source: source, destination: destination, isMutual: pair.isMutual, route: route,
-                isLatent: isLatent, isAdded: isAdded(pair)))
+                isAdded: isAdded(pair)))
         return true
     }
 
-    /// Adds labels for arcs, and the lines that appear while they are in use.
+    /// Adds labels for both directions of the pairs. Later lines go around the labels.
     private mutating func label(_ pairs: [Pair]) {
-        guard !pairs.isEmpty else { return }
+        guard !pairs.isEmpty, !input.isMoving else { return }
         guard hasNames else { return omitsLinks = true }
         var targets = [[NodeID]](repeating: [], count: input.boxes.count)
-        for pair in pairs { targets[pair.source].append(NodeID(pair.destination)) }
+        for pair in pairs {
+            targets[pair.source].append(NodeID(pair.destination))
+            if pair.isMutual { targets[pair.destination].append(NodeID(pair.source)) }
+        }
         var placement = LabelPlacement(input, router: router)
         if !placement.place(targets) { omitsLinks = true }
-        labels = placement.labels
-        for label in labels { router.isReserved.fill(label.area, with: true) }
-        for pair in pairs where pair.source != pair.destination {
-            let route =
-                router.curve(from: pair.source, to: pair.destination, bulges: [0])
-                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: true)
-            add(pair, route, isLatent: true)
+        for label in placement.labels {
+            for node in label.destinations {
+                labelIndices[Arc(from: label.source, to: node)] = labels.count
+            }
+            router.reserve(label.area)
+            labels.append(label)
         }
     }
 }

@@ -3,14 +3,14 @@ struct LinkRouter {
     let boxes: [Rect]
     let bounds: Rect
     let hasDots: Bool
-    /// The index of the box that covers a cell; -1 for none.
+    /// The index of the box that covers a cell; -1 for none, and `Int.max` for a label.
     private(set) var owners: CellMap<Int>
     /// The lines so far.
     private(set) var strokes: CellMap<LinkRoute.Stroke?>
     /// The bundle of the line in a cell; -1 for none. Lines of one bundle may join.
     private var bundles: CellMap<Int>
-    /// True for cells that a detour should avoid: the ends of lines, and labels.
-    var isReserved: CellMap<Bool>
+    /// True for cells that a detour should avoid: the ends of lines.
+    private(set) var isReserved: CellMap<Bool>
     /// The number of states that searches may still visit, which bounds the time for any graph.
     var searchBudget = 400_000
 
@@ -22,6 +22,9 @@ struct LinkRouter {
         isReserved = CellMap(false, columns: bounds.columns, rows: bounds.rows)
         for (index, box) in boxes.enumerated() { owners.fill(box, with: index) }
     }
+
+    /// Keeps all later lines out of the cells of a label.
+    mutating func reserve(_ area: Rect) { owners.fill(area, with: .max) }
 
     /// Adds a line. Where it crosses an earlier line, it passes below, so that no junction appears.
     mutating func add(_ route: LinkRoute, bundle: Int) {
@@ -43,32 +46,47 @@ struct LinkRouter {
     func straight(from source: Int, to destination: Int) -> LinkRoute? {
         let (start, end) = (boxes[source].middle, boxes[destination].middle)
         guard start.row == end.row || start.column == end.column else { return nil }
-        return route(through: [start, end], from: source, to: destination, bundle: nil)
+        return route(through: [start, end], from: source, to: destination)
+    }
+
+    /// Returns a U-turn beside two boxes of which one is right above the other, on the outer side
+    /// if possible; nil if both sides are blocked.
+    func turn(from source: Int, to destination: Int) -> LinkRoute? {
+        let (start, end) = (boxes[source].middle, boxes[destination].middle)
+        let sides = [boxes[source].column - 1, boxes[source].endColumn]
+        for column in start.column < bounds.middle.column ? sides : sides.reversed()
+        where bounds.columnRange.contains(column) {
+            let bends = [start, end].map { Point(column: column, row: $0.row) }
+            let line = route(through: [start] + bends + [end], from: source, to: destination)
+            if let line { return line }
+        }
+        return nil
     }
 
     /// Returns a line down, across and down again, as in an organization chart; nil if it is
-    /// blocked. Lines of one `bundle` share their stem.
-    func elbow(from source: Int, to destination: Int, bundle: Int?) -> LinkRoute? {
+    /// blocked. The lines of one source share their stem, which takes at least `stem` rows if
+    /// there is room. If no row lies between the boxes, the line leaves the source at its side.
+    func elbow(from source: Int, to destination: Int, stem: Int) -> LinkRoute? {
         let (top, bottom) = (boxes[source], boxes[destination])
-        guard top.endRow < bottom.row else { return nil }
+        func line(_ corners: Point...) -> LinkRoute? {
+            route(through: corners, from: source, to: destination, bundle: source)
+        }
+        guard top.endRow < bottom.row else {
+            let bend = Point(column: bottom.middle.column, row: top.middle.row)
+            return line(top.middle, bend, bottom.middle)
+        }
         let side = (bottom.middle.column - top.middle.column).signum()
         let reach = (top.columns - 1) / 2
-        // A line with its own stem leaves room for the line to the other side.
-        let offsets = bundle == nil ? [side * min(2, reach), side, 0] : [0, 1, -1]
-        let middle = (top.endRow + bottom.row - 1) / 2
+        let highest = top.endRow + (top.endRow + stem < bottom.row ? stem : 0)
+        let middle = max(highest, (top.endRow + bottom.row - 1) / 2)
         for endOffset in [0, -side, side] where abs(endOffset) <= reach {
-            for offset in offsets where abs(offset) <= reach {
+            for offset in [0, 1, -1] where abs(offset) <= reach {
+                let (start, end) = (top.middle.column + offset, bottom.middle.column + endOffset)
                 for row in [middle, middle + 1, middle - 1]
                 where (top.endRow..<bottom.row).contains(row) {
-                    let (start, end) = (
-                        top.middle.column + offset, bottom.middle.column + endOffset
-                    )
-                    let corners = [
+                    let route = line(
                         Point(column: start, row: top.endRow - 1), Point(column: start, row: row),
-                        Point(column: end, row: row), Point(column: end, row: bottom.row),
-                    ]
-                    let route = route(
-                        through: corners, from: source, to: destination, bundle: bundle)
+                        Point(column: end, row: row), Point(column: end, row: bottom.row))
                     if let route { return route }
                 }
             }
@@ -107,10 +125,8 @@ struct LinkRouter {
     /// Returns the line through `corners`; nil if it meets another box, or a line of another
     /// bundle.
     private func route(
-        through corners: [Point], from source: Int, to destination: Int, bundle: Int?
-    )
-        -> LinkRoute?
-    {
+        through corners: [Point], from source: Int, to destination: Int, bundle: Int? = nil
+    ) -> LinkRoute? {
         var (path, cell) = ([corners[0]], corners[0])
         for corner in corners {
             while cell != corner {

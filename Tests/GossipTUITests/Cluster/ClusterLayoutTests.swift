@@ -85,10 +85,18 @@ struct ClusterLayoutTests {
                 #expect(size.columns >= 3, "\(topology) in \(columns)x\(rows)")
                 let isRound = [.circle, .star].contains(topology.outline) || topology == .heap
                 if columns >= (isRound ? 198 : 118) {
-                    #expect(size.rows == 3, "\(topology) in \(columns)x\(rows)")
+                    #expect(size.rows > 1, "\(topology) in \(columns)x\(rows)")
                 }
             }
         }
+    }
+
+    @Test func `Nodes have room for their value sets where the links stay long`() {
+        for topology in [Overlay.grid, .line] {
+            #expect(layout(topology, 25, 72, 33).size.hasValueSet, "\(topology)")
+            #expect(!layout(topology, 25, 44, 17).size.hasValueSet, "\(topology)")
+        }
+        #expect(layout(.heap, 25, 96, 43).size.hasValueSet)
     }
 
     @Test("Any number of nodes is inside any picture", arguments: Overlay.all)
@@ -131,7 +139,7 @@ struct ClusterLayoutTests {
     @Test("A line that fits is one row; a longer one turns at the ends of its rows")
     func lineTurns() {
         #expect(Set(layout(.line, 5).positions.map(\.row)).count == 1)
-        #expect(Set(layout(.line, 25, 260, 14).positions.map(\.row)).count == 1)
+        #expect(Set(layout(.line, 25, 400, 14).positions.map(\.row)).count == 1)
         let positions = layout(.line).positions
         for (one, next) in zip(positions, positions.dropFirst()) {
             #expect((one.row == next.row) != (one.column == next.column))

@@ -49,6 +49,13 @@ struct GraphPictureTests {
         #expect(layout(smaller).positions == positions)
     }
 
+    @Test(arguments: ["grid", "heap", "line"])
+    func `An added node moves no other node`(name: String) throws {
+        let original = try scenario(name)
+        let larger = try original.addingNode(linkedTo: [NodeID(12)])
+        #expect(Array(layout(larger).positions.dropLast()) == layout(original).positions)
+    }
+
     @Test func `An added link is a line of its own that passes behind no node`() throws {
         let edited = try scenario("grid").setting(link: (NodeID(0), NodeID(24)), isPresent: true)
         let snapshot = ClusterSnapshot.example(edited.overlay, nodeCount: 25)

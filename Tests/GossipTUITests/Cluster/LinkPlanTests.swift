@@ -30,7 +30,7 @@ struct LinkPlanTests {
                 comment)
         }
         var shown: Set<[NodeID]> = []
-        for link in plan.links where !link.isLatent {
+        for link in plan.links {
             shown.insert([link.source, link.destination])
             if link.isMutual { shown.insert([link.destination, link.source]) }
         }
@@ -83,21 +83,6 @@ struct LinkPlanTests {
         }
     }
 
-    @Test(arguments: [(44, 14), (68, 28), (158, 42)])
-    func `The heap of six has ten arrowheads and two self-loops`(columns: Int, rows: Int) {
-        let heap = ClusterSnapshot.example(.heap, nodeCount: 6)
-        let (picture, layout) = (heap.picture(columns, rows), heap.layout(columns, rows))
-        var received = [Int](repeating: 0, count: 6)
-        for cell in picture.cells(styled: .label) {
-            guard let arrow = ClusterGlyphs(.braille).arrows.firstIndex(of: picture[cell].glyph)
-            else { continue }
-            let target = cell.moved(Direction.all[arrow])
-            for node in 0..<6 where layout.area(of: node).contains(target) { received[node] += 1 }
-        }
-        #expect(received == [2, 2, 2, 2, 1, 1], "\n\(picture.text)")
-        #expect(picture.text.count { $0 == "↺" } == 2)
-    }
-
     @Test func `Only the direction that the value took is highlighted`() {
         // In the heap of six, n0 and n2 send to each other.
         let heap = ClusterSnapshot.example(.heap, nodeCount: 6)
@@ -115,16 +100,6 @@ struct LinkPlanTests {
             "▸▾◂▴".unicodeScalars.contains(canvas[$0].glyph)
         }
         #expect(heads.map { heap.layout(68, 28).area(of: 0).side(facing: $0) != nil } == [true])
-    }
-
-    @Test func `An arc outside the tree of a large heap is a label until a message uses it`() {
-        let heap = ClusterSnapshot.example(.heap, nodeCount: 25)
-        #expect(heap.picture(158, 42).text.contains("→ n6 n7"))
-        let plan = plan(heap, 68, 28)
-        #expect(plan.links.count { !$0.isLatent } == 24 && plan.links.count == 48)
-        let busy = heap.sending(.useful, from: 15, to: 6, hundredths: 50)
-        let counts = [heap, busy].map { $0.picture(68, 28).cells(styled: .label).count }
-        #expect(counts[1] > counts[0] + 20)
     }
 
     @Test func `The links of the selected node are double lines`() {

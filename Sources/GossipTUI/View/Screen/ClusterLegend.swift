@@ -78,7 +78,10 @@ struct ClusterLegend {
         let isDirected = hasLines && !state.snapshot.overlay.isUndirected
         let arrow = StyledText("──", .link) + .sign(signs.arrows[0], .label)
         add(arrow, "a link, and the end that receives", if: isDirected)
-        add(.label("→ n6"), "a link without a line", if: isDirected)
+        add(.faint("→n6"), "a link to n6 without a line", if: isDirected)
+        add(
+            StyledText("\(signs.head(.right))n6", .useful), "a message on that link",
+            if: isDirected && hasMessages)
         if state.glyphs == .braille {
             add(.label("↺"), "a link to the node itself", if: isDirected)
         }

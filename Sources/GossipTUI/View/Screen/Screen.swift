@@ -116,6 +116,7 @@ struct Screen {
             let summary = brief.columns > 0 ? brief : pane.summary(within: .max)
             canvas.writeLine(name + summary, in: area)
         }
+        MessageBox(state, in: layout)?.draw(on: &canvas)
     }
 
     /// Draws the panes of a chapter, whose map has no frame unless it is part of another view.
@@ -145,9 +146,6 @@ struct Screen {
         canvas.drawFrame(slot.frame, title: title, isFirst: slot.isFirst)
         let inside = slot.pane == .cluster ? slot.frame.inner : PaneFrame.inside(of: slot.frame)
         pane.draw(on: &canvas, in: inside)
-        if slot.pane == .cluster {
-            MessageBox(state, in: ClusterPane.pictureArea(in: inside))?.draw(on: &canvas)
-        }
     }
 
     private func drawPopup(on canvas: inout Canvas) {

@@ -1,0 +1,120 @@
+import Engine
+import Text
+
+/// The links that are labels. A message on such a link does not cross the picture: its head takes
+/// the place of the label's arrow, and appears again at the receiver.
+///
+/// ```
+///  n15 n16        ▶ n6
+///  ▶6  →8
+/// ```
+extension ClusterPicture {
+    /// Draws the labels, which are faint unless the followed value or the selected node uses them.
+    mutating func drawLabels() {
+        for label in plan.labels {
+            let isTravelled = label.destinations.contains {
+                self.isTravelled(from: label.source, to: $0)
+            }
+            let isSelected =
+                label.source == pane.selectedNode
+                || label.destinations.contains { $0 == pane.selectedNode }
+            write(label, style: isTravelled ? .tree : isSelected ? .title : .faint)
+        }
+        for line in plan.key { canvas.writeLine(line.text, in: line.area) }
+        for (index, source) in (pane.followed?.sources ?? []).enumerated() {
+            guard let source, plan.isIndirect(from: source, to: NodeID(index)),
+                let port = port(of: NodeID(index))
+            else { continue }
+            canvas[port.cell] = Cell(glyph: glyphs.arrows[port.heading.rawValue], style: .tree)
+        }
+    }
+
+    private mutating func write(_ label: LinkLabel, style: Style) {
+        canvas.write(label.text, column: label.area.column, row: label.area.row, style: style)
+    }
+
+    /// Lights up the label and the receiver of `messages[index]`, unless an earlier message has.
+    /// `heads` has its head for each `Direction`. With `isQuiet`, only the label's style changes.
+    mutating func lightLabel(for index: Int, heads: [Cell], isQuiet: Bool) {
+        let message = messages[index]
+        guard message.fate != .cut else { return }
+        func head(_ heading: Direction) -> Cell {
+            var cell = heads[heading.rawValue]
+            if cell.style == .redundant || cell.style == .faint { cell.style = .label }
+            // Beside a name, a letter would look like a part of it.
+            if cell.glyph.properties.isAlphabetic { cell.glyph = glyphs.arrows[heading.rawValue] }
+            return cell
+        }
+        if let label = plan.label(from: message.source, to: message.destination),
+            messageAt[label.markCell] < 0
+        {
+            let (mark, isTravelled) = (head(.right), canvas[label.markCell].style == .tree)
+            if !isQuiet || !isTravelled { write(label, style: mark.style) }
+            if !isQuiet && label.hasArrow { canvas[label.markCell] = mark }
+            messageAt.fill(label.area, with: Int32(index))
+        }
+        guard !isQuiet, let port = port(of: message.destination), messageAt[port.cell] < 0
+        else { return }
+        let mark = head(port.heading)
+        (canvas[port.cell], messageAt[port.cell]) = (mark, Int32(index))
+        if message.role != .redundant { litNodes.append((message.destination, mark.style)) }
+    }
+
+    /// Gives the borders and names of `litNodes` the styles of their messages.
+    mutating func lightReceivers() {
+        for (node, style) in litNodes {
+            let area = layout.area(of: node.index)
+            for row in area.rowRange {
+                for column in area.columnRange {
+                    let cell = canvas[column, row]
+                    let isName =
+                        cell.style == .label && !(layout.size.hasValueSet && row > area.row)
+                    if isName || cell.style == .frame { canvas[column, row].style = style }
+                }
+            }
+        }
+    }
+
+    /// Returns the cell at which labelled links arrive at a node, and the direction to the node;
+    /// nil if there is none. Between two close nodes, a mark would look like a link between them.
+    private func port(of node: NodeID) -> (cell: Point, heading: Direction)? {
+        let box = layout.area(of: node.index)
+        let isOpen = { (cell: Point) in canvas.bounds.contains(cell) && !isCovered(cell) }
+        let sides: [(cell: Point, heading: Direction)] = [
+            (Point(column: box.column - 1, row: box.middle.row), .right),
+            (Point(column: box.endColumn, row: box.middle.row), .left),
+        ].filter { !isCovered($0.cell.moved($0.heading.opposite)) }
+        let above: [(cell: Point, heading: Direction)] = [-1, 1, 0]
+            .map { (Point(column: box.middle.column + $0, row: box.row - 1), .down) }
+            .filter { box.columnRange.contains($0.cell.column) }
+        let ports = (sides + above).filter { isOpen($0.cell) }
+        return ports.first { plan.router.strokes[$0.cell] == nil } ?? ports.first
+    }
+
+    /// Replaces the arrows of impaired and cut links by the signs of their faults.
+    mutating func drawFaultsOnLabels() {
+        for label in plan.labels where label.hasArrow {
+            func isAffected(by links: BlockedLinks) -> Bool {
+                !links.isEmpty
+                    && label.destinations.contains { links.contains(from: label.source, to: $0) }
+            }
+            for fault in snapshot.faults {
+                guard let sign = sign(of: fault), let links = fault.links,
+                    label.destinations.contains(where: {
+                        links.contains(from: label.source, to: $0)
+                    })
+                else { continue }
+                canvas[label.markCell] = Cell(glyph: sign, style: .warning)
+            }
+            if isAffected(by: snapshot.blockedLinks) {
+                canvas[label.markCell] = Cell(glyph: glyphs.cut, style: .cut)
+            } else if isAffected(by: pane.previousCut) {
+                canvas[label.markCell] = Cell(glyph: glyphs.cut, style: .faint)
+            }
+        }
+        for case .next(let source, let destination) in pane.drops.map(\.target) {
+            guard let label = plan.label(from: source, to: destination) else { continue }
+            canvas[label.markCell] = Cell(glyph: glyphs.cut, style: .cut)
+        }
+    }
+}
