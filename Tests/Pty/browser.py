@@ -30,7 +30,7 @@ async function screen(time) {{
   await new Promise(resolve => setTimeout(resolve, 50));
   const places = {{}};
   for (const element of svg.querySelectorAll("text, path")) {{
-    if (getComputedStyle(element.parentNode).opacity === "0") continue;
+    if (getComputedStyle(element.closest("svg > *")).opacity === "0") continue;
     const style = getComputedStyle(element);
     const look = [style.fill, style.fillOpacity, style.fontWeight, style.textDecorationLine];
     if (element.tagName === "path") {{
@@ -42,9 +42,10 @@ async function screen(time) {{
       }}
       continue;
     }}
-    const [x, y] = ["x", "y"].map(name => element.getAttribute(name).split(" "));
     [...element.textContent].forEach((glyph, index) => {{
-      places[`${{x[index]}} ${{y[index]}}`] = [glyph, ...look];
+      if (glyph.trim() === "") return;
+      const {{x, y}} = element.getStartPositionOfChar(index);
+      places[`${{9 * Math.round(x / 9)}} ${{Math.round(y)}}`] = [glyph, ...look];
     }});
   }}
   return places;
@@ -83,7 +84,7 @@ def text(screen):
     for place, (glyph, *_) in screen.items():
         if glyph:
             x, y = map(int, place.split())
-            rows.setdefault(y // 17, {})[x // 9] = glyph.replace("\u00a0", " ")
+            rows.setdefault(y // 17, {})[x // 9] = glyph
     lines = []
     for row in range(max(rows, default=-1) + 1):
         cells = rows.get(row, {})

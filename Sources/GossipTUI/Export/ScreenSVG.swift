@@ -6,8 +6,8 @@ import Text
 /// Screens as an SVG document on a dark background: a single picture, or a looping animation that
 /// needs no script.
 ///
-/// Each character is visible for a range of frames. Characters with the same style and range share
-/// one text element, with explicit positions, so that any font keeps the grid.
+/// Each character is visible for a range of frames. Characters with the same style and range form
+/// a group of `TextRun`s.
 struct ScreenSVG {
     static let kind = FileKind(
         start: """
@@ -16,10 +16,10 @@ struct ScreenSVG {
             """)
 
     /// The sizes of a cell, the margin and the font, in pixels.
-    private static let cell = (width: 9, height: 17)
-    private static let baseline = 13
+    static let cell = (width: 9, height: 17)
     private static let margin = 10
-    private static let fontSize = 15
+    /// At this size, a character of DejaVu Sans Mono or Menlo is exactly as wide as a cell.
+    private static let fontSize = 14.95
     private static let background = "#14161b"
     private static let ink = "#d8dade"
 
@@ -42,36 +42,40 @@ struct ScreenSVG {
     private struct Element: Hashable {
         let frames: Frames
         let look: Appearance
-        /// The position of an emoji. It gets its own element, because SVG viewers disagree on
-        /// whether it counts as one character or two.
-        var position: Point?
     }
 
-    /// The characters of an element, and the attributes `x` and `y` with their places.
+    /// The characters of an element.
     private struct Characters {
-        var text = ""
-        var columns = ""
-        var rows = ""
+        var runs: [TextRun] = []
         /// Lines as thick as a cell, behind characters that fill it.
         var background = ""
         /// The end of the last of them.
         private var backgroundEnd: Point?
+        /// The approximate size of the runs, and of the elements around them.
+        private var textBytes = 130
 
-        mutating func add(_ glyph: Unicode.Scalar, left: Int, top: Int, hasBackground: Bool) {
-            text.unicodeScalars.append(glyph)
-            columns += "\(left) "
-            rows += "\(top + baseline) "
-            guard hasBackground else { return }
-            if backgroundEnd != Point(column: left, row: top) {
-                background += "M\(left) \(top + cell.height / 2).5"
+        mutating func add(_ glyph: Unicode.Scalar, at place: Point, isUnderlined: Bool) {
+            if let last = runs.indices.last {
+                let byteCount = runs[last].byteCount
+                if runs[last].append(glyph, at: place, skipsBlanks: !isUnderlined) {
+                    textBytes += runs[last].byteCount - byteCount
+                    return
+                }
+            }
+            runs.append(TextRun(glyph, at: place))
+            textBytes += runs[runs.count - 1].byteCount
+        }
+
+        mutating func addBackground(at place: Point) {
+            if backgroundEnd != place {
+                let middle = place.row * cell.height + cell.height / 2
+                background += "M\(place.column * cell.width) \(middle).5"
             }
             background += "h\(cell.width)"
-            backgroundEnd = Point(column: left + cell.width, row: top)
+            backgroundEnd = Point(column: place.column + 1, row: place.row)
         }
 
-        var byteCount: Int {
-            100 + text.utf8.count + columns.utf8.count + rows.utf8.count + background.utf8.count
-        }
+        var byteCount: Int { textBytes + background.utf8.count }
     }
 
     /// The title of the document, which browsers show.
@@ -89,6 +93,8 @@ struct ScreenSVG {
     private var previous: [Element: Characters] = [:]
     /// The approximate size of the document, without the latest screen.
     private(set) var byteCount = 0
+    /// The bytes that the latest frame added.
+    private var frameBytes = 0
     /// The screen after the latest frame, if it came too soon for a frame of its own.
     private var next: (canvas: Canvas, theme: Theme, time: Double)?
 
@@ -105,7 +111,8 @@ struct ScreenSVG {
     mutating func add(_ canvas: Canvas, in theme: Theme, at time: Double) {
         if let next, time - next.time > Self.longTime { takeNext() }
         next = (canvas, theme, time)
-        let room = Self.bytesPerSecond * (time - times[0])
+        // The document always ends with two more frames: the latest one, and `next`.
+        let room = Self.bytesPerSecond * (time - times[0]) - Double(2 * frameBytes)
         // The threshold is slightly lower, to allow for rounding.
         if time - times[times.count - 1] > Self.frameTime * 0.99 && Double(byteCount) <= room {
             takeNext()
@@ -119,7 +126,7 @@ struct ScreenSVG {
         let isOther =
             nextTheme != theme || next.columns != canvas.columns || next.rows != canvas.rows
         guard isOther || next != canvas else { return }
-        let frame = times.count
+        let (frame, previousBytes) = (times.count, byteCount)
         // Move the dictionary out of `self`, to avoid copying it for each character.
         var elements: [Element: Characters] = [:]
         swap(&elements, &previous)
@@ -134,6 +141,7 @@ struct ScreenSVG {
         if isOther { firstFrames = Array(repeating: frame, count: next.columns * next.rows) }
         (canvas, theme) = (next, nextTheme)
         times.append(time)
+        frameBytes = byteCount - previousBytes
         size = (max(size.columns, next.columns), max(size.rows, next.rows))
     }
 
@@ -147,18 +155,20 @@ struct ScreenSVG {
         let look = theme.look(of: cell.style)
         guard cell.glyph != " " || look.marksBlanks else { return 0 }
         let frames = Frames(first: firstFrames[row * canvas.columns + column], end: end)
-        let (left, top) = (column * Self.cell.width, row * Self.cell.height)
-        let element = Element(
-            frames: frames, look: look,
-            position: cell.glyph.value > 0xFFFF ? Point(column: column, row: row) : nil)
+        let (element, place) = (
+            Element(frames: frames, look: look), Point(column: column, row: row)
+        )
         let byteCount = elements[element]?.byteCount ?? 0
-        // Viewers may collapse ordinary spaces, which would shift the positions.
-        let glyph = cell.glyph == " " ? "\u{A0}" : cell.glyph
-        elements[element, default: Characters()].add(
-            glyph, left: left, top: top,
-            hasBackground: look.attributes.contains(.reverse) || look.age != nil
-                // Without a background, a scaled picture has gaps between blocks.
-                || cell.glyph == "█" && !look.attributes.contains(.dim))
+        let isUnderlined = look.attributes.contains(.underline)
+        if cell.glyph != " " || isUnderlined {
+            elements[element, default: Characters()]
+                .add(cell.glyph, at: place, isUnderlined: isUnderlined)
+        }
+        // Without a background, a scaled picture has gaps between blocks.
+        let isBlock = cell.glyph == "█" && !look.attributes.contains(.dim)
+        if look.attributes.contains(.reverse) || look.age != nil || isBlock {
+            elements[element, default: Characters()].addBackground(at: place)
+        }
         return (elements[element]?.byteCount ?? 0) - byteCount
     }
 
@@ -224,8 +234,11 @@ struct ScreenSVG {
         let background =
             characters.background.isEmpty
             ? "" : #"<path stroke="\#(color(of: look))" d="\#(characters.background)"/>"#
-        return background + #"<text\#(attributes(of: look)) x="\#(characters.columns.dropLast())" "#
-            + #"y="\#(characters.rows.dropLast())">\#(characters.text.escapedForXML)</text>"#
+        let (runs, attributes) = (characters.runs, attributes(of: look))
+        if runs.count <= 1 || attributes.isEmpty {
+            return background + runs.map { $0.element(with: attributes) }.joined()
+        }
+        return background + "<g\(attributes)>\(runs.map { $0.element() }.joined())</g>"
     }
 
     private static func attributes(of look: Appearance) -> String {

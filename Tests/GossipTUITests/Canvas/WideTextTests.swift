@@ -17,7 +17,7 @@ import Text
         #expect(canvas.text == "東京x")
         #expect(canvas[0, 0].glyph == "東" && canvas[2, 0].glyph == "京" && canvas[4, 0].glyph == "x")
         #expect(canvas.output(since: nil, in: .monochrome).hasSuffix("東京x"))
-        #expect(ScreenSVG(canvas, in: .monochrome).text.contains(">東京x</text>"))
+        #expect(ScreenSVG(canvas, in: .monochrome).text.contains(#"x="18" y="13">京</text>"#))
     }
 
     @Test func `Half a wide character is never shown`() {

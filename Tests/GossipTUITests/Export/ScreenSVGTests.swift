@@ -9,7 +9,7 @@ import Testing
     import FoundationXML
 #endif
 
-/// Pictures of screens, read as a browser reads them.
+/// Pictures of screens, read as a viewer that leaves the spacing to a monospaced font.
 @Suite struct ScreenSVGTests {
     /// Reads the characters of a document, with their places and the times at which they are shown.
     private final class Reader: NSObject, XMLParserDelegate {
@@ -33,7 +33,9 @@ import Testing
 
         private var characters: [Character] = []
         private var animation: Animation?
-        private var positions: (x: [Int], y: [Int])?
+        /// The number of open groups, including the group of the animation.
+        private var depth = 0
+        private var run: (x: Int, y: Int, length: Int)?
         private var text = ""
 
         func parser(
@@ -43,32 +45,38 @@ import Testing
             let list = { (name: String, separator: Swift.Character) in
                 (attributes[name] ?? "").split(separator: separator).compactMap { Double($0) }
             }
+            if name == "g" { depth += 1 }
             if name == "animate", let length = Double(attributes["dur"]?.dropLast() ?? "") {
                 animation = Animation(
                     length: length,
                     steps: zip(list("keyTimes", ";"), list("values", ";")).map { ($0, $1 == 1) })
             }
-            if name == "text" {
-                positions = (list("x", " ").map(Int.init), list("y", " ").map(Int.init))
-            }
+            guard name == "text" else { return }
+            let (x, y) = (list("x", " "), list("y", " "))
+            #expect(x.count == 1 && y.count == 1, "librsvg ignores lists")
+            run = (Int(x[0]), Int(y[0]), Int(list("textLength", " ").first ?? 9))
         }
 
         func parser(_ parser: XMLParser, foundCharacters string: String) {
-            if positions != nil { text += string }
+            if run != nil { text += string }
         }
 
         func parser(
             _ parser: XMLParser, didEndElement name: String, namespaceURI: String?,
             qualifiedName: String?
         ) {
-            if name == "g" { animation = nil }
-            guard name == "text", let (x, y) = positions else { return }
+            if name == "g" { depth -= 1 }
+            if depth == 0 { animation = nil }
+            guard name == "text", let (x, y, length) = run else { return }
             let glyphs = Array(text.unicodeScalars)
-            #expect(glyphs.count == x.count && glyphs.count == y.count)
-            for (glyph, (x, y)) in zip(glyphs, zip(x, y)) {
-                characters.append(Character(x: x, y: y, glyph: glyph, animation: animation))
+            #expect(length == 9 * glyphs.count && !text.contains("  "))
+            for (index, glyph) in glyphs.enumerated() where glyph != " " && glyph != "\u{A0}" {
+                // Other characters may come from a font of another width.
+                #expect(glyphs.count == 1 || glyph.isASCII || ("─"..."▟").contains(glyph))
+                characters.append(
+                    Character(x: x + 9 * index, y: y, glyph: glyph, animation: animation))
             }
-            (positions, text) = (nil, "")
+            (run, text) = (nil, "")
         }
 
         /// Returns the text on the screen at `time`, one line per row.
@@ -79,7 +87,7 @@ import Testing
                 while rows.count <= row { rows.append([]) }
                 while rows[row].count <= column { rows[row].append(" ") }
                 #expect(rows[row][column] == " ", "two characters at one place")
-                rows[row][column] = character.glyph == "\u{A0}" ? " " : character.glyph
+                rows[row][column] = character.glyph
             }
             return rows.map { String(String.UnicodeScalarView($0)) }.joined(separator: "\n")
         }
