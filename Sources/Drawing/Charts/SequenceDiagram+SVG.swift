@@ -2,7 +2,8 @@ import Engine
 import Text
 
 /// The diagram as a picture. Every sending and every arrival has a row of its own, in order of
-/// time, so that arrows slope downward, and cross where messages overtake each other.
+/// time, so that arrows slope downward, and cross where messages overtake each other. While a
+/// message is in flight, the space between two rows grows with the time between them.
 extension SequenceDiagram {
     /// The start of `svg` in any version, with `%` for each number.
     package static let svgStart = """
@@ -13,6 +14,9 @@ extension SequenceDiagram {
     private static let (top, rowHeight, margin) = (132.0, 15.0, 230.0)
     /// The number of rows after which the names are repeated.
     private static let sectionRows = 50
+    /// The most space that time adds between all rows, which keeps the picture below the 32,767
+    /// pixels that librsvg draws, and the most that the delay of a message in flight adds below.
+    private static let maxStretch = (rows: 12_000.0, delay: 300.0)
     /// The width of a character of a label, generously.
     private static let characterWidth = 6.8
 
@@ -22,27 +26,32 @@ extension SequenceDiagram {
         let spacing = max(64, roomy, Double(min(longest, 24)) * 8.5 + 12).rounded()
         let lifelines = participants.indices.map { Self.margin + spacing * Double($0) }
         let (rows, times) = self.rows
-        let bottom = Self.y(ofRow: times.count) + 6
+        let (heights, ends) = heights(of: rows, at: times)
+        let bottom = max(ends.max() ?? 0, (heights.last ?? Self.top) + Self.rowHeight) + 6
         let heading = 40 + Double(max(title.columns * 11, (omission?.columns ?? 0) * 7))
         let width = max(860, heading, Self.margin + spacing * Double(lifelines.count - 1) + 290)
         var elements = [Self.text(title, 20, 30, "title")] + Self.legend
         if let omission { elements.append(Self.text(omission, 20, 52, "note")) }
-        elements += lifelineElements(at: lifelines, rowCount: times.count, bottom: bottom)
+        elements += lifelineElements(at: lifelines, heights: heights, bottom: bottom)
         for (row, time) in times.enumerated()
         where row == 0 || time.timestamp != times[row - 1].timestamp {
-            elements.append(Self.text("\(time.timestamp) s", 70, Self.y(ofRow: row) + 4, "time"))
+            elements.append(Self.text("\(time.timestamp) s", 70, heights[row] + 4, "time"))
         }
         let columns = columns
         var labels: [String] = []
-        for (record, rows) in zip(records, rows) {
+        let latencies = MessageLatencies(records)
+        for (index, record) in records.enumerated() {
             let from = lifelines[columns[record.sender] ?? 0]
             let to = lifelines[columns[record.receiver] ?? 0]
-            let end = rows.end.map(Self.y) ?? Self.y(ofRow: rows.start) + Self.rowHeight
-            elements.append(arrow(record, from: (from, Self.y(ofRow: rows.start)), to: (to, end)))
+            let start = heights[rows[index].start]
+            elements.append(arrow(record, from: (from, start), to: (to, ends[index])))
             // A label is on the side that its arrow does not take, unless there is no room.
-            let caption = record.caption(within: 32)
+            let latency = latencies.isSlow[index] ? latencies.values[index] : nil
+            let caption =
+                record.caption(within: 32)
+                + (latency.map { ", took \(($0.inSeconds * 1_000).fixed(0)) ms" } ?? "")
             let isLeft = to > from && from - Double(caption.columns) * Self.characterWidth > 84
-            let y = Self.y(ofRow: rows.start) + (isLeft || to < from ? 4 : -3)
+            let y = start + (isLeft || to < from ? 4 : -3)
             let style = "label \(Self.style(of: record))\(isLeft ? " end" : "")"
             labels.append(Self.text(caption, from + (isLeft ? -6 : 6), y, style))
         }
@@ -58,8 +67,31 @@ extension SequenceDiagram {
             """
     }
 
-    private static func y(ofRow row: Int) -> Double {
-        top + rowHeight * Double(row + 2 * (row / sectionRows))
+    /// Returns the vertical positions of the rows at `times`, and of the end of each message.
+    private func heights(of rows: [(start: Int, end: Int?)], at times: [Instant])
+        -> (rows: [Double], ends: [Double])
+    {
+        // Entry i is the time from row i - 1 to row i if a message is in flight in between.
+        var seconds = [Double](repeating: 0, count: times.count)
+        for (start, end) in rows {
+            for row in (start...(end ?? times.count - 1)).dropFirst() {
+                seconds[row] = (times[row] - times[row - 1]).inSeconds
+            }
+        }
+        let stretch = min(Self.maxStretch.rows, Self.rowHeight * Double(times.count + 8))
+        let scale = stretch / max(1e-6, seconds.reduce(0, +))
+        var elapsed = 0.0
+        let heights = seconds.enumerated().map { row, gap in
+            elapsed += gap
+            let rowCount = row + 2 * (row / Self.sectionRows)
+            return Self.top + Self.rowHeight * Double(rowCount) + (scale * elapsed).rounded()
+        }
+        let ends = zip(records, rows).map { record, rows -> Double in
+            if let end = rows.end { return heights[end] }
+            let delay = min(Self.maxStretch.delay, scale * record.delay.inSeconds).rounded()
+            return heights[heights.count - 1] + Self.rowHeight + delay
+        }
+        return (heights, ends)
     }
 
     /// The rows at which each message starts and ends, and the time of each row. A client's message
@@ -90,12 +122,15 @@ extension SequenceDiagram {
     }
 
     /// Returns the lifelines, with their names at both ends and at regular distances.
-    private func lifelineElements(at places: [Double], rowCount: Int, bottom: Double) -> [String] {
+    private func lifelineElements(at places: [Double], heights: [Double], bottom: Double)
+        -> [String]
+    {
         zip(participants, places).flatMap { participant, x -> [String] in
             let name = name(of: participant).shortened(to: 24)
-            let between = stride(from: Self.sectionRows, to: rowCount, by: Self.sectionRows).map {
-                Self.text(name, x, Self.y(ofRow: $0) - 18, "name again")
-            }
+            let between = stride(from: Self.sectionRows, to: heights.count, by: Self.sectionRows)
+                .map {
+                    Self.text(name, x, heights[$0] - 18, "name again")
+                }
             return between + [
                 #"<path class="lifeline" d="M\#(x) \#(Self.top - 16)V\#(bottom)"/>"#,
                 Self.text(name, x, Self.top - 24, "name"), Self.text(name, x, bottom + 18, "name"),

@@ -39,52 +39,15 @@ package struct SequenceDiagram: Sendable {
         Dictionary(uniqueKeysWithValues: zip(participants, participants.indices))
     }
 
-    // MARK: Mermaid
-
-    /// The most messages that Mermaid draws with its default limit of 50,000 characters.
-    package static let maxMermaidMessages = 400
-
-    /// The diagram in Mermaid's language. Participants have generated IDs, so that any name works.
-    package var mermaid: String {
-        let columns = columns
-        var lines = ["title \(title.escapedForMermaid)"]
-        lines += participants.enumerated().map {
-            "participant p\($0) as \(name(of: $1).escapedForMermaid)"
-        }
-        if let omission, !participants.isEmpty {
-            let span = participants.count > 1 ? "p0,p\(participants.count - 1)" : "p0"
-            lines.append("Note over \(span): \(omission.escapedForMermaid)")
-        }
-        for record in records {
-            let arrow =
-                switch record.fate {
-                case .inFlight: "--)"
-                case .dropped, .timedOut: "-x"
-                case .delivered: record.isRedundant ? "-->>" : "->>"
-                }
-            let (from, to) = (columns[record.sender] ?? 0, columns[record.receiver] ?? 0)
-            let text = "\(record.sentAt.timestamp) s \(record.caption(within: 40))"
-            lines.append("p\(from)\(arrow)p\(to): \(text.escapedForMermaid)")
-        }
-        return (["sequenceDiagram"] + lines.map { "    \($0)" }).joined(separator: "\n")
+    /// The number of messages and their times: `12 messages from 0.100 s to 0.800 s`.
+    package var extent: String {
+        let times = [records.first, records.last].map { ($0?.sentAt ?? .zero).timestamp }
+        return "\(records.count.grouped("message")) from \(times[0]) s to \(times[1]) s"
     }
 }
 
 extension SequenceDiagram.Participant {
     package func name(in names: NodeNames) -> String {
         if case .node(let node) = self { names[node] } else { "client" }
-    }
-}
-
-extension String {
-    /// The text with entity codes for all characters that could be Mermaid's syntax, or HTML.
-    fileprivate var escapedForMermaid: String {
-        escaping { scalar in
-            if scalar.value < 0x20 { return " " }
-            let isPlain =
-                scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
-                || " .,_-(){}…".unicodeScalars.contains(scalar)
-            return isPlain ? nil : "#\(scalar.value);"
-        }
     }
 }

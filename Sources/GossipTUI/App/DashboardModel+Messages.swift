@@ -85,6 +85,9 @@ extension DashboardModel {
         pushRun(previous)
         clusters = changed
         state.sessionEnd = nil
+        if case .delay = command.effect, command.number == state.selectedMessage?.number {
+            state.watchDelay()
+        }
         state.mode.behavior.noteCommand(in: &state)
         let done =
             switch command.effect {
@@ -123,8 +126,8 @@ extension DashboardModel {
 
     private mutating func exportDiagram(to path: String?) {
         let (filter, names) = (state.messageFilter, state.snapshot.names)
-        let first = state.isMoving ? nil : state.messageBrowser.firstRow
-        let records = run.messages(SequenceDiagram.maxMermaidMessages, near: first, filter)
+        let first = state.firstMessageRow
+        let records = run.messages(DiagramExport.maxMessages, near: first, filter)
         guard let top = records.first, let bottom = records.last else {
             state.notice = "there are no messages to export"
             return
@@ -138,10 +141,11 @@ extension DashboardModel {
         let missing = [(hasEarlier, "earlier"), (hasLater, "later")].filter(\.0).map(\.1)
         if !missing.isEmpty {
             diagram.omission =
-                "\(records.count.grouped("message")) from \(top.sentAt.timestamp) s to "
-                + "\(bottom.sentAt.timestamp) s, without \(missing.joined(separator: " and ")) ones."
+                "\(diagram.extent), without \(missing.joined(separator: " and ")) ones."
         }
-        let receipt = DiagramExport(diagram: diagram, ownFiles: exportedFiles).write(to: path)
+        let export = DiagramExport(
+            diagram: diagram, keepsNewest: first == nil, ownFiles: exportedFiles)
+        let receipt = export.write(to: path)
         exportedFiles.formUnion(receipt.versions)
         state.notice = receipt.notice
     }

@@ -5,9 +5,13 @@ import Text
 /// The sequence diagram as files.
 struct DiagramExport {
     let diagram: SequenceDiagram
+    /// True if a Mermaid file that cannot hold all messages has the newest, and not the oldest.
+    var keepsNewest = false
     /// The files that this session wrote, which may be replaced unless they have changed since.
     var ownFiles: Set<FileVersion> = []
 
+    /// The most messages in an exported diagram.
+    static let maxMessages = 400
     /// The extension of a Mermaid file.
     static let mermaidSuffix = ".mmd"
 
@@ -30,19 +34,28 @@ struct DiagramExport {
         guard let paths = path.map({ [$0] }) ?? free else {
             return Exports.Receipt(notice: "messages-1 to messages-999 exist already: give a name")
         }
+        let part = diagram.fittingMermaid(keepsNewest: keepsNewest)
         for path in paths {
             let isSVG = path.hasSuffix(".svg")
             do throws(SystemFailure) {
                 var file = try AtomicFile(
                     path: path, inPlaceOf: [isSVG ? Self.picture : Self.mermaid], or: ownFiles)
-                try file.write((isSVG ? diagram.svg : diagram.mermaid) + "\n")
+                try file.write((isSVG ? diagram.svg : part.mermaid) + "\n")
                 try file.finish()
             } catch {
                 return Exports.Receipt(notice: "'\(path)' cannot be written: \(error)")
             }
         }
-        let count = diagram.records.count.grouped("message")
+        let isShortened =
+            part.records.count < diagram.records.count
+            && paths.contains { $0.hasSuffix(Self.mermaidSuffix) }
+        let count =
+            (paths.count == 1 && isShortened ? part : diagram).records.count.grouped("message")
+        let limit =
+            "; Mermaid's limit of \(SequenceDiagram.maxMermaidLength.grouped) characters leaves out "
+            + "the \(keepsNewest ? "oldest" : "newest") \(diagram.records.count - part.records.count)"
         return Exports.Receipt(
-            notice: "wrote \(paths.joined(separator: " and ")) with \(count)", files: paths)
+            notice: "wrote \(paths.joined(separator: " and ")) with \(count)"
+                + (isShortened ? limit : ""), files: paths)
     }
 }

@@ -17,6 +17,9 @@ struct MessageBrowser: ViewState {
     var selection: Int?
     /// The event of the diagram's first row; nil to show the newest messages.
     var firstRow: Int?
+    /// The value that the diagram stays with, because the user delayed one of its messages; nil if
+    /// there is none.
+    var delayedValue: ValueID?
 }
 
 /// The messages on the screen, which are fetched only for the diagram and the selection.
@@ -101,13 +104,32 @@ extension DashboardState {
     var messageFilter: MessageFilter {
         switch messageBrowser.scope {
         case .followedValue:
-            // A protocol with a goal of its own goes on after a value has reached all nodes.
-            (snapshot.scenario.broadcastProtocol.traits.goal == nil ? shownValue : selectedValue)
-                .map(MessageFilter.value) ?? .all
+            (messageBrowser.delayedValue ?? diagramValue).map(MessageFilter.value) ?? .all
         case .all: .all
         case .nodes(let nodes): .nodes(nodes)
         case .inFlight: .inFlight
         }
+    }
+
+    /// The value that the diagram follows. A protocol with a goal of its own goes on after a value
+    /// has reached all nodes.
+    private var diagramValue: ValueID? {
+        snapshot.scenario.broadcastProtocol.traits.goal == nil ? shownValue : selectedValue
+    }
+
+    /// The event of the diagram's first row; nil for the newest messages. While the run plays, the
+    /// diagram follows it, unless a delayed message is selected.
+    var firstMessageRow: Int? {
+        isMoving && selectedMessage?.delay ?? .zero == .zero ? nil : messageBrowser.firstRow
+    }
+
+    /// Keeps the selected message in the diagram, so that the user sees the effect of its delay.
+    mutating func watchDelay() {
+        guard let record = selectedMessage else { return }
+        messageBrowser.firstRow = record.event
+        guard case .value(let value) = messageFilter else { return }
+        messageBrowser.delayedValue =
+            record.content.carries(value) ? value : record.content.values.first
     }
 
     /// The selected message; nil if there is none, or if it has not been sent by the moment shown.

@@ -82,6 +82,22 @@ struct MessageViewTests {
         #expect(player.now == now && player.value?.holderCount == 4)
     }
 
+    @Test func `A delayed message has the longest bar, and runs down its receiver's lifeline`()
+        throws
+    {
+        var player = try player()
+        #expect(!screen(player).contains("▼"))
+        player.type("message 0")
+        player.press("W")
+        player.play(to: .zero + .milliseconds(900))
+        #expect(player.state.messageFilter == .value(ValueID(0)))
+        let lines = screen(player).split(separator: "\n")
+        let row = try #require(lines.firstIndex { $0.contains("delayed") && $0.contains("▰") })
+        let bars = lines.map { line in line.count { $0 == "▰" } }
+        #expect(bars.count { $0 > bars[row] / 3 } == 1)
+        #expect(lines[(row + 1)...].contains { $0.contains("▼") })
+    }
+
     @Test func `A message without latency can be dropped`() throws {
         var player = try player()
         player.type("network ideal latency 0")

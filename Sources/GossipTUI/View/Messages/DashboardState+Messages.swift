@@ -74,7 +74,7 @@ extension DashboardState {
 
     /// Clears the selection, and returns false if there was none.
     mutating func deselectMessage() -> Bool {
-        defer { (messageBrowser.selection, messageBrowser.firstRow) = (nil, nil) }
+        defer { messageBrowser = MessageBrowser(scope: messageBrowser.scope) }
         return selectedMessage != nil
     }
 }
@@ -87,9 +87,7 @@ extension WatchedRun {
         window.batchWait = window.selected.flatMap(batchWait)
         let count = state.messageRowCount
         guard count > 0 else { return window }
-        // While the run plays, the diagram follows it.
-        let first = state.isMoving ? nil : state.messageBrowser.firstRow
-        window.rows = messages(count, near: first, window.filter)
+        window.rows = messages(count, near: state.firstMessageRow, window.filter)
         if let top = window.rows.first, let bottom = window.rows.last {
             window.hasEarlier = !messages(1, before: top.event, window.filter).isEmpty
             window.hasLater = !messages(1, from: bottom.event + 1, window.filter).isEmpty

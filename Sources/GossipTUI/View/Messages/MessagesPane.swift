@@ -6,11 +6,11 @@ import Text
 /// The sequence diagram, with a row for each message, and the selected message below it.
 ///
 /// ```
-///       client  n0      n1      n2
+///       client  n0      n1      n2                            latency
 /// 0.000   ├─────────────▶       │   client→n1 broadcast {1}
-///         │     ◀━━{1}━━┥       │   n1→n0 {1}
+///         │     ◀━━{1}━━┥       │   n1→n0 {1}                ▰▰▰
 ///         │     │       ├──{1}──✗   n1→n2 {1} lost
-/// 0.100   │     ├┄┄┄┄┄┄{1}┄┄┄┄┄┄▷   n0→n2 {1} 31 ms
+/// 0.100   │     ├······{1}······▷   n0→n2 {1} in 31 ms       ▰▰▱
 /// ```
 struct MessagesPane: Pane {
     let state: DashboardState

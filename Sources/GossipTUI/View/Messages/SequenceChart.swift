@@ -4,6 +4,8 @@ import Engine
 import Text
 
 /// A sequence diagram in cells: times at the left, a row for each arrow, and words at the right.
+/// If there is room, a bar shows the latency of each message. The arrow of a slow message also runs
+/// down its receiver's lifeline, past the messages that were sent before it arrived.
 struct SequenceChart {
     /// The value of the filter, which need not be repeated in every row; nil for other filters.
     var followedValue: ValueID?
@@ -21,6 +23,10 @@ struct SequenceChart {
     /// The least width of the words at the right, which suffices for `n12→n13 {0} lost`.
     private static let minNoteColumns = 16
 
+    /// The range of the width of the bars, and the width that they leave to the words.
+    private static let barColumns = 7...16
+    private static let usualNoteColumns = 24
+
     /// Creates the chart of `records`. Idle participants in `lifelines` are drawn if there is room.
     init(
         _ records: [MessageRecord], lifelines: [SequenceDiagram.Participant],
@@ -35,7 +41,7 @@ struct SequenceChart {
             2 * (whole.participants.count - 1) <= room
             ? whole : SequenceDiagram(title: "", records, names: snapshot.names)
         let gaps = max(1, diagram.participants.count - 1)
-        let roomy = (columns - left - max(28, columns / 3)) / gaps
+        let roomy = (columns - left - max(36, columns / 3)) / gaps
         spacing = max(1, min(24, max(roomy, min(4, room / gaps))))
         // Names alternate between two rows, so each has the width of two lifelines.
         let given =
@@ -81,6 +87,11 @@ struct SequenceChart {
         drawNames(on: &canvas, rows: nameRows, of: selected)
         let flights = flights
         let noteColumn = column(diagram.participants.count - 1) + 2
+        let latencies = MessageLatencies(diagram.records) { record in
+            max(snapshot.now, record.number.flatMap { flights[$0]?.arrivesAt } ?? .zero)
+        }
+        let bars = barArea(on: canvas, after: noteColumn).droppingRows(nameRows)
+        drawBars(of: latencies, in: bars, on: &canvas)
         var previousTime = ""
         for (offset, record) in diagram.records.enumerated() {
             let (row, time) = (nameRows + offset, record.sentAt.timestamp)
@@ -96,10 +107,80 @@ struct SequenceChart {
             }
             let ends = (column(indices[record.sender] ?? 0), column(indices[record.receiver] ?? 0))
             draw(record, look, from: ends.0, to: ends.1, row: row, on: &canvas)
-            let note = note(on: record, flight, within: canvas.columns - noteColumn)
+            let latency = latencies.values[offset]
+            let end = bars.columns > 0 && latency != nil ? bars.column - 1 : canvas.columns
+            let slow = latencies.isSlow[offset] ? latency : nil
+            let note = note(on: record, flight, slowLatency: slow, within: end - noteColumn)
             canvas.write(note, column: noteColumn, row: row, style: look.style)
         }
+        for (offset, record) in diagram.records.enumerated()
+        where latencies.isSlow[offset] && record.duplicateCount == 0 {
+            guard let latency = latencies.values[offset], record.sender != record.receiver
+            else { continue }
+            let start = Point(column: column(indices[record.receiver] ?? 0), row: nameRows + offset)
+            let passed = diagram.records[(offset + 1)...].count {
+                $0.sentAt < record.sentAt + latency
+            }
+            drawDescent(of: record, from: start, past: passed, on: &canvas)
+        }
     }
+
+    // MARK: Latencies
+
+    /// Returns the columns of the bars; none if the words at `noteColumn` leave no room.
+    private func barArea(on canvas: Canvas, after noteColumn: Int) -> Rect {
+        let room = canvas.columns - noteColumn - 1
+        let spare = min(room - Self.usualNoteColumns, Self.barColumns.upperBound)
+        let columns = Self.barColumns.contains(spare) ? spare : 0
+        return canvas.bounds.droppingColumns(canvas.columns - columns)
+    }
+
+    /// Draws a bar for each latency, hollow for the time that is still to come.
+    private func drawBars(of latencies: MessageLatencies, in area: Rect, on canvas: inout Canvas) {
+        guard area.columns > 0 else { return }
+        canvas.write("latency", column: area.column, row: area.row - 1, style: .label)
+        let longest = latencies.values.compactMap(\.self).reduce(latencies.median * 2, max)
+        guard longest > .zero else { return }
+        let cells = { (span: TimeSpan) in
+            Int((span.inSeconds / longest.inSeconds * Double(area.columns)).rounded())
+        }
+        for (offset, record) in diagram.records.enumerated() {
+            guard let latency = latencies.values[offset], latency > .zero else { continue }
+            let (length, elapsed) = (max(1, cells(latency)), snapshot.now - record.sentAt)
+            let bar = StyledText.bar(
+                elapsed < latency ? cells(elapsed) : length, of: length,
+                latencies.isSlow[offset] ? ArrowLook.slowStyle : .label, isThin: true)
+            canvas.writeLine(bar, in: area.line(offset))
+        }
+    }
+
+    /// Continues the arrow that ends at `start` downward, past `count` other messages. It passes
+    /// behind their ends and labels.
+    private func drawDescent(
+        of record: MessageRecord, from start: Point, past count: Int, on canvas: inout Canvas
+    ) {
+        let isInFlight = record.fate == .inFlight
+        let (line, head): (Unicode.Scalar, Unicode.Scalar) =
+            switch (isInFlight, glyphs) {
+            case (false, .ascii): ("!", "v")
+            case (true, .ascii): (":", "v")
+            case (false, _): ("║", "▼")
+            case (true, .blocks): (":", "v")
+            case (true, .braille): ("┊", "▽")
+            }
+        let passable = (glyphs == .ascii ? "│─━.!:" : "│─━·║┊:").unicodeScalars
+        let rows = (start.row + 1..<start.row + count + 2).filter {
+            $0 < canvas.rows && passable.contains(canvas[start.column, $0].glyph)
+        }
+        guard let last = rows.last else { return }
+        canvas[start].glyph = record.receiver > record.sender ? "╮" : "╭"
+        for row in rows {
+            canvas[start.column, row] = Cell(
+                glyph: row == last ? head : line, style: ArrowLook.slowStyle)
+        }
+    }
+
+    // MARK: Names, arrows and words
 
     /// The entries of the snapshot for the messages of the chart that are in flight.
     private var flights: [Int: InFlightMessage] {
@@ -164,10 +245,12 @@ struct SequenceChart {
             label, column: start + (length - label.columns) / 2, row: row, style: look.style)
     }
 
-    /// Returns the route, the label and the fate, or as many of them as fit.
-    private func note(on record: MessageRecord, _ flight: InFlightMessage?, within columns: Int)
-        -> String
-    {
+    /// Returns the route, the label and the fate, or as many of them as fit. `slowLatency` is nil
+    /// unless the message is slow.
+    private func note(
+        on record: MessageRecord, _ flight: InFlightMessage?, slowLatency: TimeSpan?,
+        within columns: Int
+    ) -> String {
         var words = record.remarks
         if record.fate == .inFlight {
             let left = flight.map {
@@ -175,6 +258,8 @@ struct SequenceChart {
             }
             let isWaiting = record.waitingSince != nil || flight?.fate == .waits
             words.append(isWaiting ? "waits" : left.map { "in \($0)" } ?? "in flight")
+        } else if let slowLatency {
+            words.append("\(slowLatency.wholeMilliseconds) ms")
         }
         let route =
             diagram.name(of: record.sender) + glyphs.arrow + diagram.name(of: record.receiver)
@@ -192,72 +277,9 @@ struct SequenceChart {
             [route, label, fate], isObvious ? [route, fate] : [route, label, fate],
             [short, label, fate], isObvious ? [short, fate] : [short, label, fate],
             isRouteFirst ? [short, label] : [label, fate], [label, fate],
-            [words.first ?? label], [route],
+            [short, words.first ?? label], [words.first ?? label], [route],
         ]
         return choices.lazy.map { $0.filter { !$0.isEmpty }.joined(separator: " ") }
             .first { $0.columns <= columns } ?? ""
-    }
-}
-
-/// The glyphs of an arrow, which tell its fate without colour.
-struct ArrowLook {
-    var line: Unicode.Scalar = "─"
-    var left: Unicode.Scalar = "◀"
-    var right: Unicode.Scalar = "▶"
-    /// The sign for a message from a node to itself.
-    var loop: Unicode.Scalar
-    var style: Style
-
-    private enum Kind: String, CaseIterable {
-        case useful = "new values"
-        case plain = "nothing new"
-        case inFlight = "in flight"
-        case lost
-        case cut
-        case duplicated
-    }
-
-    private init(_ kind: Kind, glyphs: GlyphSet) {
-        let isASCII = glyphs == .ascii
-        (loop, style) = (glyphs == .braille ? "↺" : "@", .redundant)
-        switch kind {
-        case .plain: break
-        case .useful: (line, style) = ("━", .useful)
-        case .inFlight:
-            line = isASCII ? "." : "·"
-            (left, right) = glyphs == .braille ? ("◁", "▷") : ("(", ")")
-        case .lost: (left, right, loop, style) = ("✗", "✗", "✗", .cut)
-        case .cut: (left, right, loop, style) = ("#", "#", "#", .cut)
-        case .duplicated:
-            (left, right) = isASCII ? ("2", "2") : ("«", "»")
-            style = .warning
-        }
-    }
-
-    /// Creates the look of `record`. `role` is its usefulness while it is in flight, if known.
-    init(_ record: MessageRecord, role: InFlightMessage.Role?, glyphs: GlyphSet) {
-        switch record.fate {
-        case .dropped(.cut): self.init(.cut, glyphs: glyphs)
-        case .dropped, .timedOut: self.init(.lost, glyphs: glyphs)
-        case .inFlight:
-            self.init(.inFlight, glyphs: glyphs)
-            style = role == .useful ? .useful : role == .repair ? .repair : .label
-        case .delivered:
-            self.init(record.wasUseful ? .useful : .plain, glyphs: glyphs)
-            if !record.wasUseful && !record.isRedundant { style = .plain }
-            if record.wasUseful && record.content.purpose() == .repair { style = .repair }
-        }
-        guard record.duplicateCount > 0, style != .cut else { return }
-        let twice = ArrowLook(.duplicated, glyphs: glyphs)
-        (left, right, style) = (twice.left, twice.right, twice.style)
-    }
-
-    /// Returns an example of each kind of arrow, with its meaning.
-    static func legend(in glyphs: GlyphSet) -> [StyledText] {
-        Kind.allCases.map { kind in
-            let look = ArrowLook(kind, glyphs: glyphs)
-            return .sign(look.line, look.style, count: 2) + .sign(look.right, look.style)
-                + .label(" \(kind.rawValue)")
-        }
     }
 }
