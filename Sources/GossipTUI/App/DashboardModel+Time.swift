@@ -94,7 +94,7 @@ extension DashboardModel {
             state.reset(nodeCount: nodes.recording.scenario.nodeCount)
             return showNotice(notice, for: Self.longNoticeDuration)
         }
-        let mistake = ScreenLayout(state).shows(.challenge) ? nil : mistakes.first
+        let mistake = mistakes.first.flatMap { ScreenLayout(state).shows(.challenge) ? nil : $0 }
         let hasStopped = clusters.first.nodes?.hasStopped ?? false
         if hasStopped { state.playback = .paused }
         let words = [mistake, hasStopped ? state.wordsAfterStop : nil].compactMap(\.self)

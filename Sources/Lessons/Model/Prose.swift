@@ -34,14 +34,23 @@ package struct Prose: Hashable, Sendable {
         }
     }
 
+    /// A line of a paragraph, or a row of a table.
+    package struct Line {
+        package let text: String
+        /// True for the first row of a table that has several columns.
+        package var isHeader = false
+        /// True if the paragraph continues in the next line.
+        package var isContinued = false
+    }
+
     /// Returns all lines. Paragraphs are wrapped to `width`; tables are not.
     package func lines(width: Int, _ readings: Readings) -> [String] {
         Self.layout(blocks, width: width, readings).map(\.text)
     }
 
-    /// Returns at least the lines that a screen has room for, with a mark on the first row of each
-    /// table that has several columns. The time does not grow with the rest of the text.
-    package func layout(width: Int, _ readings: Readings) -> [(text: String, isHeader: Bool)] {
+    /// Returns at least the lines that a screen has room for. The time does not grow with the rest
+    /// of the text.
+    package func layout(width: Int, _ readings: Readings) -> [Line] {
         Self.layout(opening, width: width, readings)
     }
 
@@ -83,35 +92,37 @@ package struct Prose: Hashable, Sendable {
     /// The column beyond which no screen shows a table, so that cells are not aligned.
     private static let widestTable = 200
 
-    private static func layout(_ blocks: [Block], width: Int, _ readings: Readings)
-        -> [(text: String, isHeader: Bool)]
-    {
-        blocks.flatMap { block -> [(text: String, isHeader: Bool)] in
+    private static func layout(_ blocks: [Block], width: Int, _ readings: Readings) -> [Line] {
+        blocks.flatMap { block -> [Line] in
             switch block {
             case .paragraph(let parts):
                 // A number and its unit stay in one line.
-                return text(of: parts, readings, space: "\u{A0}").wrapped(to: width)
-                    .map { ($0.replacing("\u{A0}", with: " "), false) }
+                let lines = text(of: parts, readings, space: "\u{A0}").wrapped(to: width)
+                return lines.enumerated().map { index, line in
+                    Line(
+                        text: line.replacing("\u{A0}", with: " "),
+                        isContinued: index < lines.count - 1)
+                }
             case .table(let rows):
                 return layout(table: rows.map { $0.map { text(of: $0, readings) } })
             }
         }
     }
 
-    private static func layout(table rows: [[String]]) -> [(text: String, isHeader: Bool)] {
+    private static func layout(table rows: [[String]]) -> [Line] {
         var widths = [Int](repeating: 0, count: rows.map(\.count).max() ?? 0)
         for row in rows {
             for (column, cell) in row.enumerated() {
                 widths[column] = max(widths[column], cell.columns)
             }
         }
-        return rows.enumerated().map { index, row -> (text: String, isHeader: Bool) in
+        return rows.enumerated().map { index, row -> Line in
             var (line, room) = ("", widestTable)
             for (cell, width) in zip(row, widths) {
                 line += cell.padded(to: min(width + 3, room))
                 room -= width + 3
             }
-            return (line.trimmingTrailingBlanks, index == 0 && widths.count > 1)
+            return Line(text: line.trimmingTrailingBlanks, isHeader: index == 0 && widths.count > 1)
         }
     }
 

@@ -93,6 +93,8 @@ import Testing
         let text = drawn(pane(snapshot(rate: 2), ParetoSearch()), columns: 80, rows: 16).text
         #expect(text.hasSuffix("F finds the best settings for this cluster, in a few seconds"))
         #expect(!text.contains("3e") && text.contains("true latency"))
+        let narrow = drawn(pane(snapshot(rate: 2), ParetoSearch()), columns: 52, rows: 16).text
+        #expect(narrow.hasSuffix("F finds the best settings for this cluster"))
     }
 
     @Test func `A search in which every choice loses values names the remedy`() {

@@ -26,7 +26,7 @@ struct MinimalRunPane: Pane {
 
     func summary(within columns: Int) -> StyledText {
         let latest = run.lines.prefix(run.lineCount(at: now)).last
-        return .label((latest?.text ?? run.share).shortened(to: columns))
+        return .label((latest?.text ?? run.share).abridged(to: columns))
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {

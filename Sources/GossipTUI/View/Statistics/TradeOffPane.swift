@@ -163,8 +163,8 @@ struct TradeOffPane: Pane {
     private func line(within columns: Int) -> StyledText {
         let progress = front.isSearching ? [progress] : []
         guard let choice = front.choice else {
-            return .joining(
-                progress.isEmpty ? hints.map(StyledText.faint) : progress, by: " ", within: columns)
+            let hint = hints.first { $0.columns <= columns }
+            return .joining(progress.isEmpty ? [.faint(hint ?? "")] : progress, within: columns)
         }
         let verdicts = (front.isChallenge ? ChallengeLimits.all : []).map { limits in
             let status = choice.passed.contains(limits) ? LimitStatus.kept : .broken
@@ -177,17 +177,26 @@ struct TradeOffPane: Pane {
                 + [.joining(verdicts, by: " "), searchAgain], within: columns)
     }
 
-    /// The key that starts a search, or the reason why the last search found nothing.
+    /// The key that starts a search, or the reason why the last search found nothing, in ever
+    /// shorter forms.
     private var hints: [String] {
         if front.hasFailed && front.plan.isAbout(snapshot.scenario) {
             return snapshot.scenario.broadcastProtocol.repairsLosses
-                ? ["no settings bring every value", "to every node within 10 s"]
-                : ["every choice loses values:", "turn on repair in the menu"]
+                ? [
+                    "no settings bring every value to every node within 10 s",
+                    "no settings are fast enough",
+                ]
+                : [
+                    "every choice loses values: turn on repair in the menu",
+                    "every choice loses values",
+                ]
         }
-        let key = keys.label(for: .front(.toggleSearch))
-        return ParetoPlan.isChallenge(snapshot.scenario)
-            ? ["\(key) finds the best combinations", "for the challenge, in a few seconds"]
-            : ["\(key) finds the best settings", "for this cluster,", "in a few seconds"]
+        let isChallenge = ParetoPlan.isChallenge(snapshot.scenario)
+        let short =
+            "\(keys.label(for: .front(.toggleSearch))) finds the best "
+            + (isChallenge ? "combinations" : "settings")
+        let long = short + (isChallenge ? " for the challenge" : " for this cluster")
+        return ["\(long), in a few seconds", long, short]
     }
 
     /// A hint to search again if the front was computed for a different cluster.

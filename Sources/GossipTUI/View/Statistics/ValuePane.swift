@@ -40,7 +40,7 @@ struct ValuePane: Pane {
     var title: String { value.map { "value \($0) ── how it spread" } ?? "value" }
 
     func summary(within columns: Int) -> StyledText {
-        guard let arrivals else { return .label(placeholder.shortened(to: columns)) }
+        guard let arrivals else { return .label(placeholder.abridged(to: columns)) }
         let headline = headline(
             of: arrivals, lackingNodes: lackingNodes(of: arrivals).count, within: .max)
         return .joining([.metric("\(arrivals.value)"), headline], within: columns)
