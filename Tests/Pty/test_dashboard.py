@@ -101,7 +101,7 @@ def test_a_theme_on_the_command_line_overrules_NO_COLOR(dashboard):
 def test_each_key_gets_its_answer_at_once(dashboard):
     session = dashboard()
     for keys, answer in [
-        ("b", " took"), ("t", "heap beats grid"), ("p", "The cut stops it."),
+        ("b", " hops from "), ("t", "heap beats grid"), ("p", "The cut stops it."),
         ("p", "healed"), ("w", "1,024 nodes"), ("u", "cluster ── 25 nodes, 48 "),
         (ENTER, "latency-dist"), ("q", "value sets"),
     ]:

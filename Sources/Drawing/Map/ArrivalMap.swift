@@ -40,8 +40,10 @@ package struct ArrivalMap: Hashable, Sendable {
 
     /// Creates the map of a value that is expected to reach `nodeCount` nodes within `usual`. In a
     /// race, `rivals` has the arrivals in the other clusters, so that all maps use the same scale.
+    /// `hasRepairs` is false for a protocol that spreads all values by its exchanges.
     package init(
-        _ arrivals: ValueArrivals, nodeCount: Int, usual: TimeSpan, rivals: [ValueArrivals] = []
+        _ arrivals: ValueArrivals, nodeCount: Int, usual: TimeSpan, rivals: [ValueArrivals] = [],
+        hasRepairs: Bool = true
     ) {
         value = arrivals.value
         var times = [TimeSpan?](repeating: nil, count: nodeCount)
@@ -49,7 +51,7 @@ package struct ArrivalMap: Hashable, Sendable {
         // A node that lost the value in a crash may get it again; the latest arrival counts.
         for arrival in arrivals.arrivals {
             times[arrival.node.index] = arrival.at - arrivals.acceptedAt
-            if arrival.isByAntiEntropy {
+            if hasRepairs && arrival.isByAntiEntropy {
                 repairedNodes.insert(arrival.node)
             } else {
                 repairedNodes.remove(arrival.node)

@@ -13,7 +13,7 @@ package struct ClusterCaption {
     let latency: TimeSpan?
     /// True if anti-entropy delivered the value to nodes that had missed it.
     let isRepaired: Bool
-    /// False if a stopwatch beside the picture already shows the time.
+    /// False if a pane beside the picture already shows the time.
     let hasTime: Bool
 
     package init(

@@ -347,6 +347,9 @@ struct ClusterRun: Sendable {
         if layout.includes(.node) { details.memberView = run.memberView(of: state.selectedNode) }
         details.nodeReport = run.report(of: state.selectedNode)
         details.arrivals = state.shownValue.flatMap(run.arrivals)
+        if state.shows(.statistics) {
+            details.finishedArrivals = state.finishedValue.flatMap(run.arrivals)
+        }
         details.previousCut = details.arrivals.map(cut) ?? .none
         details.membership = run.membership
         details.heldRanges = run.heldRanges(limit: ValuesBrowser.maxDepth)

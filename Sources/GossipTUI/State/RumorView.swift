@@ -33,8 +33,8 @@ struct RumorView {
     /// The number of live nodes other than the node in question.
     private var audience: Int { snapshot.liveCount - (isDown ? 0 : 1) }
 
-    /// The sentence below the picture.
-    var caption: StyledText {
+    /// Returns the sentence below the picture; with `hasTime`, it states the time to detection.
+    func caption(hasTime: Bool) -> StyledText {
         let count = informed.count
         let share = StyledText.metric("\(count.grouped) of \(audience.grouped)")
         let isPaused = snapshot.nodeStates[rumor.node.index] == .paused
@@ -45,7 +45,11 @@ struct RumorView {
             let truth = isDown ? "" : isPaused ? " It is only paused." : " It is alive."
             return share + .label(" nodes suspect ") + .metric(name) + .label(".\(truth)")
         case .dead where isDown:
-            return share + .label(" nodes know that ") + .metric(name) + .label(" is dead.")
+            guard hasTime, let time = detectionTime?.inSeconds.fixed(1) else {
+                return share + .label(" nodes know that ") + .metric(name) + .label(" is dead.")
+            }
+            return .label("All know that ") + .metric(name) + .label(" is dead after ")
+                + .metric("\(time) s") + .label(".")
         case .dead where snapshot.declaredDeadCount > 1:
             return StyledText(
                 "\(snapshot.declaredDeadCount.grouped) live nodes are declared dead", .fail)
@@ -59,27 +63,21 @@ struct RumorView {
         }
     }
 
-    /// Returns the time from the node's failure until the latest update has reached every node.
-    func stopwatch(step: TimeSpan) -> Stopwatch {
+    /// The time from the node's failure until the last node declared it dead; nil before, and for
+    /// a node that did not fail.
+    private var detectionTime: TimeSpan? {
         let informed = informed
-        let isEverywhere = informed.count >= audience && status != .suspect
-        let end = isEverywhere ? informed.last?.at ?? snapshot.now : snapshot.now
-        let words =
-            switch status {
-            case nil: "nobody suspects \(name) yet"
-            case .suspect: "\(name) is suspected"
-            // The map may show the view of a node that disagrees.
-            case .dead where !isEverywhere && !isDown:
-                "\(informed.count.grouped) of \(audience.grouped) declared \(name) dead"
-            case .dead:
-                isEverywhere ? "all declared \(name) dead after" : "\(name) is declared dead"
-            case .alive: isEverywhere ? "all know \(name) is alive after" : "\(name) refutes it"
-            }
-        let suspicion = rumor.alarm.flatMap { $0 > rumor.start ? $0 : nil }.map {
-            "first suspected after \(($0 - rumor.start).wholeMilliseconds) ms"
+        guard status == .dead, isDown, informed.count >= audience else { return nil }
+        return informed.last.map { $0.at - rumor.start }
+    }
+
+    /// The headline until the protocol has measured a time to detection.
+    var headline: ProtocolState.Headline {
+        var notes = ["Shown once all nodes have declared a failed node dead."]
+        if let alarm = rumor.alarm, alarm > rumor.start {
+            notes.append(
+                "first suspicion of \(name) after \((alarm - rumor.start).inSeconds.fixed(1)) s")
         }
-        return Stopwatch(
-            words: words, time: max(.zero, end - rumor.start),
-            isRunning: !isEverywhere, step: max(step, .milliseconds(100)), comparison: suspicion)
+        return ProtocolState.Headline("time to detection", notes: notes)
     }
 }

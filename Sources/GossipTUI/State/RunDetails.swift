@@ -20,6 +20,9 @@ struct RunDetails: Hashable {
     var loads: [NodeLoad] = []
     /// The path of the followed value; nil if there is none, or if it is too old.
     var arrivals: ValueArrivals?
+    /// The path of the followed value or, while that spreads, of the latest value before it that
+    /// has reached every node; nil if there is none, or no pane for the result.
+    var finishedArrivals: ValueArrivals?
     /// The membership updates about a node that may be dead; nil if there are none.
     var failureRumor: FailureRumor?
     /// The selected node's member list; nil unless its tab is open and it has a list.
@@ -60,6 +63,19 @@ extension DashboardState {
     /// The value that the picture and the value tab show; nil for none.
     var shownValue: ValueID? { selectedValue ?? focus }
 
+    /// The shown value if it has reached every node, or else the latest such value before it and
+    /// since the last change; nil if there is none.
+    var finishedValue: ValueID? {
+        guard let shownValue else { return nil }
+        // A value that the user follows may be older than the recent values.
+        guard snapshot.spread(of: shownValue) != nil else { return shownValue }
+        let liveCount = snapshot.liveCount
+        return snapshot.recentValues.last {
+            $0.value <= shownValue && $0.holderCount >= liveCount
+                && ($0.value == selectedValue || $0.acceptedAt >= snapshot.statistics.since)
+        }?.value
+    }
+
     /// The path of the shown value in each cluster; nil where it is unknown.
     var shownArrivals: [ValueArrivals?] {
         let known = [details.arrivals] + details.rivalArrivals
@@ -82,9 +98,12 @@ extension DashboardState {
             }.reduce(.zero, max)
             : ArrivalMap.expectedTime(ofRealNodes: snapshot, paths[0])
         let rivals = paths.count == 1 ? [] : paths.compactMap(\.self)
-        return paths.map { arrivals in
-            arrivals.map {
-                ArrivalMap($0, nodeCount: snapshot.neighbors.count, usual: usual, rivals: rivals)
+        return zip(snapshots, paths).map { cluster, arrivals in
+            let rule = cluster.scenario.broadcastProtocol.rule
+            return arrivals.map {
+                ArrivalMap(
+                    $0, nodeCount: snapshot.neighbors.count, usual: usual, rivals: rivals,
+                    hasRepairs: !rule.sendsNothing && rule.traits.goal == nil)
             }
         }
     }

@@ -164,7 +164,7 @@ extension ClusterRun {
         #expect(render(state).text.contains(words))
         state.view = .map
         let projected = render(state).text
-        #expect(projected.contains("max latency so far"))
+        #expect(projected.contains(" that reached all"))
         #expect(!projected.contains("values reach every node within"))
     }
 }

@@ -69,7 +69,7 @@ struct FeedbackTests {
         #expect(stopped.holderCount == 15)
         #expect(
             render(player.state).text.contains("Only 15 of 25 can get value \(stopped.value)."))
-        #expect(player.state.stopwatch?.isRunning == false)
+        #expect(player.state.headline.value != stopped.value)
         player.press("p")
         #expect(player.value?.value == stopped.value)
         player.wait(60)
@@ -112,33 +112,27 @@ struct FeedbackTests {
         #expect(player.state.snapshot.recentValues.contains { $0.holderCount == 25 })
     }
 
-    /// Every value is compared with the same one on the grid, where a step takes 100 ms.
-    @Test func laterValuesAreComparedWithTheSameOnesToo() throws {
-        var player = Player()
+    /// Every value is compared with the same one without batches, where a hop takes 100 ms.
+    @Test func valuesAreComparedWithTheSameOnesBeforeAChangeOfSettings() throws {
+        var scenario = Scenario.playground
+        scenario.broadcastProtocol.antiEntropy = nil
+        var player = Player(scenario)
         player.wait(18)
-        player.type("line")
+        player.press("i")
         var origins: Set<NodeID> = []
         for _ in 0..<200 {
             player.wait(2)
-            guard let origin = player.value?.origin, let stopwatch = player.state.stopwatch else {
-                continue
-            }
-            let (row, column) = origin.index.quotientAndRemainder(dividingBy: 5)
-            let stepCount = max(row, 4 - row) + max(column, 4 - column)
-            let comparison = try #require(stopwatch.comparison)
-            let time = try #require(Int(comparison.split(separator: " ")[4]))
-            #expect(
-                comparison.hasPrefix("the grid would take ") && abs(time - 100 * stepCount) < 20)
-            // Gossip is named where the line takes less than its links would.
-            let longest = max(origin.index, 24 - origin.index)
-            if stopwatch.words.hasSuffix("took"), let time = Int(stopwatch.text.filter(\.isNumber))
-            {
-                let isHelped = stopwatch.words.contains("with anti-entropy")
-                #expect(isHelped == (time < 95 * longest), "\(stopwatch)")
-            }
-            origins.insert(origin)
+            let headline = player.state.headline
+            guard let value = player.value, headline.value == value.value else { continue }
+            let (row, column) = value.origin.index.quotientAndRemainder(dividingBy: 5)
+            let time = 100 * (max(row, 4 - row) + max(column, 4 - column))
+            #expect(headline.notes.first == "without batches, it would take \(time) ms")
+            origins.insert(value.origin)
         }
-        #expect(origins.count > 5)
+        #expect(origins.count > 2)
+        player.type("line")
+        player.wait(5)
+        #expect(!player.state.headline.notes.contains { $0.contains("would take") })
     }
 
     @Test func theTwoKeysOfEarlierVersionsStillCutAndHeal() {

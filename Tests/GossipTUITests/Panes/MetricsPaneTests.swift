@@ -4,43 +4,73 @@ import Testing
 @testable import Engine
 @testable import GossipTUI
 
-/// The large statistics for a projector.
+/// The headline, and the cost of a value.
 @Suite struct MetricsPaneTests {
-    @Test func `A large number is drawn in blocks`() {
-        var canvas = Canvas(columns: 20, rows: 5)
-        let number = LargeText("7.1")
-        number.draw(on: &canvas, in: canvas.bounds, style: .metric)
-        #expect(number.columns == 18)
+    @Test func `A large 5 does not look like an S, nor a 0 like a square`() {
+        let number = LargeNumber(number: "505", unit: "ms", glyphs: .braille)
+        #expect(number.columns == 20)
         #expect(
-            canvas.text == """
-                ██████        ██
-                    ██      ████
-                    ██        ██
-                  ██          ██
-                  ██    ██  ██████
-                """)
+            number.lines(style: .metric).map(plain) == [
+                "█▀▀▀▀ ▄▀▀▀▄ █▀▀▀▀", "▀▀▀▀▄ █   █ ▀▀▀▀▄", "▄   █ █   █ ▄   █",
+                " ▀▀▀   ▀▀▀   ▀▀▀  ms",
+            ])
     }
 
-    private func pane() -> MetricsPane {
-        MetricsPane(snapshot: Scene.busy(), glyphs: .braille, value: ValueID(1_239))
+    @Test(arguments: GlyphSet.allCases)
+    func `All large digits differ, and can be shown`(glyphs: GlyphSet) {
+        let digits = (0...9).map {
+            LargeNumber(number: "\($0)", unit: "", glyphs: glyphs).lines(style: .metric).map(plain)
+        }
+        #expect(Set(digits).count == 10 && Set(digits.joined().map(\.count)).count == 1)
+        #expect(
+            digits.joined().joined().unicodeScalars.allSatisfy { glyphs.fallback(for: $0) == $0 })
     }
 
-    @Test func `The statistics are the run's max latency and the messages per operation`() {
-        let text = drawn(pane(), columns: 44, rows: 36).text
-        #expect(text.contains("median 600 ms"))
-        #expect(text.contains("2 of 25"))
-        #expect(
-            pane().summary(within: 40).spans.map(\.text).joined()
-                == "800 ms  27.8 messages per operation")
+    private func pane(_ snapshot: ClusterSnapshot = Scene.busy()) -> MetricsPane {
+        let state = Scene.state(snapshot, columns: 120, rows: 40)
+        return MetricsPane(snapshot: snapshot, headline: state.headline, glyphs: .braille)
+    }
+
+    @Test func `Under load, the headline is the longest time, above the cost of an operation`() {
+        #expect(pane().headline.heading == "max time to the last node")
+        #expect(plain(pane().summary(within: 40)) == "800 ms  27.8 messages per operation")
+    }
+
+    @Test func `The latest result stays while the next value spreads, and no clock runs`() {
+        var player = Player()
+        var results: [ValueID: String] = [:]
+        for _ in 0..<120 {
+            player.wait(2)
+            let headline = player.state.headline
+            guard let value = headline.value, let number = headline.number else {
+                #expect(results.isEmpty && headline.number == nil)
+                continue
+            }
+            guard let origin = player.state.snapshot.spread(of: value)?.origin else { continue }
+            let (row, column) = origin.index.quotientAndRemainder(dividingBy: 5)
+            #expect(number == "\(100 * (max(row, 4 - row) + max(column, 4 - column)))")
+            results[value] = number
+        }
+        #expect(results.count > 3)
+    }
+
+    @Test(arguments: [30, 42, 60])
+    func `The pane is complete in its rows`(columns: Int) {
+        var player = Player()
+        player.wait(40)
+        let state = player.state
+        let pane = MetricsPane(snapshot: state.snapshot, headline: state.headline, glyphs: .braille)
+        let lines = drawn(pane, columns: columns, rows: MetricsPane.rows).text.split(
+            separator: "\n")
+        #expect(lines.count == MetricsPane.rows && lines[0].hasPrefix("time to the last node"))
+        #expect(lines.suffix(2).first?.hasSuffix(" messages per value") == true)
+        #expect(lines.last?.hasPrefix("24 useful") == true)
     }
 
     @Test func `Costs have two parts, and no number before a few values are complete`() {
         var snapshot = Scene.busy()
         snapshot.statistics.traffic.repairSendCount = 12_810
-        let text = {
-            drawn(MetricsPane(snapshot: $0, glyphs: .braille, value: nil), columns: 44, rows: 36)
-                .text
-        }
+        let text = { drawn(pane($0), columns: 44, rows: MetricsPane.rows).text }
         #expect(text(snapshot).contains("15 to spread + 13 to repair"))
         var rumor = snapshot
         rumor.scenario.broadcastProtocol = .rumor()
@@ -48,9 +78,9 @@ import Testing
         snapshot.statistics.propagation = LatencyHistogram()
         #expect(text(snapshot).contains("15 to spread"), "many operations are enough")
         (snapshot.statistics.traffic.readCount, snapshot.statistics.traffic.broadcastCount) = (2, 2)
-        #expect(text(snapshot).contains("after a few values"))
+        #expect(text(snapshot).contains("messages per operation: –"))
         snapshot.phase = .finished
-        #expect(!text(snapshot).contains("after a few values"))
+        #expect(!text(snapshot).contains("messages per operation: –"))
     }
 
     @Test func `The legend has the symbols of this run, and keeps them`() {
@@ -58,9 +88,7 @@ import Testing
         state.snapshot.scenario.broadcastProtocol.antiEntropy = nil
         state.snapshot.scenario.workload.rate = 2
         func legend() -> String {
-            let pane = MetricsPane(
-                snapshot: state.snapshot, glyphs: .braille, value: nil, signs: state.signs)
-            return drawn(pane, columns: 60, rows: 60).text
+            HelpOverlay.lines(of: state.signs, width: 60).map(plain).joined(separator: "\n")
         }
         #expect(legend().contains("a message with the current value"))
         #expect(!legend().contains("anti-entropy") && !legend().contains("cut"))
@@ -81,15 +109,8 @@ import Testing
         #expect(legend().contains("a node that lacks it") && !legend().contains("redundant"))
     }
 
-    @Test func `A number that is too wide is drawn smaller`() {
-        var snapshot = Scene.busy()
-        snapshot.statistics.traffic.serverSendCount = 1_051_000
-        let pane = MetricsPane(snapshot: snapshot, glyphs: .braille, value: nil)
-        #expect(drawn(pane, columns: 32, rows: 36).text.contains("▄█    █▀█ █▀▀"))
-    }
-
     @Test func `With little room numbers are small, and with none nothing is drawn`() {
-        #expect(drawn(pane(), columns: 30, rows: 6).text.contains("800 ms"))
+        #expect(drawn(pane(), columns: 30, rows: 5).text.contains("800 ms"))
         for columns in 0...40 {
             for rows in 0...12 {
                 let canvas = drawn(pane(), columns: columns, rows: rows)

@@ -44,7 +44,11 @@ struct SuspicionViewTests {
         run.run(until: .zero + .seconds(20))
         for (columns, rows) in [(80, 24), (110, 30), (160, 50)] {
             let text = Self.screen(run, columns: columns, rows: rows)
-            #expect(text.contains("31 of 31 nodes know that n7 is dead."), "\(text)")
+            // Without the statistics pane, the caption has the time.
+            let words =
+                text.contains("time to detection of n7")
+                ? "31 of 31 nodes know that n7 is dead." : "All know that n7 is dead after "
+            #expect(text.contains(words), "\(text)")
         }
         let state = Self.state(run)
         var pane = ClusterPane(snapshot: run.snapshot(newest: 9), glyphs: .braille)
@@ -55,9 +59,8 @@ struct SuspicionViewTests {
         let map = drawn(pane, columns: 80, rows: 20)
         #expect(map.text.contains("✗n7") && map.text.contains("✓n8"))
         #expect(!map.styleText.contains { $0.isNumber }, "the colours of values are not used")
-        let stopwatch = try #require(state.suspicionView?.stopwatch(step: .milliseconds(1)))
-        #expect(stopwatch.words == "all declared n7 dead after" && !stopwatch.isRunning)
-        #expect(stopwatch.time > .seconds(6) && stopwatch.time < .seconds(10))
+        let seconds = try #require(state.headline.number.flatMap(Double.init))
+        #expect(state.headline.heading == "time to detection of n7" && (6..<10).contains(seconds))
     }
 
     @Test func `a paused node is declared dead, and refutes it`() throws {

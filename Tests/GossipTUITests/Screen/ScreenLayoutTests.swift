@@ -79,7 +79,7 @@ import Testing
         }
     }
 
-    @Test func `The stopwatch needs room to spare, and advice is always shown`() {
+    @Test func `The headline needs room to spare, and advice is always shown`() {
         var content = ScreenLayout.Content(nodeCount: 25)
         #expect(ScreenLayout(columns: 120, rows: 40, content).shows(.statistics))
         #expect(!ScreenLayout(columns: 80, rows: 24, content).shows(.statistics))

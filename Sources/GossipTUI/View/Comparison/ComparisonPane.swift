@@ -23,7 +23,7 @@ struct ComparisonPane: Pane, Equatable {
     let glyphs: GlyphSet
 
     /// The fewest rows that have the whole argument, and the rows for large digits and all dots.
-    static let rows = (least: 12, most: 21)
+    static let rows = (least: 12, most: 22)
 
     /// The choices that trade detail for rows.
     private struct Form {
@@ -90,14 +90,9 @@ struct ComparisonPane: Pane, Equatable {
         for section in lines(form) where section.count <= rest.rows {
             canvas.append(section, to: &rest)
         }
-        guard form.hasLargeDigits else { return }
-        for (index, number) in largeDigits.enumerated() {
-            let half = area.droppingRows(1).droppingColumns(index * (area.columns / 2))
-            number.draw(on: &canvas, in: half, style: index == 0 ? .metric : .label)
-        }
     }
 
-    /// Returns the sections of the pane. The rows of large digits have only their units.
+    /// Returns the sections of the pane.
     private func lines(_ plot: OriginPlot, _ form: Form, columns: Int) -> [[StyledText]] {
         let gap: [StyledText] = form.hasGaps ? [.empty] : []
         let sentence = { (texts: [String], columns: Int) -> [StyledText] in
@@ -133,14 +128,16 @@ struct ComparisonPane: Pane, Equatable {
 
     private var worst: String { isExact ? "at worst" : "worst found" }
 
-    private var largeDigits: [LargeText] {
-        worstFloods.map { LargeText(scale.number($0.length), size: .half) }
+    private var largeDigits: [LargeNumber] {
+        worstFloods.map {
+            LargeNumber(number: scale.number($0.length), unit: scale.unit, glyphs: glyphs)
+        }
     }
 
     private func fitsLargeDigits(in columns: Int) -> Bool {
-        glyphs != .ascii && !comparison.isTie && title.columns < columns
+        !comparison.isTie && title.columns < columns
             && comparison.sides.allSatisfy { "\($0.overlay.title), \(worst)".columns < columns / 2 }
-            && largeDigits.allSatisfy { $0.columns + scale.unit.columns + 2 <= columns / 2 }
+            && largeDigits.allSatisfy { $0.columns + 1 <= columns / 2 }
     }
 
     private func result(_ form: Form, columns: Int) -> [StyledText] {
@@ -150,11 +147,8 @@ struct ComparisonPane: Pane, Equatable {
                 StyledText.metric(side.overlay.title)
                     + .label(", \(worst)")
             }
-            let units = largeDigits.map {
-                StyledText.empty.padded(to: $0.columns + 1) + .label(scale.unit)
-            }
-            return [halves(names)] + Array(repeating: .empty, count: LargeText.halfRows - 1)
-                + [halves(units)]
+            let digits = zip(largeDigits, [Style.metric, .label]).map { $0.lines(style: $1) }
+            return [halves(names)] + zip(digits[0], digits[1]).map { halves([$0, $1]) }
         }
         let times = worstFloods.map { scale.number($0.length) }
         let margin =

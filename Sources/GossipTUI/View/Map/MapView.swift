@@ -11,14 +11,8 @@ enum MapView: DashboardView {
             guard let spread = SpreadPane.panes(state).first else { return map }
             return spread.replacing(map)
         },
-        PaneSource(.statistics) { state, layout in
-            MetricsPane(
-                snapshot: state.snapshot, glyphs: state.glyphs, value: state.shownValue,
-                stopwatch: state.suspicionView?.stopwatch(
-                    step: state.speed.clusterTime(of: .milliseconds(400))) ?? state.stopwatch,
-                signs: (layout.frame(of: .statistics)?.rows ?? 0) >= 20 && !state.showsSpread
-                    ? state.signs : [],
-                isJudged: state.realNodes?.verdict != nil)
+        PaneSource(.statistics) { state, _ in
+            MetricsPane(snapshot: state.snapshot, headline: state.headline, glyphs: state.glyphs)
         },
         PaneSource(.comparison) { state, _ in
             guard let comparison = state.topologies.comparison else { return TopologiesPane(state) }
@@ -50,7 +44,7 @@ extension ViewKind {
 
 extension PaneKind {
     static let cluster = PaneKind("cluster", in: .map)
-    /// A few statistics in large type.
+    /// The protocol's headline, and the cost of a value.
     static let statistics = PaneKind("statistics", in: .map)
     /// The events of the minimal failing run.
     static let minimalRun = PaneKind("minimal run", in: .map)

@@ -2,176 +2,91 @@ import Drawing
 import Engine
 import Text
 
-/// The latency and the message cost of a value, in large digits if there is room.
+/// The protocol's headline in large digits, and the message cost of a value.
 ///
 /// ```
-///  value 7 took
-///  ████  ████  █
-///  █     █  █  █   ms
-///  ████  ████  █
-///  the grid would take 701 ms
-///
-///  56 messages per value:
-///  24 useful, 32 redundant
+///  time to the last node, value 7
+///  ▄▀▀▀▄ ▄▀▀▀▄ ▄▀▀▀▄
+///  ▀▄▄▄▀ █   █ █   █
+///  █   █ █   █ █   █
+///   ▀▀▀   ▀▀▀   ▀▀▀  ms
+///  8 hops from n0
+///  56 messages per value
+///  24 useful (first to arrive), 32 redundant
 /// ```
-///
-/// Below that is the legend of the cluster's symbols, if there is room.
 struct MetricsPane: Pane {
     let snapshot: ClusterSnapshot
+    let headline: ProtocolState.Headline
     let glyphs: GlyphSet
-    /// The value whose spread is shown; nil for the newest.
-    let value: ValueID?
-    /// The stopwatch for that value; nil to show the maximum latency of all values.
-    var stopwatch: Stopwatch?
-    /// The symbols of the cluster's picture to explain.
-    var signs: [HelpOverlay.Entry] = []
-    /// True if the run's verdict, which reports lost values, is also on the screen.
-    var isJudged = false
+
+    /// The rows in which the pane is complete.
+    static let rows = LargeNumber.rows + 4
 
     var title: String { "statistics" }
 
-    private var statistics: RunFigures { snapshot.statistics }
-
     func summary(within columns: Int) -> StyledText {
-        .joining(
-            [
-                .metric(latency.map { "\($0) ms" } ?? "—"),
-                .metric(cost?.text ?? "—") + .label(" messages per operation"),
-            ], within: columns)
+        .joining([.metric(result ?? "—"), costLines(within: columns)[0]], within: columns)
+    }
+
+    /// The headline's number with its unit.
+    private var result: String? {
+        headline.number.map { headline.unit.isEmpty ? $0 : "\($0) \(headline.unit)" }
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        var rest = area
-        if let headline = snapshot.protocolState.headline {
-            let readout = Readout(
-                heading: headline.heading, number: headline.number, unit: headline.unit,
-                note: headline.notes.first)
-            draw(readout, rowsBelow: 3, on: &canvas, in: &rest)
-        } else if let stopwatch {
-            let time = Readout(
-                heading: stopwatch.words, number: stopwatch.text, unit: "ms",
-                note: stopwatch.comparison)
-            draw(time, rowsBelow: 3, on: &canvas, in: &rest)
-        } else {
-            draw(slowest, on: &canvas, in: &rest)
+        guard area.columns > 0 else { return }
+        var lines = [StyledText(headline.heading, .title)]
+        if let number = headline.number, let result {
+            let large = LargeNumber(number: number, unit: headline.unit, glyphs: glyphs)
+            let fits = large.columns <= area.columns && area.rows >= LargeNumber.rows + 2
+            lines += fits ? large.lines(style: .metric) : [.metric(result)]
         }
-        drawCost(on: &canvas, in: &rest)
-        if stopwatch == nil { drawSpread(on: &canvas, in: &rest) }
-        drawLegend(on: &canvas, in: rest)
+        let cost = costLines(within: area.columns)
+        for (index, note) in headline.notes.enumerated() {
+            // Only the first note matters more than the parts of the cost.
+            let room = area.rows - lines.count - (index == 0 ? 1 : cost.count)
+            let wrapped = note.wrapped(to: area.columns, style: .label)
+            if wrapped.count <= room { lines += wrapped }
+        }
+        canvas.write(lines, in: area)
+        let costCount = min(cost.count, area.rows - lines.count)
+        canvas.write(cost, in: area.lowest(max(0, costCount)))
     }
 
-    /// A number below its heading.
-    private struct Readout {
-        let heading: String
-        var number: String?
-        var unit = ""
-        /// The text shown if there is no number.
-        var placeholder = ""
-        var note: String?
+    /// Returns the cost of a value or, for the challenges, of an operation, and its parts.
+    private func costLines(within columns: Int) -> [StyledText] {
+        let (total, parts) =
+            ChallengeLimits.areMeant(for: snapshot.scenario) ? operationCost : valueCost
+        return [total] + parts.filter { $0.columns <= columns }.prefix(1).map(StyledText.label)
     }
 
-    /// The maximum latency, with the median as a note.
-    private var slowest: Readout {
-        let waiting = OverdueValues(snapshot)
-        let heading = waiting == nil ? "max latency" : "max latency so far"
-        // Some values will never reach every node, as the verdict says.
-        if isJudged && statistics.incompleteCount > 0 {
-            return Readout(heading: heading, placeholder: "some values were lost")
+    private var operationCost: (total: StyledText, parts: [String]) {
+        let limits = "3d allows 30, 3e allows 20"
+        guard let cost = Cost(snapshot) else {
+            return (.label("messages per operation: –"), [limits])
         }
-        let median = snapshot[.latency(0.5)]?.whole
-        return Readout(
-            heading: heading, number: latency, unit: "ms", placeholder: "no data yet",
-            note: waiting?.text ?? median.map { "median \($0) ms" })
+        return (.metric(cost.text) + .label(" messages per operation"), [cost.parts ?? limits])
     }
 
-    /// Draws the cost of a value or, for the challenges, of an operation.
-    private func drawCost(on canvas: inout Canvas, in area: inout Rect) {
-        guard !ChallengeLimits.areMeant(for: snapshot.scenario) else {
-            let readout = Readout(
-                heading: "cost", number: cost?.text, unit: "messages per operation",
-                placeholder: "after a few values", note: cost?.parts ?? "3d allows 30, 3e allows 20"
-            )
-            return draw(readout, on: &canvas, in: &area)
-        }
-        guard let cost = statistics.valueCost else {
-            let readout = Readout(heading: "messages per value", placeholder: "–")
-            return draw(readout, on: &canvas, in: &area)
-        }
-        let (useful, count) = (Int(cost.usefulCount.rounded()), Int(cost.messageCount.rounded()))
-        // With batching, each useful message delivers several values.
+    private var valueCost: (total: StyledText, parts: [String]) {
+        guard let cost = snapshot.statistics.valueCost, let mean = snapshot.settledMessagesPerValue
+        else { return (.label("messages per value: –"), []) }
+        let (useful, count) = (Int(cost.usefulCount.rounded()), Int(mean.rounded()))
+        let total =
+            StyledText.metric(mean.whole)
+            + .label(count == 1 ? " message per value" : " messages per value")
         let valueCount = Double(snapshot.liveCount - 1) / max(1, cost.usefulCount)
+        if snapshot.scenario.broadcastProtocol.batching != .eager, valueCount >= 1.1 {
+            let size = ((valueCount * 10).rounded() / 10).grouped
+            return (
+                total, ["a useful batch has \(size) new values", "\(size) new values per batch"]
+            )
+        }
         // Only a message with a value can be redundant.
-        let traffic = statistics.traffic
-        let rest = traffic.sentCopies < traffic.serverSendCount ? "other" : "redundant"
-        let note =
-            valueCount >= 1.1
-            ? "\(((valueCount * 10).rounded() / 10).grouped) values per useful message"
-            : "\(useful.grouped) useful, \((count - useful).grouped) \(rest)"
-        let words = count == 1 ? "message per value" : "messages per value"
-        if area.rows >= 14 {
-            draw(Readout(heading: words, number: count.grouped, note: note), on: &canvas, in: &area)
-        } else {
-            let line = StyledText.metric(count.grouped) + .label(" \(words):")
-            canvas.append([line, .label(note), .empty], to: &area)
-        }
-    }
-
-    private var latency: String? { snapshot[.latency(1)]?.whole }
-
-    private var cost: Cost? { Cost(snapshot) }
-
-    /// Draws a number, in large digits if that leaves `rowsBelow` rows free, and removes the used
-    /// rows from `area`.
-    private func draw(
-        _ readout: Readout, rowsBelow: Int = 0, on canvas: inout Canvas, in area: inout Rect
-    ) {
-        let sizes: [LargeText.Size] = glyphs == .ascii ? [.full] : [.full, .half]
-        let large = readout.number.flatMap { number in
-            sizes.map { LargeText(number, size: $0) }.first { $0.columns <= area.columns }
-        }
-        let heading = StyledText(readout.heading, .title)
-        var lines = readout.note?.wrapped(to: area.columns, style: .label) ?? []
-        if let large, area.rows >= large.height + 3 + rowsBelow {
-            canvas.append([heading], to: &area)
-            large.draw(on: &canvas, in: area, style: .metric)
-            let beside = area.line(large.height - 1).droppingColumns(large.columns + 2)
-            if large.columns + 2 + readout.unit.columns <= area.columns {
-                canvas.writeLine(.label(readout.unit), in: beside)
-            } else {
-                lines.insert(.label(readout.unit), at: 0)
-            }
-            area = area.droppingRows(large.height)
-        } else {
-            let line = StyledText.metric(
-                readout.number.map { "\($0) \(readout.unit)" } ?? readout.placeholder)
-            // The note goes on the same line if it fits.
-            let longer = line + .label(readout.note.map { " · \($0)" } ?? "")
-            lines = [heading] + (longer.columns <= area.columns ? [longer] : [line] + lines)
-        }
-        canvas.append(lines, to: &area)
-        if area.rows > 2 { area = area.droppingRows(1) }
-    }
-
-    /// Draws how far the value has spread.
-    private func drawSpread(on canvas: inout Canvas, in area: inout Rect) {
-        guard area.rows >= 2, let spread = snapshot.spread(of: value) ?? snapshot.recentValues.last
-        else { return }
-        let live = snapshot.liveCount
-        let count = "\(spread.holderCount.grouped) of \(live.grouped)"
-        let cells = max(0, area.columns - count.columns - 3)
-        let filled = live == 0 ? 0 : cells * min(spread.holderCount, live) / live
-        let style: Style = spread.holderCount >= live ? .informed : .partlyInformed
-        let heading = StyledText("value \(spread.value) is known to", .title)
-        canvas.append(
-            [heading, .bar(filled, of: cells, style) + .metric(" \(count)"), .empty], to: &area)
-    }
-
-    /// Draws as many whole entries of the legend as fit at the bottom.
-    private func drawLegend(on canvas: inout Canvas, in area: Rect) {
-        let choices = signs.indices.reversed().lazy.map { last in
-            HelpOverlay.lines(of: Array(signs[...last]), width: area.columns)
-        }
-        let lines = choices.first { $0.count <= area.rows } ?? []
-        canvas.write(lines, in: area.lowest(lines.count))
+        let traffic = snapshot.statistics.traffic
+        let kind = traffic.sentCopies < traffic.serverSendCount ? "other" : "redundant"
+        let rest = "\(max(0, count - useful).grouped) \(kind)"
+        let starts = ["useful (first to arrive)", "useful (new)", "useful"]
+        return (total, starts.map { "\(useful.grouped) \($0), \(rest)" })
     }
 }

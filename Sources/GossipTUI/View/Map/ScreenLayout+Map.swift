@@ -6,8 +6,6 @@ extension ScreenLayout {
     private static let smallestCluster = (columns: 28, rows: 6)
     /// The rows that the value sets and the histogram each need to be legible.
     private static let legibleRows = 7
-    /// The rows of the protocol's headline, with the cost of a value.
-    private static let headlineRows = 8
 
     mutating func layOutMap() {
         let smallest = Self.smallestCluster
@@ -80,7 +78,7 @@ extension ScreenLayout {
             if tableRows > 3 && spare >= 10 { table = take(3...min(tableRows, 5)) }
             grow(&top, to: ComparisonPane.rows.most)
         } else {
-            top = take(Self.headlineRows...Self.headlineRows)
+            top = take(MetricsPane.rows...MetricsPane.rows)
             if tableRows > 0 { table = take(4...min(tableRows, 7)) }
         }
         grow(&latency, to: 12)

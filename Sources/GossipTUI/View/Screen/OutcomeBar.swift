@@ -12,7 +12,7 @@ struct OutcomeBar {
     /// A key that is useful after this outcome; omitted if there is no room.
     var hint: StyledText?
 
-    private static let largeRows = LargeText.halfRows + 1
+    private static let largeRows = LargeText.rows + 1
 
     /// Returns the rows that the bar takes; 0 if the run has no outcome.
     static func rows(for state: DashboardState) -> Int {
@@ -38,11 +38,11 @@ struct OutcomeBar {
         let width = area.columns / outcomes.count
         for (index, outcome) in outcomes.enumerated() {
             let part = area.droppingColumns(index * width).leftmost(width).inset(columns: 1)
-            LargeText(outcome.word, size: .half).draw(
+            LargeText(outcome.word).draw(
                 on: &canvas, in: part, style: outcome.status.letters)
             let reason = StyledText.metric(outcome.reason)
             let line = index == outcomes.count - 1 ? withHint(reason, within: part.columns) : reason
-            canvas.writeLine(line, in: part.line(LargeText.halfRows))
+            canvas.writeLine(line, in: part.line(LargeText.rows))
         }
     }
 

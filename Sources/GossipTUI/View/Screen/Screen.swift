@@ -103,7 +103,10 @@ struct Screen {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
         layout.viewBar?.draw(on: &canvas)
         if let edge = counterEdge(in: layout) {
-            TrafficCounter(snapshot: state.snapshot, showsCost: !layout.shows(.statistics)).draw(
+            // In a challenge, the statistics have the cost of an operation instead.
+            let showsCost =
+                !layout.shows(.statistics) || ChallengeLimits.areMeant(for: state.snapshot.scenario)
+            TrafficCounter(snapshot: state.snapshot, showsCost: showsCost).draw(
                 on: &canvas, in: edge)
         }
         let nameColumns = layout.lines.map { name(of: $0.pane).columns }.max() ?? 0
@@ -172,12 +175,16 @@ struct Screen {
         pane.drops = state.mode.traits.drops
         pane.misbehaving = state.realNodes?.misbehaving ?? NodeSet()
         (pane.glimpse, pane.morph) = (state.pictureSpeed.glimpse, state.morph)
+        let hasHeadline = layout?.shows(.statistics) == false
         if let layout {
+            let isFinished = focus.map { $0.holderCount >= state.snapshot.liveCount } ?? false
+            let time =
+                isFinished ? pane.arrivals?.nominalDuration(in: state.snapshot.scenario) : nil
             pane.countsMessages = counterEdge(in: layout) == nil
             pane.caption = ClusterCaption(
-                snapshot: state.snapshot, focus: focus, latency: pane.arrivals?.duration,
+                snapshot: state.snapshot, focus: focus, latency: time,
                 isRepaired: pane.arrivalMap?.isRepaired ?? false,
-                hasTime: !layout.shows(.statistics)
+                hasTime: hasHeadline || (isFinished && !state.hasTimeAsHeadline(of: focus?.value))
             ).text(within: (layout.frame(of: .cluster)?.inner.columns ?? 0) - 2)
         }
         // A chapter has its own words for a cluster without values.
@@ -185,10 +192,12 @@ struct Screen {
             pane.caption = .empty
         }
         if let frame = layout?.frame(of: .cluster) {
-            pane.caption = pane.protocolCaption(within: frame.inner.columns - 2) ?? pane.caption
+            pane.caption =
+                pane.protocolCaption(within: frame.inner.columns - 2, hasHeadline: hasHeadline)
+                ?? pane.caption
         }
         pane.chosenLinks = state.details.nodeReport?.links
-        state.suspicionView?.show(in: &pane)
+        state.suspicionView?.show(in: &pane, hasHeadline: hasHeadline)
         return pane
     }
 
