@@ -24,8 +24,9 @@ struct HeadlineTests {
         let headline = try #require(spread(in: &run, seconds: 20))
         let missing = 400 - run.spreads(of: 0..<1)[0].holderCount
         #expect(missing > 0 && headline.notes == ["\(missing) of 400 never heard it"])
-        #expect(
-            headline.number.flatMap(Double.init).map { abs($0 * 4 - Double(missing)) < 1 } == true)
+        let percent = try #require(headline.number.flatMap { Double($0) })
+        let expected = Double(missing) / 4
+        #expect(abs(percent - expected) < 0.1)
         #expect(spread(in: &run, seconds: 1) == headline)
     }
 
@@ -55,7 +56,8 @@ struct HeadlineTests {
         run.apply(LiveCommand.broadcast(at: NodeID(origin)))
         run.run(until: .zero + .seconds(2))
         let path = try #require(run.arrivals(of: ValueID(0)))
-        let hops = max(origin % 5, 4 - origin % 5) + max(origin / 5, 4 - origin / 5)
+        let (row, column) = origin.quotientAndRemainder(dividingBy: 5)
+        let hops: Int = max(row, 4 - row) + max(column, 4 - column)
         #expect(path.lastHopCount == hops && path.messageCount == 56)
         #expect(path.nominalDuration(in: run.scenario) == .milliseconds(100) * Int64(hops))
     }

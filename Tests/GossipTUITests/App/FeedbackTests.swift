@@ -125,7 +125,8 @@ struct FeedbackTests {
             let headline = player.state.headline
             guard let value = player.value, headline.value == value.value else { continue }
             let (row, column) = value.origin.index.quotientAndRemainder(dividingBy: 5)
-            let time = 100 * (max(row, 4 - row) + max(column, 4 - column))
+            let hops: Int = max(row, 4 - row) + max(column, 4 - column)
+            let time = 100 * hops
             #expect(headline.notes.first == "without batches, it would take \(time) ms")
             origins.insert(value.origin)
         }

@@ -48,9 +48,9 @@ struct CurveChartTests {
         for columns in 0...20 {
             for rows in 0...6 {
                 let canvas = chart(curveCount: 3, measure, columns: columns, rows: rows)
-                #expect(
-                    canvas.text.contains("┤")
-                        == (columns >= (measure == .reached ? 13 : 14) && rows >= 4))
+                let least = measure == .reached ? 13 : 14
+                let fits = columns >= least && rows >= 4
+                #expect(canvas.text.contains("┤") == fits)
             }
         }
     }

@@ -1,3 +1,4 @@
+import Formats
 import Testing
 
 @testable import Drawing
@@ -37,7 +38,7 @@ import Testing
     }
 
     @Test func `The latest result stays while the next value spreads, and no clock runs`() {
-        var player = Player()
+        var player = Player(Scenario.playground.withoutAntiEntropy)
         var results: [ValueID: String] = [:]
         for _ in 0..<120 {
             player.wait(2)
@@ -48,7 +49,8 @@ import Testing
             }
             guard let origin = player.state.snapshot.spread(of: value)?.origin else { continue }
             let (row, column) = origin.index.quotientAndRemainder(dividingBy: 5)
-            #expect(number == "\(100 * (max(row, 4 - row) + max(column, 4 - column)))")
+            let hops: Int = max(row, 4 - row) + max(column, 4 - column)
+            #expect(number == "\(100 * hops)")
             results[value] = number
         }
         #expect(results.count > 3)
@@ -56,7 +58,7 @@ import Testing
 
     @Test(arguments: [30, 42, 60])
     func `The pane is complete in its rows`(columns: Int) {
-        var player = Player()
+        var player = Player(Scenario.playground.withoutAntiEntropy)
         player.wait(40)
         let state = player.state
         let pane = MetricsPane(snapshot: state.snapshot, headline: state.headline, glyphs: .braille)
