@@ -18,8 +18,9 @@ struct TidyTree {
     /// Creates any tree. A parent comes before its children, and siblings are in their order.
     ///
     /// With `cells`, positions are whole numbers, and entry i has the cells that node i takes,
-    /// counted from its position. If `coversChildren`, it also takes those above its children.
-    init(parents: [Int?], cells: [ClosedRange<Int>]? = nil, coversChildren: Bool = false) {
+    /// counted from its position. From `firstCovering` on, nodes also take the cells above their
+    /// children.
+    init(parents: [Int?], cells: [ClosedRange<Int>]? = nil, firstCovering: Int = .max) {
         var children = [[Int]](repeating: [], count: parents.count)
         for case (let node, let parent?) in parents.enumerated() { children[parent].append(node) }
         var offsets = [Double](repeating: 0, count: parents.count)
@@ -35,6 +36,7 @@ struct TidyTree {
                 middle = inner.first { abs($0 - span / 2) < 2 } ?? middle.rounded(.down)
             }
             for child in children[node] { offsets[child] -= middle }
+            let coversChildren = node >= firstCovering
             let own = cells?[node] ?? 0...0
             let left = min(Double(own.lowerBound), coversChildren ? -middle : 0)
             let right = max(Double(own.upperBound), coversChildren ? span - middle : 0)

@@ -16,7 +16,9 @@ package struct HopScale {
     private static let usualDepth = 8
 
     /// The number of lines from one row to the next, 1 to 4.
-    let pitch: Int
+    private let pitch: Int
+    /// The number of first hops that have one more line, because lines are left over.
+    private let extraLines: Int
     /// The number of hops that share a row. The origin has a row of its own.
     let hopsPerRow: Int
     /// The largest number of nodes in a row.
@@ -26,16 +28,20 @@ package struct HopScale {
     /// The widths of the labels: hops, milliseconds and new nodes.
     private var widths: [Int] = []
 
-    /// Creates the scale on which all `trees` fit into `lines`.
-    package init(_ trees: [SpreadTree], lines: Int) {
+    /// Creates the scale on which all `trees` fit into `lines`. If it can, it leaves room down to
+    /// `otherDepth`.
+    package init(_ trees: [SpreadTree], lines: Int, otherDepth: Int = 0) {
         let depth = (trees.map(\.hops.count).max() ?? 1) - 1
         let nodeCount = trees.map(\.nodeCount).max() ?? 1
-        let usual = max(1, depth, min(Self.usualDepth, nodeCount - 1))
-        let roomy = min(nodeCount > SpreadLayout.maxNodeCount ? 2 : 4, (lines - 2) / usual)
+        let usual = max(1, depth, otherDepth, min(Self.usualDepth, nodeCount - 1))
+        let roomy = min(nodeCount > SpreadLayout.maxNodeCount ? 2 : 4, (lines - 1) / usual)
         let pitch = roomy >= 2 ? roomy : 2 * depth < lines ? 2 : 1
-        let hopsPerRow = depth < lines ? 1 : Self.roundStep(toFit: depth, into: max(1, lines - 2))
+        let hopsPerRow =
+            depth < lines ? 1 : max(2, Self.roundStep(toFit: depth, into: max(1, lines - 2)))
         (self.pitch, self.hopsPerRow) = (pitch, hopsPerRow)
-        hasHeadingLine = hopsPerRow > 1 || pitch * depth + 1 < lines && pitch * usual + 1 != lines
+        extraLines = pitch == 1 && hopsPerRow == 1 ? lines - 1 - depth : 0
+        hasHeadingLine =
+            hopsPerRow > 1 || pitch > 1 && pitch * depth + 1 < lines && pitch * usual + 1 != lines
         let rows = trees.flatMap { Self.rows(of: $0, hopsPerRow: hopsPerRow) }
         widest = rows.map(\.nodeCount).max() ?? 1
         let labels = [Self.heading] + rows.map(\.labels)
@@ -81,7 +87,11 @@ package struct HopScale {
     /// Returns the line of the row that has `hop`.
     func line(ofHop hop: Int) -> Int {
         (hasHeadingLine ? 1 : 0) + (hop + hopsPerRow - 1) / hopsPerRow * pitch
+            + min(hop, extraLines)
     }
+
+    /// The first hop without a line below it, so that branches start beside its nodes.
+    var firstCompactHop: Int { pitch == 1 ? extraLines : .max }
 
     // MARK: Labels
 

@@ -29,8 +29,8 @@ struct SpreadLayout: Sendable {
         /// The names of the nodes, in ever shorter versions.
         let names: [[String]]
         let columns: Int
-        /// True if there are no lines between the rows, so that branches start beside the parent.
-        let isCompact: Bool
+        /// The first hop without a line below it.
+        let firstCompactHop: Int
     }
 
     private static let cache = Cache<Input, SpreadLayout?>()
@@ -41,48 +41,61 @@ struct SpreadLayout: Sendable {
         return cache.value(for: input) { best(for: input) }
     }
 
-    /// A way to draw the nodes.
+    /// A way to draw the nodes of a hop.
     private struct Form {
+        /// The text of each node of the cluster; empty for dots.
         let labels: [String]
-        /// The least number of cells between two nodes.
-        var gap = 1
-        /// The hops whose nodes are dots, and the least number of cells after a dot.
-        var dottedHops: [Int] = []
-        var dotGap = 1
+        /// The least number of cells after a node.
+        let gap: Int
     }
 
     private static func best(for input: Input) -> SpreadLayout? {
         let hops = input.tree.hops
-        let dots = Form(labels: [], dottedHops: Array(hops.indices), dotGap: 0)
-        guard let narrowest = SpreadLayout(input, dots) else { return nil }
-        let versions = input.names
-        let padded = versions[0].map { " \($0) " }
-        var forms = [9, 7, 5, 4, 3, 2].map { Form(labels: padded, gap: $0) }
-        forms += versions.flatMap { labels in [3, 2].map { Form(labels: labels, gap: $0) } }
-        forms += versions.map { Form(labels: $0) }
+        let all = { (form: Form) in [Form](repeating: form, count: hops.count) }
+        guard let names = input.names.first,
+            SpreadLayout(input, all(Form(labels: [], gap: 0))) != nil
+        else { return nil }
+        let padded = names.map { " \($0) " }
         let crowded = hops.indices.sorted {
             (hops[$0].nodes.count, $0) > (hops[$1].nodes.count, $1)
         }
+        var choices = [9, 7, 5, 4, 3, 2].map { all(Form(labels: padded, gap: $0)) }
+        choices += input.names.flatMap { labels in
+            [3, 2].map { all(Form(labels: labels, gap: $0)) }
+        }
+        choices += input.names.map { all(Form(labels: $0, gap: 1)) }
         for count in 1...hops.count {
-            let dotted = Array(crowded.prefix(count))
-            for dotGap in [1, 0] {
-                forms += versions.map { Form(labels: $0, dottedHops: dotted, dotGap: dotGap) }
+            for gap in [1, 0] {
+                for labels in input.names {
+                    var forms = all(Form(labels: labels, gap: 1))
+                    for hop in crowded.prefix(count) { forms[hop] = Form(labels: [], gap: gap) }
+                    choices.append(forms)
+                }
             }
         }
-        return forms.lazy.compactMap { SpreadLayout(input, $0) }.first ?? narrowest
+        guard var forms = choices.first(where: { SpreadLayout(input, $0) != nil }) else {
+            return nil
+        }
+        // The first hops have few nodes, and often room for whole names.
+        for hop in hops.indices.prefix(input.firstCompactHop) {
+            var wider = forms
+            wider[hop] = Form(labels: padded, gap: max(2, forms[hop].gap))
+            guard SpreadLayout(input, wider) != nil else { break }
+            forms = wider
+        }
+        return SpreadLayout(input, forms)
     }
 
-    /// Creates the layout in one form; nil if it is too wide.
-    private init?(_ input: Input, _ form: Form) {
+    /// Creates the layout with a form for each hop; nil if it is too wide.
+    private init?(_ input: Input, _ forms: [Form]) {
         let tree = input.tree
         var nodes: [NodeID] = []
         places = Array(repeating: nil, count: tree.nodeCount)
-        for (number, hop) in tree.hops.enumerated() {
-            let isDotted = form.dottedHops.contains(number)
-            let gap = isDotted ? form.dotGap : form.gap
+        for (hop, form) in zip(tree.hops, forms) {
+            let gap = form.gap
             var width = -gap
             for node in hop.nodes.sorted() {
-                let label = isDotted ? nil : form.labels[node.index]
+                let label = form.labels.isEmpty ? nil : form.labels[node.index]
                 let place = Place(column: 0, label: label, gap: gap)
                 places[node.index] = place
                 nodes.append(node)
@@ -96,11 +109,16 @@ struct SpreadLayout: Sendable {
         let tidy = TidyTree(
             parents: nodes.map { tree.parent(of: $0).map { indices[$0.index] } },
             cells: unplaced.map { $0.start...$0.start + $0.width - 1 + $0.gap },
-            coversChildren: input.isCompact)
+            firstCovering: tree.hops.prefix(input.firstCompactHop).reduce(0) { $0 + $1.nodes.count }
+        )
         let columns = tidy.positions.map { Int($0) }
         let left = zip(unplaced, columns).map { $0.start + $1 }.min() ?? 0
-        let right = zip(unplaced, columns).map { $0.start + $0.width + $1 }.max() ?? 0
-        let spare = input.columns - (right - left) - min(2, form.gap - 1)
+        // Marks may reach into the margin.
+        let ends = zip(unplaced, columns).map {
+            $0.start + $0.width + $1 + min(2, max(0, $0.gap - 1))
+        }
+        let right = ends.max() ?? 0
+        let spare = input.columns - (right - left)
         guard spare >= 0 else { return nil }
         for (node, column) in zip(nodes, columns) {
             places[node.index]?.column = column - left + spare / 2

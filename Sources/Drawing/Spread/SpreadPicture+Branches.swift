@@ -55,7 +55,7 @@ extension SpreadPicture {
             let from = layout.places[parent.index]?.column,
             let to = layout.places[node.index]?.column
         else { return [] }
-        let pitch = geometry.scale.pitch
+        let pitch = geometry.scale.line(ofHop: hop + 1) - geometry.scale.line(ofHop: hop)
         var headings = [Direction](repeating: .down, count: pitch)
         headings.insert(
             contentsOf: repeatElement(to > from ? .right : .left, count: abs(to - from)),

@@ -25,6 +25,8 @@ package struct SpreadPicture {
     let spread: ValueSpread?
     /// False if all messages are of one kind, as with gossip alone, so that none is a repair.
     let marksRepairs: Bool
+    /// Another topology, with the hops that a flood from the same origin needs there; nil for none.
+    package var rival: (name: String, depth: Int)?
 
     /// Creates the picture of `arrivals`. If known, `expected` has these and the future arrivals.
     package init(_ arrivals: ValueArrivals, expected: ValueArrivals? = nil, on map: ClusterPane) {
@@ -56,7 +58,7 @@ package struct SpreadPicture {
         let body = bounds.leftmost(waiting.area.column)
             .droppingColumns(scale.labelColumns(in: area.columns))
         let input = SpreadLayout.Input(
-            tree: plan, names: names, columns: body.columns, isCompact: scale.pitch == 1)
+            tree: plan, names: names, columns: body.columns, firstCompactHop: scale.firstCompactHop)
         let layout = scale.hopsPerRow == 1 ? SpreadLayout.layout(for: input) : nil
         return Geometry(scale: scale, waiting: waiting, body: body, layout: layout)
     }
@@ -78,7 +80,23 @@ package struct SpreadPicture {
         for place in places { draw(place, on: &picture) }
         for place in places { drawMarks(of: place, on: &picture) }
         drawWaiting(in: geometry, on: &picture)
+        drawRival(in: geometry, on: &picture)
         canvas.draw(picture, column: area.column, row: area.row)
+    }
+
+    /// Draws a line at the last hop of the other topology, if that is below the tree.
+    private func drawRival(in geometry: Geometry, on canvas: inout Canvas) {
+        guard let (name, depth) = rival else { return }
+        let (scale, body) = (geometry.scale, geometry.body)
+        let line = scale.line(ofHop: depth)
+        let origin = map.snapshot.label(of: tree.origin)
+        let words =
+            StyledText.label(" from \(origin), \(name) needs ")
+            + .metric(depth.grouped("hop") + " ")
+        guard line > scale.line(ofHop: plan.hops.count - 1) + 1, words.columns <= body.columns
+        else { return }
+        canvas.fill(body.line(line), with: Cell(glyph: "┄", style: .frame))
+        canvas.write(words, centeredIn: body.line(line))
     }
 
     // MARK: Nodes

@@ -106,7 +106,7 @@ struct RaceMode: ModeBehavior, Hashable {
     // MARK: The screen
 
     private func showsChart(in state: DashboardState) -> Bool {
-        race.hasChart && state.view != .statistics
+        race.hasChart && state.view != .statistics && !state.showsSpread
     }
 
     func footer(in state: DashboardState) -> FooterKeys {
@@ -122,7 +122,7 @@ struct RaceMode: ModeBehavior, Hashable {
             .time(.step(nil)), .time(.stepBack(nil)), .time(.skip(.seconds(-1))), .menu(.open),
             .lesson(.chapter(nil)), .run(.wave), .run(.again), .run(.newSeed),
         ]
-        if !race.hasChart && state.view != .statistics { omitted.append(axis) }
+        if !showsChart(in: state) && state.view != .statistics { omitted.append(axis) }
         if isNarrow { omitted += [.time(.faster), .time(.slower)] }
         if state.timeline.isLive { omitted.append(.time(.goLive)) }
         let footer = FooterKeys(

@@ -24,8 +24,9 @@ struct RaceLayout {
     let words: Rect
 
     /// Creates the layout of `race`; nil if `area` has room only for lines of text.
-    init?(of race: Race, in area: Rect) {
-        let (count, needsChart) = (race.names.count, race.hasGossip)
+    /// Spreads need height, so they take the chart's room, and are side by side if they fit.
+    init?(of race: Race, in area: Rect, hasSpreads: Bool = false) {
+        let (count, needsChart) = (race.names.count, race.hasGossip && !hasSpreads)
         let isDuel = count == 2 && !needsChart
         guard area.columns >= 60, area.rows >= (isDuel ? 14 : 17) else { return nil }
         words = area.lowest(2).inset(columns: 2)
@@ -35,11 +36,13 @@ struct RaceLayout {
         let (top, bottom) = (body.highest(topRows), body.droppingRows(topRows))
         if isDuel {
             (frames, chart) = (body.halves, nil)
+        } else if hasSpreads, area.columns / count >= 26 {
+            (frames, chart) = (body.parts(count: count), nil)
         } else if needsChart {
             (frames, chart) = (top.parts(count: count), bottom)
         } else {
             frames = Array((top.halves + bottom.halves).prefix(count))
-            chart = count == 3 ? bottom.halves[1] : nil
+            chart = count == 3 && !hasSpreads ? bottom.halves[1] : nil
         }
         let hasResults = isDuel && area.rows >= 32 && area.columns >= 100
         let below = hasResults ? LargeNumber.rows + 1 : 1

@@ -21,7 +21,7 @@ struct RaceScreen {
     let race: Race
 
     private func plan(in area: Rect) -> RaceLayout? {
-        RaceLayout(of: race, in: area)
+        RaceLayout(of: race, in: area, hasSpreads: state.showsSpread)
     }
 
     /// Returns the areas of the clusters' pictures; empty if there is no room, or if the
@@ -38,8 +38,9 @@ struct RaceScreen {
         guard let plan = plan(in: area) else { return drawLines(commentary, on: &canvas, in: area) }
         for side in race.names.indices {
             drawFrame(side, commentary.status(of: side), on: &canvas, plan)
-            drawCluster(side, on: &canvas, plan)
         }
+        drawLegends(on: &canvas, plan)
+        drawClusters(on: &canvas, plan)
         for (side, area) in plan.results.enumerated() { drawResult(side, on: &canvas, in: area) }
         if let frame = plan.chart {
             RaceCurves(
@@ -56,7 +57,7 @@ struct RaceScreen {
     /// screen must be redrawn.
     func drawMotion(on canvas: inout Canvas, in area: Rect) -> Bool {
         guard state.view != .statistics, let plan = plan(in: area) else { return false }
-        for side in race.names.indices { drawCluster(side, on: &canvas, plan) }
+        drawClusters(on: &canvas, plan)
         return true
     }
 
@@ -74,16 +75,39 @@ struct RaceScreen {
 
     // MARK: Clusters
 
-    /// Draws a cluster's picture, and the line below it.
-    private func drawCluster(_ side: Int, on canvas: inout Canvas, _ plan: RaceLayout) {
-        clusterPane(side).drawPicture(on: &canvas, in: plan.pictures[side])
-        let area = plan.progress[side]
-        canvas.fill(area, with: .blank)
-        canvas.writeLine(progress(of: side, within: area.columns), in: area)
+    /// Draws the map or the spread of each cluster, and the line below it.
+    private func drawClusters(on canvas: inout Canvas, _ plan: RaceLayout) {
+        let spreads = SpreadPane.panes(state, in: plan.pictures)
+        for (spread, area) in spreads { spread.drawPicture(on: &canvas, in: area) }
+        for (side, area) in plan.progress.enumerated() {
+            if spreads.isEmpty {
+                clusterPane(side).drawPicture(on: &canvas, in: plan.pictures[side])
+            }
+            canvas.fill(area, with: .blank)
+            canvas.writeLine(progress(of: side, within: area.columns), in: area)
+        }
     }
 
-    /// Draws the frame, with the name and the state in its upper edge. The lower edge has the
-    /// legend of the map, unless the previous frame has the same.
+    /// Writes each picture's legend in the lower edge of its frame, unless the previous frame has
+    /// the same.
+    private func drawLegends(on canvas: inout Canvas, _ plan: RaceLayout) {
+        let room = plan.frames[0].columns - 5
+        let legends =
+            state.showsSpread
+            ? SpreadPane.panes(state, in: plan.pictures).map {
+                $0.legend(ofPictureIn: $1, within: room)
+            }
+            : race.names.indices.map {
+                clusterPane($0).legend(ofPictureIn: plan.pictures[0], within: room)
+            }
+        for (side, legend) in legends.enumerated()
+        where legend.columns > 0 && (side == 0 || legend != legends[side - 1]) {
+            let edge = plan.frames[side].lowest(1).inset(columns: 1)
+            canvas.writeLine(.label(" ") + legend + .label(" "), in: edge)
+        }
+    }
+
+    /// Draws the frame, with the name and the state in its upper edge.
     private func drawFrame(
         _ side: Int, _ status: String, on canvas: inout Canvas, _ plan: RaceLayout
     ) {
@@ -107,13 +131,6 @@ struct RaceScreen {
         canvas.writeLine(
             StyledText(" \(name) ", .title) + (status.isEmpty || isNarrow ? .empty : note),
             in: edges)
-        let legends = (max(0, side - 1)...side).map {
-            clusterPane($0).legend(
-                ofPictureIn: plan.pictures[0], within: plan.frames[0].columns - 5)
-        }
-        guard let legend = legends.last, legend.columns > 0, side == 0 || legend != legends[0]
-        else { return }
-        canvas.writeLine(.label(" ") + legend + .label(" "), in: edges.lowest(1))
     }
 
     /// The picture of a cluster.

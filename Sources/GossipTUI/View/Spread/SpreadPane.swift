@@ -26,7 +26,9 @@ struct SpreadPane: Pane {
             map.selectedNode = state.marksSelection ? state.selectedNode : nil
             let forecast = side < forecasts.count ? forecasts[side] : nil
             let expected = forecast.flatMap { $0.agrees(with: arrivals) ? $0.arrivals : nil }
-            return SpreadPicture(arrivals, expected: expected, on: map)
+            var picture = SpreadPicture(arrivals, expected: expected, on: map)
+            picture.rival = rival(from: arrivals.origin, in: state)
+            return picture
         }
         let plans = pictures.compactMap { $0?.plan }
         return pictures.map {
@@ -34,6 +36,18 @@ struct SpreadPane: Pane {
                 picture: $0, plans: plans, value: state.shownValue,
                 placeholder: $0 == nil ? placeholder(in: state) : "")
         }
+    }
+
+    /// Returns the topology with which the screen compares the cluster, and its hops from `origin`.
+    private static func rival(from origin: NodeID, in state: DashboardState)
+        -> (name: String, depth: Int)?
+    {
+        guard state.comparesTopologies, state.rivals.isEmpty,
+            let sides = state.topologies.comparison?.sides,
+            let other = sides.first(where: { $0.overlay != state.snapshot.overlay }),
+            let flood = other.profile.floods.first(where: { $0.origin == origin })
+        else { return nil }
+        return (other.overlay.title, flood.hopCount)
     }
 
     private static func placeholder(in state: DashboardState) -> String {
@@ -106,7 +120,7 @@ struct SpreadPane: Pane {
     }
 
     private func scale(in area: Rect) -> HopScale {
-        HopScale(plans, lines: min(area.rows, commonLines))
+        HopScale(plans, lines: min(area.rows, commonLines), otherDepth: picture?.rival?.depth ?? 0)
     }
 }
 
