@@ -90,10 +90,11 @@ package struct SpreadPicture {
         let (scale, body) = (geometry.scale, geometry.body)
         let line = scale.line(ofHop: depth)
         let origin = map.snapshot.label(of: tree.origin)
-        let words =
-            StyledText.label(" from \(origin), \(name) needs ")
-            + .metric(depth.grouped("hop") + " ")
-        guard line > scale.line(ofHop: plan.hops.count - 1) + 1, words.columns <= body.columns
+        let versions = [" from \(origin), \(name) needs ", " \(name) from \(origin): "].map {
+            StyledText.label($0) + .metric(depth.grouped("hop") + " ")
+        }
+        guard line > scale.line(ofHop: plan.hops.count - 1) + 1,
+            let words = versions.first(where: { $0.columns <= body.columns })
         else { return }
         canvas.fill(body.line(line), with: Cell(glyph: "┄", style: .frame))
         canvas.write(words, centeredIn: body.line(line))
