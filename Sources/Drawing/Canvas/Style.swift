@@ -40,8 +40,6 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case cut = "X"
     /// A useful message: it carries a value that is new to the receiver.
     case useful = "u"
-    /// Traffic that has nothing to do with the value in focus.
-    case traffic = "y"
     /// A redundant message.
     case redundant = "r"
     /// An anti-entropy message.

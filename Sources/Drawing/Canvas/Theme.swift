@@ -79,7 +79,7 @@ extension Theme {
         case .tree: Appearance(.green, .bold)
         case .addedLink: Appearance(.yellow, .bold)
         case .repair: Appearance(.magenta)
-        case .bar, .traffic: Appearance(.cyan)
+        case .bar: Appearance(.cyan)
         case .warning: Appearance(.yellow, .underline)
         case .selected: Appearance(nil, .reverse)
         default: Appearance(nil)
@@ -88,7 +88,7 @@ extension Theme {
 
     private static func colorless(_ style: Style) -> Appearance.Attributes {
         switch style {
-        case .plain, .label, .partlyInformed, .bar, .traffic, .pass, .comparison: []
+        case .plain, .label, .partlyInformed, .bar, .pass, .comparison: []
         case .title, .metric, .key, .informed, .cut, .useful, .tree, .addedLink: .bold
         case .value0, .value1, .value2: .bold
         case .faintValue0, .faintValue1, .faintValue2: []

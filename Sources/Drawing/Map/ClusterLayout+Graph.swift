@@ -96,8 +96,15 @@ extension ClusterLayout {
 
 extension [String] {
     /// Returns the labels in at most `columns` each. A long label keeps its first words if they
-    /// tell it from the others, and otherwise its start or, as in `server-017`, its end.
+    /// tell it from the others, and otherwise its start or, as in `server-017`, its end. A domain
+    /// that all labels share is left out first.
     func abbreviated(to columns: Int) -> [String] {
+        let domain = first?.split(separator: ".").last.map { ".\($0)" } ?? "."
+        if count > 1, contains(where: { $0.columns > columns }),
+            allSatisfy({ $0.hasSuffix(domain) && $0.count > domain.count })
+        {
+            return map { String($0.dropLast(domain.count)) }.abbreviated(to: columns)
+        }
         let options: [[String]] = map { label in
             guard label.columns > columns else { return [label] }
             let words = label.split { " ,;({[".contains($0) }

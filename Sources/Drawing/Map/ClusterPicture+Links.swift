@@ -12,7 +12,7 @@ extension ClusterPicture {
             if traffic[index] >= Self.heavyTraffic {
                 // Without braille, heavy lines would be translated to blocks.
                 let weight = pane.glyphs == .braille ? LineWeight.heavy : LineWeight.double
-                restyle(link, .traffic, weight: weight)
+                restyle(link, .link, weight: weight)
             } else if traffic[index] > 1 {
                 restyle(link, .label)
             }

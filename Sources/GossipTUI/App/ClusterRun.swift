@@ -353,10 +353,8 @@ struct ClusterRun: Sendable {
         details.previousCut = details.arrivals.map(cut) ?? .none
         details.membership = run.membership
         details.heldRanges = run.heldRanges(limit: ValuesBrowser.maxDepth)
-        // The first hops of an unfinished value would make the previous cluster look fast.
-        details.previousLatencies = run.previousStretch.flatMap { stretch in
-            stretch.statistics.latencies(.lastNode).count > 0
-                ? LatencyComparison(stretch, before: run.currentScenario) : nil
+        details.previousLatencies = run.previousStretch.flatMap {
+            LatencyComparison($0, before: run.currentScenario)
         }
         details.earlierRun = replaced.map { previous, statistics, fork in
             EarlierRun(

@@ -69,8 +69,9 @@ struct OriginPlot {
 
     private static let upTo = "up to"
     /// 1, 2, 5, 10, 20 and so on.
-    private static let roundNumbers: [Int64] = sequence(first: 1) { $0 * 10 }.prefix(17)
-        .flatMap { [$0, 2 * $0, 5 * $0] }
+    private static let roundNumbers: [Int64] = (0..<48).reduce(into: [1, 2, 5]) { numbers, index in
+        numbers.append(numbers[index] * 10)
+    }
 
     /// Returns the greatest common divisor.
     private static func divisor(_ one: Int64, _ other: Int64) -> Int64 {

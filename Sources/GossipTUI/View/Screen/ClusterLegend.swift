@@ -89,7 +89,7 @@ struct ClusterLegend {
             StyledText("──", .tree) + .sign(signs.arrows[0], .tree), "the path that the value took",
             if: false)
         add(
-            StyledText(state.glyphs == .braille ? "━━━" : "═══", .traffic),
+            StyledText(state.glyphs == .braille ? "━━━" : "═══", .link),
             "a link with four or more messages", if: false)
         add(
             StyledText("─+─", .addedLink), "a link that you added",
