@@ -136,7 +136,7 @@ package struct ArrivalMap: Hashable, Sendable {
     ///
     /// ```
     /// reached after 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ anti-entropy
-    /// latency digits: 0 = 0 ms, 5 = 2.6 s   late: 6 = 4.8 s, 9 = over 7.0 s
+    /// latency digits: 4 = 1.3 s, 5 = more   late: 6 = 4.8 s, 9 = over 7.0 s
     /// ```
     package func legend(within columns: Int, _ form: ArrivalScale) -> StyledText {
         legends(form).first { $0.columns <= columns } ?? .empty
@@ -181,7 +181,7 @@ package struct ArrivalMap: Hashable, Sendable {
         ]
     }
 
-    /// Returns the times of the first and the last digit, for expected and for late arrivals.
+    /// Returns the times of two digits, for expected and for late arrivals.
     /// Without a heading, the late arrivals have only their first digit.
     private func key(_ heading: String, _ form: ArrivalScale) -> [StyledText] {
         let entry = { (age: Int, time: String) -> StyledText in
@@ -189,7 +189,10 @@ package struct ArrivalMap: Hashable, Sendable {
             return .sign(cell.glyph, cell.style) + .faint(" = \(time)")
         }
         let count = Self.expectedBounds.count
-        let early: StyledText = .faint(heading) + entry(0, "0 ms, ") + entry(count - 1, usual.brief)
+        // The digits grow evenly up to half of the expected time, and the next has the rest.
+        let half = TimeSpan.microseconds(usual.microseconds / 2).brief
+        let early: StyledText =
+            .faint(heading) + entry(count - 2, "\(half), ") + entry(count - 1, "more")
         guard let late = lateTimes else { return [early, .empty] }
         let first = entry(count, late.lowerBound.brief)
         let last = entry(count + Self.lateBounds.count, "over \(late.upperBound.brief)")

@@ -4,7 +4,7 @@ import Text
 /// The caption below the cluster: how far the value in focus has spread, and whether nodes lack
 /// other values.
 ///
-/// `Value 12, new at n7: 9 of 25 nodes know it after 300 ms.   4 nodes lack other values.`
+/// `Value 12, new at n7: 9 of 25 nodes know it.   4 nodes lack other values.`
 package struct ClusterCaption {
     let snapshot: ClusterSnapshot
     /// The value in focus; nil for none.
@@ -34,7 +34,7 @@ package struct ClusterCaption {
             ? long : .joining([spread(hasAge: false), warning], by: "   ", within: columns)
     }
 
-    /// Returns how far the value has spread and, with `hasAge`, the elapsed time.
+    /// Returns how far the value has spread and, with `hasAge`, its origin or its final time.
     private func spread(hasAge: Bool) -> StyledText {
         let live = snapshot.liveCount
         if let answers = snapshot.answers { return summary(of: answers) }
@@ -52,17 +52,15 @@ package struct ClusterCaption {
                 + .label(time.map { " after \($0.wholeMilliseconds) ms." } ?? ".")
         }
         let audience = snapshot.blockedLinks.isEmpty ? live : snapshot.audience(of: focus).count
-        if audience < live {
+        if audience < live && focus.holderCount > 0 {
             let share = StyledText.metric("\(audience.grouped) of \(live.grouped)")
             return .label("Only ") + share + .label(" can get value ")
                 + .metric("\(focus.value)") + .label(hasAge ? ". The cut stops it." : ".")
         }
-        let age = (snapshot.now - focus.acceptedAt).wholeMilliseconds
         return .label("Value ") + .metric("\(focus.value)")
             + .label("\(hasAge ? ", new at \(snapshot.label(of: focus.origin))" : ""): ")
             + .metric("\(focus.holderCount.grouped) of \(live.grouped)")
-            + .label(focus.holderCount == 1 ? " nodes knows it" : " nodes know it")
-            + .label(hasAge && hasTime ? " after \(age) ms." : ".")
+            + .label(focus.holderCount == 1 ? " nodes knows it." : " nodes know it.")
     }
 
     /// Returns a summary of the replies, for workloads that broadcast no values.

@@ -203,7 +203,9 @@ package struct ValueSetChart {
             let count = holders.count
             let filled = min(cellCount, max(count > 0 ? 1 : 0, count * cellCount / total))
             let bar = StyledText.bar(filled, of: cellCount, sets.style(of: entry), isThin: true)
-            let words = words(for: holders, within: room - cellCount - 1)
+            let isScattered = count == 0 && entry.values.count > 1
+            let words =
+                isScattered ? "none has all" : words(for: holders, within: room - cellCount - 1)
             canvas.writeLine(bar + .label(" " + words), in: line.droppingColumns(labelColumns))
             return (line, ValueID(entry.values.upperBound))
         }

@@ -21,7 +21,7 @@ struct TopologyComparisonTests {
     private static func text(of player: Player) throws -> String {
         let frame = try #require(ScreenLayout(player.state).frame(of: .comparison))
         return render(player.state).text.split(separator: "\n", omittingEmptySubsequences: false)[
-            frame.rowRange
+            frame.row..<frame.endRow
         ]
         .flatMap { $0.dropFirst(frame.column).split { " │─╭╮├┤".contains($0) } }.joined(
             separator: " ")
@@ -146,8 +146,8 @@ struct TopologyComparisonTests {
     }
 
     @Test(arguments: [
-        ("batch-interval 50ms", "(batches)"), ("gossip-mode push", "(anti-entropy)"),
-        ("kill n0", "(faults"), ("latency-dist uniform", "(random latencies)"),
+        ("batch-interval 50ms", "batches"), ("gossip-mode push", "anti-entropy"),
+        ("kill n0", "faults"), ("latency-dist uniform", "random latencies"),
     ])
     func `The screen names what the computed times leave out`(line: String, cause: String) throws {
         var player = Self.player(size: (80, 24))

@@ -28,7 +28,7 @@ struct ClusterCaptionTests {
         let spreading = cluster.knowing([0, 1])
         #expect(
             text(spreading, about: 0)
-                == "Value 0, new at n0: 2 of 4 nodes know it after 1,000 ms.")
+                == "Value 0, new at n0: 2 of 4 nodes know it.")
         #expect(text(spreading, about: nil) == "1 value so far.")
         let known = cluster.knowing([0, 1, 2, 3])
         #expect(

@@ -93,7 +93,7 @@ import Testing
 
     private static func picture(of run: WatchedRun) -> Canvas {
         var pane = LatencyPane(snapshot: run.snapshot(newest: 9))
-        pane.previous = run.previousStretch.map {
+        pane.previous = run.previousStretch.flatMap {
             LatencyComparison($0, before: run.currentScenario)
         }
         return drawn(pane, columns: 30, rows: 7)

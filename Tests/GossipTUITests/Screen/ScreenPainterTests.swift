@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Formats
 import Lessons
 import Testing
 

@@ -28,7 +28,7 @@ struct ComparisonPane: Pane, Equatable {
     /// The choices that trade detail for rows.
     private struct Form {
         /// The index of the sentences' length; 0 is the longest.
-        var brevity = 2
+        var brevity = 3
         /// The most rows of dots for a topology.
         var depth = 1
         var hasGaps = false
@@ -39,7 +39,8 @@ struct ComparisonPane: Pane, Equatable {
 
     /// The improvements of the smallest form, most important first.
     private static let improvements: [@Sendable (inout Form) -> Void] = [
-        { $0.brevity = 1 }, { $0.hasGaps = true }, { $0.depth = 4 }, { $0.hasLargeDigits = true },
+        { $0.brevity = 2 }, { $0.brevity = 1 }, { $0.hasGaps = true }, { $0.depth = 4 },
+        { $0.hasLargeDigits = true },
         { $0.remarkCount = 1 }, { $0.brevity = 0 }, { $0.remarkCount = 2 },
         { $0.remarkCount = 3 }, { $0.remarkCount = 4 },
     ]
@@ -179,7 +180,10 @@ struct ComparisonPane: Pane, Equatable {
         ].filter { isWorst && $0.columns <= columns }
         let place = places.first ?? "from \(origin)"
         let why = "\(comparison.isTie ? "" : "why: ")new nodes at each hop"
-        let heading = verdict.countsHops ? [why, place] : [place]
+        var heading = verdict.countsHops ? [why, place] : [place]
+        if form.brevity == 3 && verdict.countsHops {
+            heading = ["new per hop, \(isWorst ? "worst origin" : "from") \(origin)"]
+        }
         let whole = heading.joined(separator: " ")
         let names = comparison.sides.map { $0.overlay.title.shortened(to: columns / 3) }
         let times = comparison.sides.map { side in

@@ -186,7 +186,7 @@ struct TopologyVerdict: Equatable {
         return [
             "These times are computed for a flood\(wait). The run differs (\(list)).",
             "Computed for a flood; the run differs (\(list)).",
-            "Computed; the run differs (\(main)).",
+            "Times vary with \(main).",
         ]
     }
 }

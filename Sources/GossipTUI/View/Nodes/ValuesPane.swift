@@ -43,7 +43,9 @@ struct ValuesPane: Pane {
     }
 
     /// True if the chart may have to merge values that different nodes hold.
-    private var hasManyIncomplete: Bool { (ranges?.count ?? 0) >= max(3, area?.rows ?? 0) }
+    private var hasManyIncomplete: Bool {
+        (ranges?.count ?? 0) + (selected == nil ? 0 : 2) >= max(3, area?.rows ?? 0)
+    }
 
     private var sets: ValueSets {
         let all = ranges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }

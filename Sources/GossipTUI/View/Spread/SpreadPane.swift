@@ -82,11 +82,12 @@ struct SpreadPane: Pane {
         return notes.map { "\(name) ── \($0)" }.first { $0.columns <= columns } ?? name
     }
 
-    /// The new nodes of each hop: `1 2 4 8 10 new nodes by hop`.
+    /// The new nodes of each hop: `new nodes by hop: 1 2 4 8 10`.
     func summary(within columns: Int) -> StyledText {
         guard let picture else { return .label(placeholder.shortened(to: columns)) }
         let counts = picture.tree.hops.prefix(200).map { StyledText.metric($0.nodes.count.grouped) }
-        return .joining([.label("new nodes by hop:")] + counts, by: " ", within: columns)
+        let heading = columns >= 32 ? "new nodes by hop:" : "by hop:"
+        return .joining([.label(heading)] + counts, by: " ", within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
