@@ -26,7 +26,7 @@ struct HeapPictureTests {
             let arcs = plan.links.map { [$0.source.index, $0.destination.index] }
             let tree = (1..<nodeCount).map { [($0 - 1) / 2, $0] }
             #expect(Set(arcs) == Set(tree), "\(nodeCount) nodes")
-            #expect(!plan.links.contains(where: \.isMutual), "\(nodeCount) nodes")
+            #expect(plan.links.allSatisfy { !$0.isMutual }, "\(nodeCount) nodes")
         }
     }
 
