@@ -108,6 +108,15 @@ extension ClusterLayout.Region {
 }
 
 extension ClusterLayout {
+    /// Returns true if each parent of a tree in heap order is above the middle of its children.
+    func hasCenteredParents(arity: Int) -> Bool {
+        stride(from: 1, to: positions.count, by: arity).allSatisfy { first in
+            let last = min(first + arity, positions.count) - 1
+            let middle = (positions[first].column + positions[last].column) / 2
+            return abs(positions[(first - 1) / arity].column - middle) <= 1
+        }
+    }
+
     /// True if each parent of a tree in heap order has room for its own fork. Tall nodes must also
     /// leave room for the labels.
     func isLegibleTree(arity: Int, in bounds: Rect) -> Bool {

@@ -113,6 +113,8 @@ package struct ClusterLayout: Hashable, Sendable {
         var fits = layout.areNodesApart(by: layout.gap(for: overlay.outline), in: area)
         if fits, region.hasLabels, case .tree(let arity) = overlay.outline {
             fits = layout.isLegibleTree(arity: arity, in: area)
+        } else if fits, size.hasValueSet, case .tree(let arity) = overlay.outline {
+            fits = layout.hasCenteredParents(arity: arity)
         } else if fits, overlay.outline == .line {
             fits = layout.isLegibleLine
         }

@@ -284,7 +284,7 @@ struct LinkPlan: Sendable {
         router.searchBudget = max(router.searchBudget, 200_000)
         return pairs.filter { pair in
             let (source, destination) = (pair.source, pair.destination)
-            // A slanted line needs a few cells of its own, or it would be a speck that hides a link.
+            // A slanted line needs a few cells of its own, or it is a speck that hides a link.
             let slanted = router.curve(from: source, to: destination, bulges: [0]).flatMap { line in
                 line.steps.count { router.strokes[$0.cell] == nil } > 2 ? line : nil
             }

@@ -109,20 +109,22 @@ extension Overlay {
     /// The edits that remain in effect, for counting: without nodes that were added and removed,
     /// the links of removed nodes, repetitions, and edits of links that undo each other.
     var netEdits: [TopologyEdit] {
-        let removed = Set(removedNumbers)
-        var links: Set<TopologyEdit> = []
-        let ofLinks = edits.map(\.ordered).filter { !$0.changesNodes }
-        for edit in ofLinks where removed.isDisjoint(with: edit.numbers) {
+        let removed = removedNumbers
+        var links: [TopologyEdit] = []
+        for edit in edits.map(\.ordered)
+        where !edit.changesNodes && !edit.numbers.contains(where: removed.contains) {
             // In a directed graph, a link that is removed and added again may gain a direction.
             let mayUndo = edit.isOneWay || source.isUndirected || !edit.addsLink
-            if mayUndo, let inverse = edit.inverse, links.remove(inverse) != nil { continue }
-            links.insert(edit)
+            if mayUndo, let index = edit.inverse.flatMap(links.firstIndex) {
+                links.remove(at: index)
+            } else if !links.contains(edit) {
+                links.append(edit)
+            }
         }
-        let original = removedNumbers.filter { $0 < baseNodeCount ?? 0 }
+        let original = removed.filter { $0 < baseNodeCount ?? 0 }
         let addedCount = edits.count { $0 == .addNode } - (removed.count - original.count)
         return Array(repeating: .addNode, count: max(0, addedCount))
-            + original.map(TopologyEdit.removeNode)
-            + ofLinks.filter { links.remove($0) != nil }
+            + original.map(TopologyEdit.removeNode) + links
     }
 
     /// Returns the edits of links that change nothing in a cluster of `nodeCount` nodes. Each comes

@@ -75,8 +75,8 @@ extension SimulatedCluster: WatchedCluster {
         return snapshot
     }
 
-    /// Returns a test for the values that nodes send again in later rounds, unless a fault stands in
-    /// their way. O(nodes).
+    /// Returns a test for the values that nodes send again in later rounds, unless a fault stands
+    /// in their way. O(nodes).
     private func resentValues() -> (ValueID) -> Bool {
         let (spreading, states) = (current.broadcastProtocol, simulation.outages.states)
         guard spreading.roundInterval != nil || spreading.traits.missesNodes,

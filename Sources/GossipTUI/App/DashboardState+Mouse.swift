@@ -18,7 +18,8 @@ extension DashboardState {
     /// drag from one node to another adds a link, or cuts the link between them; a drag across
     /// links cuts those links.
     mutating func point(_ mouse: Mouse) -> Effect? {
-        marksSelection = true
+        // The selected node's set would take a row from the values under the pointer.
+        if value(at: mouse.point) == nil { marksSelection = true }
         if popup == .menu {
             pointInMenu(mouse)
             return nil

@@ -158,6 +158,7 @@ extension ClusterRun {
             !render(Scene.state(snapshot, columns: 120, rows: 40)).text.contains("everywhere, the"))
         snapshot.statistics.oldestIncompleteAge = .seconds(39)
         snapshot.statistics.incompleteCount = 87
+        snapshot.outdatedNodes = NodeSet([NodeID(3)])
         let words = "87 values have not arrived everywhere, the"
         var state = Scene.state(snapshot, columns: 120, rows: 40)
         state.view = .statistics

@@ -104,8 +104,9 @@ import Testing
     @Test func whereTheNodeIsDrawnIsWhereItIsClicked() {
         let canvas = render(state)
         let position = position(of: 7)
-        #expect(canvas[position.column - 1, position.row].glyph == "n")
-        #expect(canvas[position.column, position.row].glyph == "7")
+        // The name is in the upper edge of the box, above the value set.
+        #expect(canvas[position.column - 1, position.row - 1].glyph == "n")
+        #expect(canvas[position.column, position.row - 1].glyph == "7")
     }
 
     @Test func aClickBesideAllNodesChangesNothing() {

@@ -30,9 +30,9 @@ struct RaceOfFourTests {
             #expect(text.contains(words), "\(text)")
         }
         #expect(text.contains("p partition"))
-        // The rows of the grid touch, the ring has numbers, and the chords have no names.
+        // The rows of the grid touch, the ring has numbers, and the others have no names.
         #expect(text.contains("some links are hidden") && !text.contains("n4  ╮"))
-        #expect(text.ranges(of: "●").count == 25 && text.contains("23─24─0 ─1 ─2"))
+        #expect(text.ranges(of: "●").count == 50 && text.contains("23─24─0 ─1 ─2"))
     }
 
     @Test(arguments: [

@@ -206,6 +206,7 @@ import Testing
         var state = try racing()
         state.race?.trials[1].statistics.incompleteCount = 934
         state.race?.trials[1].statistics.oldestIncompleteAge = .seconds(9)
+        state.race?.trials[1].outdatedNodes = NodeSet([NodeID(3)])
         var text = render(state).text
         #expect(text.contains("grid is ahead: heap lacks values"))
         for side in 0...1 { state.race?.trials[side].phase = .finished }

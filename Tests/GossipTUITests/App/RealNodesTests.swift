@@ -145,7 +145,9 @@ struct RealNodesTests {
         state.timeline.mistakes = [.zero + .seconds(5)]
         let line = try #require(render(state).text.split(separator: "\n").dropLast().last)
         let index = try #require(line.firstIndex(of: "!"))
-        let share = Double(line.distance(from: line.startIndex, to: index)) / 110
+        let share =
+            Double(line[..<index].drop { $0 != "◀" }.count)
+            / Double(line.drop { $0 != "◀" }.prefix { $0 != "▶" }.count)
         #expect((0.45...0.55).contains(share))
     }
 

@@ -97,7 +97,9 @@ import Text
         }
         state.timeline.broadcasts = [seconds(19)]
         let row = render(state).text.split(separator: "\n")[38]
-        let signs = row.dropFirst(3).prefix { $0 != "▶" }.filter { !"━─".contains($0) }
+        let signs = row.drop { $0 != "◀" }.dropFirst().prefix { $0 != "▶" }.filter {
+            !"━─".contains($0)
+        }
         #expect(signs == "⊗✓tc‖┃b")
     }
 
@@ -135,7 +137,9 @@ import Text
         for (milliseconds, hasOutline) in [(Int64(250), false), (950, true)] {
             var run = ClusterRun(.playground)
             run.advance(to: .zero + .milliseconds(milliseconds))
-            _ = run.apply(.change(.topology(.heap)))
+            var batched = run.scenario.broadcastProtocol
+            batched.batching = .every(.milliseconds(50), sendsEmpty: false)
+            _ = run.apply(.change(.broadcastProtocol(batched)))
             let state = DashboardState(snapshot: run.snapshot(columns: 80), columns: 80, rows: 24)
             #expect((run.details(for: state).previousLatencies != nil) == hasOutline)
         }

@@ -84,7 +84,9 @@ struct TopologyComparisonTests {
         // Wherever the dots favour the loser, a sentence says so.
         let hops = comparison.sides.map(\.profile.eccentricities)
         let text = try Self.text(of: player)
-        #expect(zip(hops[0], hops[1]).contains { $1 < $0 } == text.contains(" wins "), "\(text)")
+        #expect(
+            zip(hops[0], hops[1]).contains { $1 < $0 }
+                == text.contains("\(comparison.loser.overlay.title) wins "), "\(text)")
         #expect(text.contains("worst origin"), "\(text)")
     }
 

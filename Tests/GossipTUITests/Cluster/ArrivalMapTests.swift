@@ -99,13 +99,13 @@ struct ArrivalMapTests {
     }
 
     @Test(arguments: [24, 40])
-    func `Both maps of a race have a legend in colour`(rows: Int) {
+    func `The maps of a race share one legend in colour`(rows: Int) {
         var state = Scene.watched(columns: 80, rows: rows)
         _ = state.start(race: [Scenario(), Scenario()], names: ["grid", "heap"])
         state.focus = ValueID(1_235)
         state.details.rivalArrivals = [state.details.arrivals]
         let canvas = render(state)
         let scale = canvas.cells(styled: .heard5)
-        #expect(scale.contains { $0.column < 40 } && scale.contains { $0.column >= 40 })
+        #expect(!scale.isEmpty && scale.allSatisfy { $0.column < 40 })
     }
 }

@@ -66,7 +66,7 @@ struct ClusterCaptionTests {
         #expect(text(spreading, about: 0, within: 40) == "Value 0: 2 of 4 nodes know it.")
         spreading.outdatedNodes = NodeSet([NodeID(2)])
         #expect(
-            text(spreading, about: 0, within: 76)
+            text(spreading, about: 0, within: 66)
                 == "Value 0: 2 of 4 nodes know it.   1 node lacks other values.")
     }
 

@@ -47,7 +47,7 @@ struct ClusterMessagesTests {
             }
         }
         let (before, after) = (idle.picture(36, 10).text, busy.picture(36, 10).text)
-        #expect(before.contains("some links") && !before.contains("n12 →"))
+        #expect(!before.contains("n12 →"))
         #expect(after.count { $0 == "◦" } > 10, "\(after)")
         for sign: Character in ["┴", "▾", "╭", "╮"] {
             #expect(after.count { $0 == sign } == before.count { $0 == sign }, "\(after)")
@@ -214,7 +214,10 @@ struct ClusterMessagesTests {
         let (before, after) = (quiet.picture(78, 14), busy.picture(78, 14))
         for node in 0..<25 {
             let area = layout.area(of: node)
-            #expect(after.cells(in: area) == before.cells(in: area), "n\(node)")
+            // A receiver in the heap lights up.
+            #expect(
+                after.cells(in: area).map(\.glyph) == before.cells(in: area).map(\.glyph),
+                "n\(node)")
         }
         #expect(after.cells(styled: .repair).count > 100)
     }

@@ -137,6 +137,8 @@ struct ClusterNodesTests {
             $0.knowing((5...6).contains($1) ? [0] : [0, 1])
         }
         for (columns, rows) in [(44, 14), (68, 28), (198, 56)] {
+            // Four layers with labels leave no rows for boxes.
+            if topology == .heap && nodeCount == 9 && rows == 14 { continue }
             let text = snapshot.picture(columns, rows, about: 7).text
             #expect(text.contains("0-7"), "\(columns)x\(rows)")
             #expect(text.contains("0-4 7"), "\(columns)x\(rows)")

@@ -32,7 +32,9 @@ struct CutWallTests {
             let picture = halved(topology).picture(columns, rows)
             let cells = picture.cells(styled: .cut)
             #expect(cells.count >= min(columns, rows) / 2, "\(topology)")
-            #expect(cells.allSatisfy { Self.wall.contains(picture[$0.column, $0.row].glyph) })
+            // The labels of the heap's cut links are red as well.
+            let walls = cells.count { Self.wall.contains(picture[$0.column, $0.row].glyph) }
+            #expect(topology == .heap ? walls >= min(columns, rows) / 2 : walls == cells.count)
         }
     }
 

@@ -153,8 +153,8 @@ struct ConfigurationReaderTests {
             "2: the list must look like [\"p\", \"P\"], with a ']' at its end"
         ),
         (
-            "[keys]\npause = [\n\"p\",\n]\nspeed = 3",
-            "5: there is no action 'speed': there are \(KeyMap.standard.watching.compactMap(\.name).joined(separator: ", "))"
+            "[keys]\npause = [\n\"p\",\n]\nfps = 3",
+            "5: there is no action 'fps': there are \(KeyMap.standard.watching.compactMap(\.name).joined(separator: ", "))"
         ),
     ]
 

@@ -143,10 +143,10 @@ import Text
                 continue
             }
             let sceneCount = scenes.count
-            // A heap also names nodes in the labels of its links.
+            // A heap also names nodes in the labels of its links, and a small heap has numbers.
             let hasLabels = scenes.contains { $0.scenario.overlay.hasMinorLinks }
             for node in 0..<25 {
-                let count = words.count { $0 == "n\(node)" }
+                let count = words.count { $0 == "n\(node)" || hasLabels && $0 == "\(node)" }
                 #expect(
                     hasLabels ? count >= sceneCount : count == sceneCount,
                     "n\(node) of chapter \(index + 1)")

@@ -61,6 +61,8 @@ import Testing
         var known: [NodeID: Rect] = [:]
         for _ in 0..<12 {
             player.play(to: player.now + .milliseconds(70))
+            // The client's request may wait behind a message to n0.
+            if known.isEmpty && player.state.awaitedValue != nil { continue }
             let picture = try picture(of: player.state)
             let places = places(of: picture, in: Rect(columns: 100, rows: 30))
             for place in places {

@@ -32,7 +32,7 @@ extension LessonMode {
                 ? ("m", "m", shown.showsMore ? "less" : "more") : nil,
             stage == .asking ? ("m", "m", shown.showsMore ? "question" : "text") : nil,
             chapter.view.hasCurves ? ("y", "y", shown.measure.other.word) : nil,
-            spreadEntry(in: state), ("c", "c", "courses"), (.escape, "Esc", "leave"),
+            (.escape, "Esc", "leave"), spreadEntry(in: state), ("c", "c", "courses"),
             ("R", "R", "again"),
             ("L", "L", isNarrow ? "keep" : "keep this cluster"),
         ]

@@ -75,7 +75,7 @@ struct RaceCommentary {
         return ["\(names[side]) is first.", start]
     }
 
-    /// Each cluster's slowest run among the finished heats; nil until a heat has finished.
+    /// Each cluster's slowest run among the finished heats; nil before the first result.
     private var slowest: [RaceCourse.Run]? {
         heats.contains(where: \.isOver) ? clusters.indices.compactMap(course.slowestRun) : nil
     }

@@ -27,7 +27,7 @@ struct Header {
         let gap = StyledText.label("  ")
         let fits = { (line: StyledText) in line.columns + 2 <= width }
 
-        let pace = pace(isLabelled: width >= Self.minLabelledColumns)
+        let pace = pace(isLabelled: width >= Self.minLabelledColumns && state.rivals.isEmpty)
         var right = clock
         if fits(title + gap + topology + gap + pace + gap + clock) {
             right = pace + gap + clock
