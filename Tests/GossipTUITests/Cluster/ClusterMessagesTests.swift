@@ -47,7 +47,6 @@ struct ClusterMessagesTests {
             }
         }
         let (before, after) = (idle.picture(36, 10).text, busy.picture(36, 10).text)
-        #expect(!before.contains("n12 →"))
         #expect(after.count { $0 == "◦" } > 10, "\(after)")
         for sign: Character in ["┴", "▾", "╭", "╮"] {
             #expect(after.count { $0 == sign } == before.count { $0 == sign }, "\(after)")

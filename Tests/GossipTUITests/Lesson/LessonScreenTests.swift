@@ -142,11 +142,13 @@ import Text
             {
                 continue
             }
+            // The spread names only the nodes that have the value.
+            if picture.contains("hop  ms new") { continue }
             let sceneCount = scenes.count
-            // A heap also names nodes in the labels of its links, and a small heap has numbers.
+            // A heap also names nodes in the labels of its links.
             let hasLabels = scenes.contains { $0.scenario.overlay.hasMinorLinks }
             for node in 0..<25 {
-                let count = words.count { $0 == "n\(node)" || hasLabels && $0 == "\(node)" }
+                let count = words.count { $0 == "n\(node)" }
                 #expect(
                     hasLabels ? count >= sceneCount : count == sceneCount,
                     "n\(node) of chapter \(index + 1)")

@@ -92,7 +92,7 @@ struct RaceCommentary {
         return ranking.first { !RaceCourse.areTied(runs[$0].elapsed, runs[best].elapsed) }
     }
 
-    /// Returns the clusters' worst times and the reason for the lead; nil until a heat has finished.
+    /// Returns the clusters' worst times and the reason for the lead; nil before any result.
     private func summary(hasTimes: Bool) -> [String]? {
         guard let runs = slowest, let best = ranking.first, let last = ranking.last else {
             return nil
