@@ -37,7 +37,7 @@ struct ScreenOptions: ParsableArguments {
 
     @Option(
         parsing: .unconditional,
-        help: ArgumentHelp("Frames per second, 1 to 60. (default: 30)", valueName: "number"),
+        help: ArgumentHelp("Frames per second, 1 to 60. (default: 25)", valueName: "number"),
         transform: { try OptionText.wholeNumber($0, in: 1...60) })
     var fps: Int?
 
@@ -127,7 +127,7 @@ struct ScreenOptions: ParsableArguments {
             showing: run, size: terminal.size, glyphs: terminal.glyphs, speed: speed)
         state.display.hasColor = terminal.screen.hasColor
         state.display.hasFewColors = terminal.screen.hasFewColors
-        var model = DashboardModel(run, state, framesPerSecond: configuration.framesPerSecond ?? 30)
+        var model = DashboardModel(run, state, framesPerSecond: configuration.framesPerSecond ?? 25)
         if let folder = UserFolder.state.path() {
             model.keepProgress(at: "\(folder)/progress.ndjson")
         }

@@ -1,7 +1,7 @@
 import Drawing
 import Engine
 
-/// Draws the screen frame by frame. The whole screen is redrawn only ten times a second: that is
+/// Draws the screen frame by frame. The whole screen is redrawn about ten times a second: that is
 /// enough for reading, and the panes take most of the drawing time. In between, only the messages
 /// move, so that the nodes, the caption and the panes always show the same instant.
 struct ScreenPainter {
