@@ -23,7 +23,7 @@ AUTOWRAP, CURSOR, ALTERNATE_SCREEN = 7, 25, 1049
 
 
 class Emulator(pyte.Screen):
-    """A pyte screen that also keeps track of modes, the alternate screen and repetition."""
+    """A pyte screen that also has modes, the alternate screen, repetition and scrolling."""
 
     def __init__(self, columns, lines):
         self.modes_on = {AUTOWRAP, CURSOR}
@@ -59,10 +59,25 @@ class Emulator(pyte.Screen):
     def repeat(self, count=1):
         self.draw(self.last_drawn * max(1, count))
 
+    def scroll_up(self, count=1):
+        self._edit_at_top_margin(self.delete_lines, count)
+
+    def scroll_down(self, count=1):
+        self._edit_at_top_margin(self.insert_lines, count)
+
+    def _edit_at_top_margin(self, edit, count):
+        position = self.cursor.x, self.cursor.y
+        self.cursor.y = self.margins.top if self.margins else 0
+        # Pyte creates rows on demand, and moves only those that exist.
+        for row in range(self.lines):
+            self.buffer.setdefault(row, self.buffer[row])
+        edit(max(1, count))
+        self.cursor.x, self.cursor.y = position
+
 
 class EmulatorStream(pyte.ByteStream):
-    csi = {**pyte.ByteStream.csi, "b": "repeat"}
-    events = pyte.ByteStream.events | {"repeat"}
+    csi = {**pyte.ByteStream.csi, "b": "repeat", "S": "scroll_up", "T": "scroll_down"}
+    events = pyte.ByteStream.events | {"repeat", "scroll_up", "scroll_down"}
 
 
 def prepare_process():
