@@ -72,7 +72,10 @@ public struct BroadcastNode: Sendable {
 private struct OutputHost: NodeHost, Sendable {
     var now = Instant.zero
     private(set) var values = ValueSet()
-    var neighbors: ArraySlice<NodeID>
+    var neighbors: ArraySlice<NodeID> {
+        didSet { connectionVersion += 1 }
+    }
+    private(set) var connectionVersion = 0
     var outputs: [NodeOutput] = []
     /// The deadlines by timer number; nil if a timer is not set, and for the anti-entropy timer.
     var deadlines = [Instant?](repeating: nil, count: NodeTimer.allCases.count)

@@ -51,18 +51,43 @@ public struct LatencyHistogram: Hashable, Sendable {
 
     /// Adds a latency; 0 or more.
     public mutating func record(_ latency: TimeSpan) {
+        record(latency, count: 1)
+        if sorted != nil { keep(latency) }
+    }
+
+    /// Adds a latency several times to a histogram that is not exact.
+    mutating func record(_ latency: TimeSpan, count repeats: Int) {
         precondition(latency >= .zero, "a latency must be 0 or more, not \(latency)")
         let bucket = bucket(of: Int(latency.microseconds))
         if bucket >= buckets.count {
             let missing = bucket + 1 - buckets.count
             buckets.append(contentsOf: repeatElement(Bucket(), count: missing))
         }
-        buckets[bucket].count += 1
-        buckets[bucket].sum += Int(latency.microseconds)
-        count += 1
+        buckets[bucket].count += repeats
+        buckets[bucket].sum += Int(latency.microseconds) * repeats
+        count += repeats
         minimum = min(minimum ?? latency, latency)
         maximum = max(maximum ?? latency, latency)
-        if sorted != nil { keep(latency) }
+    }
+
+    /// Returns the latencies of both histograms, which have one precision and are not exact.
+    func adding(_ other: LatencyHistogram) -> LatencyHistogram {
+        guard let minimum, let maximum else { return other }
+        guard buckets.count <= other.buckets.count else { return other.adding(self) }
+        var sum = other
+        for index in buckets.indices {
+            sum.buckets[index].count += buckets[index].count
+            sum.buckets[index].sum += buckets[index].sum
+        }
+        sum.count += count
+        sum.minimum = min(minimum, other.minimum ?? minimum)
+        sum.maximum = max(maximum, other.maximum ?? maximum)
+        return sum
+    }
+
+    /// The exact mean; nil if the histogram is empty. O(buckets).
+    package var meanMilliseconds: Double? {
+        count == 0 ? nil : buckets.reduce(0) { $0 + Double($1.sum) } / Double(count * 1_000)
     }
 
     private mutating func keep(_ latency: TimeSpan) {

@@ -7,6 +7,7 @@ public struct Measurements: Sendable {
 
     /// The payload size of a value in bytes, in addition to its number.
     private let valueSize: Int
+    private(set) var deliveries = DeliveryLatencies()
     private var checker: SetFullChecker
     private var sendRate = SendRate()
     /// The counts when topology, protocol, network or rate last changed.
@@ -58,6 +59,7 @@ public struct Measurements: Sendable {
             propagation: propagation, stable: stable,
             oldestIncompleteAge: oldestAge,
             sentPerQuarterSecond: sendRate.wholeQuarters(at: now))
+        (statistics.deliveries, statistics.nodeCount) = (deliveries.sinceChange, ledger.nodeCount)
         statistics.incompleteCount =
             oldest == nil ? 0 : ledger.incompleteCount(from: firstOpenValue)
         statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(from: valueCountBefore)
@@ -100,16 +102,17 @@ public struct Measurements: Sendable {
             olderTraffic.count(spread, of: value, size: valueSize)
         }
         if spread.sentCount > 0 { sendRate.record(spread.sentCount, at: instant) }
-        if spread.usefulCount > 0,
-            let latency = ledger.learn(value, count: spread.usefulCount, instant: instant)
-        {
+        guard spread.usefulCount > 0 else { return }
+        if crashCount == 0 { deliveries.record(spread.usefulCount, of: value, at: instant) }
+        if let latency = ledger.learn(value, count: spread.usefulCount, instant: instant) {
             complete(value, after: latency)
         }
     }
 
     @inline(__always)
-    mutating func noteLearning(of value: ValueID, at node: NodeID) {
+    mutating func noteLearning(of value: ValueID, at node: NodeID, instant: Instant) {
         checker.learn(value, at: node)
+        if crashCount > 0 { deliveries.learn(value, at: node, instant: instant) }
     }
 
     mutating func countSent(
@@ -117,12 +120,9 @@ public struct Measurements: Sendable {
         at instant: Instant
     ) {
         sendRate.record(at: instant)
-        let copies = content.valueCount
-        let bytes = content.wireSize(from: source, to: destination) + copies * valueSize
-        traffic.countSent(content.kind, copies: copies, bytes: bytes)
-        if isLeftOver(content) {
-            olderTraffic.countSent(content.kind, copies: copies, bytes: bytes)
-        }
+        let bytes = content.byteCount(from: source, to: destination, valueSize: valueSize)
+        traffic.countSent(content, bytes: bytes)
+        if isLeftOver(content) { olderTraffic.countSent(content, bytes: bytes) }
     }
 
     mutating func countDelivered(_ content: Message.Content) {
@@ -205,6 +205,7 @@ public struct Measurements: Sendable {
             if value.index < valueCountBefore { olderTraffic.usefulCopies += 1 }
         }
         checker.learn(value, at: node)
+        deliveries.learn(value, at: node, instant: instant)
         if let latency = ledger.learn(value, at: node, instant: instant) {
             complete(value, after: latency)
         }
@@ -215,6 +216,7 @@ public struct Measurements: Sendable {
     /// `holdings` supplies the holders if the ledger only counts.
     mutating func crash(_ nodes: NodeSet, at instant: Instant, _ holdings: Holdings? = nil) {
         crashCount += 1
+        deliveries.crash(nodes)
         checker.crash(nodes, holders: holdings?.holders ?? ledger.holders)
         for (value, latency) in ledger.crash(nodes, at: instant, holdings) {
             complete(value, after: latency)
@@ -238,6 +240,7 @@ public struct Measurements: Sendable {
     /// would measure a mix of the old and new settings.
     private mutating func resetStatistics(at instant: Instant) {
         trafficBefore = traffic
+        deliveries.reset()
         since = instant
         olderTraffic = TrafficCounts()
         valueCountBefore = ledger.valueCount
@@ -258,9 +261,10 @@ public struct RunFigures: Hashable, Sendable {
     /// The times from accepting a value until every live node held it for the first time, for each
     /// value accepted since then that got that far.
     public var propagation = LatencyHistogram()
-    /// The times from accepting a value until each other node had it; empty unless the run is
-    /// watched.
+    /// The times from accepting a value until each other node had it.
     package var deliveries = LatencyHistogram()
+    /// The number of nodes in the cluster.
+    var nodeCount = 0
     /// Maelstrom's stable latencies of the values in `propagation`. Reads sample them, so a
     /// value's stable latency never exceeds its propagation latency.
     ///

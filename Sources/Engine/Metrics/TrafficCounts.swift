@@ -36,6 +36,8 @@ public struct TrafficCounts: Hashable, Sendable {
     public var replyCount = 0
     /// Operations whose clients gave up waiting.
     public var timeOutCount = 0
+    /// The sent messages other than plain pushes, by verb.
+    private(set) var kinds = KindCounts()
 
     /// Creates counts of 0.
     public init() {}
@@ -88,11 +90,15 @@ public struct TrafficCounts: Hashable, Sendable {
         deliveredCopies == 0 ? nil : Double(usefulCopies) / Double(deliveredCopies)
     }
 
-    /// Adds a sent message between nodes with its copies and bytes.
-    mutating func countSent(_ kind: Message.Kind, copies: Int, bytes: Int) {
+    /// The delivered copies that their receivers had already.
+    package var redundantCopies: Int { deliveredCopies - usefulCopies }
+
+    /// Adds a sent message between nodes with its bytes.
+    mutating func countSent(_ content: Message.Content, bytes: Int) {
         serverSendCount += 1
-        if kind != .dissemination { repairSendCount += 1 }
-        sentCopies += copies
+        if content.kind != .dissemination { repairSendCount += 1 }
+        kinds.count(content, bytes: bytes)
+        sentCopies += content.valueCount
         sentBytes += bytes
     }
 
@@ -126,6 +132,7 @@ public struct TrafficCounts: Hashable, Sendable {
         counts.callCount -= earlier.callCount
         counts.replyCount -= earlier.replyCount
         counts.timeOutCount -= earlier.timeOutCount
+        counts.kinds.subtract(earlier.kinds)
         return counts
     }
 }

@@ -10,8 +10,23 @@ public struct ValueArrivals: Hashable, Sendable {
         public let kind: Message.Kind?
         /// The time that the message was in flight, in microseconds; 71 minutes at most.
         private let transit: UInt32
+        /// The parts of that time at the sender, in microseconds.
+        private var queue: UInt32 = 0
+        private var upload: UInt32 = 0
         /// The time of the event.
         public let at: Instant
+
+        /// The time that the message spent in its sender's uplink.
+        package internal(set) var transmission: Transmission {
+            get {
+                Transmission(
+                    queue: .microseconds(Int64(queue)), upload: .microseconds(Int64(upload)))
+            }
+            set {
+                queue = UInt32(clamping: newValue.queue.microseconds)
+                upload = UInt32(clamping: newValue.upload.microseconds)
+            }
+        }
 
         /// The time at which the message was sent; nil for a client.
         public var sentAt: Instant? {
@@ -65,6 +80,26 @@ public struct ValueArrivals: Hashable, Sendable {
             latest[arrival.node.index] = (arrival, hop)
         }
         return latest
+    }
+
+    /// Returns the hops by which the value last reached `node`, starting at its origin, with the
+    /// parts of each. O(arrivals).
+    package func path(
+        to node: NodeID, validationTime: TimeSpan
+    ) -> [(arrival: Arrival, times: HopTimes)] {
+        var (wanted, path): (NodeID?, [Arrival]) = (node, [])
+        for arrival in arrivals.reversed()
+        where arrival.node == wanted && arrival.at <= path.last?.sentAt ?? arrival.at {
+            path.append(arrival)
+            wanted = arrival.source
+        }
+        return zip(path.dropFirst(), path).reversed().map { start, end in
+            let times = HopTimes(
+                knownAt: start.at, sentAt: end.sentAt ?? end.at, arrivedAt: end.at,
+                transmission: end.transmission,
+                validationTime: start.source == nil ? .zero : validationTime)
+            return (end, times)
+        }
     }
 
     /// The number of hops on the path of the latest arrival. O(arrivals).

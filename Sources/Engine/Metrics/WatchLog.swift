@@ -6,15 +6,16 @@ struct WatchLog: Sendable {
     /// The messages of each node since topology, protocol, network or rate last changed.
     private(set) var loads: [NodeLoad]
     private(set) var arrivals = ArrivalLog()
-    private(set) var deliveries = DeliveryLatencies()
+    var uplinks = UplinkLog()
     /// The messages that it took to spread each value.
     private(set) var costs = CostLog()
     private(set) var redundancy: RedundancyLog
     /// The latest suspicions.
     private(set) var alarms: SuspicionLog
-    /// The purpose and sending time of the latest message delivered, which brought the values
-    /// learned next.
-    private var carrier: (kind: Message.Kind, sentAt: Instant) = (.dissemination, .zero)
+    /// The latest message delivered, which brought the values learned next.
+    private var carrier = (
+        kind: Message.Kind.dissemination, sentAt: Instant.zero, transmission: Transmission()
+    )
     /// True once that message has brought its receiver a new value.
     private var wasUseful = false
     /// The number of batches sent, including empty ones.
@@ -38,20 +39,19 @@ struct WatchLog: Sendable {
         switch event {
         case .sent(let message): count(message.content, sentBy: message.source)
         case .delivered(let message):
-            count(message.content, sentAt: message.sentAt, to: message.destination)
+            count(message.content, message.number, sentAt: message.sentAt, to: message.destination)
+        case .dropped(let message, _): _ = uplinks.remove(message: message.number)
         case .learned(let node, let value, let source):
             learn(value, by: node, from: source, at: instant)
         case .believed(let node, let status, let other):
             alarms.add(StatusChange(at: instant, by: node, status: status, node: other))
         case .nodes(let nodes, let change):
             alarms.add(OutageChange(at: instant, nodes: nodes, change: change))
-            if change == .killed { deliveries.crash(nodes) }
         case .entered(let phase): costs.isRecovering = phase != .operating
         case .changed(.nemesis):
             break
         case .changed:
             loads = Array(repeating: NodeLoad(), count: loads.count)
-            deliveries.reset()
             costs.noteChange()
         default: break
         }
@@ -77,7 +77,7 @@ struct WatchLog: Sendable {
     ) {
         messages.recordDelivery(of: message.number, at: instant)
         journal.recordDelivery(of: content, in: message, at: instant)
-        count(content, sentAt: message.sentAt, to: message.destination)
+        count(content, message.number, sentAt: message.sentAt, to: message.destination)
     }
 
     @inline(never)
@@ -103,13 +103,13 @@ struct WatchLog: Sendable {
 
     @inline(__always)
     private mutating func count(
-        _ content: Message.Content, sentAt: Instant, to destination: NodeID
+        _ content: Message.Content, _ number: Int, sentAt: Instant, to destination: NodeID
     ) {
         if isNode(destination) {
             loads[destination.index].receivedCount += 1
             redundancy.countDelivery(of: content, to: destination)
         }
-        carrier = (content.kind, sentAt)
+        carrier = (content.kind, sentAt, uplinks.remove(message: number) ?? Transmission())
         wasUseful = false
     }
 
@@ -117,14 +117,14 @@ struct WatchLog: Sendable {
     private mutating func learn(
         _ value: ValueID, by node: NodeID, from source: NodeID?, at instant: Instant
     ) {
-        deliveries.learn(value, at: node, instant: instant)
         guard let source, isNode(source) else {
             costs.begin(value)
             redundancy.begin(value)
             return arrivals.learn(value, by: ValueArrivals.Arrival(node: node, at: instant))
         }
-        let arrival = ValueArrivals.Arrival(
+        var arrival = ValueArrivals.Arrival(
             node: node, source: source, kind: carrier.kind, sentAt: carrier.sentAt, at: instant)
+        arrival.transmission = carrier.transmission
         arrivals.learn(value, by: arrival)
         redundancy.countUseful(value, at: node)
         if !wasUseful { costs.countUseful(value) }

@@ -20,10 +20,10 @@ struct BandwidthLimiter: Sendable {
         (ofNode, ofLink) = (model.nodeBandwidth, model.linkBandwidth)
     }
 
-    /// Returns the time until the last byte of a message has left. O(1).
-    mutating func delay(
-        ofBytes byteCount: Int, from source: NodeID, to destination: NodeID, at now: Instant
-    ) -> TimeSpan {
+    /// Queues a message, and returns its time at the sender. O(1).
+    mutating func transmit(
+        _ byteCount: Int, from source: NodeID, to destination: NodeID, at now: Instant
+    ) -> Transmission {
         let now = Int(now.microseconds) * 1_000
         var end = now
         if let ofNode {
@@ -38,7 +38,9 @@ struct BandwidthLimiter: Sendable {
             end = max(end, max(now, linkEnds[link] ?? 0) + duration)
             linkEnds[link] = end
         }
-        return .microseconds(Int64((end - now + 999) / 1_000))
+        let own = Self.duration(of: byteCount, at: min(ofNode ?? .max, ofLink ?? .max))
+        let (total, upload) = (Int64((end - now + 999) / 1_000), Int64((own + 999) / 1_000))
+        return Transmission(queue: .microseconds(total - upload), upload: .microseconds(upload))
     }
 
     /// Returns the transmission time in nanoseconds.

@@ -59,11 +59,11 @@ struct Network: Sendable {
     /// True if bandwidth is limited, so that messages have a transmission delay.
     var hasLimits: Bool { limiter != nil }
 
-    /// Returns the time until a message of `byteCount` bytes has left its node.
-    mutating func delay(
-        ofBytes byteCount: Int, from source: NodeID, to destination: NodeID, at now: Instant
-    ) -> TimeSpan {
-        limiter?.delay(ofBytes: byteCount, from: source, to: destination, at: now) ?? .zero
+    /// Queues a message of `byteCount` bytes, and returns its time at the sender.
+    mutating func transmit(
+        _ byteCount: Int, from source: NodeID, to destination: NodeID, at now: Instant
+    ) -> Transmission {
+        limiter?.transmit(byteCount, from: source, to: destination, at: now) ?? Transmission()
     }
 
     /// Returns the due time of a message sent at `now`; nil if it is lost on the way.

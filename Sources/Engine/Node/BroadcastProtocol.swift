@@ -50,6 +50,9 @@ extension BroadcastProtocol {
     /// True if nodes detect and recover missing values.
     package var repairsLosses: Bool { antiEntropy != nil || traits.ownRepair != nil }
 
+    /// The time for which a node checks a value from another node before it forwards it.
+    package var validationTime: TimeSpan { traits.validationTime?(rule) ?? .zero }
+
     /// True if nodes keep version vectors.
     package var usesVectors: Bool { strategyType?.usesVectors == true }
 
@@ -81,7 +84,9 @@ extension BroadcastProtocol {
         } else if new.traits.file != nil || traits.file != nil {
             rule = new
         }
-        if new.sendsNothing || new.roundInterval != nil { batching = .eager }
+        if new.sendsNothing || new.roundInterval != nil || traits.decidesWhenToSend {
+            batching = .eager
+        }
         if !canGossipWithNeighbors { gossipsWithNeighbors = false }
         if traits.ownRepair != nil {
             antiEntropy = nil

@@ -45,25 +45,28 @@ extension Message.Content {
     /// The JSON members that follow the values in the message's line on the wire, in order.
     package var members: [(key: String, member: MessageMember)] {
         var members: [(key: String, member: MessageMember)] = []
+        forEachMember { members.append(($0, $1)) }
+        return members
+    }
+
+    /// Calls `body` with each of the `members`. Sizing every message must not allocate.
+    @inline(__always)
+    func forEachMember(_ body: (String, MessageMember) -> Void) {
         switch payload {
         case .digest(let held):
-            members = [("repair", .flag), ("digest", .values(held))]
+            body("repair", .flag)
+            body("digest", .values(held))
         case .difference(_, let wanted):
-            members = [("repair", .flag), ("wanted", .values(wanted))]
+            body("repair", .flag)
+            body("wanted", .values(wanted))
         case .one, .batch, .all:
-            if kind != .dissemination { members.append(("repair", .flag)) }
-            if kind == .request { members.append(("pull", .flag)) }
+            if kind != .dissemination { body("repair", .flag) }
+            if kind == .request { body("pull", .flag) }
         }
-        if let controlMessage {
-            members.append(("says", .text(controlMessage.verb)))
-            if !controlMessage.named.isEmpty {
-                members.append(("about", .list(controlMessage.named)))
-            }
-            if !controlMessage.numbers.isEmpty {
-                members.append(("numbers", .numbers(controlMessage.numbers)))
-            }
-        }
-        return members
+        guard let controlMessage else { return }
+        body("says", .text(controlMessage.verb))
+        if !controlMessage.named.isEmpty { body("about", .list(controlMessage.named)) }
+        if !controlMessage.numbers.isEmpty { body("numbers", .numbers(controlMessage.numbers)) }
     }
 }
 

@@ -14,7 +14,8 @@ package struct DisseminationRule: Hashable, Sendable {
         case all
     }
 
-    /// A setting that only one rule has: a count, a flag, or a time in microseconds.
+    /// A setting that only one rule has: a count, a flag, a time in microseconds, or a share in
+    /// millionths.
     struct OwnSetting: Hashable, Sendable {
         let name: String
         var value: Int
@@ -24,6 +25,8 @@ package struct DisseminationRule: Hashable, Sendable {
         init(_ name: String, span: TimeSpan) { self.init(name, count: Int(span.microseconds)) }
 
         init(_ name: String, flag: Bool) { self.init(name, count: flag ? 1 : 0) }
+
+        init(_ name: String, share: Double) { self.init(name, count: Int((share * 1e6).rounded())) }
     }
 
     /// A round that leaves time for a message and its reply at the default latency.
@@ -61,7 +64,7 @@ package struct DisseminationRule: Hashable, Sendable {
 /// The values of a rule's own settings by name. A setting that the rule lacks is nil, and
 /// assignments to it are ignored.
 extension DisseminationRule {
-    subscript(count name: String) -> Int? {
+    package subscript(count name: String) -> Int? {
         get { settings.first { $0.name == name }?.value }
         set {
             guard let newValue, let index = settings.firstIndex(where: { $0.name == name }) else {
@@ -71,12 +74,17 @@ extension DisseminationRule {
         }
     }
 
-    subscript(span name: String) -> TimeSpan? {
+    package subscript(span name: String) -> TimeSpan? {
         get { self[count: name].map { .microseconds(Int64($0)) } }
         set { self[count: name] = newValue.map { Int($0.microseconds) } }
     }
 
-    subscript(flag name: String) -> Bool? {
+    package subscript(share name: String) -> Double? {
+        get { self[count: name].map { Double($0) / 1e6 } }
+        set { self[count: name] = newValue.map { OwnSetting(name, share: $0).value } }
+    }
+
+    package subscript(flag name: String) -> Bool? {
         get { self[count: name].map { $0 != 0 } }
         set { self[count: name] = newValue.map { $0 ? 1 : 0 } }
     }

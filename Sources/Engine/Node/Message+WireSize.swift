@@ -17,18 +17,21 @@ extension Message.Content {
         return frame + payloadSize
     }
 
+    /// Returns the bytes of the line and of its values, each of which has `valueSize` bytes.
+    @inline(__always)
+    func byteCount(from source: NodeID, to destination: NodeID, valueSize: Int) -> Int {
+        wireSize(from: source, to: destination) + (valueSize == 0 ? 0 : valueCount * valueSize)
+    }
+
     /// The bytes of the values between their brackets, and of the members after them.
     private var payloadSize: Int {
-        let valuesSize =
+        var size =
             switch payload {
             case .all(let values): values.listSize
             case .one, .batch, .digest, .difference: values.listSize
             }
-        // Gossip in rounds sends millions of these, and listing the members would allocate.
-        if case .all = payload, kind == .repair, controlMessages.isEmpty {
-            return valuesSize + WireText.repairFlag
-        }
-        return members.reduce(valuesSize) { $0 + $1.member.size(underKey: $1.key) }
+        forEachMember { key, member in size += member.size(underKey: key) }
+        return size
     }
 }
 
@@ -41,6 +44,7 @@ extension [ValueID] {
 
 extension MessageMember {
     /// The bytes of the member with its key and the comma before it.
+    @inline(__always)
     fileprivate func size(underKey key: String) -> Int {
         let valueSize =
             switch self {
@@ -71,8 +75,6 @@ private enum WireText {
     static var gossip: Int {
         size(#"{"src":"n","dest":"n","body":{"type":"gossip","messages":[]}}"#) + lineEnd
     }
-
-    static var repairFlag: Int { size(#","repair":true"#) }
 
     private static let lineEnd = 1
 

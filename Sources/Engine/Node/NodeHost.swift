@@ -40,6 +40,12 @@ package protocol NodeHost {
     /// Replies to the client's read with the values that the node holds.
     mutating func answer(_ request: RequestID)
 
+    /// Returns false if the host knows that a connection to `node` has closed or cannot be opened.
+    /// A paused node stays connected.
+    func isConnected(to node: NodeID) -> Bool
+    /// A number that changes whenever `neighbors` or `isConnected` may have changed.
+    var connectionVersion: Int { get }
+
     /// The settings of the failure detector.
     var membership: MembershipSettings { get }
     /// Returns true if `node` is running and the links to and from it are open.
@@ -71,6 +77,8 @@ extension NodeHost {
     package mutating func store(_ value: ValueID, _ request: RequestID) -> Bool { true }
 
     package var membership: MembershipSettings { MembershipSettings() }
+
+    package func isConnected(to node: NodeID) -> Bool { true }
 
     package func canReach(_ node: NodeID) -> Bool { true }
 

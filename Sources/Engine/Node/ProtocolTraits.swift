@@ -34,6 +34,11 @@ package struct ProtocolTraits: Hashable, Sendable {
     package let routing: Routing
     /// A description of the rule's built-in loss recovery; nil if it relies on anti-entropy.
     package var ownRepair: String?
+    /// The name of the exchange by which nodes fetch recent values that they have missed; nil if
+    /// there is none. It ends for each value, so that long faults still need anti-entropy.
+    package var lazyRepair: String?
+    /// True if the nodes decide when to send, so that batching has no effect.
+    package var decidesWhenToSend = false
     /// True if messages carry the origin of each value, so that anti-entropy can compare version
     /// vectors.
     package var carriesOrigins = false
@@ -62,6 +67,10 @@ package struct ProtocolTraits: Hashable, Sendable {
     @Indirect package var file: ProtocolFile? = nil
     /// Returns the words that follow the rule's name to state its own settings: ` with k = 2`.
     package var settingsPhrase: @Sendable (DisseminationRule) -> String = { _ in "" }
+    /// Returns the time for which a node checks a value from another node before it forwards it.
+    var validationTime: (@Sendable (DisseminationRule) -> TimeSpan)?
+    /// Returns a sentence about own settings that contradict each other; nil if there are none.
+    package var contradiction: (@Sendable (DisseminationRule) -> String?)?
     /// Returns the words for one of the rule's control messages; nil for any other message.
     var words: (@Sendable (ControlMessage) -> MessageWords?)?
     /// Applies the rule's default settings, except where the user has chosen a value.

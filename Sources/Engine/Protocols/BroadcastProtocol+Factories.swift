@@ -67,6 +67,19 @@ extension BroadcastProtocol {
             .plumtree(graftTimeout: graftTimeout), batching: batching, antiEntropy: antiEntropy)
     }
 
+    /// Returns libp2p's GossipSub 1.2: values are pushed to a mesh of about `degree` neighbours, and
+    /// announced to other neighbours.
+    ///
+    /// `degree` must be 0 or more. The other parameters are those of go-libp2p-pubsub.
+    public static func gossipSub(
+        degree: Int = 6, antiEntropy: AntiEntropy? = nil
+    ) -> BroadcastProtocol {
+        precondition(degree >= 0, "the degree must be 0 or more, not \(degree)")
+        var rule = DisseminationRule.gossipSub()
+        rule.meshDegree = degree
+        return BroadcastProtocol(rule, antiEntropy: antiEntropy)
+    }
+
     /// Returns the hub protocol: one node collects all values and sends them to the other nodes.
     ///
     /// If the hub fails, another node takes over. The protocol repairs losses itself, so it needs

@@ -64,7 +64,7 @@ public struct ChallengeLimits: Hashable, Sendable {
 
     /// True if `scenario` has the cluster and the load for which the limits are meant.
     public static func areMeant(for scenario: Scenario) -> Bool {
-        scenario.nodeCount == 25 && scenario.workload.rate == 100 && scenario.workload.rest == nil
+        scenario.nodeCount == 25 && scenario.workload.rate == 100 && !scenario.workload.isPaced
             && !scenario.endsAtConvergence
             && scenario.network.latency == LatencyModel(meanMilliseconds: 100)
             && scenario.network.hasEqualLinks

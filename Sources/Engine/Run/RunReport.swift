@@ -23,6 +23,8 @@ public struct RunReport: Sendable {
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues { protocolReport.metrics }
 
+    /// The times from accepting a value until each other node had it.
+    package let deliveries: LatencyHistogram
     /// The number of values that a live node lacks.
     let missingCount: Int
     /// The cost of the values that have spread; nil unless the run is watched.
@@ -74,6 +76,7 @@ public struct RunReport: Sendable {
         isPartial = phase != .finished
         duration = now.sinceStart
         traffic = measurements.traffic
+        deliveries = measurements.deliveries.all
         self.workload = workload ?? measurements.workload
         missingCount = ledger.incompleteCount(from: 0)
         let latencies = ledger.latencies
@@ -132,7 +135,8 @@ public struct RunReport: Sendable {
         let isSpreading =
             spreading.repairsLosses
             || zip(cluster.nodes.all, cluster.simulation.outages.states).contains {
-                $0.waitingCount > 0 && $1 != .down
+                ($0.waitingCount > 0 || spreading.traits.lazyRepair != nil && $0.maySendLater)
+                    && $1 != .down
             }
             || cluster.simulation.messagesInFlight().messages.contains {
                 $0.message.content.carries(ValueID(0))

@@ -3,7 +3,6 @@ extension WatchedCluster {
     /// The statistics since the last change, with those that only the dashboard collects.
     var statistics: RunFigures {
         var statistics = measurements.statistics(at: now, in: phase)
-        statistics.deliveries = watchLog.deliveries.histogram
         statistics.valueCost = valueCost(of: statistics.traffic, since: statistics.since)
         return statistics
     }

@@ -48,6 +48,11 @@ extension WatchedRun {
         return record.sentAt - arrival.at
     }
 
+    /// Returns the messages with values that have not left `node` completely, in sending order.
+    package func uplink(of node: NodeID) -> [UplinkLog.Entry] {
+        cluster.watchLog.uplinks.queue(of: node, at: now)
+    }
+
     /// Returns true if any copy of the message with this number is in flight.
     package func isInFlight(message number: Int) -> Bool {
         if let record = log[number: number] { return record.copiesInFlight > 0 }

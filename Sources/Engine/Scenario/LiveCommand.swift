@@ -35,7 +35,9 @@ package enum LiveChange: Hashable, Sendable {
         case .network(let network): scenario.network = network
         case .rate(let rate):
             // Clients that have been silent since the start begin with one value at a time.
-            if scenario.workload.rate > 0 { scenario.workload.rest = nil }
+            if scenario.workload.rate > 0 {
+                (scenario.workload.rest, scenario.workload.valueInterval) = (nil, nil)
+            }
             scenario.workload.rate = rate
         case .nemesis(let nemesis): scenario.nemesis = nemesis
         }

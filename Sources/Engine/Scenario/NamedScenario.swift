@@ -17,12 +17,12 @@ package struct NamedScenario: Hashable, Sendable {
     }
 
     /// All presets: first the stages of "Efficient Gossip in Distributed Systems", then the best
-    /// settings that we know, then memberlist's defaults and the textbook's gossip.
+    /// settings that we know, then memberlist's defaults, the textbook's gossip and Ethereum's.
     package static let all =
         [
             maelstromGrid, blogFaultTolerant, blogHeap, blogHeapBatched, frontier3d, frontier3e,
             lowLatency,
-        ] + memberlist + [epidemic]
+        ] + memberlist + [epidemic, ethereum]
 
     /// Returns the scenario called `name`; nil if there is none.
     package static func named(_ name: String) -> Scenario? {
@@ -95,6 +95,24 @@ package struct NamedScenario: Hashable, Sendable {
         $0.network.delivery = .ideal
         ($0.workload.rate, $0.workload.isUntilConverged) = (0, true)
         ($0.workload.timeLimit, $0.recovery) = (round * 50_000, .zero)
+    }
+
+    /// GossipSub with the parameters of Ethereum's consensus layer (consensus-specs,
+    /// phase0/p2p-interface.md), and values of the size of its blocks.
+    package static let ethereum = NamedScenario(
+        "ethereum",
+        "GossipSub among 1,000 nodes with 20 peers, 50 ms, 50 Mbit/s, five values of 128 kB"
+    ) {
+        var rule = DisseminationRule.gossipSub()
+        (rule.meshDegree, rule[count: "mcache-len"]) = (8, 6)
+        rule[span: "heartbeat-interval"] = .milliseconds(700)
+        rule[span: "validation"] = .milliseconds(1)
+        $0.broadcastProtocol = BroadcastProtocol(rule)
+        ($0.nodeCount, $0.overlay) = (1_000, GraphGenerator.randomRegular.overlay([20]))
+        ($0.network.latency.meanMilliseconds, $0.network.delivery) = (50, .ideal)
+        ($0.network.nodeBandwidth, $0.workload.valueSize) = (50_000_000, 128_000)
+        ($0.workload.warmUp, $0.workload.valueInterval) = (.seconds(5), .seconds(6))
+        $0.workload.timeLimit = .seconds(30)
     }
 
     /// The default settings of memberlist for a LAN, a WAN and a single machine, as of 2026

@@ -87,6 +87,11 @@ public struct Workload: Hashable, Sendable {
     /// except that clients stay silent while it is 0. If nodes batch, values come in bursts at the
     /// same node.
     package var rest: TimeSpan?
+    /// The time from one broadcast to the next, each at a random running node; nil for requests at
+    /// random times. Clients then never read, and the rate is ignored as with `rest`.
+    package var valueInterval: TimeSpan?
+    /// The time before the first operation, in which the protocol can settle.
+    package var warmUp = TimeSpan.zero
     /// True if clients broadcast a single value, at a random live node, and the run ends as soon as
     /// the gossip has converged or died out. The rate is then ignored.
     package var isUntilConverged = false
@@ -100,7 +105,10 @@ public struct Workload: Hashable, Sendable {
     public var hasFinalReads = true
 
     /// True if clients send new values while others are spreading.
-    package var isConcurrent: Bool { rate > 0 && rest == nil && !isUntilConverged }
+    package var isConcurrent: Bool { rate > 0 && !isPaced && !isUntilConverged }
+
+    /// True if clients broadcast single values by a schedule, and not at the rate.
+    package var isPaced: Bool { rest != nil || valueInterval != nil }
 
     /// Creates a workload of 100 operations per second for 20 s.
     public init() {}

@@ -259,7 +259,7 @@ extension Simulation {
                 guard holdings.insert(row, at: node) else { continue }
                 spread.usefulCount &+= 1
                 digest.foldLearning(of: relay.value, by: node, from: relay.node, at: now)
-                measurements.noteLearning(of: relay.value, at: node)
+                measurements.noteLearning(of: relay.value, at: node, instant: now)
                 let (count, digitCount) = self.links.tally(of: node, excluding: relay.node)
                 if count == 0 { continue }
                 spread.sentCount &+= count

@@ -23,7 +23,7 @@ struct SimulatedCluster: Sendable {
             $0 + $1.estimatedBytes
         }
         return kept + stored + queued + simulation.relayBatches.estimatedBytes
-            + simulation.messages.estimatedBytes
+            + simulation.messages.estimatedBytes + simulation.watchLog.uplinks.estimatedBytes
             + simulation.outages.waiting.bufferBytes
     }
 

@@ -18,6 +18,10 @@ extension Simulation {
     /// starts it.
     mutating func operate(_ nodes: inout some ClusterNodes) {
         guard phase == .operating, nextOperation == now else { return }
+        if scenario.endsAtConvergence && !isLive {
+            nextOperation = nil
+            return broadcastAtRunningNode(&nodes)
+        }
         if let pacer {
             if pacer.next <= now { sendNextValue(&nodes) }
             return scheduleOperation()
@@ -32,7 +36,7 @@ extension Simulation {
 
     /// Broadcasts the next paced value at a running node.
     private mutating func sendNextValue(_ nodes: inout some ClusterNodes) {
-        let running = outages.states.indices.filter { outages.states[$0] == .running }
+        let running = runningNodes
         guard !running.isEmpty else {
             pacer?.postpone(at: now)
             return
@@ -40,6 +44,17 @@ extension Simulation {
         let node = pacer?.nextNode ?? NodeID(clients.choose(among: running))
         broadcastFromExtraClient(node, &nodes)
         scheduleBurst(at: node)
+    }
+
+    /// Broadcasts the only value of a run, after its warm-up.
+    private mutating func broadcastAtRunningNode(_ nodes: inout some ClusterNodes) {
+        let running = runningNodes
+        broadcastFromExtraClient(
+            NodeID(running.isEmpty ? 0 : clients.choose(among: running)), &nodes)
+    }
+
+    private var runningNodes: [Int] {
+        outages.states.indices.filter { outages.states[$0] == .running }
     }
 
     /// Schedules the rest of a burst at `node` if nodes batch their values.

@@ -46,10 +46,13 @@ extension Simulation {
     @inline(never)
     private mutating func sendingTime(of message: QueuedMessage) -> TimeSpan {
         let content = messages.content(message.content)
-        let size = content.wireSize(from: message.source, to: message.destination)
-        return network.delay(
-            ofBytes: size + content.valueCount * valueSize, from: message.source,
-            to: message.destination, at: now)
+        let (source, destination) = (message.source, message.destination)
+        let size = content.byteCount(from: source, to: destination, valueSize: valueSize)
+        let transmission = network.transmit(size, from: source, to: destination, at: now)
+        if isObserved, content.valueCount > 0 {
+            watchLog.uplinks.add(Message(message, content), transmission)
+        }
+        return transmission.total
     }
 
     /// Queues `message` with the faults of its link, which may lose, delay or duplicate it.

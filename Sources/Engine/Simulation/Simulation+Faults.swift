@@ -81,6 +81,7 @@ extension Simulation {
         let links = BlockedLinks.union(of: faults.compactMap(\.cut))
         guard links != network.blockedLinks else { return }
         network.blockedLinks = links
+        connectionVersion += 1
         record(.cut(links))
     }
 
@@ -98,6 +99,7 @@ extension Simulation {
         let changes = outages.change(
             down: union(of: faults.compactMap(\.killed)),
             paused: union(of: faults.compactMap(\.paused)))
+        connectionVersion += 1
         if !changes.killed.isEmpty { kill(changes.killed, of: &nodes) }
         if !changes.restarted.isEmpty {
             record(.nodes(changes.restarted, .restarted))

@@ -141,9 +141,13 @@ extension Simulation: NodeHost {
 
     var membership: MembershipSettings { current.membership }
 
-    func canReach(_ node: NodeID) -> Bool {
-        outages.states[node.index] == .running && !network.isCut(from: actingNode, to: node)
+    func isConnected(to node: NodeID) -> Bool {
+        outages.states[node.index] != .down && !network.isCut(from: actingNode, to: node)
             && !network.isCut(from: node, to: actingNode)
+    }
+
+    func canReach(_ node: NodeID) -> Bool {
+        outages.states[node.index] == .running && isConnected(to: node)
     }
 
     mutating func losesHandshake(with node: NodeID) -> Bool {

@@ -21,6 +21,10 @@ extension Simulation {
         adoptMonitor()
         scheduleEndOfRound()
         guard scenario.endsAtConvergence, !hasOwnGoal, !isLive else { return }
+        if case let start = Instant.zero + scenario.workload.warmUp, start > now {
+            nextOperation = start
+            return queue.insert(.operation, at: start)
+        }
         let all = Array(0..<scenario.nodeCount)
         var origin = clients.choose(among: all)
         if case let failed = nodesFailingAtStart(nodes), failed.contains(NodeID(origin)),
@@ -44,6 +48,7 @@ extension Simulation {
     mutating func endRound(_ nodes: inout some ClusterNodes) {
         convergence.isScheduled = false
         effort.roundCount += 1
+        if !hasOwnGoal && now.sinceStart <= scenario.workload.warmUp { return scheduleEndOfRound() }
         let ending =
             isOutOfNodes
             ? .diedOut : hasOwnGoal ? testGoal(of: nodes) : testSpread(among: nodes) ?? deadEnd()
@@ -80,10 +85,13 @@ extension Simulation {
         let live = (0..<scenario.nodeCount).lazy.filter { states[$0] != .down }
         if scenario.judgesLiveNodes && live.isEmpty { return nil }
         let isComplete = live.allSatisfy { holdings.contains(value, at: NodeID($0)) }
-        if spreading.repairsLosses || spreading.batching != .eager
-            || spreading.traits.file != nil && live.contains(where: { nodes.all[$0].maySendLater })
-        {
+        if spreading.repairsLosses || spreading.batching != .eager {
             return isComplete ? .converged : nil
+        }
+        if spreading.traits.decidesWhenToSend, live.contains(where: { nodes.all[$0].maySendLater })
+        {
+            // Lazy repair ends by itself, and its messages belong to the cost of the value.
+            return isComplete && spreading.traits.lazyRepair == nil ? .converged : nil
         }
         // The cost of a value includes the messages after the last node has learned it. Between
         // two rounds, none of those is in flight yet.

@@ -62,6 +62,8 @@ struct Simulation: Sendable {
     /// The same links as snapshots have them; empty unless the run is observed. The lists of an
     /// implicit complete graph are empty.
     private(set) var neighborLists: [[NodeID]] = []
+    /// The number of changes of the links, of their cuts and of the nodes' states.
+    var connectionVersion = 0
     var timers: Timers
     /// The values of clients that each node has stored; empty if nodes are not durable.
     var stores: [[ValueID]]
@@ -154,6 +156,7 @@ struct Simulation: Sendable {
     /// Builds the links of the current topology.
     mutating func buildLinks() {
         if isLive { return }
+        connectionVersion += 1
         links = AdjacencyList(current.overlay, nodeCount: current.nodeCount)
         guard isObserved else { return }
         neighborLists =

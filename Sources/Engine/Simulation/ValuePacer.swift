@@ -1,5 +1,5 @@
 /// The schedule of clients that send one value at a time. The next value follows a short pause
-/// after the latest value has reached every live node.
+/// after the latest value has reached every live node, or at a fixed interval.
 struct ValuePacer: Sendable {
     /// The time after which the pacer stops waiting for a value that has stopped spreading.
     private static let timeout = TimeSpan.milliseconds(1_500)
@@ -8,28 +8,38 @@ struct ValuePacer: Sendable {
 
     /// The pause after a value has reached every live node.
     private let rest: TimeSpan
+    /// The time between two values, in place of `rest`; nil for none.
+    private let interval: TimeSpan?
+    /// The end of the warm-up.
+    private let start: Instant
     /// The number of nodes that are not down.
     private var liveCount: Int
     /// The latest value of any client; nil before the first.
     private var latest: ValueID?
     private var holderCount = 0
-    /// The time at which the latest value began or reached another node.
+    /// The time at which the latest value began or, without an interval, reached another node.
     private var lastProgress = Instant.zero
+    /// True once a value was sent or postponed.
+    private var hasBegun = false
     /// The rest of the current burst: its node, the number of values left, and the time of the next
     /// value.
     private var following: (node: NodeID, count: Int, at: Instant)?
 
     /// Creates the pacer; nil if clients do not send one value at a time in `scenario`.
     init?(_ scenario: Scenario) {
-        guard let rest = scenario.workload.rest, scenario.workload.rate > 0 else { return nil }
-        self.rest = rest
+        let workload = scenario.workload
+        guard workload.isPaced, workload.rate > 0 else { return nil }
+        (rest, interval) = (workload.rest ?? .zero, workload.valueInterval)
+        start = .zero + workload.warmUp
         liveCount = scenario.nodeCount
     }
 
     /// The time of the next value, unless the latest value reaches another node first.
     var next: Instant {
         if let following { return following.at }
-        return lastProgress + (latest == nil || holderCount >= liveCount ? rest : Self.timeout)
+        if let interval { return max(start, hasBegun ? lastProgress + interval : start) }
+        let pause = latest == nil || holderCount >= liveCount ? rest : Self.timeout
+        return max(start, lastProgress + pause)
     }
 
     /// The node that gets the next value; nil for any.
@@ -37,13 +47,13 @@ struct ValuePacer: Sendable {
 
     /// Records that a client sent a value.
     mutating func begin(_ value: ValueID, at now: Instant) {
-        (latest, holderCount, lastProgress) = (value, 0, now)
+        (latest, holderCount, lastProgress, hasBegun) = (value, 0, now, true)
     }
 
     /// Records that a node learned a value. Returns true if every live node now has the latest
     /// value.
     mutating func learn(_ value: ValueID, at now: Instant) -> Bool {
-        guard value == latest else { return false }
+        guard value == latest, interval == nil else { return false }
         holderCount += 1
         lastProgress = now
         return holderCount == liveCount
@@ -51,12 +61,15 @@ struct ValuePacer: Sendable {
 
     /// Schedules the rest of the burst that a value at `node` starts or continues.
     mutating func continueBurst(at node: NodeID, now: Instant) {
+        guard interval == nil else { return }
         let count = (following?.count ?? Self.burst.count) - 1
         following = count > 0 ? (node, count, now + Self.burst.gap) : nil
     }
 
     /// Postpones the next value, for example because no node is running.
-    mutating func postpone(at now: Instant) { (lastProgress, following) = (now, nil) }
+    mutating func postpone(at now: Instant) {
+        (lastProgress, following, hasBegun) = (now, nil, true)
+    }
 
     /// Ends the current burst.
     mutating func endBurst() { following = nil }

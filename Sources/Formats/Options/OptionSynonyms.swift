@@ -12,7 +12,10 @@ enum OptionSynonyms {
         "qps": "rate", "peers": "gossip-peers", "neighbors": "gossip-peers",
         "neighbours": "gossip-peers", "k": "rumor-counter", "counter": "rumor-counter",
         "numNodes": "node-count", "num-nodes": "node-count", "algorithm": "dissemination",
-        "rounds": "until-converged",
+        "rounds": "until-converged", "D": "d", "degree": "d", "D_low": "d-low", "Dlo": "d-low",
+        "D_high": "d-high", "Dhi": "d-high", "D_lazy": "d-lazy", "D_out": "d-out",
+        "heartbeat": "heartbeat-interval", "history-length": "mcache-len",
+        "history-gossip": "mcache-gossip", "backoff": "prune-backoff",
     ]
 
     /// Returns `message` with a better suggestion if it is about an unknown option that has a

@@ -8,7 +8,7 @@ extension RunReport {
     package var json: JSONValue {
         let results: JSONObject = [
             "scenario": scenario.json, "digest": .string(digest.digestText),
-            "net": traffic.json(messagesPerSecond: messagesPerSecond),
+            "net": traffic.json(messagesPerSecond: messagesPerSecond, listsKinds: true),
             "workload": workload.json(isPartial: isPartial), "propagation": propagationJSON,
             "valid?": isPartial ? "unknown" : .bool(isValid),
         ]
@@ -22,7 +22,16 @@ extension RunReport {
             .with("rounds", hasRounds ? .some(JSONValue(epidemic.rounds)) : .none)
             .with("ending", epidemic.ending.map { .string($0.rawValue) })
             .with(
-                "down-count", epidemic.downCount > 0 ? .some(JSONValue(epidemic.downCount)) : .none)
+                "down-count", epidemic.downCount > 0 ? .some(JSONValue(epidemic.downCount)) : .none
+            )
+            .with("delivery-latencies", deliveriesJSON)
+            .with("duplicates-per-node", JSONValue(Metric.duplicatesPerNode.value(in: self)))
+    }
+
+    private var deliveriesJSON: JSONValue {
+        guard deliveries.count > 0 else { return .null }
+        let metrics = [Metric.deliveryMean] + Quantiles<Int>.shares.map(Metric.delivery)
+        return JSONValue(members: metrics.map { ($0.path[2], JSONValue($0.value(in: self))) })
     }
 }
 
@@ -49,11 +58,17 @@ extension TrafficCounts {
     /// counts as received, even by a node that is down.
     ///
     /// `forwardCount` is the number of messages that nodes forwarded on behalf of clients.
-    package func json(messagesPerSecond: Double? = nil, forwardCount: Int = 0) -> JSONValue {
+    package func json(
+        messagesPerSecond: Double? = nil, forwardCount: Int = 0, listsKinds: Bool = false
+    ) -> JSONValue {
         let clientSendCount = clientSendCount + forwardCount
         let allSendCount = clientSendCount + serverSendCount
         let allPerOperation =
             operationCount == 0 ? nil : Double(allSendCount) / Double(operationCount)
+        let kinds = byKind.map { entry -> (String, JSONValue) in
+            let (messages, bytes) = (JSONValue(entry.messageCount), JSONValue(entry.byteCount))
+            return (entry.kind, ["send-count": messages, "byte-count": bytes])
+        }
         return [
             "all": [
                 "send-count": JSONValue(allSendCount),
@@ -67,7 +82,7 @@ extension TrafficCounts {
                 "msg-count": JSONValue(clientSendCount),
                 "timeout-count": JSONValue(timeOutCount),
             ],
-            "servers": [
+            "servers": JSONValue.object([
                 "send-count": JSONValue(serverSendCount),
                 "recv-count": JSONValue(serverReceiveCount),
                 "msg-count": JSONValue(serverSendCount),
@@ -83,7 +98,7 @@ extension TrafficCounts {
                 "lost-count": JSONValue(lostCount),
                 "down-count": JSONValue(downCount),
                 "duplicate-count": JSONValue(duplicateCount),
-            ],
+            ]).with("by-kind", listsKinds ? .some(JSONValue(members: kinds)) : .none),
         ]
     }
 }
@@ -144,6 +159,10 @@ extension Metric {
         guard case .number(let number) = report.value(at: path) else {
             // A report counts the nodes that are down only if there are any.
             if self == .down { return 0 }
+            // The same holds for a kind of message.
+            if path.starts(with: Self.kindsPath), case .object? = report.value(at: Self.kindsPath) {
+                return 0
+            }
             // The time until all nodes have a value is null if they never do.
             let isWait = path.count > 1 && path[1].hasPrefix("until-")
             return isWait && isNull(inReport: report) ? .infinity : nil

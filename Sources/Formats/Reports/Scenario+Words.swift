@@ -68,6 +68,9 @@ extension Scenario {
 
     private func requestPhrase(isBrief: Bool) -> String {
         if endsAtConvergence { return "until converged" }
+        if let interval = workload.valueInterval, workload.rate > 0 {
+            return "a value every \(interval.spaced)"
+        }
         if workload.rest != nil, workload.rate > 0 { return "one value at a time" }
         return "\(workload.rate.plain) \(isBrief ? "op" : "requests")/s"
     }

@@ -1,5 +1,6 @@
 import ArgumentParser
 package import Engine
+import Text
 
 /// The settings given on a command line or in a file.
 package struct GivenSettings: Sendable {
@@ -68,6 +69,10 @@ package struct GivenSettings: Sendable {
             throw ValidationError(
                 "'--\(name)' and '--latency-map' both set the latency of messages: leave one out.")
         }
+        if contains("rest") && contains("value-interval") {
+            throw ValidationError(
+                "'--rest' and '--value-interval' both set the times of values: leave one out.")
+        }
         var (scenario, values) = (base, values)
         let format = values[Setting.topologyFormat.name]
         values["topology"] = try
@@ -90,6 +95,9 @@ package struct GivenSettings: Sendable {
         if !contains("recovery"), scenario.broadcastProtocol.traits.missesNodes {
             scenario.recovery = scenario.recoveryForExchanges
         }
+        let rule = scenario.broadcastProtocol.rule
+        if let problem = rule.traits.contradiction?(rule) { throw ValidationError(problem) }
+        try checkWarmUp(of: scenario)
         try checkLatencyMap(of: scenario)
         try scenario.checkLinkLatencies(given: values[Setting.linkLatency.name])
         try checkVectors(of: scenario, skipsInactive: skipsInactive)
@@ -110,6 +118,16 @@ package struct GivenSettings: Sendable {
         throw ValidationError(
             "'--topology \(scenario.overlay.name)' has \(fixed) nodes, not \(wanted.nodeCount): "
                 + "leave '--node-count' out, or choose another topology.")
+    }
+
+    private func checkWarmUp(of scenario: Scenario) throws {
+        let warmUp = scenario.workload.warmUp
+        guard let limit = scenario.workload.timeLimit, warmUp > .zero, warmUp >= limit else {
+            return
+        }
+        throw ValidationError(
+            "'--warm-up \(warmUp)' leaves no time for requests: it must be shorter than "
+                + "'--time-limit \(limit.inSeconds.plain)'.")
     }
 
     private func checkLatencyMap(of scenario: Scenario) throws {
@@ -197,7 +215,9 @@ package struct GivenSettings: Sendable {
         try checkVectorSize(of: scenario)
         try checkValueSize(of: scenario)
         if scenario.endsAtConvergence { return }
-        let operations = scenario.workload.rate * (scenario.workload.timeLimit?.inSeconds ?? 0)
+        let rate =
+            scenario.workload.valueInterval.map { 2 / $0.inSeconds } ?? scenario.workload.rate
+        let operations = rate * (scenario.workload.timeLimit?.inSeconds ?? 0)
         guard operations <= 1_000_000_000 else {
             throw ValidationError(
                 "'--rate' times '--time-limit' is at most 1000000000 operations, "
@@ -235,6 +255,12 @@ extension Scenario {
             standard.broadcastProtocol.adopt(rule ?? broadcastProtocol.rule)
             standard.recovery = recoveryForExchanges
             stated.formUnion(["dissemination", Setting.protocolFile.name, Setting.assignments.name])
+        }
+        for setting in Setting.all {
+            guard let leader = setting.leader, text(of: leader) != standard.text(of: leader) else {
+                continue
+            }
+            stated.insert(setting.name)
         }
         return zip(options, standard.options).flatMap { option, standard -> [String] in
             guard option.value != standard.value || stated.contains(option.name) else { return [] }

@@ -4,7 +4,8 @@ import Engine
 extension Setting {
     package static let all: [Setting] = [
         [preset], cluster, clients, [untilConverged], network, [roundTrip], bandwidth, faults,
-        spreading, rounds, repair, peers, run, [tcp], membership, [legacyConvergence],
+        spreading, rounds, repair, peers, run, [tcp], membership, [legacyConvergence], schedule,
+        gossipSub,
     ].flatMap { (settings: [Setting]) in settings }
 
     static let preset = Setting(
@@ -48,7 +49,8 @@ extension Setting {
             """,
             .duration(in: .milliseconds), example: "250ms",
             steps: ["100ms", "250ms", "500ms", "1s", "2s"],
-            get: { $0.workload.rest }, set: { $0.workload.rest = $1 }),
+            get: { $0.workload.rest },
+            set: { ($0.workload.rest, $0.workload.valueInterval) = ($1, nil) }),
         Setting(
             "time-limit", .clients, isLive: false,
             "The duration of the workload, in seconds.", .seconds, example: "20, seconds",
@@ -59,6 +61,25 @@ extension Setting {
             .bytes(upTo: 100_000_000), example: "200, bytes",
             get: { $0.workload.valueSize == 0 ? nil : $0.workload.valueSize },
             set: { $0.workload.valueSize = $1 }),
+    ]
+
+    static let schedule = [
+        Setting(
+            "value-interval", .clients, isLive: false,
+            """
+            Clients send a value at this interval, each to a random node. (default: requests at \
+            random times)
+            """,
+            .duration(in: .seconds, from: .milliseconds(1)), example: "6s",
+            steps: ["100ms", "500ms", "1s", "2s", "6s", "12s"],
+            get: { $0.workload.valueInterval },
+            set: { ($0.workload.rest, $0.workload.valueInterval) = (nil, $1) }),
+        Setting(
+            "warm-up", .clients, isLive: false,
+            "The time before the first request, as a part of --time-limit. (default: 0s)",
+            .duration(in: .seconds), example: "5s",
+            get: { $0.workload.warmUp == .zero ? nil : $0.workload.warmUp },
+            set: { $0.workload.warmUp = $1 }),
     ]
 
     static let faults = [
@@ -194,6 +215,12 @@ extension Setting {
                 reason: "the file decides",
                 advice:
                     "has no use with '--protocol', whose file decides when to send: leave it out.")
+        }
+        if case let traits = scenario.broadcastProtocol.traits, traits.decidesWhenToSend {
+            return Inactivity(
+                reason: "\(traits.name) sends at once",
+                advice: "has no use with '--dissemination \(traits.name)', which forwards each "
+                    + "value by itself: leave one out.")
         }
         if scenario.broadcastProtocol.rule.roundInterval != nil {
             return Inactivity(

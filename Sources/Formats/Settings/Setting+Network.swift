@@ -25,9 +25,7 @@ extension Setting {
         Setting(
             "loss", .network,
             "The probability that a message between nodes is lost. (default: 0)",
-            .number(
-                "a share from 0 to 1, such as 0.05 for 5 %", unit: .share, parse: OptionText.share),
-            placeholder: "0...1", example: "0.05 of all messages, or 0.3 n0>n1",
+            .share, placeholder: "0...1", example: "0.05 of all messages, or 0.3 n0>n1",
             steps: ["0", "0.01", "0.05", "0.1", "0.2", "0.5"],
             get: { $0.network.loss }, set: { $0.network.loss = $1 }),
         Setting(

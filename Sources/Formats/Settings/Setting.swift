@@ -50,6 +50,8 @@ package struct Setting: Sendable {
     let isFanout: Bool
     /// The unit of the value in conditions; nil unless it is a number.
     let unit: MetricUnit?
+    /// The name of an earlier setting whose change also sets this one; nil if there is none.
+    private(set) var leader: String?
 
     /// True if the setting may be given several times: a fault, or a setting of a protocol file.
     package var isRepeatable: Bool { name == "fault" || name == "set" }
@@ -101,6 +103,13 @@ package struct Setting: Sendable {
                 name: name, text: text, isNeutral: value == neutral, apply: { set(&$0, value) })
         }
         self.inactivity = { inactivity($0) ?? (get($0) == nil ? ifAbsent : nil) }
+    }
+
+    /// Returns the same setting with a `leader`.
+    func following(_ leader: String) -> Setting {
+        var setting = self
+        setting.leader = leader
+        return setting
     }
 
     /// Returns the setting with `value`; nil for an absent one.
@@ -201,7 +210,8 @@ extension LiveChange {
             let value = setting.value(changed)
             // For example, a mean latency must not replace a latency map.
             let isReplaced = setting.inactivity(other).map { $0.advice == nil } ?? false
-            if value != setting.value(own) && !isReplaced {
+            let isLed = setting.leader.map { changed.text(of: $0) != own.text(of: $0) } ?? false
+            if (value != setting.value(own) || isLed) && !isReplaced {
                 setting.given(value)?.apply(&result)
             }
         }

@@ -107,6 +107,10 @@ extension SettingFormat where Value == Double {
                 throw ValidationError("it must be \(expectation)")
             }, value: { .number($0) }, placeholder: "number", unit: unit)
     }
+
+    static var share: SettingFormat {
+        number("a share from 0 to 1, such as 0.05 for 5 %", unit: .share, parse: OptionText.share)
+    }
 }
 
 extension SettingFormat where Value == TimeSpan {

@@ -11,7 +11,10 @@ struct ServiceHost: Sendable {
     /// The time of the latest line or timer.
     var now = Instant.zero
     private(set) var values = ValueSet()
-    var neighbors: ArraySlice<NodeID> = []
+    var neighbors: ArraySlice<NodeID> = [] {
+        didSet { connectionVersion += 1 }
+    }
+    private(set) var connectionVersion = 0
     /// `deadlines[i]` is the time at which timer i fires; nil if it is not set.
     var deadlines: [Instant?] = []
     /// The sender of the request that the node is serving; nil if no reply is expected.

@@ -171,10 +171,11 @@ extension DisseminationRule {
     /// Creates the rule that `file` defines. It starts without anti-entropy.
     package init(_ file: ProtocolFile) {
         let traits = ProtocolTraits(
-            name: file.name, summary: file.declarations?.summary ?? "", routing: .given, file: file,
+            name: file.name, summary: file.declarations?.summary ?? "", routing: .given,
+            decidesWhenToSend: true, file: file,
             settingsPhrase: { _ in
                 file.settings.isEmpty ? "" : " with " + file.assignments.joined(separator: " ")
-            }, adoptDefaults: { ($0.batching, $0.antiEntropy) = (.eager, nil) },
+            }, adoptDefaults: { $0.antiEntropy = nil },
             strategyType: { _ in FileNode.self }, monitor: FileMonitor())
         self.init(shared: [traits])
     }

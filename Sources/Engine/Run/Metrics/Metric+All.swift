@@ -2,7 +2,10 @@
 extension Metric {
     /// All metrics, in the order of the guide.
     package static let all: [Metric] =
-        ofTime + ofTraffic + ofReach + ofProtocols + ofDetector + ofGraph + ofMoves
+        [
+            ofTime, ofDeliveries, ofTraffic, ofKinds, ofReach, ofProtocols, ofDetector, ofGraph,
+            ofMoves,
+        ].flatMap { (metrics: [Metric]) in metrics }
 
     /// The metrics that a sweep keeps of each run: those of its JSON report.
     static let stored: [Metric] = all.filter { !$0.path.isEmpty }
@@ -71,10 +74,17 @@ extension Metric {
         messages, messagesPerOperation, bytesPerOperation, messagesPerBroadcast, messagesPerValue,
         messagesPerSecond,
         Metric(
+            "bytes", .bytes, "bytes", path: ["net", "servers", "byte-count"],
+            "The bytes of all messages between nodes, with their values.",
+            .statistics { Double($0.traffic.sentBytes) }),
+        Metric(
+            "bytes/broadcast", .bytes, "bytes per broadcast", "The same per broadcast.",
+            .statistics { $0.traffic.bytesPerBroadcast }),
+        Metric(
             "redundant", .count, "redundant copies",
             "The copies of values that their receivers had already.",
-            .statistics { Double($0.traffic.deliveredCopies - $0.traffic.usefulCopies) }),
-        redundantShare,
+            .statistics { Double($0.traffic.redundantCopies) }),
+        redundantShare, duplicatesPerNode,
         Metric(
             "operations", .count, "operations", "The broadcasts and reads of clients.",
             .statistics { Double($0.traffic.operationCount) }),
@@ -276,10 +286,10 @@ extension Double {
         }
     }
 
-    fileprivate var quantileName: String { self == 0.5 ? "median" : percentileLabel }
+    var quantileName: String { self == 0.5 ? "median" : percentileLabel }
 
     /// The quantile as a key in JSON: `0`, `0.95`, `1`.
-    fileprivate var quantileKey: String { self == rounded() ? "\(Int(self))" : "\(self)" }
+    var quantileKey: String { self == rounded() ? "\(Int(self))" : "\(self)" }
 }
 
 extension TimeSpan? {

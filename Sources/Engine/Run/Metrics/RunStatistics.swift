@@ -3,6 +3,9 @@
 /// A report covers the whole run, and the dashboard's `RunFigures` the part since the last change.
 protocol RunStatistics {
     var traffic: TrafficCounts { get }
+    var nodeCount: Int { get }
+    /// The times from accepting a value until each other node had it.
+    var deliveries: LatencyHistogram { get }
     /// The cost of the values that have spread; nil if there are none, or if it was not counted.
     var valueCost: ValueCost? { get }
     /// The number of values that a live node lacks.
@@ -17,6 +20,7 @@ protocol RunStatistics {
 }
 
 extension RunReport: RunStatistics {
+    var nodeCount: Int { scenario.nodeCount }
     var incompleteAtAnyNodeCount: Int { propagation.incomplete.count }
 
     func latency(at share: Double) -> Double? { propagation.latencies[share]?.inMilliseconds }

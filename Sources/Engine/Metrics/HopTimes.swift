@@ -1,0 +1,43 @@
+/// The parts of a hop, from the time at which a node learned a value until the next node did.
+package struct HopTimes: Hashable, Sendable {
+    /// A part of a hop. The cases are in the order of time, and their names are those shown.
+    package enum Part: String, CaseIterable, Sendable {
+        /// The sender checks the value.
+        case validation
+        /// The sender keeps the value, for example until a batch or a request.
+        case waiting
+        /// The message waits in the sender's uplink.
+        case queue
+        /// The sender transmits it.
+        case upload
+        /// It crosses the link, and waits for its receiver.
+        case flight
+    }
+
+    /// The time of each part, in the order of the cases.
+    private var spans: [TimeSpan]
+
+    /// Splits a hop. `validationTime` is that of the sender, which is zero for a value's origin.
+    package init(
+        knownAt: Instant, sentAt: Instant, arrivedAt: Instant, transmission: Transmission,
+        validationTime: TimeSpan
+    ) {
+        let validation = min(validationTime, sentAt - knownAt)
+        spans = [
+            validation, sentAt - knownAt - validation, transmission.queue, transmission.upload,
+            max(.zero, arrivedAt - sentAt - transmission.total),
+        ]
+    }
+
+    /// Creates the sums of the parts of `hops`.
+    package init(sumOf hops: [HopTimes]) {
+        spans = Part.allCases.indices.map { index in hops.reduce(.zero) { $0 + $1.spans[index] } }
+    }
+
+    package var total: TimeSpan { spans.reduce(.zero, +) }
+
+    /// All parts with their times, in order.
+    package var parts: [(part: Part, span: TimeSpan)] { Array(zip(Part.allCases, spans)) }
+
+    package subscript(part: Part) -> TimeSpan { parts.first { $0.part == part }?.span ?? .zero }
+}

@@ -1,0 +1,72 @@
+/// The messages and bytes that nodes have sent, by kind.
+///
+/// The kind of a message is its verb in lower case. Without a verb, it is `push` if it spreads
+/// values, and otherwise `anti-entropy`.
+package struct KindCounts: Hashable, Sendable {
+    package struct Entry: Hashable, Sendable {
+        package let kind: String
+        package fileprivate(set) var messageCount = 0
+        package fileprivate(set) var byteCount = 0
+    }
+
+    package static let push = "push"
+    package static let antiEntropy = "anti-entropy"
+
+    /// The counts by verb, in the order of their first messages. Pushes without a verb are the rest
+    /// of the traffic, so that counting them costs nothing.
+    fileprivate var entries: [Entry] = []
+    /// The entry of the latest message.
+    private var latest = 0
+
+    package static func == (left: Self, right: Self) -> Bool { left.entries == right.entries }
+
+    package func hash(into hasher: inout Hasher) { hasher.combine(entries) }
+
+    @inline(__always)
+    mutating func count(_ content: Message.Content, bytes: Int) {
+        if !content.controlMessages.isEmpty {
+            count(content.controlMessages[0].verb, bytes: bytes)
+        } else if content.kind != .dissemination {
+            count(Self.antiEntropy, bytes: bytes)
+        }
+    }
+
+    private mutating func count(_ verb: String, bytes: Int) {
+        if entries.isEmpty || entries[latest].kind != verb {
+            latest = entries.firstIndex { $0.kind == verb } ?? entries.count
+            if latest == entries.count { entries.append(Entry(kind: verb)) }
+        }
+        entries[latest].messageCount += 1
+        entries[latest].byteCount += bytes
+    }
+
+    /// Removes the counts of `part`, all of whose verbs these counts have.
+    mutating func subtract(_ part: KindCounts) {
+        for entry in part.entries {
+            guard let index = entries.firstIndex(where: { $0.kind == entry.kind }) else { continue }
+            entries[index].messageCount -= entry.messageCount
+            entries[index].byteCount -= entry.byteCount
+        }
+    }
+}
+
+extension TrafficCounts {
+    /// The kinds of which messages were sent: `push` first, and the others by name.
+    package var byKind: [KindCounts.Entry] {
+        var all = [
+            KindCounts.Entry(
+                kind: KindCounts.push,
+                messageCount: kinds.entries.reduce(serverSendCount) { $0 - $1.messageCount },
+                byteCount: kinds.entries.reduce(sentBytes) { $0 - $1.byteCount })
+        ]
+        for entry in kinds.entries {
+            let kind = entry.kind.lowercased()
+            let index = all.firstIndex { $0.kind == kind } ?? all.count
+            if index == all.count { all.append(KindCounts.Entry(kind: kind)) }
+            all[index].messageCount += entry.messageCount
+            all[index].byteCount += entry.byteCount
+        }
+        return (all.prefix(1) + all.dropFirst().sorted { $0.kind < $1.kind })
+            .filter { $0.messageCount > 0 }
+    }
+}

@@ -1,0 +1,14 @@
+/// The time that a message spends at its sender under a bandwidth limit.
+package struct Transmission: Hashable, Sendable {
+    /// The queuing delay: the wait for the messages before it.
+    package var queue = TimeSpan.zero
+    /// The transmission delay: its size divided by the bandwidth.
+    package var upload = TimeSpan.zero
+
+    package init(queue: TimeSpan = .zero, upload: TimeSpan = .zero) {
+        (self.queue, self.upload) = (queue, upload)
+    }
+
+    /// The time until its last byte has left.
+    package var total: TimeSpan { queue + upload }
+}

@@ -1,0 +1,231 @@
+/// A node of libp2p's GossipSub 1.2, with one topic and without scoring.
+///
+/// The node pushes each value to its `Mesh`, a few of its neighbours. At each heartbeat it gossips
+/// about recent values to some of the others (IHAVE), which request those that they lack (IWANT).
+/// On receiving a large value, it asks its mesh not to send further copies (IDONTWANT).
+///
+/// Vyzovitis et al., "GossipSub: Attack-Resilient Message Propagation in the Filecoin and ETH2.0
+/// Networks", 2020. Where the specification leaves a choice, it follows go-libp2p-pubsub 0.13.1.
+struct GossipSubNode: DisseminationStrategy {
+    /// The verbs of messages. A value that is pushed to the mesh has none.
+    enum Verb {
+        static let graft = MessageVerb("GRAFT", .control)
+        /// Its number is the back-off in milliseconds.
+        static let prune = MessageVerb("PRUNE", .control)
+        static let ihave = MessageVerb("IHAVE", .control)
+        static let iwant = MessageVerb("IWANT", .control)
+        static let idontwant = MessageVerb("IDONTWANT", .control)
+        /// Carries the values that an IWANT has named.
+        static let reply = MessageVerb("reply", .repair)
+
+        static let all = [graft, prune, ihave, iwant, idontwant, reply]
+    }
+
+    /// A value that the node has received, and may not forward yet.
+    private struct Validation: Sendable {
+        let value: ValueID
+        let source: NodeID
+        let end: Instant
+    }
+
+    /// A peer's IDONTWANT, with the heartbeat before its arrival.
+    private struct Refusal: Sendable {
+        let value: ValueID
+        let peer: NodeID
+        let heartbeat: Int
+    }
+
+    private static let heartbeatTimer = firstStrategyTimer
+    private static let validationTimer = firstStrategyTimer + 1
+    /// The heartbeats for which an IDONTWANT holds.
+    private static let refusalLifetime = 3
+
+    private let id: NodeID
+    private var parameters: GossipSubParameters
+    private var random: RandomStream
+    private(set) var mesh: Mesh
+    private var ticker: Ticker?
+    private var heartbeatCount = 0
+    /// The message cache: the latest forwarded values with their heartbeats, oldest first.
+    private var cache: [(value: ValueID, heartbeat: Int)] = []
+    /// The values under validation, and the refusals, oldest first.
+    private var validations: [Validation] = []
+    private var refusals: [Refusal] = []
+
+    init(
+        id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
+        random: inout RandomStream
+    ) {
+        self.id = id
+        parameters = GossipSubParameters(broadcastProtocol.rule)
+        self.random = RandomStream(state: random.next())
+        mesh = Mesh(of: id)
+    }
+
+    var isSilent: Bool { parameters.isSilent(id) }
+
+    var unsent: [ValueID] { validations.map(\.value) }
+
+    var maySendLater: Bool { !validations.isEmpty || cache.last.map(isGossiped) == true }
+
+    var backlog: Int { cache.count + refusals.count + validations.count }
+
+    var estimatedBytes: Int {
+        MemoryLayout<Self>.size + mesh.estimatedBytes + cache.bufferBytes + validations.bufferBytes
+            + refusals.bufferBytes
+    }
+
+    func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
+        let peers = mesh.peers.sorted()
+        let fields = [
+            ProtocolField("mesh", .nodes(peers)), ProtocolField("validating", .values(unsent)),
+            ProtocolField("gossips", .values(gossipedValues)),
+            ProtocolField("back-off", .nodes(mesh.backedOffPeers.sorted())),
+        ]
+        return NodeReport(fields: fields, links: peers)
+    }
+
+    mutating func start(on host: inout some NodeHost) {
+        ticker = Ticker(
+            every: parameters.heartbeatInterval, clock: .periodic, start: host.now, random: &random)
+        host.set(Self.heartbeatTimer, at: ticker?.deadline)
+    }
+
+    /// Keeps the mesh, which the next heartbeat brings within the new bounds.
+    mutating func change(
+        to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
+    ) -> Bool {
+        guard broadcastProtocol.strategyType is Self.Type else { return false }
+        parameters = GossipSubParameters(broadcastProtocol.rule)
+        if ticker?.interval != parameters.heartbeatInterval { start(on: &host) }
+        return true
+    }
+
+    // MARK: Values
+
+    mutating func take(_ value: ValueID, on host: inout some NodeHost) {
+        forward(value, from: nil, on: &host)
+    }
+
+    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
+        guard let source else { return forward(value, from: nil, on: &host) }
+        if let threshold = parameters.idontwantThreshold, host.valueSize >= threshold {
+            let refusal = Message.Content(Verb.idontwant, naming: [value])
+            for peer in mesh.peers { host.send(refusal, to: peer) }
+        }
+        if parameters.validationTime == .zero { return forward(value, from: source, on: &host) }
+        let end = host.now + parameters.validationTime
+        if validations.isEmpty { host.set(Self.validationTimer, at: end) }
+        validations.append(Validation(value: value, source: source, end: end))
+    }
+
+    /// Pushes a valid value to the mesh, in random order. Queued copies are never withdrawn.
+    private mutating func forward(
+        _ value: ValueID, from source: NodeID?, on host: inout some NodeHost
+    ) {
+        if source != nil && isSilent { return }
+        // A value may come before the first heartbeat, or just after a change of the topology.
+        if mesh.isOutdated(on: &host) { maintainMesh(on: &host) }
+        cache.append((value, heartbeatCount))
+        var receivers = mesh.peers
+        receivers.removeAll { $0 == source || hasRefused(value, $0) }
+        random.shuffle(&receivers)
+        if source == nil, parameters.floodPublishBytes > 0 {
+            var others = mesh.outsiders()
+            random.shuffle(&others)
+            let copyCount = parameters.floodPublishBytes / max(1, host.valueSize)
+            receivers += others.prefix(max(0, copyCount - receivers.count))
+        }
+        for peer in receivers { host.send(.disseminating(value), to: peer) }
+    }
+
+    private func hasRefused(_ value: ValueID, _ peer: NodeID) -> Bool {
+        refusals.contains { $0.value == value && $0.peer == peer }
+    }
+
+    // MARK: Messages
+
+    mutating func receive(
+        _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
+        on host: inout some NodeHost
+    ) {
+        for value in values where host.learn(value, from: source) {
+            take(value, from: source, on: &host)
+        }
+        let named = controlMessage.named
+        switch controlMessage.verb {
+        case Verb.idontwant.name:
+            // For a value that the node has forwarded, it comes too late.
+            for value in named
+            where !host.holds(value) || validations.contains(where: { $0.value == value }) {
+                refusals.append(Refusal(value: value, peer: source, heartbeat: heartbeatCount))
+            }
+        case Verb.ihave.name:
+            let wanted = named.filter { !host.holds($0) }
+            if !wanted.isEmpty {
+                host.send(Message.Content(Verb.iwant, naming: wanted), to: source)
+            }
+        case Verb.iwant.name:
+            let found = cache.map(\.value).filter { named.contains($0) && !hasRefused($0, source) }
+            if !found.isEmpty {
+                host.send(Message.Content(Verb.reply, payload: .batch(found)), to: source)
+            }
+        case Verb.graft.name: mesh.handleGraft(from: source, parameters, on: &host)
+        case Verb.prune.name:
+            let milliseconds = Int32(clamping: controlMessage.numbers.first ?? 0)
+            mesh.handlePrune(
+                from: source, backoffEnd: host.now + .milliseconds(Int64(milliseconds)))
+        default: break
+        }
+    }
+
+    // MARK: Timers
+
+    mutating func fire(_ timer: Int, on host: inout some NodeHost) {
+        if timer == Self.heartbeatTimer { return heartbeat(on: &host) }
+        guard timer == Self.validationTimer else { return }
+        while let next = validations.first, next.end <= host.now {
+            validations.removeFirst()
+            forward(next.value, from: next.source, on: &host)
+        }
+        if let next = validations.first { host.set(Self.validationTimer, at: next.end) }
+    }
+
+    private mutating func heartbeat(on host: inout some NodeHost) {
+        maintainMesh(on: &host)
+        if cache.last.map(isGossiped) == true {
+            let outsiders = mesh.outsiders()
+            let count = max(
+                parameters.lazyDegree, Int(parameters.gossipFactor * Double(outsiders.count)))
+            gossip(to: random.peers(count: count, of: id, among: outsiders[...]), on: &host)
+        }
+        heartbeatCount += 1
+        let (cacheStart, refusalStart) = (
+            heartbeatCount - parameters.cacheLength, heartbeatCount - Self.refusalLifetime
+        )
+        cache.removeAll { $0.heartbeat <= cacheStart }
+        refusals.removeAll { $0.heartbeat <= refusalStart }
+        ticker?.advance(past: host.now, random: &random)
+        host.set(Self.heartbeatTimer, at: ticker?.deadline)
+    }
+
+    private mutating func maintainMesh(on host: inout some NodeHost) {
+        // Peers that return to the mesh have missed the pushes, and would miss the gossip.
+        if mesh.isOutdated(on: &host) { gossip(to: mesh.updateConnections(on: &host), on: &host) }
+        mesh.maintain(parameters, &random, on: &host)
+    }
+
+    // MARK: Gossip
+
+    private func isGossiped(_ entry: (value: ValueID, heartbeat: Int)) -> Bool {
+        entry.heartbeat > heartbeatCount - parameters.gossipLength
+    }
+
+    private var gossipedValues: [ValueID] { cache.filter(isGossiped).map(\.value) }
+
+    private func gossip(to peers: [NodeID], on host: inout some NodeHost) {
+        guard !peers.isEmpty, case let values = gossipedValues, !values.isEmpty else { return }
+        let announcement = Message.Content(Verb.ihave, naming: values)
+        for peer in peers { host.send(announcement, to: peer) }
+    }
+}

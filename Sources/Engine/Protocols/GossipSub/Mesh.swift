@@ -1,0 +1,159 @@
+/// The peers to which a GossipSub node pushes values, and the rules by which they come and go.
+///
+/// Both ends of a link must agree on it, so GRAFT and PRUNE travel on a reliable stream.
+struct Mesh: Sendable {
+    private let id: NodeID
+    private(set) var peers: [NodeID] = []
+    /// The peers that may not be grafted until a time.
+    private var backoffs: [(peer: NodeID, end: Instant)] = []
+    /// The neighbours and former mesh peers to which the node has no connection.
+    private var disconnected: [NodeID] = []
+    /// Those of them that were in the mesh.
+    private var lostPeers: [NodeID] = []
+    /// The host's neighbours and `connectionVersion` at the latest check; nil before the first.
+    private var neighbors: ArraySlice<NodeID> = []
+    private var connectionVersion: Int?
+
+    private typealias Verb = GossipSubNode.Verb
+
+    init(of id: NodeID) { self.id = id }
+
+    var estimatedBytes: Int {
+        peers.bufferBytes + backoffs.bufferBytes + disconnected.bufferBytes + lostPeers.bufferBytes
+    }
+
+    /// Returns the peers that may not be grafted yet.
+    var backedOffPeers: [NodeID] { backoffs.map(\.peer) }
+
+    /// Returns the connected neighbours outside the mesh.
+    func outsiders() -> [NodeID] {
+        var found: [NodeID] = []
+        found.reserveCapacity(neighbors.count)
+        for peer in neighbors where peer != id && !peers.contains(peer) {
+            if !disconnected.contains(peer) { found.append(peer) }
+        }
+        return found
+    }
+
+    /// Returns true if this node dialled `peer`. Each link has a direction on which its ends agree.
+    private func isOutbound(_ peer: NodeID) -> Bool {
+        (id < peer) == ((id.index ^ peer.index).nonzeroBitCount % 2 == 0)
+    }
+
+    // MARK: Connections
+
+    /// Returns true if connections may have opened or closed since `updateConnections`.
+    func isOutdated(on host: inout some NodeHost) -> Bool {
+        connectionVersion != host.connectionVersion
+    }
+
+    /// Drops the peers whose connections have closed, and grafts them again once they are back.
+    /// Returns the latter.
+    ///
+    /// libp2p forgets such a peer. The two sides of a partition would then keep their separate
+    /// meshes after it has healed, because neither is short of peers.
+    mutating func updateConnections(on host: inout some NodeHost) -> [NodeID] {
+        connectionVersion = host.connectionVersion
+        if case let current = host.neighbors, current != neighbors {
+            neighbors = current
+            lostPeers.removeAll { !current.contains($0) }
+            for peer in peers where !current.contains(peer) { prune(peer, for: .zero, on: &host) }
+        }
+        let known = Array(neighbors) + (peers + lostPeers).filter { !neighbors.contains($0) }
+        disconnected = known.filter { !host.isConnected(to: $0) }
+        let returned = lostPeers.filter { !disconnected.contains($0) }
+        lostPeers = (lostPeers + peers).filter(disconnected.contains)
+        for peer in lostPeers { remove(peer) }
+        for peer in returned where !peers.contains(peer) { graft(peer, on: &host) }
+        return returned
+    }
+
+    // MARK: Maintenance
+
+    /// Grafts and prunes peers until the mesh is within its bounds.
+    mutating func maintain(
+        _ parameters: GossipSubParameters, _ random: inout RandomStream,
+        on host: inout some NodeHost
+    ) {
+        if !backoffs.isEmpty { expireBackoffs(at: host.now) }
+        if peers.count < parameters.lowDegree {
+            graft(parameters.degree - peers.count, outboundOnly: false, &random, on: &host)
+        }
+        if peers.count >= parameters.highDegree, peers.count > parameters.degree {
+            var order = peers
+            random.shuffle(&order)
+            let kept = Array(order.filter(isOutbound).prefix(parameters.outboundDegree))
+            for peer in order.filter({ !kept.contains($0) })
+                .dropFirst(parameters.degree - kept.count)
+            {
+                prune(peer, for: parameters.pruneBackoff, on: &host)
+            }
+        }
+        let shortage = parameters.outboundDegree - peers.count(where: isOutbound)
+        if shortage > 0, peers.count >= parameters.lowDegree {
+            graft(shortage, outboundOnly: true, &random, on: &host)
+        }
+    }
+
+    private mutating func graft(
+        _ count: Int, outboundOnly: Bool, _ random: inout RandomStream, on host: inout some NodeHost
+    ) {
+        var candidates = outsiders()
+        candidates.removeAll { isBackedOff($0) || outboundOnly && !isOutbound($0) }
+        for peer in random.peers(count: count, of: id, among: candidates[...]) {
+            graft(peer, on: &host)
+        }
+    }
+
+    private mutating func graft(_ peer: NodeID, on host: inout some NodeHost) {
+        peers.append(peer)
+        host.stream(Message.Content(Verb.graft), to: peer)
+    }
+
+    /// Removes `peer`, and tells it the back-off in milliseconds.
+    private mutating func prune(
+        _ peer: NodeID, for backoff: TimeSpan, on host: inout some NodeHost
+    ) {
+        remove(peer)
+        backOff(from: peer, until: host.now + backoff)
+        let milliseconds = Int(backoff.microseconds / 1_000)
+        host.stream(Message.Content(Verb.prune, numbers: [milliseconds]), to: peer)
+    }
+
+    private mutating func remove(_ peer: NodeID) { peers.removeAll { $0 == peer } }
+
+    // MARK: Requests of peers
+
+    /// Accepts a GRAFT. It is refused during a back-off, and from an inbound peer at D_high.
+    mutating func handleGraft(
+        from peer: NodeID, _ parameters: GossipSubParameters, on host: inout some NodeHost
+    ) {
+        guard peer != id, !peers.contains(peer) else { return }
+        expireBackoffs(at: host.now)
+        lostPeers.removeAll { $0 == peer }
+        if isBackedOff(peer) || peers.count >= parameters.highDegree && !isOutbound(peer) {
+            prune(peer, for: parameters.pruneBackoff, on: &host)
+        } else {
+            peers.append(peer)
+        }
+    }
+
+    mutating func handlePrune(from peer: NodeID, backoffEnd: Instant) {
+        remove(peer)
+        backOff(from: peer, until: backoffEnd)
+    }
+
+    // MARK: Back-off
+
+    private func isBackedOff(_ peer: NodeID) -> Bool { backoffs.contains { $0.peer == peer } }
+
+    private mutating func backOff(from peer: NodeID, until end: Instant) {
+        if let index = backoffs.firstIndex(where: { $0.peer == peer }) {
+            backoffs[index].end = max(end, backoffs[index].end)
+        } else {
+            backoffs.append((peer, end))
+        }
+    }
+
+    private mutating func expireBackoffs(at now: Instant) { backoffs.removeAll { $0.end <= now } }
+}

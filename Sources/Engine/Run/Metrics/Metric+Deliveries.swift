@@ -1,0 +1,60 @@
+/// The rows about single deliveries and single kinds of messages.
+extension Metric {
+    static let ofDeliveries: [Metric] = [deliveryMean] + Quantiles<Int>.shares.map(delivery)
+
+    private static let deliveryDefinition =
+        "The latency per delivery: the time from a value's acceptance until a node has it, over "
+        + "all values and the other nodes that they reach. Quantiles are within 0.8 %."
+
+    package static let deliveryMean = Metric(
+        "delivery-mean", .milliseconds, "mean delivery latency",
+        path: ["propagation", "delivery-latencies", "mean"], deliveryDefinition,
+        .statistics { $0.deliveries.meanMilliseconds })
+
+    /// Returns the quantile `share` of the latencies per delivery.
+    package static func delivery(_ share: Double) -> Metric {
+        Metric(
+            "delivery-\(share.quantileName)", .milliseconds,
+            "\(share.quantileName) delivery latency",
+            path: ["propagation", "delivery-latencies", share.quantileKey], deliveryDefinition,
+            .statistics { $0.deliveries.quantile(share)?.inMilliseconds })
+    }
+
+    package static let duplicatesPerNode = Metric(
+        "duplicates-per-node", .decimal, "duplicates per node",
+        path: ["propagation", "duplicates-per-node"], "The redundant copies per node and value.",
+        .statistics {
+            let pairCount = $0.nodeCount * $0.traffic.broadcastCount
+            return pairCount == 0 ? nil : Double($0.traffic.redundantCopies) / Double(pairCount)
+        })
+
+    /// The member of a report under which each kind of message has its counts.
+    package static let kindsPath = ["net", "servers", "by-kind"]
+
+    /// The kinds of messages that have rows: those without a verb, and the declared verbs.
+    private static let kinds =
+        [KindCounts.push, KindCounts.antiEntropy]
+        + DisseminationRule.all.flatMap(\.traits.verbs).map { $0.name.lowercased() }
+
+    static let ofKinds: [Metric] =
+        kinds.map { kind in
+            Metric(
+                "\(kind)-messages", .count, "\(kind) messages",
+                path: kindsPath + [kind, "send-count"],
+                "The messages of one kind. A message without a verb is a push if it spreads "
+                    + "values, and otherwise anti-entropy.",
+                .statistics { Double($0.traffic.counts(of: kind)?.messageCount ?? 0) })
+        }
+        + kinds.map { kind in
+            Metric(
+                "\(kind)-bytes", .bytes, "\(kind) bytes", path: kindsPath + [kind, "byte-count"],
+                "The bytes of those messages.",
+                .statistics { Double($0.traffic.counts(of: kind)?.byteCount ?? 0) })
+        }
+}
+
+extension TrafficCounts {
+    fileprivate func counts(of kind: String) -> KindCounts.Entry? {
+        byKind.first { $0.kind == kind }
+    }
+}
