@@ -19,11 +19,13 @@ extension NodeContext {
             }
         }
         text += (isRepeated ? "},true,[" : "},false,[").utf8
-        for number in [id.index, nodeCount, Int(now.microseconds), Int(seed >> 4)] {
+        for number in [id.index, nodeCount, Int(now.microseconds), Int(seed >> 4), valueSize] {
             text.append(decimal: number)
             text += ",".utf8
         }
         text.append(list: neighbors.lazy.map(\.index))
+        text += ",".utf8
+        text.append(list: disconnected.lazy.map(\.index))
         appendValues(to: &text)
         text += "],[".utf8
         if let event { event.append(to: &text) } else { text.append(json: "fields") }

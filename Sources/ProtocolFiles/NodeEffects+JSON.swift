@@ -40,6 +40,8 @@ extension ProtocolFile.Declarations {
         self.init()
         summary = json.value(at: "summary")?.text ?? ""
         handlers = json.value(at: "handlers")?.elements.map(\.text) ?? []
+        reliableVerbs = json.value(at: "reliable_verbs")?.elements.map(\.text) ?? []
+        repairVerbs = json.value(at: "repair_verbs")?.elements.map(\.text) ?? []
         starts = json.value(at: "starts") != false
         if case .object(let sources)? = json.value(at: "sources") {
             paths = sources.members.map(\.key)

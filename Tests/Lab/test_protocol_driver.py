@@ -103,6 +103,17 @@ def test_a_test_can_change_a_field():
     assert driver.node.events == [("value", 0, None)]
 
 
+def test_a_test_sets_the_size_of_values_and_the_closed_connections():
+    class Reporter(Diary):
+        def on_value(self, value, sender):
+            self.send(1, "note", numbers=[self.value_size, *self.disconnected])
+
+    driver = Driver(Reporter, value_size=500)
+    assert driver.broadcast(0)[0].numbers == [500]
+    driver.disconnected.add(3)
+    assert driver.broadcast(1)[0].numbers == [500, 3]
+
+
 def test_settings_apply_to_one_driver():
     wide = Driver(Fanout, neighbors=range(1, 9), settings={"fanout": 5})
     usual = Driver(Fanout, neighbors=range(1, 9))

@@ -88,6 +88,41 @@ def on_ping(self, message):
     ]
 
 
+def test_a_node_knows_the_size_of_values_and_its_closed_connections(write):
+    write("""
+def on_start(self):
+    if self.id == 0:
+        self.links = [7]
+        for second in 1, 3, 5: self.after(second, "look")
+
+def on_look(self):
+    print(self.value_size, sorted(self.disconnected))
+    if self.disconnected: self.links = []
+""")
+    faults = ["kill n1,n7,n9 at 2s for 2s", "kill n7 at 3.5s", "cut n5|n0 at 2s for 2s"]
+    faults.append("pause n5 at 4.5s")
+    options = [word for fault in faults for word in ("--fault", fault)]
+    ended = run("run", *FILE, *options, "--value-size", "3kB", "--rate", "0", "--time-limit", "6")
+    assert ended.stderr.splitlines() == [
+        "1.000 s n0: 3000 []",
+        "3.000 s n0: 3000 [1, 5, 7]",
+        "5.000 s n0: 3000 [7]",
+    ]
+
+
+def test_a_reliable_verb_is_not_lost(write):
+    write('reliable_verbs = ["push"]' + FLOOD)
+    assert report(*FILE, *SHORT, "--loss", "0.9")["valid?"]
+    write(FLOOD)
+    assert not report(*FILE, *SHORT, "--loss", "0.9")["valid?"]
+
+
+def test_a_repair_is_counted_by_its_verb(write):
+    write('repair_verbs = ["again"]' + FLOOD.replace("push", "again"))
+    repaired = report(*FILE, *SHORT)
+    assert repaired["valid?"] and list(repaired["net"]["servers"]["by-kind"]) == ["again"]
+
+
 def test_a_value_that_waits_for_a_timer_has_not_died_out(write):
     write("""
 def on_value(self, value, sender): self.after(1, "later", value)
@@ -155,6 +190,7 @@ def test_a_file_races_a_topology(write):
         ("def on_start(self): self.send(1, 'x', values=[0])", ["does not hold value 0"]),
         ("def on_value(self, v, s): self.send(1, 'x', values=v)", ["write values=[0]"]),
         ("def on_start(self): self.neighbors = []", ["self.links"]),
+        ("repair_verbs = 'reply'" + FLOOD, ["repair_verbs is a list of verbs"]),
         ("def on_start(self): self.mark = 'hub'", ["one narrow character"]),
         ("def on_start(self): self.f = lambda: 1", ["self.f cannot be stored"]),
         ("def on_start(self): self.log = 'x' * 10**6", ["have grown beyond"]),

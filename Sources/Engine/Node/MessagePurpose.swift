@@ -54,7 +54,7 @@ extension Message.Content {
     package func purpose(under rule: DisseminationRule? = nil) -> MessagePurpose {
         guard kind != .dissemination else { return .dissemination }
         guard let name = controlMessage?.verb else { return .repair }
-        if controlMessage?.isFromFile == true { return .control }
+        if controlMessage?.isFromFile == true { return valueCount == 0 ? .control : .repair }
         let verb =
             rule?.traits.verbs.first { $0.name == name }
             ?? Self.builtInVerbs.first { $0.name == name }

@@ -90,8 +90,10 @@ extension Simulation {
         }
         if spreading.traits.decidesWhenToSend, live.contains(where: { nodes.all[$0].maySendLater })
         {
-            // Lazy repair ends by itself, and its messages belong to the cost of the value.
-            return isComplete && spreading.traits.lazyRepair == nil ? .converged : nil
+            // Lazy repair ends by itself, and its messages belong to the cost of the value. The
+            // timers of a file may never end.
+            let endsLater = spreading.traits.lazyRepair != nil && spreading.traits.file == nil
+            return isComplete && !endsLater ? .converged : nil
         }
         // The cost of a value includes the messages after the last node has learned it. Between
         // two rounds, none of those is in flight yet.

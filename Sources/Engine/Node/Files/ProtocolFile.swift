@@ -30,6 +30,10 @@ package struct ProtocolFile: Hashable, Sendable {
         package var settings: [Setting] = []
         /// The verbs and timers that have a handler.
         package var handlers: [String] = []
+        /// The verbs whose messages the network neither loses nor duplicates.
+        package var reliableVerbs: [String] = []
+        /// The verbs whose messages bring values that dissemination has missed.
+        package var repairVerbs: [String] = []
         /// False if starting a node would do nothing.
         package var starts = true
         /// The paths of the file and of the files beside it that it imports.
@@ -59,6 +63,12 @@ package struct ProtocolFile: Hashable, Sendable {
 
     /// The given settings as `--set` takes them: `fanout=4`.
     package var assignments: [String] { settings.map { "\($0.name)=\($0.value)" } }
+
+    /// Returns the given value of a setting, or else its default; nil unless that is a number.
+    func number(_ name: String) -> Double? {
+        (settings + (declarations?.settings ?? [])).first { $0.name == name }
+            .flatMap { Double($0.value) }
+    }
 
     package static func == (left: Self, right: Self) -> Bool {
         left.hash == right.hash && left.path == right.path && left.assignments == right.assignments

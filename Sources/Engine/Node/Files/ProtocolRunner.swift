@@ -24,6 +24,10 @@ package struct NodeContext: Sendable {
     /// The seed of the random numbers for this event.
     package var seed: UInt64 = 0
     package var neighbors: ArraySlice<NodeID> = []
+    /// The node's neighbours and links, present or former, to which it has no connection.
+    package var disconnected: [NodeID] = []
+    /// The payload size of a value in bytes.
+    package var valueSize = 0
     /// The values that the node holds: bit i of word w is value 64 * w + i.
     package var heldWords: [UInt64] = []
     /// The node has heard of no value with this number or a higher one.

@@ -11,6 +11,8 @@ struct FileNode: DisseminationStrategy {
     private var timerCount = 0
     private var eventCount = 0
     private var limits = RunawayLimits()
+    /// The host's `connectionVersion` for which `context.disconnected` holds; nil if it is outdated.
+    private var connectionVersion: Int?
     private(set) var mark: Unicode.Scalar?
     private(set) var links: [NodeID]?
 
@@ -32,6 +34,7 @@ struct FileNode: DisseminationStrategy {
 
     var estimatedBytes: Int {
         300 + context.state.count + 100 * timers.count + (links?.bufferBytes ?? 0)
+            + context.disconnected.bufferBytes
     }
 
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
@@ -90,6 +93,16 @@ struct FileNode: DisseminationStrategy {
         file.declarations?.handlers.contains(verb) ?? false
     }
 
+    private mutating func updateConnections(on host: inout some NodeHost) {
+        connectionVersion = host.connectionVersion
+        var disconnected = NodeSet()
+        for peer in context.disconnected + (links ?? []) + host.neighbors
+        where !host.isConnected(to: peer) {
+            disconnected.insert(peer)
+        }
+        context.disconnected = Array(disconnected)
+    }
+
     private func arm(on host: inout some NodeHost) {
         host.set(firstStrategyTimer, at: timers.min.map { Instant(microseconds: $0.time) })
     }
@@ -98,6 +111,8 @@ struct FileNode: DisseminationStrategy {
         if host.isStopped { return }
         (context.now, context.seed) = (host.now, random.next())
         (context.neighbors, context.heldWords) = (host.neighbors, host.values.words)
+        context.valueSize = host.valueSize
+        if connectionVersion != host.connectionVersion { updateConnections(on: &host) }
         // Most mistakes show in the first events.
         context.isRepeated = context.id.index < 32 && eventCount < 16 || context.seed % 32 == 0
         eventCount += 1
@@ -129,15 +144,24 @@ struct FileNode: DisseminationStrategy {
         _ effects: NodeEffects, of event: NodeEvent, on host: inout some NodeHost
     ) {
         log(effects.printed, on: &host)
+        if links != effects.links { connectionVersion = nil }
         (mark, links) = (effects.mark, effects.links)
         // A relay is faster, and has the digest of the built-in flood.
         if case .values(let new, let source) = event, new.count == 1,
-            effects.sends.allSatisfy({ content(of: $0) == .disseminating(new[0]) }),
+            effects.sends.allSatisfy({
+                content(of: $0) == .disseminating(new[0]) && !isReliable($0)
+            }),
             effects.sends.map(\.destination) == host.neighbors.filter({ $0 != source })
         {
             host.relay(new[0], excluding: source)
         } else {
-            for send in effects.sends { host.send(content(of: send), to: send.destination) }
+            for send in effects.sends {
+                if isReliable(send) {
+                    host.stream(content(of: send), to: send.destination)
+                } else {
+                    host.send(content(of: send), to: send.destination)
+                }
+            }
         }
         let earliest = timers.min?.time
         for timer in effects.timers {
@@ -148,18 +172,24 @@ struct FileNode: DisseminationStrategy {
         if timers.min?.time != earliest { arm(on: &host) }
     }
 
-    /// Returns a message. Without a handler it needs no verb, and equals that of a built-in flood.
+    private func isReliable(_ send: NodeEffects.Send) -> Bool {
+        file.declarations?.reliableVerbs.contains(send.controlMessage.verb) ?? false
+    }
+
+    /// Returns a message. A push without a handler needs no verb, and equals that of a built-in
+    /// flood.
     private func content(of send: NodeEffects.Send) -> Message.Content {
         var control = send.controlMessage
-        guard hasHandler(control.verb) else {
+        let isRepair = file.declarations?.repairVerbs.contains(control.verb) ?? false
+        guard isRepair || hasHandler(control.verb) else {
             let isSingle = send.values.count == 1
             return Message.Content(
                 kind: .dissemination, payload: isSingle ? .one(send.values[0]) : .batch(send.values)
             )
         }
         control.isFromFile = true
-        return Message.Content(
-            send.values.isEmpty ? .repair : .dissemination, carrying: send.values, control)
+        let kind: Message.Kind = isRepair || send.values.isEmpty ? .repair : .dissemination
+        return Message.Content(kind, carrying: send.values, control)
     }
 
     private func log(_ lines: [String], on host: inout some NodeHost) {
@@ -170,12 +200,15 @@ struct FileNode: DisseminationStrategy {
 extension DisseminationRule {
     /// Creates the rule that `file` defines. It starts without anti-entropy.
     package init(_ file: ProtocolFile) {
+        let validationSeconds = min(max(0, file.number("validation") ?? 0), 1e9)
         let traits = ProtocolTraits(
             name: file.name, summary: file.declarations?.summary ?? "", routing: .given,
+            lazyRepair: file.declarations?.repairVerbs.isEmpty == false ? "lazy repair" : nil,
             decidesWhenToSend: true, file: file,
             settingsPhrase: { _ in
                 file.settings.isEmpty ? "" : " with " + file.assignments.joined(separator: " ")
-            }, adoptDefaults: { $0.antiEntropy = nil },
+            }, validationTime: { _ in .microseconds(Int64((validationSeconds * 1e6).rounded())) },
+            adoptDefaults: { $0.antiEntropy = nil },
             strategyType: { _ in FileNode.self }, monitor: FileMonitor())
         self.init(shared: [traits])
     }

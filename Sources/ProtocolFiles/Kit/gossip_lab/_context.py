@@ -46,6 +46,8 @@ class Context:
         neighbors: list[int],
         held: tuple[int, int],
         value_limit: int,
+        value_size: int = 0,
+        disconnected: Iterable[int] = (),
     ) -> None:
         """`held` is a number below which the node holds all values, and a mask of the rest."""
         self.handlers = handlers
@@ -53,6 +55,8 @@ class Context:
         self.node_count = node_count
         self.now = now
         self.neighbors = neighbors
+        self.disconnected = frozenset(disconnected)
+        self.value_size = value_size
         self.held_below, self.held_mask = held
         self.value_limit = value_limit
         self.sends: list[tuple[int, str, list[int], list[int], list[Any]]] = []

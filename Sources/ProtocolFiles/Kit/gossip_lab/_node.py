@@ -15,6 +15,8 @@ GIVEN = {
     "id": "give your field another name",
     "node_count": "give your field another name",
     "neighbors": "keep the peers that the node chooses in self.links",
+    "disconnected": "give your field another name",
+    "value_size": "the option --value-size sets it",
     "now": "give your field another name",
     "random": "it is seeded already",
 }
@@ -43,17 +45,26 @@ class Node:
     node_count: int
     #: The nodes to which the topology links this one.
     neighbors: list[int]
+    #: The neighbours and links, present or former, that are down or behind a cut.
+    disconnected: frozenset[int]
+    #: The bytes of each value.
+    value_size: int
     #: The time in seconds.
     now: float
     #: The only source of randomness that repeats with the seed of the run.
     random: random.Random
     if not TYPE_CHECKING:
-        id, node_count, neighbors, now, random = map(_given, GIVEN)
+        id, node_count, neighbors, disconnected, value_size, now, random = map(_given, GIVEN)
 
     #: The peers that the node has chosen, which the map draws in place of the topology.
     links: Collection[int] | None = None
     #: A character that the map draws beside the node.
     mark: str | None = None
+
+    #: The verbs whose messages the network neither loses nor duplicates, as over TCP.
+    reliable_verbs: Collection[str] = ()
+    #: The verbs whose values count as a repair and not as a push, such as replies to requests.
+    repair_verbs: Collection[str] = ()
 
     def on_start(self) -> None:
         """Runs once at the start, and on a fresh node after each crash."""

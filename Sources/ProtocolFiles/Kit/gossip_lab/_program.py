@@ -18,6 +18,7 @@ from ._events import SCALARS, handler_names, settings_of
 from ._node import GIVEN, Node
 
 _CONTAINERS = (list, dict, set, bytearray, collections.deque)
+_VERB_LISTS = ("reliable_verbs", "repair_verbs")
 # The key of the module random among the shared state. No variable can have this name.
 _GENERATOR = "<random>"
 # The flags of a code object that takes *args, and of one whose call only creates an object.
@@ -116,6 +117,7 @@ class Program:
             "sources": texts,
             "summary": (self.protocol.__doc__ or "").strip().partition("\n")[0],
             "handlers": sorted(self.handlers),
+            **{name: sorted(getattr(self.protocol, name)) for name in _VERB_LISTS},
             "settings": [
                 [name, type(value).__name__, str(value)] for name, value in self.defaults.items()
             ],
@@ -138,6 +140,12 @@ class Program:
             if name in GIVEN or name in ("send", "after", "has", "pick"):
                 if not callable(getattr(self.protocol, name)):
                     raise ProtocolError(f"every node has '{name}' already: give yours another name")
+        for name in _VERB_LISTS:
+            verbs = getattr(self.protocol, name)
+            if not isinstance(verbs, (list, tuple, set, frozenset)) or not all(
+                isinstance(verb, str) for verb in verbs
+            ):
+                raise ProtocolError(f"{name} is a list of verbs, such as ['reply']")
         for name in sorted(self.handlers) + ["start", "value"]:
             code = getattr(getattr(self.protocol, "on_" + name), "__code__", None)
             if code is not None and code.co_flags & _DEFERRED:

@@ -119,7 +119,8 @@ class Worker:
         return [*effects, printed], new_state
 
     def restore(self, place: list[Any], state: bytes) -> Node:
-        id, node_count, microseconds, seed, neighbors, held_below, held_mask, value_limit = place
+        id, node_count, microseconds, seed, value_size, neighbors, disconnected = place[:7]
+        held_below, held_mask, value_limit = place[7:]
         held = (held_below, int(held_mask, 16))
         context = Context(
             self.program.handlers,
@@ -130,6 +131,8 @@ class Worker:
             list(neighbors),
             held,
             value_limit,
+            value_size,
+            disconnected,
         )
         self.node = _events.restore(self.program.protocol, state, context)
         return self.node

@@ -53,6 +53,8 @@ class Driver(Generic[_Protocol]):
     node: _Protocol
     #: All messages so far, including those of `on_start`.
     sent: list[Sent]
+    #: The peers that are down or behind a cut. A test may change the set.
+    disconnected: set[int]
 
     def __init__(
         self,
@@ -63,6 +65,7 @@ class Driver(Generic[_Protocol]):
         node_count: int = 25,
         settings: Mapping[str, bool | float | str] | None = None,
         seed: int = 0,
+        value_size: int = 0,
     ) -> None:
         """Starts a node at the time 0. `settings` apply to this node only."""
         self._protocol = _configured(protocol, settings or {})
@@ -71,6 +74,7 @@ class Driver(Generic[_Protocol]):
         for number in [id, *self._neighbors]:
             if not 0 <= number < node_count:
                 raise ValueError(f"a cluster of {node_count} has no node {number}: set node_count=")
+        self._value_size, self.disconnected = value_size, set()
         self._seeds = SplitMix64(seed)
         self._microseconds = 0
         self._ranks = itertools.count()
@@ -147,6 +151,8 @@ class Driver(Generic[_Protocol]):
             list(self._neighbors),
             (0, self._held),
             self._value_limit,
+            self._value_size,
+            self.disconnected,
         )
 
     def _handle(self, *event: Any) -> list[Sent]:
