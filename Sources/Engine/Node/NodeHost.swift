@@ -1,25 +1,28 @@
 /// The environment of a node. It stores the node's values, knows its neighbours, and performs its
 /// effects immediately.
+///
+/// Even the queries are mutating. A strategy's code is not specialized for its host, and would
+/// otherwise copy the whole simulation for some of them.
 package protocol NodeHost {
     /// The current time.
-    var now: Instant { get }
+    var now: Instant { mutating get }
     /// The values that the node holds. O(values / 64) at worst.
-    var values: ValueSet { get }
+    var values: ValueSet { mutating get }
     /// The nodes to which it disseminates values; may contain the node itself.
-    var neighbors: ArraySlice<NodeID> { get }
+    var neighbors: ArraySlice<NodeID> { mutating get }
     /// The values of clients that the node has stored; none unless it is durable.
-    var storedValues: [ValueID] { get }
+    var storedValues: [ValueID] { mutating get }
     /// The margin by which a time-critical message is sent early, in case nodes run late. It is
     /// zero in the simulation.
-    var headStart: TimeSpan { get }
+    var headStart: TimeSpan { mutating get }
 
     /// The payload size of a value in bytes, in addition to its number.
-    var valueSize: Int { get }
+    var valueSize: Int { mutating get }
     /// True if each packet has a TCP connection of its own.
-    var opensConnections: Bool { get }
+    var opensConnections: Bool { mutating get }
 
     /// Returns true if the node holds `value`.
-    func holds(_ value: ValueID) -> Bool
+    mutating func holds(_ value: ValueID) -> Bool
     /// Persists a client's value if the node is durable. On failure, it replies to the client with
     /// an error and returns false.
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool
@@ -42,14 +45,14 @@ package protocol NodeHost {
 
     /// Returns false if the host knows that a connection to `node` has closed or cannot be opened.
     /// A paused node stays connected.
-    func isConnected(to node: NodeID) -> Bool
+    mutating func isConnected(to node: NodeID) -> Bool
     /// A number that changes whenever `neighbors` or `isConnected` may have changed.
-    var connectionVersion: Int { get }
+    var connectionVersion: Int { mutating get }
 
     /// The settings of the failure detector.
-    var membership: MembershipSettings { get }
+    var membership: MembershipSettings { mutating get }
     /// Returns true if `node` is running and the links to and from it are open.
-    func canReach(_ node: NodeID) -> Bool
+    mutating func canReach(_ node: NodeID) -> Bool
     /// Draws whether an attempt to open a stream to another node is lost, in either direction.
     mutating func losesHandshake(with node: NodeID) -> Bool
     /// Sends a message over an open stream, where it is neither lost nor duplicated.
@@ -58,7 +61,7 @@ package protocol NodeHost {
     mutating func note(_ status: MemberStatus, of node: NodeID)
 
     /// True once `stop` has been called.
-    var isStopped: Bool { get }
+    var isStopped: Bool { mutating get }
     /// Ends the run, or the process, because of a mistake in a protocol file.
     mutating func stop(after failure: ProtocolFailure)
     /// Records a line that a protocol file has printed.

@@ -62,6 +62,9 @@ package struct ProtocolTraits: Hashable, Sendable {
     package var metrics: [ProtocolMetric] = []
     /// The verbs whose purpose is declared. That of any other follows from the message's kind.
     package var verbs: [MessageVerb] = []
+    /// The verb of messages that only offer the values that they name; nil if there is none. The
+    /// simulation does not visit a receiver that holds them all.
+    var announcement: MessageVerb?
     /// The file that defines the rule; nil for a built-in rule. It is indirect, because nodes copy
     /// their traits.
     @Indirect package var file: ProtocolFile? = nil

@@ -174,6 +174,7 @@ struct EventQueue: Sendable {
         // Insertion sort, because most buckets are short or already sorted.
         for index in current.indices.dropFirst() where current[index].time < current[index - 1].time
         {
+            if current.count > 128 { return countingSort() }
             if current.count > 32 { return current.sort { $0.time < $1.time } }
             let entry = current[index]
             var hole = index
@@ -183,6 +184,24 @@ struct EventQueue: Sendable {
             }
             current[hole] = entry
         }
+    }
+
+    /// Sorts the current bucket in linear time, by the microseconds within it.
+    @inline(never)
+    private mutating func countingSort() {
+        let mask = Int64(1) << Self.widthBits - 1
+        var starts = [Int32](repeating: 0, count: Int(mask) + 2)
+        for entry in current { starts[Int(entry.time & mask) + 1] += 1 }
+        for index in 1..<starts.count { starts[index] += starts[index - 1] }
+        var sorted = spareStorage.popLast() ?? []
+        sorted.append(contentsOf: current)
+        for entry in current {
+            sorted[Int(starts[Int(entry.time & mask)])] = entry
+            starts[Int(entry.time & mask)] += 1
+        }
+        current.removeAll(keepingCapacity: true)
+        spareStorage.append(current)
+        current = sorted
     }
 
     private func rank(_ entry: Entry) -> Ranked<Entry> {

@@ -92,9 +92,12 @@ struct SimulatedNodes: ClusterNodes {
     private(set) var all: [HostedNode]
     /// The number of crashes of each node.
     private var crashCounts: [Int32]
+    /// The verb of the protocol's announcements; nil if it has none.
+    private var announcement: String?
 
     init(_ scenario: Scenario) {
         seed = scenario.seed
+        announcement = scenario.broadcastProtocol.traits.announcement?.name
         all = (0..<scenario.nodeCount).map { index in
             HostedNode(
                 id: NodeID(index), nodeCount: scenario.nodeCount,
@@ -118,12 +121,23 @@ struct SimulatedNodes: ClusterNodes {
         on host: inout some NodeHost
     ) {
         guard content.kind == .dissemination, case .one(let value) = content.payload else {
+            if announcement != nil, isRedundant(content, on: &host) { return }
             return all[node.index].receive(content, from: source, on: &host)
         }
         // Most messages of a flood are redundant, and then the node has nothing to do.
         if host.learn(value, from: source) {
             all[node.index].forward(value, from: source, on: &host)
         }
+    }
+
+    /// Returns true if `content` only announces values that its receiver holds. In a large cluster,
+    /// most of the time for such a message would go into loading the receiver's state.
+    private func isRedundant(_ content: Message.Content, on host: inout some NodeHost) -> Bool {
+        guard let control = content.controlMessage, control.verb == announcement else {
+            return false
+        }
+        for value in control.named where !host.holds(value) { return false }
+        return true
     }
 
     mutating func serve(_ operation: ClientOperation, on host: inout some NodeHost) {
@@ -145,6 +159,7 @@ struct SimulatedNodes: ClusterNodes {
         _ node: NodeID, to newProtocol: BroadcastProtocol, at now: Instant,
         on host: inout some NodeHost
     ) {
+        announcement = newProtocol.traits.announcement?.name
         all[node.index].change(to: newProtocol, at: now, on: &host)
     }
 

@@ -40,10 +40,7 @@ struct GossipSubNode: DisseminationStrategy {
     /// The heartbeats for which an IDONTWANT holds.
     private static let refusalLifetime = 3
 
-    private let id: NodeID
-    private var parameters: GossipSubParameters
-    private var random: RandomStream
-    private(set) var mesh: Mesh
+    // The state that most events read comes first, so that it shares a few cache lines.
     private var ticker: Ticker?
     private var heartbeatCount = 0
     /// The message cache: the latest forwarded values with their heartbeats, oldest first.
@@ -51,6 +48,10 @@ struct GossipSubNode: DisseminationStrategy {
     /// The values under validation, and the refusals, oldest first.
     private var validations: [Validation] = []
     private var refusals: [Refusal] = []
+    private(set) var mesh: Mesh
+    private var random: RandomStream
+    private var parameters: GossipSubParameters
+    private let id: NodeID
 
     init(
         id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
@@ -97,6 +98,7 @@ struct GossipSubNode: DisseminationStrategy {
     ) -> Bool {
         guard broadcastProtocol.strategyType is Self.Type else { return false }
         parameters = GossipSubParameters(broadcastProtocol.rule)
+        mesh.isSettled = false
         if ticker?.interval != parameters.heartbeatInterval { start(on: &host) }
         return true
     }
@@ -161,7 +163,8 @@ struct GossipSubNode: DisseminationStrategy {
                 refusals.append(Refusal(value: value, peer: source, heartbeat: heartbeatCount))
             }
         case Verb.ihave.name:
-            let wanted = named.filter { !host.holds($0) }
+            var wanted: [ValueID] = []
+            for value in named where !host.holds(value) { wanted.append(value) }
             if !wanted.isEmpty {
                 host.send(Message.Content(Verb.iwant, naming: wanted), to: source)
             }
@@ -188,7 +191,8 @@ struct GossipSubNode: DisseminationStrategy {
             validations.removeFirst()
             forward(next.value, from: next.source, on: &host)
         }
-        if let next = validations.first { host.set(Self.validationTimer, at: next.end) }
+        guard let next = validations.first else { return validations = [] }
+        host.set(Self.validationTimer, at: next.end)
     }
 
     private mutating func heartbeat(on host: inout some NodeHost) {
@@ -200,13 +204,20 @@ struct GossipSubNode: DisseminationStrategy {
             gossip(to: random.peers(count: count, of: id, among: outsiders[...]), on: &host)
         }
         heartbeatCount += 1
-        let (cacheStart, refusalStart) = (
-            heartbeatCount - parameters.cacheLength, heartbeatCount - Self.refusalLifetime
-        )
-        cache.removeAll { $0.heartbeat <= cacheStart }
-        refusals.removeAll { $0.heartbeat <= refusalStart }
+        Self.expire(&cache, upTo: heartbeatCount - parameters.cacheLength) { $0.heartbeat }
+        Self.expire(&refusals, upTo: heartbeatCount - Self.refusalLifetime) { $0.heartbeat }
         ticker?.advance(past: host.now, random: &random)
         host.set(Self.heartbeatTimer, at: ticker?.deadline)
+    }
+
+    /// Removes the entries of `heartbeat` and before. An emptied list frees its storage, so that
+    /// idle heartbeats do not load it.
+    @inline(__always)
+    private static func expire<Entry>(
+        _ entries: inout [Entry], upTo heartbeat: Int, by time: (Entry) -> Int
+    ) {
+        guard let oldest = entries.first, time(oldest) <= heartbeat else { return }
+        entries = entries.filter { time($0) > heartbeat }
     }
 
     private mutating func maintainMesh(on host: inout some NodeHost) {

@@ -55,6 +55,7 @@ extension DisseminationRule {
             name: "gossipsub", summary: "to a mesh of D neighbours, and announced to others",
             routing: .given, lazyRepair: "IHAVE and IWANT", decidesWhenToSend: true,
             metrics: [GossipSubMonitor.meshDegree], verbs: GossipSubNode.Verb.all,
+            announcement: GossipSubNode.Verb.ihave,
             settingsPhrase: { " with D = \($0[count: "d"] ?? 0)" },
             validationTime: { $0[span: "validation"] ?? .zero },
             contradiction: contradiction(in:),

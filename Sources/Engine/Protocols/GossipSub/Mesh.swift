@@ -2,17 +2,22 @@
 ///
 /// Both ends of a link must agree on it, so GRAFT and PRUNE travel on a reliable stream.
 struct Mesh: Sendable {
-    private let id: NodeID
     private(set) var peers: [NodeID] = []
+    /// True if the mesh is known to be within its bounds, as it is at nearly every heartbeat.
+    var isSettled = false
+    /// The host's `connectionVersion` at the latest check; nil before the first.
+    private var connectionVersion: Int?
+    /// A time before which no back-off ends.
+    private var nextExpiry = Instant.distantFuture
+    /// The host's neighbours at the latest check.
+    private var neighbors: ArraySlice<NodeID> = []
     /// The peers that may not be grafted until a time.
     private var backoffs: [(peer: NodeID, end: Instant)] = []
     /// The neighbours and former mesh peers to which the node has no connection.
     private var disconnected: [NodeID] = []
     /// Those of them that were in the mesh.
     private var lostPeers: [NodeID] = []
-    /// The host's neighbours and `connectionVersion` at the latest check; nil before the first.
-    private var neighbors: ArraySlice<NodeID> = []
-    private var connectionVersion: Int?
+    private let id: NodeID
 
     private typealias Verb = GossipSubNode.Verb
 
@@ -22,22 +27,19 @@ struct Mesh: Sendable {
         peers.bufferBytes + backoffs.bufferBytes + disconnected.bufferBytes + lostPeers.bufferBytes
     }
 
-    /// Returns the peers that may not be grafted yet.
+    /// The peers that were pruned lately.
     var backedOffPeers: [NodeID] { backoffs.map(\.peer) }
 
     /// Returns the connected neighbours outside the mesh.
     func outsiders() -> [NodeID] {
-        var found: [NodeID] = []
-        found.reserveCapacity(neighbors.count)
-        for peer in neighbors where peer != id && !peers.contains(peer) {
-            if !disconnected.contains(peer) { found.append(peer) }
-        }
+        var found = Array(neighbors)
+        found.removeAll { $0 == id || peers.contains($0) || disconnected.contains($0) }
         return found
     }
 
     /// Returns true if this node dialled `peer`. Each link has a direction on which its ends agree.
     private func isOutbound(_ peer: NodeID) -> Bool {
-        (id < peer) == ((id.index ^ peer.index).nonzeroBitCount % 2 == 0)
+        (id < peer) == ((id.index + peer.index).isMultiple(of: 2))
     }
 
     // MARK: Connections
@@ -75,7 +77,8 @@ struct Mesh: Sendable {
         _ parameters: GossipSubParameters, _ random: inout RandomStream,
         on host: inout some NodeHost
     ) {
-        if !backoffs.isEmpty { expireBackoffs(at: host.now) }
+        if nextExpiry <= host.now { expireBackoffs(at: host.now) }
+        if isSettled { return }
         if peers.count < parameters.lowDegree {
             graft(parameters.degree - peers.count, outboundOnly: false, &random, on: &host)
         }
@@ -93,6 +96,9 @@ struct Mesh: Sendable {
         if shortage > 0, peers.count >= parameters.lowDegree {
             graft(shortage, outboundOnly: true, &random, on: &host)
         }
+        isSettled =
+            shortage <= 0 && peers.count >= parameters.lowDegree
+            && peers.count < parameters.highDegree
     }
 
     private mutating func graft(
@@ -106,7 +112,7 @@ struct Mesh: Sendable {
     }
 
     private mutating func graft(_ peer: NodeID, on host: inout some NodeHost) {
-        peers.append(peer)
+        add(peer)
         host.stream(Message.Content(Verb.graft), to: peer)
     }
 
@@ -120,7 +126,15 @@ struct Mesh: Sendable {
         host.stream(Message.Content(Verb.prune, numbers: [milliseconds]), to: peer)
     }
 
-    private mutating func remove(_ peer: NodeID) { peers.removeAll { $0 == peer } }
+    private mutating func add(_ peer: NodeID) {
+        peers.append(peer)
+        isSettled = false
+    }
+
+    private mutating func remove(_ peer: NodeID) {
+        peers.removeAll { $0 == peer }
+        isSettled = false
+    }
 
     // MARK: Requests of peers
 
@@ -129,12 +143,12 @@ struct Mesh: Sendable {
         from peer: NodeID, _ parameters: GossipSubParameters, on host: inout some NodeHost
     ) {
         guard peer != id, !peers.contains(peer) else { return }
-        expireBackoffs(at: host.now)
+        if nextExpiry <= host.now { expireBackoffs(at: host.now) }
         lostPeers.removeAll { $0 == peer }
         if isBackedOff(peer) || peers.count >= parameters.highDegree && !isOutbound(peer) {
             prune(peer, for: parameters.pruneBackoff, on: &host)
         } else {
-            peers.append(peer)
+            add(peer)
         }
     }
 
@@ -148,6 +162,7 @@ struct Mesh: Sendable {
     private func isBackedOff(_ peer: NodeID) -> Bool { backoffs.contains { $0.peer == peer } }
 
     private mutating func backOff(from peer: NodeID, until end: Instant) {
+        nextExpiry = min(nextExpiry, end)
         if let index = backoffs.firstIndex(where: { $0.peer == peer }) {
             backoffs[index].end = max(end, backoffs[index].end)
         } else {
@@ -155,5 +170,8 @@ struct Mesh: Sendable {
         }
     }
 
-    private mutating func expireBackoffs(at now: Instant) { backoffs.removeAll { $0.end <= now } }
+    private mutating func expireBackoffs(at now: Instant) {
+        backoffs.removeAll { $0.end <= now }
+        nextExpiry = backoffs.map(\.end).min() ?? .distantFuture
+    }
 }
