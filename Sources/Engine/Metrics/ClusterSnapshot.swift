@@ -126,6 +126,8 @@ public struct InFlightMessage: Hashable, Sendable {
     public var arrivesAt: Instant
     /// The outcome for the message if the active faults last.
     public var fate: Fate
+    /// The time for which it waits in its sender's uplink.
+    package var queuingDelay = TimeSpan.zero
 
     /// Creates a message in flight; by default it will arrive.
     public init(_ message: Message, role: Role, arrivesAt: Instant, fate: Fate = .arrives) {
@@ -158,11 +160,15 @@ public struct InFlightMessage: Hashable, Sendable {
         role != .redundant && fate == .arrives && content.carries(value)
     }
 
-    /// Returns the share of the message's latency that is over at `now`, 0...1.
+    /// The time at which its first byte leaves the sender.
+    package var departure: Instant { message.sentAt + queuingDelay }
+
+    /// Returns the share of the message's latency that is over at `now`, 0...1. It is 0 while the
+    /// message waits in its sender's uplink.
     public func progress(at now: Instant) -> Double {
-        let whole = (arrivesAt - message.sentAt).inSeconds
+        let whole = (arrivesAt - departure).inSeconds
         guard whole > 0 else { return 1 }
-        return min(1, max(0, (now - message.sentAt).inSeconds / whole))
+        return min(1, max(0, (now - departure).inSeconds / whole))
     }
 }
 

@@ -1,44 +1,85 @@
-/// The messages with values that wait in the nodes' uplinks, under a bandwidth limit.
-package struct UplinkLog: Sendable {
-    /// A message in an uplink.
-    package struct Entry: Hashable, Sendable {
-        package let message: Message
-        package let transmission: Transmission
-
-        /// The times at which its first and its last byte leave.
-        package var start: Instant { message.sentAt + transmission.queue }
-        package var end: Instant { message.sentAt + transmission.total }
+/// The latest busy period of each node's uplink, under a bandwidth limit.
+struct UplinkLog: Sendable {
+    /// The time from the first message in an idle uplink until the last has left.
+    struct BusyPeriod: Sendable {
+        var start = Instant.zero
+        var end = Instant.zero
+        /// Its messages with values, in sending order. The first may have been discarded.
+        var copies: ArraySlice<Uplink.Copy> = []
+        var discardedCount = 0
     }
 
-    /// Entry i has the messages of node i in sending order, some of which may have left.
-    private var queues: [ArraySlice<Entry>] = []
-    /// The transmissions of the messages that have not arrived, by their numbers.
-    private var transmissions: [Int: Transmission] = [:]
+    /// The number of copies beyond which those that have left are discarded.
+    private static let keptCount = 32
+
+    /// Entry i is the period of node i.
+    private var periods: [BusyPeriod] = []
+    /// The messages that have not arrived, by their numbers.
+    private var pending: [Int: (source: NodeID, transmission: Transmission)] = [:]
 
     /// The approximate size in memory. O(nodes).
     var estimatedBytes: Int {
-        queues.reduce(queues.bufferBytes) { $0 + $1.count * MemoryLayout<Entry>.stride }
-            + 24 * transmissions.capacity
+        let stride = MemoryLayout<Uplink.Copy>.stride
+        return periods.reduce(periods.bufferBytes) { $0 + $1.copies.count * stride }
+            + 32 * pending.capacity
     }
 
-    /// Adds a message that is sent now.
+    /// True if no message is in an uplink or on its way from one.
+    var isEmpty: Bool { pending.isEmpty }
+
+    subscript(node: NodeID) -> BusyPeriod {
+        node.index < periods.count ? periods[node.index] : BusyPeriod()
+    }
+
+    /// Returns the transmission of a message that has not arrived; nil for any other.
+    func transmission(of number: Int) -> Transmission? { pending[number]?.transmission }
+
+    /// Adds a message that is sent now. Only a message with values starts or extends a period.
     mutating func add(_ message: Message, _ transmission: Transmission) {
-        let node = message.source.index
-        while queues.count <= node { queues.append([]) }
-        while let first = queues[node].first, first.end <= message.sentAt {
-            queues[node].removeFirst()
+        pending[message.number] = (message.source, transmission)
+        guard message.content.valueCount > 0 else { return }
+        let (node, now) = (message.source.index, message.sentAt)
+        while periods.count <= node { periods.append(BusyPeriod()) }
+        if periods[node].end <= now { periods[node] = BusyPeriod(start: now) }
+        while periods[node].copies.count >= Self.keptCount,
+            let first = periods[node].copies.first, first.end <= now
+        {
+            periods[node].copies.removeFirst()
+            periods[node].discardedCount += 1
         }
-        queues[node].append(Entry(message: message, transmission: transmission))
-        transmissions[message.number] = transmission
+        periods[node].copies.append(Uplink.Copy(message: message, transmission: transmission))
+        periods[node].end = max(periods[node].end, now + transmission.total)
     }
 
-    /// Returns the transmission of a message that has arrived or is lost, and forgets it.
-    mutating func remove(message number: Int) -> Transmission? {
-        transmissions.isEmpty ? nil : transmissions.removeValue(forKey: number)
+    /// Records that a message has arrived or is lost, and returns its transmission.
+    mutating func finish(message number: Int, as status: Uplink.Status) -> Transmission? {
+        guard !isEmpty, let (source, transmission) = pending.removeValue(forKey: number) else {
+            return nil
+        }
+        set(status, ofMessage: number, from: source)
+        return transmission
     }
 
-    /// Returns the messages that have not left `node` completely, in sending order.
-    func queue(of node: NodeID, at now: Instant) -> [Entry] {
-        node.index < queues.count ? queues[node.index].filter { $0.end > now } : []
+    /// Changes the status of a message; does nothing unless it is a copy that a screen can show.
+    mutating func set(_ status: Uplink.Status, ofMessage number: Int, from source: NodeID) {
+        guard source.index < periods.count else { return }
+        let index = periods[source.index].copies.prefix(Uplink.maxCopyCount)
+            .firstIndex { $0.message.number == number }
+        if let index { periods[source.index].copies[index].status = status }
+    }
+
+    /// Notes that `control` has arrived at `node`, for the copies to `peer` whose values it names.
+    mutating func notice(
+        _ control: ControlMessage, from peer: NodeID, to node: NodeID, at now: Instant
+    ) {
+        guard node.index < periods.count, !control.named.isEmpty else { return }
+        for index in periods[node.index].copies.indices.prefix(Uplink.maxCopyCount)
+        where periods[node.index].copies[index].message.destination == peer {
+            let copy = periods[node.index].copies[index]
+            guard copy.notice == nil, copy.message.content.values.allSatisfy(control.named.contains)
+            else { continue }
+            periods[node.index].copies[index].notice = Uplink.Notice(
+                verb: control.verb, delay: now - copy.message.sentAt)
+        }
     }
 }

@@ -6,7 +6,7 @@ struct WatchLog: Sendable {
     /// The messages of each node since topology, protocol, network or rate last changed.
     private(set) var loads: [NodeLoad]
     private(set) var arrivals = ArrivalLog()
-    var uplinks = UplinkLog()
+    private(set) var uplinks = UplinkLog()
     /// The messages that it took to spread each value.
     private(set) var costs = CostLog()
     private(set) var redundancy: RedundancyLog
@@ -14,7 +14,8 @@ struct WatchLog: Sendable {
     private(set) var alarms: SuspicionLog
     /// The latest message delivered, which brought the values learned next.
     private var carrier = (
-        kind: Message.Kind.dissemination, sentAt: Instant.zero, transmission: Transmission()
+        number: -1, kind: Message.Kind.dissemination, sentAt: Instant.zero,
+        transmission: Transmission()
     )
     /// True once that message has brought its receiver a new value.
     private var wasUseful = false
@@ -33,14 +34,19 @@ struct WatchLog: Sendable {
 
     mutating func record(_ line: PrintedLine) { _ = printed.append((journal.eventCount, line)) }
 
+    /// Records the time that a message, which has just been sent, spends in its uplink.
+    mutating func record(_ transmission: Transmission, of message: Message) {
+        uplinks.add(message, transmission)
+        messages.note(transmission, of: message.number)
+    }
+
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         messages.fold(event, number: journal.eventCount, at: instant)
         journal.fold(event, at: instant)
         switch event {
         case .sent(let message): count(message.content, sentBy: message.source)
-        case .delivered(let message):
-            count(message.content, message.number, sentAt: message.sentAt, to: message.destination)
-        case .dropped(let message, _): _ = uplinks.remove(message: message.number)
+        case .delivered(let message): countDelivery(of: message, at: instant)
+        case .dropped(let message, _): _ = uplinks.finish(message: message.number, as: .lost)
         case .learned(let node, let value, let source):
             learn(value, by: node, from: source, at: instant)
         case .believed(let node, let status, let other):
@@ -77,7 +83,7 @@ struct WatchLog: Sendable {
     ) {
         messages.recordDelivery(of: message.number, at: instant)
         journal.recordDelivery(of: content, in: message, at: instant)
-        count(content, message.number, sentAt: message.sentAt, to: message.destination)
+        countDelivery(of: Message(message, content), at: instant)
     }
 
     @inline(never)
@@ -102,14 +108,17 @@ struct WatchLog: Sendable {
     }
 
     @inline(__always)
-    private mutating func count(
-        _ content: Message.Content, _ number: Int, sentAt: Instant, to destination: NodeID
-    ) {
+    private mutating func countDelivery(of message: Message, at instant: Instant) {
+        let (content, destination) = (message.content, message.destination)
         if isNode(destination) {
             loads[destination.index].receivedCount += 1
             redundancy.countDelivery(of: content, to: destination)
         }
-        carrier = (content.kind, sentAt, uplinks.remove(message: number) ?? Transmission())
+        let transmission = uplinks.finish(message: message.number, as: .duplicate)
+        if transmission != nil, let control = content.controlMessage {
+            uplinks.notice(control, from: message.source, to: destination, at: instant)
+        }
+        carrier = (message.number, content.kind, message.sentAt, transmission ?? Transmission())
         wasUseful = false
     }
 
@@ -127,7 +136,10 @@ struct WatchLog: Sendable {
         arrival.transmission = carrier.transmission
         arrivals.learn(value, by: arrival)
         redundancy.countUseful(value, at: node)
-        if !wasUseful { costs.countUseful(value) }
+        if !wasUseful {
+            costs.countUseful(value)
+            uplinks.set(.useful, ofMessage: carrier.number, from: source)
+        }
         wasUseful = true
     }
 

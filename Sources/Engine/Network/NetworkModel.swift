@@ -43,6 +43,10 @@ public struct NetworkModel: Hashable, Sendable {
     package var nodeBandwidth: Int?
     /// The bits per second from one node to another; nil for no limit.
     package var linkBandwidth: Int?
+
+    /// True if nodes or links have a bandwidth limit.
+    package var hasBandwidthLimit: Bool { nodeBandwidth != nil || linkBandwidth != nil }
+
     /// True if each message has a TCP connection of its own, as with Mimir and Loki.
     package var opensConnections = false
 

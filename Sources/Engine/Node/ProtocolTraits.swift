@@ -37,6 +37,10 @@ package struct ProtocolTraits: Hashable, Sendable {
     /// The name of the exchange by which nodes fetch recent values that they have missed; nil if
     /// there is none. It ends for each value, so that long faults still need anti-entropy.
     package var lazyRepair: String?
+    /// Returns true if the rule's own settings switch that exchange off.
+    var omitsLazyRepair: (@Sendable (DisseminationRule) -> Bool)?
+    /// True if each node pushes values to a mesh: some of its neighbours, its `NodeReport.links`.
+    package var hasMesh = false
     /// True if the nodes decide when to send, so that batching has no effect.
     package var decidesWhenToSend = false
     /// True if messages carry the origin of each value, so that anti-entropy can compare version

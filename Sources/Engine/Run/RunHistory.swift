@@ -208,6 +208,13 @@ public struct RunHistory: Sendable {
         return step(until: limit) { $0.learnedCount > start }
     }
 
+    /// Runs until `node` queues a value in its uplink, and returns false if it does not at `limit`
+    /// or before.
+    package mutating func stepToUpload(by node: NodeID, until limit: Instant) -> Bool {
+        let end = run.cluster.watchLog.uplinks[node].end
+        return step(until: limit) { $0.cluster.watchLog.uplinks[node].end > end }
+    }
+
     private mutating func step(until limit: Instant, _ isEnd: (WatchedRun) -> Bool) -> Bool {
         var isReached = false
         while !isReached, stepOnce(until: limit) { isReached = isEnd(run) }

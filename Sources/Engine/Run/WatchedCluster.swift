@@ -64,6 +64,12 @@ extension SimulatedCluster: WatchedCluster {
         snapshot.add(inFlight.messages, measurements.ledger, gracePeriod: .seconds(1) + batch) {
             watchLog.arrivals[$0]?.arrivals.last.map { now < $0.at + wait } == true || isResent($0)
         }
+        if case let uplinks = simulation.watchLog.uplinks, !uplinks.isEmpty {
+            for index in snapshot.messages.indices {
+                let transmission = uplinks.transmission(of: snapshot.messages[index].number)
+                snapshot.messages[index].queuingDelay = transmission?.queue ?? .zero
+            }
+        }
         snapshot.omittedMessageCount = inFlight.omittedCount
         snapshot.faults = simulation.faults.map(\.fault)
         snapshot.isHealable = simulation.faults.contains(where: \.isManuallyHealable)

@@ -48,9 +48,9 @@ extension WatchedRun {
         return record.sentAt - arrival.at
     }
 
-    /// Returns the messages with values that have not left `node` completely, in sending order.
-    package func uplink(of node: NodeID) -> [UplinkLog.Entry] {
-        cluster.watchLog.uplinks.queue(of: node, at: now)
+    /// Returns the present or the latest busy period of a node's uplink.
+    package func uplink(of node: NodeID) -> Uplink {
+        Uplink(cluster.watchLog.uplinks[node], ledger: cluster.measurements.ledger)
     }
 
     /// Returns true if any copy of the message with this number is in flight.

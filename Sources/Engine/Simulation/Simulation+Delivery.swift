@@ -49,9 +49,7 @@ extension Simulation {
         let (source, destination) = (message.source, message.destination)
         let size = content.byteCount(from: source, to: destination, valueSize: valueSize)
         let transmission = network.transmit(size, from: source, to: destination, at: now)
-        if isObserved, content.valueCount > 0 {
-            watchLog.uplinks.add(Message(message, content), transmission)
-        }
+        if isObserved { watchLog.record(transmission, of: Message(message, content)) }
         return transmission.total
     }
 

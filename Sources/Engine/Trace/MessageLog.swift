@@ -83,6 +83,11 @@ package struct MessageLog: Sendable {
         }
     }
 
+    /// Records the time of a message in its sender's uplink, which the trace does not have.
+    mutating func note(_ transmission: Transmission, of number: Int) {
+        messages.update(number) { $0.transmission = transmission }
+    }
+
     /// Records the effect of a command, which the trace does not tell from that of a fault.
     mutating func note(_ effect: MessageCommand.Effect, of number: Int) {
         messages.update(number) { record in

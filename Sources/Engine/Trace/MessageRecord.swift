@@ -30,6 +30,8 @@ package struct MessageRecord: Hashable, Sendable {
     package internal(set) var endedAt: Instant?
     /// The time at which it reached a paused node; nil if it did not.
     package internal(set) var waitingSince: Instant?
+    /// The time in its sender's uplink; zero without a bandwidth limit.
+    package internal(set) var transmission = Transmission()
     /// The delay that commands have added.
     package internal(set) var delay = TimeSpan.zero
     /// The number of duplicates, and the number of all copies that are still in flight.

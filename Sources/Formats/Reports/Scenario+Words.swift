@@ -62,8 +62,22 @@ extension Scenario {
         let delivery = network.delivery == .ideal ? ", ideal" : ""
         return [disseminationPhrase, antiEntropyPhrase] + (isEarly ? faults : [])
             + ["\(isEarly ? "links " : "")\(network.latencyPhrase)\(distribution)\(delivery)"]
+            + [isEarly ? bandwidthPhrase : longBandwidthPhrase].compactMap(\.self)
             + (network.loss > 0 ? ["loss \(network.loss.plain)"] : []) + (isEarly ? [] : faults)
             + [requestPhrase(isBrief: !isEarly), "seed \(seed)"]
+    }
+
+    /// The size of values with the bandwidth, `128 kB at 50 Mbit/s`; nil without a limit.
+    package var bandwidthPhrase: String? {
+        guard workload.valueSize > 0 else { return longBandwidthPhrase }
+        return network.bandwidthPhrase.map {
+            "\(workload.valueSize.scaled("B")) at \($0.replacing(" per node", with: ""))"
+        }
+    }
+
+    private var longBandwidthPhrase: String? {
+        let size = workload.valueSize > 0 ? "values of \(workload.valueSize.scaled("B")), " : ""
+        return network.bandwidthPhrase.map { size + $0 }
     }
 
     private func requestPhrase(isBrief: Bool) -> String {
@@ -91,9 +105,14 @@ extension Scenario {
         return rule.floods ? batches : "\(way), \(batches)"
     }
 
+    /// The protocol's lazy repair, `repair by IHAVE and IWANT`; nil if it has none.
+    package var lazyRepairPhrase: String? { broadcastProtocol.lazyRepair.map { "repair by \($0)" } }
+
     private var antiEntropyPhrase: String {
         if let repair = broadcastProtocol.traits.ownRepair { return repair }
-        guard let antiEntropy = broadcastProtocol.antiEntropy else { return "no anti-entropy" }
+        guard let antiEntropy = broadcastProtocol.antiEntropy else {
+            return lazyRepairPhrase ?? "no anti-entropy"
+        }
         let peers = antiEntropy.fanout.of(
             broadcastProtocol.gossipsWithNeighbors ? "neighbour" : "peer")
         if antiEntropy.usesVectors {
@@ -148,6 +167,14 @@ extension NetworkModel {
         return names.naming(text)
     }
 
+    /// The bandwidth limits, `50 Mbit/s per node, 10 Mbit/s per link`; nil if there is none.
+    package var bandwidthPhrase: String? {
+        let limits = [(nodeBandwidth, "node"), (linkBandwidth, "link")].compactMap { limit, scope in
+            limit.map { "\($0.scaled("bit/s")) per \(scope)" }
+        }
+        return limits.isEmpty ? nil : limits.joined(separator: ", ")
+    }
+
     /// The mean latency with its source: `100 ms`, or `1 to 160 ms one way by clouds.map`.
     package var latencyPhrase: String {
         if let linkLatencies {
@@ -162,5 +189,17 @@ extension NetworkModel {
         let name = latencyMap.name
         let source = latencyMap.isRoundTrip ? "(half of a round trip in \(name))" : "by \(name)"
         return "\(latencyMap.meansText) ms one way \(source)"
+    }
+}
+
+extension Int {
+    /// Returns the quantity in at most three digits, with a prefix before `unit`: `1.5 kB`.
+    fileprivate func scaled(_ unit: String) -> String {
+        var (number, prefixes) = (Double(self), ["", "k", "M", "G", "T"][...])
+        while number >= 999.5, prefixes.count > 1 {
+            (number, prefixes) = (number / 1_000, prefixes.dropFirst())
+        }
+        let scale: Double = number < 10 ? 100 : number < 100 ? 10 : 1
+        return "\(((number * scale).rounded() / scale).plain) \(prefixes.first ?? "")\(unit)"
     }
 }

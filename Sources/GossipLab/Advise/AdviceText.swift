@@ -75,7 +75,8 @@ struct AdviceText {
         let size = Set(counts).sorted().map(String.init).joined(separator: " and ")
         let words = usual.clientPhrases(isBrief: !question.isAboutFailureDetection)
             .filter {
-                !$0.hasPrefix("seed") && !(question.isAboutFailureDetection && $0.hasSuffix("/s"))
+                !$0.hasPrefix("seed")
+                    && !(question.isAboutFailureDetection && $0.hasSuffix("requests/s"))
             }
             .map { $0.replacing(", ideal", with: "") }
             .map {

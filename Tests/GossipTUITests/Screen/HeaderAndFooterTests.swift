@@ -55,6 +55,31 @@ import Text
         #expect(Self.header(7) == "0:12.34")
     }
 
+    @Test(arguments: [40, 60, 80, 100, 120, 200])
+    func `The bandwidth is the last part of the scenario to go`(columns: Int) {
+        let line = Self.header(columns) { $0.snapshot.scenario = NamedScenario.ethereum.scenario }
+        #expect(line.contains("128 kB at 50 Mbit/s"), "\(line)")
+        #expect(line.contains("gossipsub with D = 8") == (columns >= 80), "\(line)")
+    }
+
+    @Test func `The summary names each bandwidth limit, and the size of values`() {
+        var scenario = NamedScenario.ethereum.scenario
+        #expect(scenario.summary.contains(", values of 128 kB, 50 Mbit/s per node, a value every"))
+        (scenario.network.linkBandwidth, scenario.workload.valueSize) = (1_500_000, 131_072)
+        #expect(scenario.bandwidthPhrase == "131 kB at 50 Mbit/s, 1.5 Mbit/s per link")
+        (scenario.network.nodeBandwidth, scenario.workload.valueSize) = (nil, 0)
+        #expect(scenario.bandwidthPhrase == "1.5 Mbit/s per link")
+        (scenario.network.linkBandwidth, scenario.workload.valueSize) = (nil, 200)
+        #expect(scenario.bandwidthPhrase == nil && !scenario.summary.contains("200 B"))
+    }
+
+    @Test func `Lazy repair is named only while its settings let it work`() throws {
+        let scenario = NamedScenario.ethereum.scenario
+        #expect(scenario.words.contains("repair by IHAVE and IWANT"))
+        let eager = try scenario.changed(by: ["d-lazy", "0", "gossip-factor", "0"])
+        #expect(eager.words.contains("no anti-entropy"))
+    }
+
     @Test func `Pause and the end of a run show, by a glyph and by a word`() {
         #expect(Self.header(80) { $0.playback = .paused }.contains("‖ x0.25"))
         let ascii = Self.header(80) {

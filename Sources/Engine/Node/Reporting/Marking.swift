@@ -55,6 +55,8 @@ package struct Marking: Hashable, Sendable {
     package var value: ValueID?
     /// The groups, in the order of the legend. No node is in two of them.
     package var groups: [Group] = []
+    /// False if the marks are only symbols, so that nodes keep the colours of their arrival times.
+    package var hasColors = true
     /// Entry i is the number below the name of node i, or nil; empty if no node has a number.
     package var numbers: [Double?] = []
     /// Nil if each mark has its own meaning.

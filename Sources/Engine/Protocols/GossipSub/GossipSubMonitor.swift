@@ -14,6 +14,6 @@ struct GossipSubMonitor: ProtocolMonitor {
         let mean = nodeCount == 0 ? nil : Double(peerCount) / Double(nodeCount)
         return ProtocolState(
             metrics: [Self.meshDegree: mean],
-            markings: silent.nodes.isEmpty ? [] : [Marking(groups: [silent])])
+            markings: silent.nodes.isEmpty ? [] : [Marking(groups: [silent], hasColors: false)])
     }
 }

@@ -41,6 +41,9 @@ struct GossipSubParameters: Sendable {
         silentShare = rule[share: "silent-nodes"] ?? 0
     }
 
+    /// True if heartbeats send IHAVE.
+    var gossips: Bool { gossipLength > 0 && (lazyDegree > 0 || gossipFactor > 0) }
+
     /// Returns true if `node` passes no values on. Silent nodes are evenly spaced by their numbers.
     func isSilent(_ node: NodeID) -> Bool {
         let millionths = Int((silentShare * 1e6).rounded())
@@ -53,7 +56,9 @@ extension DisseminationRule {
     package static func gossipSub() -> DisseminationRule {
         let traits = ProtocolTraits(
             name: "gossipsub", summary: "to a mesh of D neighbours, and announced to others",
-            routing: .given, lazyRepair: "IHAVE and IWANT", decidesWhenToSend: true,
+            routing: .given, lazyRepair: "IHAVE and IWANT",
+            omitsLazyRepair: { !GossipSubParameters($0).gossips }, hasMesh: true,
+            decidesWhenToSend: true,
             metrics: [GossipSubMonitor.meshDegree], verbs: GossipSubNode.Verb.all,
             announcement: GossipSubNode.Verb.ihave,
             settingsPhrase: { " with D = \($0[count: "d"] ?? 0)" },

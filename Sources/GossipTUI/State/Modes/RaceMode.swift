@@ -151,7 +151,7 @@ struct RaceMode: ModeBehavior, Hashable {
             shared[index] = "\(round.spaced) rounds"
         }
         return ["race", "the same value in \(race.everyone)"]
-            + shared.filter { !$0.hasSuffix("/s") }
+            + shared.filter { !$0.hasSuffix("requests/s") }
     }
 
     func focus(in state: DashboardState) -> ValueID? { race.course.heats.last?.value }
@@ -236,6 +236,7 @@ extension Scenario {
     var forRace: Scenario {
         var scenario = self
         (scenario.workload.rate, scenario.workload.rest) = (0, Scenario.playground.workload.rest)
+        scenario.workload.valueInterval = nil
         scenario.workload.timeLimit = .seconds(86_400)
         return scenario
     }

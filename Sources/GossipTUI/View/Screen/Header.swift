@@ -10,7 +10,8 @@ import Text
 /// ```
 ///
 /// If space is tight, parts are dropped in this order: the details of faults, the scenario from
-/// right to left, the keys for another run, the speed, the program's name, the topology.
+/// right to left, the keys for another run, the speed, the program's name, the topology. A
+/// bandwidth limit outlasts the topology, because it explains most of the latency.
 struct Header {
     let state: DashboardState
 
@@ -23,34 +24,50 @@ struct Header {
         let clock = StyledText.metric(state.mode.traits.headerClock ?? state.now.fineClock)
         let title = StyledText("GossipTUI", .title)
         let parts = state.realNodes?.words ?? parts(in: \.words)
-        let topology = StyledText.label(parts.first ?? "")
+        let essential = StyledText.label(parts.first { $0 == bandwidth } ?? parts.first ?? "")
         let gap = StyledText.label("  ")
         let fits = { (line: StyledText) in line.columns + 2 <= width }
 
         let pace = pace(isLabelled: width >= Self.minLabelledColumns && state.rivals.isEmpty)
         var right = clock
-        if fits(title + gap + topology + gap + pace + gap + clock) {
+        if fits(title + gap + essential + gap + pace + gap + clock) {
             right = pace + gap + clock
-            if let ending, fits(title + gap + topology + gap + ending + gap + right) {
+            if let ending, fits(title + gap + essential + gap + ending + gap + right) {
                 right = ending + gap + right
             }
         }
         let brief = state.realNodes?.briefPhrases ?? self.parts(in: \.briefPhrases)
-        let spreading = state.snapshot.scenario.broadcastProtocol
-        var scenarios = [parts]
-        for index in brief.indices.reversed() {
-            scenarios.append(Array(brief[...index]))
-            // The phrase of a protocol in rounds is long, but its name may still fit.
-            if spreading.rule.roundInterval != nil, brief[index].hasPrefix(spreading.rule.name) {
-                scenarios.append(Array(brief[..<index]) + [spreading.rule.name])
-            }
-        }
+        let scenarios = [parts] + abridgements(of: brief)
         let choices = (scenarios.compactMap(explained) + scenarios).filter { !$0.isEmpty }
             .map { title + gap + .label($0.joined(separator: " · ")) }
-        let left = (choices + [topology]).first { fits($0 + gap + right) } ?? .empty
+        let left = (choices + [essential]).first { fits($0 + gap + right) } ?? .empty
         let margin = width > right.columns ? 1 : 0
         canvas.write(left, column: margin, row: 0, width: left.columns)
         canvas.write(right, column: max(0, width - right.columns - margin), row: 0, width: width)
+    }
+
+    private var bandwidth: String? { state.snapshot.scenario.bandwidthPhrase }
+
+    /// Returns ever shorter selections of `phrases`. Each has the bandwidth, if there is one.
+    private func abridgements(of phrases: [String]) -> [[String]] {
+        let scenario = state.snapshot.scenario
+        let rule = scenario.broadcastProtocol.rule
+        let phrases = phrases.filter { $0 != scenario.lazyRepairPhrase }
+        var selections: [[String]] = []
+        for index in phrases.indices.reversed() {
+            selections.append(Array(phrases[...index]))
+            guard phrases[index].hasPrefix(rule.name) else { continue }
+            if let bandwidth, phrases.contains(bandwidth) {
+                selections += [[phrases[index]], [rule.name]]
+                break
+            }
+            // The phrase of a protocol in rounds is long, but its name may still fit.
+            if rule.roundInterval != nil {
+                selections.append(Array(phrases[..<index]) + [rule.name])
+            }
+        }
+        guard let bandwidth, phrases.contains(bandwidth) else { return selections }
+        return (selections + [[]]).map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] }
     }
 
     /// Returns the phrases that describe the scenario, omitting a topology whose links are unused.
@@ -78,7 +95,7 @@ struct Header {
         let scenario = state.snapshot.scenario
         let rule = scenario.broadcastProtocol.rule
         guard rule.floods, phrases.count > 1, phrases[1] == rule.name,
-            scenario.workload.rest != nil,
+            scenario.workload.rest != nil, bandwidth == nil,
             scenario.broadcastProtocol.antiEntropy == nil, scenario.faults.isEmpty,
             scenario.nemesis.families.isEmpty, scenario.seed == Self.defaultSeed
         else { return nil }

@@ -1,0 +1,64 @@
+/// The messages with values in a node's uplink: those of its present busy period or, while it is
+/// idle, of the latest one.
+package struct Uplink: Hashable, Sendable {
+    /// The use of a copy to its receiver.
+    package enum Status: Hashable, Sendable {
+        /// The copy has not arrived, and the receiver lacks a value in it.
+        case new
+        /// The copy has not arrived, but the receiver has its values by now.
+        case useless
+        /// The copy has brought the receiver a value.
+        case useful
+        /// The copy has arrived, and brought nothing new.
+        case duplicate
+        case lost
+    }
+
+    /// A control message of the receiver that names the values of a copy, such as IDONTWANT.
+    package struct Notice: Hashable, Sendable {
+        package let verb: String
+        /// The time from queueing the copy until the control message arrived.
+        package let delay: TimeSpan
+    }
+
+    /// A message with values.
+    package struct Copy: Hashable, Sendable {
+        package let message: Message
+        package let transmission: Transmission
+        package internal(set) var status = Status.new
+        /// The first notice after the copy was queued; nil if none has arrived.
+        package internal(set) var notice: Notice?
+
+        /// The times at which its first and its last byte leave.
+        package var start: Instant { message.sentAt + transmission.queue }
+        package var end: Instant { message.sentAt + transmission.total }
+    }
+
+    /// The most copies that are listed.
+    static let maxCopyCount = 128
+
+    /// The start of the period, and the time at which its last byte leaves.
+    package let start: Instant
+    package let end: Instant
+    /// The copies in sending order; empty if the node has sent none.
+    package let copies: [Copy]
+    /// The numbers of copies that are left out before and after `copies`.
+    package let earlierCount: Int
+    package let laterCount: Int
+
+    /// Creates the uplink of a period, with the present holders of values in `ledger`.
+    init(_ period: UplinkLog.BusyPeriod, ledger: SpreadLedger) {
+        (start, end, earlierCount) = (period.start, period.end, period.discardedCount)
+        copies = period.copies.prefix(Self.maxCopyCount).map { copy in
+            let receiver = copy.message.destination
+            let isKnown = { (value: ValueID) in ledger.holders(of: value).contains(receiver) }
+            guard copy.status == .new, copy.message.content.values.allSatisfy(isKnown) else {
+                return copy
+            }
+            var useless = copy
+            useless.status = .useless
+            return useless
+        }
+        laterCount = period.copies.count - copies.count
+    }
+}
