@@ -32,7 +32,7 @@ A rumour dies out.
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    "course", ["basics", "article", "epidemics", "failure-detection", "puzzles"]
+    "course", ["basics", "article", "epidemics", "failure-detection", "gossipsub", "puzzles"]
 )
 def test_no_claim_of_a_course_depends_on_the_seed_without_saying_so(course):
     assert "Every claim holds" in output("lesson", course, "--seeds", "100")

@@ -88,6 +88,34 @@ import Testing
         #expect(!grade.isSolved && grade.runCount == 10)
     }
 
+    /// Each of these has fewer bytes than the sample solution, and meets the goal with some seeds.
+    @Test(arguments: [
+        "d 1, d-lazy 3", "d 2, d-lazy 1", "d 2, d-lazy 2", "d 3, d-lazy 0", "d 3, d-lazy 1",
+    ])
+    func `A thinner mesh or less gossip than the best known is late or misses a node`(moves: String)
+        throws
+    {
+        let (lesson, index) = try Lesson.find("fewest-bytes")
+        let chapter = lesson.chapters[try #require(index)]
+        let attempt = try #require(chapter.puzzle).attempt(moves + ", idontwant")
+        let grade = try #require(try Grade(attempt, in: chapter))
+        let missed = grade.findings.filter { !$0.isMet }.map(\.condition.quantity.text)
+        #expect(!missed.isEmpty && !missed.contains("bytes"), "\(missed)")
+    }
+
+    @Test(arguments: [
+        "value-size 1kB", "bandwidth 1Gbit", "topology total", "heartbeat-interval 1ms",
+        "silent-nodes 0", "seed 1", "dissemination plumtree", "preset ethereum", "kill n3",
+    ])
+    func `The puzzle about bytes keeps its network, its value and its heartbeat`(move: String)
+        throws
+    {
+        let (lesson, index) = try Lesson.find("fewest-bytes")
+        let puzzle = try #require(lesson.chapters[try #require(index)].puzzle)
+        let error = #expect(throws: ValidationError.self) { try puzzle.attempt(move) }
+        #expect(error?.description.contains("change only d, d-lazy, idontwant") == true)
+    }
+
     @Test func `Words name chapters, courses and chapters of courses`() throws {
         let synonyms = [
             "star": 0, "batching": 5, "partition": 6, "anti-entropy": 7, "failover": 9, "swim": 10,

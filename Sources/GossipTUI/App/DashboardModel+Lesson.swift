@@ -84,9 +84,10 @@ extension DashboardModel {
 
     private mutating func begin(_ shown: ChapterState) {
         state.preferences.catalog.noteOpening(of: shown.step)
-        (state.popup, state.marksSelection, rejectedVersion) = (nil, false, nil)
+        let node = shown.chapter.selectedNode
+        (state.popup, state.marksSelection, rejectedVersion) = (nil, node != nil, nil)
         // A text may describe the view of the selected node.
-        state.selectedNode = NodeID(shown.chapter.scenes[0].scenario.nodeCount / 2)
+        state.selectedNode = node ?? NodeID(shown.chapter.scenes[0].scenario.nodeCount / 2)
         readingEnd = nil
         show(shown)
     }
@@ -95,8 +96,8 @@ extension DashboardModel {
     mutating func show(_ chapter: ChapterState) {
         state.show(chapter)
         clusters = Clusters(chapter.scenes)
-        // Commands at time 0 are part of the first picture, unless they may exceed the budget.
-        if chapter.result != nil { clusters.settle() }
+        // Commands at the start are part of the first picture, unless they may exceed the budget.
+        if chapter.result != nil { clusters.advance(to: chapter.start) }
     }
 
     /// Marks the chapter as done once its answer is on the screen, and notes a correct choice.

@@ -19,6 +19,10 @@ static const unsigned char failure_detection[] = {
 #embed "failure-detection.md"
     , 0};
 
+static const unsigned char gossipsub[] = {
+#embed "gossipsub.md"
+    , 0};
+
 static const unsigned char puzzles[] = {
 #embed "puzzles.md"
     , 0};
@@ -31,6 +35,7 @@ static const struct {
     {"article", article},
     {"epidemics", epidemics},
     {"failure-detection", failure_detection},
+    {"gossipsub", gossipsub},
     {"puzzles", puzzles},
 };
 

@@ -65,8 +65,12 @@ package struct Chapter: Hashable, Sendable {
     /// One scene, or up to four to compare.
     package internal(set) var scenes: [Scene]
     package var view = View.map
+    /// The node that is selected when the chapter opens; nil if the chapter names none.
+    package var selectedNode: NodeID?
     /// The playback speed as a multiple of real time; nil to suit the length of the run.
     package var speed: Double?
+    /// The time at which playback begins. The run before it is not shown, but counts in metrics.
+    package var start = Instant.zero
     /// The time at which the chapter ends, unless its runs end earlier.
     var end: Instant
     /// Claims about the run, which the checker verifies.

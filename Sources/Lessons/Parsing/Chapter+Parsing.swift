@@ -24,12 +24,20 @@ extension Chapter {
             line: heading.line, scenes: scenes,
             end: try fields.end(of: scenes, faults: puzzle?.faultCues ?? []))
         if let field = fields["view"] { view = try field.parse(view(called:)) }
+        selectedNode = try fields["select"]?.parse(node(called:))
+        self.start = try fields.instant("from") ?? .zero
         speed = try fields["speed"]?.parse(OptionText.speed)
         checks = try fields.conditions("check", scenes: scenes.map(\.name))
         self.puzzle = puzzle
         try read(blocks[...], fields)
         if let field = fields["ask"], question == nil {
             throw field.error("'ask' needs a question: a heading '### …?' with a list of answers")
+        }
+        if let field = fields["from"], case let stop = question?.instant ?? end, self.start >= stop
+        {
+            throw field.error(
+                "'from' must be earlier than the \(question == nil ? "end" : "question") at "
+                    + "\(stop.sinceStart.inSeconds.plain) s")
         }
         if let field = fields["answer"], question == nil, puzzle == nil {
             throw field.error("the chapter has no question and no goal: remove this line")
@@ -77,6 +85,13 @@ extension Chapter {
                 "this view needs a failure detector: add '--preset memberlist-lan'")
         }
         return view
+    }
+
+    private func node(called name: String) throws -> NodeID {
+        guard scenes.count == 1 else {
+            throw ValidationError("compared clusters have no selected node: leave 'select' out")
+        }
+        return try NodeResolver(scenes[0].scenario).node(NodeReference(name))
     }
 
     // MARK: Texts

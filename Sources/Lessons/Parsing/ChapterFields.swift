@@ -24,8 +24,8 @@ struct ChapterFields {
         "goal", "change", "survive", "seeds", "minimize", "maximize", "solution", "optimal",
     ]
     static let keys =
-        ["name", "scenario", "compare", "do", "view", "speed", "ask", "until", "check", "answer"]
-        + puzzleKeys
+        ["name", "scenario", "compare", "do", "view", "select", "speed"]
+        + ["from", "ask", "until", "check", "answer"] + puzzleKeys
     private static let repeatedKeys = [
         "scenario", "compare", "do", "check", "goal", "survive", "change",
     ]

@@ -9,6 +9,7 @@ extension Chapter {
         let all =
             placeholderMistakes(in: result) + failures(of: checks, in: result.readings)
             + questionMistakes(in: result) + puzzleMistakes(in: result) + overflows(in: result)
+            + [lateStart(in: result)].compactMap(\.self)
         return all.sorted { $0.line < $1.line }
     }
 
@@ -52,6 +53,14 @@ extension Chapter {
                     ?? "\(start)the run has \(condition.finding(in: readings)), not "
                     + condition.requirement(in: readings))
         }
+    }
+
+    /// Returns the mistake of a run that ends by itself before playback begins.
+    private func lateStart(in result: ChapterResult) -> LessonError? {
+        guard start > .zero, start >= result.end else { return nil }
+        return LessonError(
+            line: line,
+            "the run is over at \(result.end.sinceStart.inSeconds.plain) s: give an earlier 'from'")
     }
 
     private func questionMistakes(in result: ChapterResult) -> [LessonError] {

@@ -28,6 +28,30 @@ import Testing
         #expect(room.stage == .asking && room.text.contains("How many?"))
     }
 
+    @Test func `A chapter opens at its start time, with its selected node`() throws {
+        let source = """
+            # Mine
+            ## Late
+            ```
+            do: broadcast n0@5
+            from: 5.25
+            select: n3
+            ```
+            Watch.
+            ## Plain
+            ```
+            do: broadcast n0@5
+            ```
+            Watch.
+            """
+        var room = Classroom(try Lesson(source, name: "mine.md"))
+        // Two hops from a corner of the grid reach 1 + 2 + 3 nodes.
+        #expect(room.state.now == .zero + .milliseconds(5_250) && room.text.contains("6 of 25"))
+        #expect(room.state.selectedNode == NodeID(3) && room.state.marksSelection)
+        room.press("n")
+        #expect(room.state.now == .zero && !room.state.marksSelection)
+    }
+
     @Test func `A puzzle follows the chapter that prepares it, and has no number`() {
         var room = Classroom(chapter: 2)
         room.press(.right, .right, .right)

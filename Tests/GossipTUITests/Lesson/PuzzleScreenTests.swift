@@ -207,7 +207,8 @@ import Testing
             }
             expect(chapter.introduction)
             let seconds =
-                progress.end.sinceStart.inSeconds * 1_000 / Double(room.state.speed.thousandths)
+                (progress.end - progress.start).inSeconds * 1_000
+                / Double(room.state.speed.thousandths)
             #expect(seconds <= 20, "\(chapter.name)")
             room.play(.seconds(600))
             if let question = chapter.question {
