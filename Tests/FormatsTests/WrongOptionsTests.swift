@@ -44,6 +44,12 @@ import Testing
         ("--gossip-mode vectors", ["--gossip-mode vectors", "add '--dissemination direct'"]),
         ("--dissemination hub --gossip-mode push", ["--gossip-mode", "repairs by itself"]),
         ("--dissemination hub --gossip-interval 1s", ["--gossip-interval", "repairs by itself"]),
+        ("--d 8", ["--d", "add '--dissemination gossipsub'"]),
+        ("--preset ethereum --d-low 9", ["--d-low 9", "--d 8"]),
+        ("--preset ethereum --mcache-len 2", ["--mcache-gossip 3", "--mcache-len 2"]),
+        ("--preset ethereum --batch-interval 5ms", ["--batch-interval", "gossipsub"]),
+        ("--preset ethereum --time-limit 5", ["--warm-up 5s", "--time-limit 5"]),
+        ("--rest 1s --value-interval 1s", ["--rest", "--value-interval", "leave one out"]),
         ("--graft-after 1s", ["--graft-after", "add '--dissemination plumtree'"]),
         (
             "--dissemination-fanout 3",

@@ -252,6 +252,23 @@ def test_unless_options_say_how_a_node_sends_values_in_batches_to_a_hub(start, o
     assert (report["dest"], report["body"]["says"]) == ("n0", "report")
 
 
+def test_a_gossipsub_node_grafts_pushes_announces_and_serves(start):
+    node = start("--dissemination", "gossipsub", "--d", "1", "--heartbeat-interval", "100ms",
+                 "--mcache-len", "2000", node_count=3)
+    graft = node.receive()
+    assert graft["body"]["says"] == "GRAFT"
+    node.send(broadcast("block"))
+    push, announcement = node.receive(), node.receive()
+    assert (push["dest"], push["body"]["messages"]) == (graft["dest"], ["block"])
+    assert (announcement["body"]["says"], announcement["body"]["about"]) == ("IHAVE", ["block"])
+    request = {"src": announcement["dest"], "dest": "n0",
+               "body": {**announcement["body"], "says": "IWANT"}}
+    node.write(json.dumps(request).encode() + b"\n")
+    reply = next(line for line in iter(node.receive, None) if line["body"]["says"] != "IHAVE")
+    assert (reply["dest"], reply["body"]["messages"]) == (announcement["dest"], ["block"])
+    assert reply["dest"] != graft["dest"]
+
+
 def test_synchronous_nodes_that_start_one_after_another_have_the_same_rounds(start):
     # The first round is one interval after the start of the machine's clock. A node that counted
     # from its own start would begin it much later.

@@ -12,9 +12,8 @@ struct BandwidthTests {
         (model.nodeBandwidth, model.linkBandwidth) = (node, link)
         guard var pipes = BandwidthLimiter(model) else { return [] }
         return zip(byteCounts, destinations).map { bytes, destination in
-            pipes.delay(
-                ofBytes: bytes, from: NodeID(0), to: NodeID(destination), at: .zero
-            ).microseconds
+            pipes.transmit(bytes, from: NodeID(0), to: NodeID(destination), at: .zero).total
+                .microseconds
         }
     }
 
@@ -39,10 +38,27 @@ struct BandwidthTests {
         var model = NetworkModel()
         model.nodeBandwidth = 1_000_000
         guard var pipes = BandwidthLimiter(model) else { Issue.record("there is a limit"); return }
-        _ = pipes.delay(ofBytes: 1_000, from: NodeID(0), to: NodeID(1), at: .zero)
+        _ = pipes.transmit(1_000, from: NodeID(0), to: NodeID(1), at: .zero)
         let later = Instant.zero + .seconds(1)
-        let delay = pipes.delay(ofBytes: 1_000, from: NodeID(0), to: NodeID(1), at: later)
-        #expect(delay == .milliseconds(8))
+        let transmission = pipes.transmit(1_000, from: NodeID(0), to: NodeID(1), at: later)
+        #expect(transmission == Transmission(upload: .milliseconds(8)))
+    }
+
+    @Test func `an uplink has the copies that have not left yet`() {
+        var scenario = Scenario.idle
+        (scenario.nodeCount, scenario.topology) = (4, .total)
+        (scenario.workload.valueSize, scenario.network.nodeBandwidth) = (9_932, 8_000_000)
+        var run = WatchedRun(scenario)
+        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        let entries = run.uplink(of: NodeID(0))
+        #expect(
+            entries.count == 3 && entries.dropFirst().map(\.start) == entries.dropLast().map(\.end))
+        run.run(until: entries[0].end)
+        #expect(run.uplink(of: NodeID(0)) == Array(entries.dropFirst()))
+        run.run(until: .zero + .seconds(1))
+        #expect(run.uplink(of: NodeID(0)).isEmpty)
+        let arrivals = run.arrivals(of: ValueID(0))?.arrivals.dropFirst()
+        #expect(arrivals?.map(\.transmission) == entries.map(\.transmission))
     }
 
     /// A flood of large values over a line of nodes takes the latency and the time for the bytes of

@@ -40,6 +40,21 @@ struct EventQueueTests {
         #expect(!expected.isEmpty)
     }
 
+    @Test(arguments: [20, 100, 5_000])
+    func sortsABucketOfAnySize(count: Int) {
+        var random = RandomStream(seed: 1, purpose: .workload)
+        var queue = EventQueue()
+        let times = (0..<count).map { _ in Int64(10_240 + random.integer(below: 1_024)) }
+        for (number, time) in times.enumerated() {
+            queue.insert(.waking(NodeID(number)), at: Instant(microseconds: time))
+        }
+        var popped: [Int] = []
+        while case (_, .waking(let node))? = queue.popNext(until: .distantFuture) {
+            popped.append(node.index)
+        }
+        #expect(popped == times.indices.sorted { (times[$0], $0) < (times[$1], $1) })
+    }
+
     @Test func anEventAddedWhileItsTimeIsEmptiedComesAfterThoseOfThatTime() {
         var queue = EventQueue()
         for number in 0..<3 {

@@ -37,6 +37,25 @@ struct ValuePacerTests {
         }
     }
 
+    @Test func valuesAtAnIntervalFollowTheWarmUp() {
+        let scenario = Self.scenario {
+            ($0.workload.rest, $0.workload.valueInterval) = (nil, .milliseconds(300))
+            ($0.workload.warmUp, $0.network.delivery) = (.seconds(2), .ideal)
+            $0.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: false)
+        }
+        let times = arrivals(scenario, in: .seconds(3)).map(\.acceptedAt.sinceStart.inMilliseconds)
+        #expect(times == [2_000, 2_300, 2_600, 2_900])
+    }
+
+    @Test(arguments: [nil, TimeSpan.milliseconds(250)])
+    func nothingIsSentDuringTheWarmUp(rest: TimeSpan?) {
+        let scenario = Self.scenario {
+            ($0.workload.rest, $0.workload.warmUp) = (rest, .seconds(2))
+        }
+        #expect(arrivals(scenario, in: .milliseconds(1_999)).isEmpty)
+        #expect(!arrivals(scenario, in: .milliseconds(2_200)).isEmpty)
+    }
+
     @Test func aValueThatACutStopsIsGivenUp() {
         let cut = LinkGroup(
             from: .nodes(NodeSet((0..<10).map(NodeID.init))),

@@ -23,6 +23,7 @@ struct MetricAgreementTests {
                 "", "", "--batch-interval 50ms", "--batch-interval 100ms --send-empty-batches",
                 "--gossip-mode push --gossip-interval 300ms", "--dissemination plumtree",
                 "--dissemination rumor", "--dissemination push-sum", "--dissemination memberlist",
+                "--dissemination gossipsub --value-size 10kB --bandwidth 10Mbit",
             ],
             ["", "", "--loss 0.05", "--fault 'kill n3 at 1s'", "--fault 'cut n1|* at 1s for 1s'"],
         ]
@@ -72,7 +73,7 @@ struct MetricAgreementTests {
     /// The metrics that the dashboard always has.
     private static let shown: [Metric] = [
         .latency(0.5), .latency(1), .messagesPerOperation, .messagesPerValue, .missing, .incomplete,
-        .redundantShare,
+        .redundantShare, .deliveryMean, .delivery(0.95), .duplicatesPerNode,
     ]
 
     @Test(arguments: seeds)

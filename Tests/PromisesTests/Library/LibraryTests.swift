@@ -28,7 +28,11 @@ import Testing
         ("--dissemination hub", .hub()),
         ("--dissemination memberlist", .memberlist()),
         ("--dissemination rumor", .rumor()),
-        ("--dissemination push-sum", .pushSum()),
+        ("--dissemination push-sum", .pushSum()), ("--dissemination gossipsub", .gossipSub()),
+        (
+            "--dissemination gossipsub --d 3 --gossip-mode push",
+            .gossipSub(degree: 3, antiEntropy: push)
+        ),
         (
             "--dissemination rumor --rumor-counter 3 --round-interval 100ms",
             .rumor(counter: 3, roundInterval: .milliseconds(100))

@@ -1,0 +1,72 @@
+import Testing
+
+@testable import Engine
+
+/// Latencies per delivery, duplicates and traffic by kind, compared with a count over the trace.
+struct DeliveryMetricsTests {
+    private static func scenario(_ rule: DisseminationRule, crashes: Bool) -> Scenario {
+        var scenario = Scenario()
+        scenario.broadcastProtocol.adopt(rule)
+        (scenario.nodeCount, scenario.network.delivery) = (12, .ideal)
+        (scenario.workload.rate, scenario.workload.valueSize) = (10, 500)
+        (scenario.workload.timeLimit, scenario.recovery) = (.seconds(3), .seconds(2))
+        if crashes {
+            let kill = Fault.kill(.nodes(.nodes(NodeSet([NodeID(5)]))))
+            scenario.faults = [ScheduledFault(kill, from: .seconds(1), to: .milliseconds(1_100))]
+        }
+        return scenario
+    }
+
+    @Test(arguments: DisseminationRule.all, [false, true])
+    func `a report agrees with its trace`(rule: DisseminationRule, crashes: Bool) {
+        let scenario = Self.scenario(rule, crashes: crashes)
+        var (starts, latencies): ([ValueID: Instant], [Double]) = ([:], [])
+        var (bytes, copyCount, valueCountAtCrash): ([String: Int], Int, Int) = ([:], 0, 0)
+        _ = Experiment(scenario).run(while: { _ in true }) { event, instant in
+            switch event {
+            case .sent(let message):
+                let content = message.content
+                let plain = content.kind == .dissemination ? "push" : "anti-entropy"
+                bytes[content.controlMessage?.verb.lowercased() ?? plain, default: 0] +=
+                    content.wireSize(from: message.source, to: message.destination)
+                    + 500 * content.valueCount
+            case .delivered(let message): copyCount += message.content.valueCount
+            case .nodes(_, .killed): valueCountAtCrash = starts.count
+            case .learned(let node, let value, let source):
+                if source != nil { copyCount -= 1 }
+                guard let start = starts[value] else { return starts[value] = instant }
+                if node == NodeID(5) && value.index < valueCountAtCrash { return }
+                latencies.append((instant - start).inMilliseconds)
+            default: break
+            }
+        }
+        let report = Experiment(scenario).run()
+        let kinds = report.traffic.byKind
+        #expect(Dictionary(uniqueKeysWithValues: kinds.map { ($0.kind, $0.byteCount) }) == bytes)
+        #expect(kinds.map(\.messageCount).reduce(0, +) == report.traffic.serverSendCount)
+        let pairCount = Double(12 * report.traffic.broadcastCount)
+        #expect(Metric.duplicatesPerNode.value(in: report) == Double(copyCount) / pairCount)
+        #expect(report.deliveries.count == latencies.count)
+        guard !latencies.isEmpty else { return }
+        let mean = latencies.reduce(0, +) / Double(latencies.count)
+        #expect(abs((Metric.deliveryMean.value(in: report) ?? 0) - mean) < 1e-6)
+        for entry in Quantiles(sorted: latencies.sorted()).entries {
+            let value = Metric.delivery(entry.share).value(in: report) ?? 0
+            #expect(abs(value - entry.value) <= 0.008 * entry.value)
+        }
+    }
+
+    @Test func `a report covers the whole run, and a snapshot the part since the last change`() {
+        var scenario = Self.scenario(.flood, crashes: false)
+        (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
+        var run = WatchedRun(scenario)
+        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.run(until: .zero + .milliseconds(150))
+        run.apply(LiveCommand.change(.overlay(.total)))
+        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.run(until: .zero + .seconds(1))
+        #expect(run.report.deliveries.count == 22)
+        #expect(run.snapshot(newest: 0)[.deliveryMean] == 100)
+        #expect(run.snapshot(newest: 0)[.duplicatesPerNode] == 11.0 * 10 / 12)
+    }
+}
