@@ -15,6 +15,11 @@ public struct LatencyHistogram: Hashable, Sendable {
         var sum = 0
 
         var mean: Int { sum / count }
+
+        mutating func add(_ microseconds: Int, count repeats: Int) {
+            count += repeats
+            sum += microseconds * repeats
+        }
     }
 
     /// The number of latencies up to which an exact histogram keeps them all.
@@ -56,18 +61,20 @@ public struct LatencyHistogram: Hashable, Sendable {
     }
 
     /// Adds a latency several times to a histogram that is not exact.
+    @inline(__always)
     mutating func record(_ latency: TimeSpan, count repeats: Int) {
         precondition(latency >= .zero, "a latency must be 0 or more, not \(latency)")
         let bucket = bucket(of: Int(latency.microseconds))
-        if bucket >= buckets.count {
-            let missing = bucket + 1 - buckets.count
-            buckets.append(contentsOf: repeatElement(Bucket(), count: missing))
-        }
-        buckets[bucket].count += repeats
-        buckets[bucket].sum += Int(latency.microseconds) * repeats
+        if bucket >= buckets.count { grow(to: bucket) }
+        buckets[bucket].add(Int(latency.microseconds), count: repeats)
         count += repeats
         minimum = min(minimum ?? latency, latency)
         maximum = max(maximum ?? latency, latency)
+    }
+
+    @inline(never)
+    private mutating func grow(to bucket: Int) {
+        buckets.append(contentsOf: repeatElement(Bucket(), count: bucket + 1 - buckets.count))
     }
 
     /// Returns the latencies of both histograms, which have one precision and are not exact.
@@ -131,10 +138,11 @@ public struct LatencyHistogram: Hashable, Sendable {
         return bars
     }
 
+    @inline(__always)
     private func bucket(of microseconds: Int) -> Int {
-        guard microseconds >> precision >= 2 else { return microseconds }
+        guard microseconds &>> precision >= 2 else { return microseconds }
         let exponent = Int.bitWidth - 1 - microseconds.leadingZeroBitCount - precision
-        return exponent << precision + (microseconds >> exponent)
+        return exponent &<< precision + (microseconds &>> exponent)
     }
 }
 

@@ -68,22 +68,23 @@ package protocol NodeHost {
     mutating func log(_ line: PrintedLine)
 }
 
+/// The defaults are mutating as well, or an immutable host would silently get them.
 extension NodeHost {
-    package var storedValues: [ValueID] { [] }
+    package var storedValues: [ValueID] { mutating get { [] } }
 
-    package var headStart: TimeSpan { .zero }
+    package var headStart: TimeSpan { mutating get { .zero } }
 
-    package var valueSize: Int { 0 }
+    package var valueSize: Int { mutating get { 0 } }
 
-    package var opensConnections: Bool { false }
+    package var opensConnections: Bool { mutating get { false } }
 
     package mutating func store(_ value: ValueID, _ request: RequestID) -> Bool { true }
 
-    package var membership: MembershipSettings { MembershipSettings() }
+    package var membership: MembershipSettings { mutating get { MembershipSettings() } }
 
-    package func isConnected(to node: NodeID) -> Bool { true }
+    package mutating func isConnected(to node: NodeID) -> Bool { true }
 
-    package func canReach(_ node: NodeID) -> Bool { true }
+    package mutating func canReach(_ node: NodeID) -> Bool { true }
 
     package mutating func losesHandshake(with node: NodeID) -> Bool { false }
 
@@ -93,7 +94,7 @@ extension NodeHost {
 
     package mutating func note(_ status: MemberStatus, of node: NodeID) {}
 
-    package var isStopped: Bool { false }
+    package var isStopped: Bool { mutating get { false } }
 
     package mutating func stop(after failure: ProtocolFailure) {}
 

@@ -124,6 +124,8 @@ struct GossipSettings: Hashable, Sendable {
 extension NodeHost {
     /// The maximum size of a packet in bytes.
     var packetSize: Int {
-        opensConnections ? MemberlistNode.streamedPacketSize : MemberlistNode.datagramSize
+        mutating get {
+            opensConnections ? MemberlistNode.streamedPacketSize : MemberlistNode.datagramSize
+        }
     }
 }

@@ -33,7 +33,7 @@ extension SWIMNode {
         let entry = started.entry
         let piggyback =
             entry.status == .alive || !settings.usesBuddySystem
-            ? nextPiggyback(on: host)
+            ? nextPiggyback(on: &host)
             : Piggyback(updates: [makeUpdate(.suspect, of: started.node, entry.incarnation)])
         send(Verb.ping, [started.number], piggyback, size: 76, to: started.node, on: &host)
         probe?.step = .waiting
@@ -55,7 +55,7 @@ extension SWIMNode {
         probe?.helpers = helpers
         for helper in helpers {
             send(
-                Verb.pingRequest, [silent.number, silent.node.index], nextPiggyback(on: host),
+                Verb.pingRequest, [silent.number, silent.node.index], nextPiggyback(on: &host),
                 size: 92,
                 to: helper,
                 on: &host)
@@ -93,7 +93,7 @@ extension SWIMNode {
 
     mutating func sendNack(_ request: Request, on host: inout some NodeHost) {
         send(
-            Verb.nack, [request.sourceNumber], nextPiggyback(on: host), size: 19,
+            Verb.nack, [request.sourceNumber], nextPiggyback(on: &host), size: 19,
             to: request.source,
             on: &host)
     }
@@ -108,7 +108,7 @@ extension SWIMNode {
         guard let received = Self.updates(in: controlMessage) else { return }
         switch controlMessage.verb {
         case Verb.ping:
-            send(Verb.ack, [numbers[0]], nextPiggyback(on: host), size: 19, to: source, on: &host)
+            send(Verb.ack, [numbers[0]], nextPiggyback(on: &host), size: 19, to: source, on: &host)
         case Verb.pingRequest:
             probeCount += 1
             requests.append(
@@ -116,7 +116,7 @@ extension SWIMNode {
                     number: probeCount, source: source, sourceNumber: numbers[0],
                     deadline: host.now + settings.probeTimeout))
             send(
-                Verb.ping, [probeCount], nextPiggyback(on: host), size: 76, to: NodeID(numbers[1]),
+                Verb.ping, [probeCount], nextPiggyback(on: &host), size: 76, to: NodeID(numbers[1]),
                 on: &host)
         case Verb.nack: if probe?.number == numbers[0] { probe?.nackCount += 1 }
         case Verb.ack: receiveAck(to: numbers[0], on: &host)
@@ -152,7 +152,7 @@ extension SWIMNode {
         if let index = requests.firstIndex(where: { $0.number == number }) {
             let request = requests.remove(at: index)
             send(
-                Verb.ack, [request.sourceNumber], nextPiggyback(on: host), size: 19,
+                Verb.ack, [request.sourceNumber], nextPiggyback(on: &host), size: 19,
                 to: request.source,
                 on: &host)
         } else if let current = probe, current.number == number, host.now < current.deadline {
@@ -187,7 +187,7 @@ extension SWIMNode {
 
     /// Returns the updates and values to piggyback on a packet, and counts them as sent. Updates
     /// take priority over values.
-    mutating func nextPiggyback(on host: borrowing some NodeHost) -> Piggyback {
+    mutating func nextPiggyback(on host: inout some NodeHost) -> Piggyback {
         let updates = updateQueue.next(
             room: Self.room, limit: gossip.retransmitLimit(nodeCount: list.count))
         let room = host.packetSize - MemberlistNode.datagramSize + Self.room - updates.size

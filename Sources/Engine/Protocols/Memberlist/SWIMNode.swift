@@ -302,7 +302,7 @@ struct SWIMNode: DisseminationStrategy {
             $1.status != .dead || now - $1.since <= time
         }
         if isStalled {
-            stalledBatch = (peers, nextPiggyback(on: host))
+            stalledBatch = (peers, nextPiggyback(on: &host))
         } else {
             sendGossip(peers[...], on: &host)
         }
@@ -310,7 +310,7 @@ struct SWIMNode: DisseminationStrategy {
 
     mutating func sendGossip(_ peers: ArraySlice<NodeID>, on host: inout some NodeHost) {
         for peer in peers {
-            let piggyback = nextPiggyback(on: host)
+            let piggyback = nextPiggyback(on: &host)
             if piggyback.isEmpty { return }
             send(piggyback, to: peer, on: &host)
         }
