@@ -73,7 +73,9 @@ package struct ArrivalMap: Hashable, Sendable {
     /// share colours. Pass `stepCount`, in hops, if paths are longer, as on a line or from the
     /// corner of a large grid.
     package static func expectedTime(in scenario: Scenario, stepCount: Int = 0) -> TimeSpan {
-        let side = Overlay.gridSide(nodeCount: scenario.nodeCount)
+        // The hops of slow senders are too long for a generous estimate of their number.
+        let isCompact = scenario.hasSlowSenders && scenario.overlay.outline == .free
+        let side = isCompact ? 0 : Overlay.gridSide(nodeCount: scenario.nodeCount)
         // Rounds with random peers take logarithmic time, whatever the links are.
         let spreading = scenario.broadcastProtocol
         let isEpidemic = spreading.routing == .random && spreading.roundInterval != nil
@@ -86,7 +88,9 @@ package struct ArrivalMap: Hashable, Sendable {
         let means = network.meanLatencies
         // Random gossip needs about two rounds to reach a given neighbour.
         let rounds = (scenario.broadcastProtocol.roundInterval ?? .zero) * 2
-        let hop = max(rounds, .microseconds(batch.microseconds / 2) + means.lowerBound)
+        // A useful copy waits for about two others in its sender's uplink.
+        let sending = spreading.validationTime + scenario.uploadTime * 3
+        let hop = max(rounds, .microseconds(batch.microseconds / 2) + means.lowerBound) + sending
         let detour = network.hasEqualLinks ? .zero : means.upperBound * 3
         // Real nodes take some time even if their messages take none.
         return max(hop * hopCount + detour, .milliseconds(10) * hopCount)

@@ -15,6 +15,8 @@ package struct ClusterCaption {
     let isRepaired: Bool
     /// False if a pane beside the picture already shows the time.
     let hasTime: Bool
+    /// The start of the next value, to count down to; nil for no countdown.
+    package var nextValueTime: Instant?
 
     package init(
         snapshot: ClusterSnapshot, focus: ValueSpread?, latency: TimeSpan? = nil,
@@ -29,9 +31,36 @@ package struct ClusterCaption {
     /// Returns as much of the sentence as fits into `columns`.
     package func text(within columns: Int) -> StyledText {
         guard snapshot.liveCount > 0 else { return StyledText("All nodes are down.", .crashed) }
-        let long = StyledText.joining([spread(hasAge: true), warning], by: "   ")
-        return long.columns <= columns
-            ? long : .joining([spread(hasAge: false), warning], by: "   ", within: columns)
+        let (long, warning) = (spread(hasAge: true), warning)
+        let waits = warning.columns == 0 ? warmUpTexts + countdowns.map { long + $0 } : []
+        return (waits + [.joining([long, warning], by: "   ")]).first { $0.columns <= columns }
+            ?? .joining([spread(hasAge: false), warning], by: "   ", within: columns)
+    }
+
+    /// The sentences for the time before the first value, longest first; empty after the warm-up.
+    private var warmUpTexts: [StyledText] {
+        let (scenario, workload) = (snapshot.scenario, snapshot.scenario.workload)
+        guard snapshot.valueCount == 0, snapshot.now.sinceStart < workload.warmUp else { return [] }
+        let wait = seconds(until: .zero + workload.warmUp)
+        let texts =
+            scenario.broadcastProtocol.traits.hasMesh
+            ? [
+                "Warm-up: the nodes form their mesh. Values start in \(wait).",
+                "Warm-up: the mesh forms. Values in \(wait).",
+            ] : []
+        return (texts + ["Warm-up: values start in \(wait)."]).map(StyledText.label)
+    }
+
+    /// The sentences about the next value, longest first; empty if it is not awaited.
+    private var countdowns: [StyledText] {
+        guard let nextValueTime, focus != nil else { return [] }
+        let wait = seconds(until: nextValueTime)
+        return [.label("   The next value starts in \(wait)."), .label(" Next in \(wait).")]
+    }
+
+    /// Returns the time until `instant`, rounded up to seconds.
+    private func seconds(until instant: Instant) -> String {
+        "\(Int(((instant - snapshot.now).microseconds + 999_999) / 1_000_000).grouped) s"
     }
 
     /// Returns how far the value has spread and, with `hasAge`, its origin or its final time.

@@ -44,7 +44,7 @@ struct ValueSetLine {
         let (workload, recent) = (snapshot.scenario.workload, snapshot.recentValues)
         (self.focus, missingSign) = (focus, glyphs.missingValue)
         isPartial = heldRanges == nil && recent.count < snapshot.valueCount
-        isUnderLoad = workload.rest == nil && workload.rate > Self.maxReadableRate && !isPartial
+        isUnderLoad = !workload.isPaced && workload.rate > Self.maxReadableRate && !isPartial
         let known = heldRanges ?? recent.reduce(into: [HeldRange]()) { $0.add($1) }
         guard !isUnderLoad else {
             ranges = known

@@ -23,6 +23,8 @@ package struct HopScale {
     let hopsPerRow: Int
     /// The largest number of nodes in a row.
     let widest: Int
+    /// The time until the last node of any tree.
+    let longestTime: TimeSpan
     /// False if the heading takes the place of the origin's labels.
     private let hasHeadingLine: Bool
     /// The widths of the labels: hops, milliseconds and new nodes.
@@ -32,6 +34,7 @@ package struct HopScale {
     /// `otherDepth`.
     package init(_ trees: [SpreadTree], lines: Int, otherDepth: Int = 0) {
         let depth = (trees.map(\.hops.count).max() ?? 1) - 1
+        longestTime = trees.flatMap(\.hops).map(\.latency).max() ?? .zero
         let nodeCount = trees.map(\.nodeCount).max() ?? 1
         let usual = max(1, depth, otherDepth, min(Self.usualDepth, nodeCount - 1))
         let roomy = min(nodeCount > SpreadLayout.maxNodeCount ? 2 : 4, (lines - 1) / usual)

@@ -1,6 +1,6 @@
 import Engine
 
-/// The lines of the tree. A branch grows while its message is in flight.
+/// The lines of the tree. A branch grows from the time at which its message leaves the sender.
 extension SpreadPicture {
     /// The styles of branches. Where branches overlap, the later style wins.
     private static let ranks: [Style] = [.link, .repair, .label, .tree]
@@ -8,10 +8,11 @@ extension SpreadPicture {
     func drawBranches(of layout: SpreadLayout, in geometry: Geometry, on canvas: inout Canvas) {
         var lines: [Point: (directions: UInt8, rank: Int)] = [:]
         var heads: [(cell: Point, heading: Direction)] = []
-        let selectedPath = map.selectedNode.map(tree.path) ?? []
+        let selectedPath = highlightedNode.map(tree.path) ?? []
         let now = map.snapshot.now
         for node in plan.hops.dropFirst().flatMap(\.nodes) {
-            guard let arrival = plan.arrival(at: node), let sentAt = arrival.sentAt, sentAt <= now
+            guard let arrival = plan.arrival(at: node),
+                let start = arrival.sentAt.map({ $0 + arrival.transmission.queue }), start <= now
             else { continue }
             var steps = steps(to: node, in: layout, geometry)[...]
             var style: Style =
@@ -19,8 +20,8 @@ extension SpreadPicture {
                 ? .link : marksRepairs && arrival.isByAntiEntropy ? .repair : .label
             if selectedPath.contains(node) { style = .tree }
             if tree.hop(of: node) == nil {
-                let flight = max(1, (arrival.at - sentAt).microseconds)
-                let done = Int64(steps.count - 1) * min((now - sentAt).microseconds, flight - 1)
+                let flight = max(1, (arrival.at - start).microseconds)
+                let done = Int64(steps.count - 1) * min((now - start).microseconds, flight - 1)
                 (steps, style) = (steps.prefix(Int(done / flight) + 1), .link)
                 if let last = steps.last { heads.append((last.end, last.heading)) }
             }

@@ -12,7 +12,7 @@ import Text
 ///    2 200   2  n3  n4
 /// ```
 ///
-/// A tree that is too wide or too deep is drawn as a bar for each row.
+/// A tree that is too wide or too deep is drawn as a bar or a histogram for each row.
 package struct SpreadPicture {
     /// The map of the same cluster, which has the nodes' states and colours.
     @Indirect var map: ClusterPane
@@ -27,13 +27,15 @@ package struct SpreadPicture {
     let marksRepairs: Bool
     /// Another topology, with the hops that a flood from the same origin needs there; nil for none.
     package var rival: (name: String, depth: Int)?
+    /// The node whose path is highlighted; nil for none.
+    package var highlightedNode: NodeID?
 
     /// Creates the picture of `arrivals`. If known, `expected` has these and the future arrivals.
     package init(_ arrivals: ValueArrivals, expected: ValueArrivals? = nil, on map: ClusterPane) {
         let tree = SpreadTree(arrivals, in: map.snapshot)
         (self.map, self.arrivals, self.tree) = (map, arrivals, tree)
         plan = expected.map { SpreadTree($0, in: map.snapshot) } ?? tree
-        spread = map.snapshot.spread(of: arrivals.value)
+        (spread, highlightedNode) = (map.snapshot.spread(of: arrivals.value), map.selectedNode)
         marksRepairs =
             tree.nodeCount <= SpreadLayout.maxNodeCount
             && (expected ?? arrivals).arrivals.contains { $0.kind == .dissemination }
@@ -72,6 +74,8 @@ package struct SpreadPicture {
         let places = places(in: geometry)
         if let layout = geometry.layout {
             drawBranches(of: layout, in: geometry, on: &picture)
+        } else if places.isEmpty, showsTimes {
+            drawTimes(in: geometry, on: &picture)
         } else if places.isEmpty {
             drawBars(in: geometry, on: &picture)
         } else {
@@ -239,6 +243,14 @@ package struct SpreadPicture {
     package func legend(ofPictureIn area: Rect, scale: HopScale, within columns: Int) -> StyledText
     {
         let nodes = places(in: geometry(in: area, scale: scale)).map(\.node)
+        if nodes.isEmpty, showsTimes {
+            let texts = [
+                "the nodes of each hop by their arrival times, in ms", "arrival times, in ms",
+            ]
+            return .faint(texts.first { $0.columns <= columns } ?? "")
+        }
+        let spreading = map.snapshot.scenario.broadcastProtocol
+        let exchange = spreading.antiEntropy == nil ? spreading.traits.lazyRepair : nil
         var notes: [StyledText] = []
         func explain(_ glyph: Unicode.Scalar, _ style: Style, _ words: String, if isShown: Bool) {
             if isShown { notes.append(.sign(glyph, style) + .faint(" \(words)")) }
@@ -254,7 +266,7 @@ package struct SpreadPicture {
             glyphs.emptyNode, .label, "lost it",
             if: nodes.contains { states[$0.index] == .running && !holds($0) })
         explain(
-            glyphs.repair, .repair, "repair",
+            glyphs.repair, .repair, exchange ?? "repair",
             if: marksRepairs && nodes.contains { tree.arrival(at: $0)?.isByAntiEntropy == true })
         explain(
             glyphs.redundant, .redundant, "redundant copy",

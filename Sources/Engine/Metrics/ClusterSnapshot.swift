@@ -191,11 +191,17 @@ extension ClusterSnapshot {
         isPending: (ValueID) -> Bool = { _ in false }
     ) {
         let incomplete = ledger.newestIncomplete(atMost: 1_000)
-        messages = transfers.map { transfer in
-            InFlightMessage(
+        // Keys are cheaper to sort than messages.
+        var keys = transfers.enumerated().map {
+            (due: $1.due, number: $1.message.number, index: $0)
+        }
+        keys.sort { $0.due == $1.due ? $0.number < $1.number : $0.due < $1.due }
+        messages = keys.map { key in
+            let transfer = transfers[key.index]
+            return InFlightMessage(
                 transfer.message, role: role(of: transfer.message, incomplete, in: ledger),
                 arrivesAt: transfer.due, fate: fate(of: transfer))
-        }.sorted { ($0.arrivesAt, $0.number) < ($1.arrivesAt, $1.number) }
+        }
         let old = incomplete.filter { $0.acceptedAt + gracePeriod <= now && !isPending($0.value) }
         outdatedNodes = nodes(lacking: old, in: ledger)
     }

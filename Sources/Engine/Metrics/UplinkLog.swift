@@ -36,7 +36,8 @@ struct UplinkLog: Sendable {
 
     /// Adds a message that is sent now. Only a message with values starts or extends a period.
     mutating func add(_ message: Message, _ transmission: Transmission) {
-        pending[message.number] = (message.source, transmission)
+        var transmission = transmission
+        defer { pending[message.number] = (message.source, transmission) }
         guard message.content.valueCount > 0 else { return }
         let (node, now) = (message.source.index, message.sentAt)
         while periods.count <= node { periods.append(BusyPeriod()) }
@@ -46,6 +47,11 @@ struct UplinkLog: Sendable {
         {
             periods[node].copies.removeFirst()
             periods[node].discardedCount += 1
+        }
+        if let last = periods[node].copies.last, last.message.sentAt == now,
+            last.message.content.payload == message.content.payload
+        {
+            transmission.earlierCopyCount = last.transmission.earlierCopyCount + 1
         }
         periods[node].copies.append(Uplink.Copy(message: message, transmission: transmission))
         periods[node].end = max(periods[node].end, now + transmission.total)

@@ -8,6 +8,8 @@ public struct ValueArrivals: Hashable, Sendable {
         public let source: NodeID?
         /// The purpose of the message; nil for a client.
         public let kind: Message.Kind?
+        /// That of the `transmission`.
+        private var earlierCopyCount: UInt16 = 0
         /// The time that the message was in flight, in microseconds; 71 minutes at most.
         private let transit: UInt32
         /// The parts of that time at the sender, in microseconds.
@@ -19,12 +21,15 @@ public struct ValueArrivals: Hashable, Sendable {
         /// The time that the message spent in its sender's uplink.
         package internal(set) var transmission: Transmission {
             get {
-                Transmission(
+                var transmission = Transmission(
                     queue: .microseconds(Int64(queue)), upload: .microseconds(Int64(upload)))
+                transmission.earlierCopyCount = Int(earlierCopyCount)
+                return transmission
             }
             set {
                 queue = UInt32(clamping: newValue.queue.microseconds)
                 upload = UInt32(clamping: newValue.upload.microseconds)
+                earlierCopyCount = UInt16(clamping: newValue.earlierCopyCount)
             }
         }
 

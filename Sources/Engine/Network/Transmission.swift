@@ -4,6 +4,9 @@ package struct Transmission: Hashable, Sendable {
     package var queue = TimeSpan.zero
     /// The transmission delay: its size divided by the bandwidth.
     package var upload = TimeSpan.zero
+    /// The number of messages with the same values that the sender queued directly before it, at
+    /// the same instant. Only a watched run counts them.
+    package var earlierCopyCount = 0
 
     package init(queue: TimeSpan = .zero, upload: TimeSpan = .zero) {
         (self.queue, self.upload) = (queue, upload)

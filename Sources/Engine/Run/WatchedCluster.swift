@@ -59,7 +59,10 @@ extension SimulatedCluster: WatchedCluster {
             newest: newest)
         let batch = current.broadcastProtocol.batching.interval ?? .zero
         // A sample of the messages may lack the few that still spread a value.
-        let wait = batch * 2 + (inFlight.omittedCount > 0 ? .seconds(1) : .zero)
+        var wait = batch * 2 + (inFlight.omittedCount > 0 ? .seconds(1) : .zero)
+        // Nodes may be validating the value, or about to announce it.
+        wait = wait + current.broadcastProtocol.validationTime
+        if current.broadcastProtocol.lazyRepair != nil { wait = wait + .seconds(2) }
         lazy var isResent = resentValues()
         snapshot.add(inFlight.messages, measurements.ledger, gracePeriod: .seconds(1) + batch) {
             watchLog.arrivals[$0]?.arrivals.last.map { now < $0.at + wait } == true || isResent($0)

@@ -253,6 +253,13 @@ public struct WatchedRun: Sendable {
         (cluster as? SimulatedCluster)?.failureRumor(about: favorite, memory: memory)
     }
 
+    /// The time of the next value if clients send values at a fixed interval; nil if they do not,
+    /// or have sent the last one.
+    package var nextValueTime: Instant? {
+        guard currentScenario.workload.valueInterval != nil, phase == .operating else { return nil }
+        return (cluster as? SimulatedCluster)?.simulation.nextOperation
+    }
+
     /// The mistake in a protocol file that has ended the run.
     package var failure: ProtocolFailure? { (cluster as? SimulatedCluster)?.simulation.failure }
 

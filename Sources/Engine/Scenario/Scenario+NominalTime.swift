@@ -16,8 +16,8 @@ extension Scenario {
     /// quantile. The jitter of a hundred hops can add up to another hop, so pass it if it is known.
     package func nominalTime(_ measured: TimeSpan, hops: Int? = nil) -> TimeSpan {
         guard network.delivery == .maelstrom, let latency = network.constantLatency,
-            latency >= Self.leastNominalLatency, network.nodeBandwidth == nil,
-            network.linkBandwidth == nil, broadcastProtocol.batching == .eager,
+            latency >= Self.leastNominalLatency, !hasSlowSenders,
+            broadcastProtocol.batching == .eager,
             broadcastProtocol.roundInterval == nil
         else { return measured }
         let count =

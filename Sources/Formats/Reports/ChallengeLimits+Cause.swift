@@ -39,5 +39,6 @@ extension ChallengeLimits.Excess {
         let wait = scenario.broadcastProtocol.batching.interval
         return "The farthest nodes are \(hops) hops of \(hop) apart"
             + (wait.map { ", and a value waits up to \($0.spaced) at each" } ?? "") + "."
+            + (scenario.network.hasBandwidthLimit ? " Each hop adds its time in an uplink." : "")
     }
 }

@@ -194,7 +194,7 @@ extension NetworkModel {
 
 extension Int {
     /// Returns the quantity in at most three digits, with a prefix before `unit`: `1.5 kB`.
-    fileprivate func scaled(_ unit: String) -> String {
+    package func scaled(_ unit: String) -> String {
         var (number, prefixes) = (Double(self), ["", "k", "M", "G", "T"][...])
         while number >= 999.5, prefixes.count > 1 {
             (number, prefixes) = (number / 1_000, prefixes.dropFirst())

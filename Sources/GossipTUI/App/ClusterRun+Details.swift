@@ -40,6 +40,8 @@ extension ClusterRun {
         if state.shows(.statistics) {
             details.finishedArrivals = state.finishedValue.flatMap(run.arrivals)
         }
+        if layout.includes(.path) { details.path = path(for: state) }
+        details.nextValueTime = run.nextValueTime
         details.previousCut = details.arrivals.map(cut) ?? .none
         details.membership = run.membership
         details.heldRanges = run.heldRanges(limit: ValuesBrowser.maxDepth)
@@ -52,6 +54,20 @@ extension ClusterRun {
                 arrivals: state.shownValue.flatMap(previous.arrivals))
         }
         return details
+    }
+
+    /// Returns the path of the shown value to the node that the user has chosen, if it has got
+    /// there, or else a path of the explained value.
+    private func path(for state: DashboardState) -> ValuePath? {
+        func path(of value: ValueID?, to node: NodeID?) -> ValuePath? {
+            value.flatMap(arrivals).flatMap {
+                ValuePath($0, to: node, validationTime: scenario.broadcastProtocol.validationTime)
+            }
+        }
+        let (value, node) = (state.explainedValue, state.selectedNode)
+        guard state.spread.followsSelection else { return path(of: value, to: nil) }
+        return path(of: state.shownValue, to: node) ?? path(of: value, to: node)
+            ?? path(of: value, to: nil)
     }
 
     /// Returns the printed lines that belong among the log's `entries`.

@@ -119,6 +119,7 @@ extension DashboardModel {
         if case .heading(let waypoint) = state.playback { return head(for: waypoint) }
         if let end = readingEnd, clock.now < end { return }
         if let waypoint = state.mode.behavior.shortcut(in: state) { return head(for: waypoint) }
+        adoptSpeedOfMode()
         let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
         if clusters.first.isFollowingNodes {
             let got = max(.zero, clusters.now - before)
@@ -146,6 +147,17 @@ extension DashboardModel {
         guard !clusters.first.hasRunningNodes else { return }
         pace.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
         state.actualSpeed = pace.actualSpeed
+    }
+
+    /// Changes the speed if the mode asks for it, and explains that at the first value.
+    private mutating func adoptSpeedOfMode() {
+        guard let speed = state.mode.behavior.speed(in: state), speed != state.speed else { return }
+        (state.speed, state.actualSpeed, pace) = (speed, nil, SpeedMeter())
+        guard !speed.isReal, state.snapshot.valueCount == 0, state.notice == nil else { return }
+        let keys = [Action.time(.faster), .time(.slower)].map(state.keys.label(for:))
+        showNotice(
+            "slow motion while a value spreads; \(keys[0]) or \(keys[1]) sets a fixed speed",
+            for: Self.noticeDuration * 2)
     }
 
     private func clusterTime(of elapsed: Duration) -> TimeSpan {

@@ -57,6 +57,10 @@ extension DashboardState {
         }
         if linkStart.take() != nil { return refuse("no link is changed") }
         if deselectMessage() { return nil }
+        if details.path?.isChosen == true, spread.followsSelection {
+            spread.followsSelection = false
+            return nil
+        }
         if details.earlierRun != nil { return .hideEarlierRun }
         guard isZoomed else { return mode.behavior.close(in: &self) }
         isZoomed = false
@@ -148,10 +152,10 @@ extension DashboardState {
     private mutating func select(_ action: SelectionAction) {
         switch action {
         case .move(let direction):
-            marksSelection = true
+            (marksSelection, spread.followsSelection) = (true, true)
             selectedNode = neighbor(of: selectedNode, toward: direction)
         case .node(let node):
-            (marksSelection, selectedNode) = (true, node)
+            (marksSelection, spread.followsSelection, selectedNode) = (true, true, node)
             notice = "\(snapshot.names[node]) is selected"
         case .toggleValue: toggleValue()
         case .follow(let value): follow(value)
@@ -166,10 +170,11 @@ extension DashboardState {
         switch action {
         case .togglePause: playback = playback == .paused ? .playing : .paused
         case .pause(let isPaused): playback = isPaused ? .paused : .playing
-        case .faster: speed.goFaster()
-        case .slower: speed.goSlower()
+        case .faster, .slower:
+            if action == .faster { speed.goFaster() } else { speed.goSlower() }
+            preferences.hasAutomaticSpeed = false
         case .speed(let speed):
-            self.speed = speed
+            (self.speed, preferences.hasAutomaticSpeed) = (speed, false)
             notice = "speed \(speed.label)"
         case .stopAtMistake: toggleStop()
         case .nextStepUnit:

@@ -59,6 +59,7 @@ extension DashboardState {
         let node = node(at: mouse.point)
         drag.node = node
         selectedNode = node ?? selectedNode
+        if node != nil, showsSpread { spread.followsSelection = true }
         let isOnPicture = clusterArea?.contains(mouse.point) ?? false
         drag.start = isOnPicture ? mouse : nil
         guard node == nil else { return nil }

@@ -30,7 +30,8 @@ struct ScreenOptions: ParsableArguments {
         parsing: .unconditional,
         help: ArgumentHelp(
             "The playback speed. (default: 1; 0.25 for the default scenario; set by each "
-                + "chapter in the lesson; slow motion in a race)",
+                + "chapter in the lesson; slow motion in a race, and while a value of "
+                + "--value-interval spreads)",
             valueName: "multiple"),
         transform: Speed.init(text:))
     var speed: Speed?
@@ -170,6 +171,7 @@ extension Configuration {
             glyphs: glyphs, columns: size.columns, rows: size.rows)
         (state.preferences.theme, state.preferences.keys) = (theme ?? .terminal, keys)
         state.preferences.isForProjector = isForProjector
+        state.preferences.hasAutomaticSpeed = self.speed == nil
         if let view { state.open(view) }
         return state
     }

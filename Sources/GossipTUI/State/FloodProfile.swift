@@ -34,7 +34,7 @@ struct FloodProfile: Hashable {
         let searches = hops.map { hops in
             hops.searches.filter { $0.origin != hops.longest.origin } + [hops.longest]
         }
-        let times = HopTimes(over: neighbors, in: scenario)
+        let times = FloodTimes(over: neighbors, in: scenario)
         floods = (searches ?? []).sorted { $0.origin < $1.origin }.map {
             times.flood(from: $0.origin, hopCount: $0.hopCount)
         }
@@ -61,13 +61,13 @@ struct FloodProfile: Hashable {
         }.filter { $0 < .max }
         var sizes = [Int](repeating: 0, count: Int(hops.max() ?? 0))
         for hop in hops where hop > 0 { sizes[Int(hop) - 1] += 1 }
-        let times = HopTimes(over: neighbors, in: scenario)
+        let times = FloodTimes(over: neighbors, in: scenario)
         return (times.flood(from: origin, hopCount: sizes.count), sizes)
     }
 }
 
 /// The time of each hop of a flood: the mean latency, and the longest wait for a batch.
-private struct HopTimes {
+private struct FloodTimes {
     private let neighbors: [[NodeID]]
     /// The time of every hop; nil if the links differ.
     private let constant: TimeSpan?

@@ -29,16 +29,16 @@ struct Focus {
         guard let value, let spread = snapshot.spread(of: value) else { return newest.value }
         let isDone = spread.holderCount >= snapshot.liveCount
         let lastActivity = max(lastArrival ?? spread.acceptedAt, asked ?? .zero)
-        let hasTurns = snapshot.scenario.workload.rest != nil
+        let workload = snapshot.scenario.workload
         let mayBeRepaired = snapshot.scenario.broadcastProtocol.repairsLosses
         let timeout =
-            hasTurns
+            workload.isPaced
             ? Self.clientTimeout : mayBeRepaired ? Self.repairTimeout : Self.timeout
         let isStuck = snapshot.now - lastActivity >= timeout && !snapshot.isUseful(of: value)
         guard isDone || isStuck else { return value }
         // The next value starts after the pause that follows this value, and is followed from its
         // start.
-        if hasTurns {
+        if workload.rest != nil {
             return snapshot.recentValues.first { $0.value > value && $0.acceptedAt > lastActivity }?
                 .value ?? value
         }

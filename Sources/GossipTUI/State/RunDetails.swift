@@ -23,6 +23,10 @@ struct RunDetails: Hashable {
     /// The path of the followed value or, while that spreads, of the latest value before it that
     /// has reached every node; nil if there is none, or no pane for the result.
     var finishedArrivals: ValueArrivals?
+    /// The hops to the last or the selected node; nil if there are none, or no pane for them.
+    var path: ValuePath?
+    /// The time of the next value if values come at a fixed interval; nil if none is to come.
+    var nextValueTime: Instant?
     /// The membership updates about a node that may be dead; nil if there are none.
     var failureRumor: FailureRumor?
     /// The selected node's member list; nil unless its tab is open and it has a list.
@@ -124,14 +128,22 @@ extension DashboardState {
 }
 
 extension ClusterSnapshot {
-    /// The largest cluster in which a breadth-first search per frame is cheap enough.
+    private struct Search: Equatable, Sendable {
+        let origin: NodeID
+        let neighbors: [[NodeID]]
+    }
+
+    /// The largest cluster in which a breadth-first search per value is cheap enough.
     private static let maxSearchedNodes = 4_096
+    private static let stepCounts = Cache<Search, Int>()
 
     /// Returns the number of hops from `origin` to the farthest node, by breadth-first search; 0 in
     /// very large clusters.
     fileprivate func stepCount(from origin: NodeID) -> Int {
         guard neighbors.count <= Self.maxSearchedNodes else { return 0 }
-        var search = BreadthFirstSearch(neighbors)
-        return search.run(from: origin).hopCount
+        return Self.stepCounts.value(for: Search(origin: origin, neighbors: neighbors)) {
+            var search = BreadthFirstSearch(neighbors)
+            return search.run(from: origin).hopCount
+        }
     }
 }

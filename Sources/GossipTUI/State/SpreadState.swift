@@ -19,8 +19,10 @@ struct SpreadState: ViewState {
     var isShown = false
     /// Entry i is the forecast for cluster i; nil where there is none.
     var forecasts: [Forecast?] = []
+    /// True if the path pane shows the path to the selected node, and not to the last node.
+    var followsSelection = false
 
-    mutating func reset(nodeCount: Int) { forecasts = [] }
+    mutating func reset(nodeCount: Int) { (forecasts, followsSelection) = ([], false) }
 }
 
 extension ViewKind {

@@ -78,6 +78,8 @@ protocol ModeBehavior {
     func holdsClock(in state: DashboardState) -> Bool
     /// Returns the next time that playback must not step over; nil if there is none.
     func nextStop(in state: DashboardState) -> PlaybackStop?
+    /// Returns the speed that the mode chooses for this moment; nil to keep the speed.
+    func speed(in state: DashboardState) -> Speed?
     /// Returns the waypoint to which playback skips now; nil to play on.
     func shortcut(in state: DashboardState) -> Waypoint?
 }
@@ -120,6 +122,7 @@ extension ModeBehavior {
     func focus(in state: DashboardState) -> ValueID? { state.focus }
     func holdsClock(in state: DashboardState) -> Bool { false }
     func nextStop(in state: DashboardState) -> PlaybackStop? { nil }
+    func speed(in state: DashboardState) -> Speed? { nil }
     func shortcut(in state: DashboardState) -> Waypoint? { nil }
 }
 

@@ -29,7 +29,11 @@ struct PlaygroundMode: ModeBehavior, Hashable {
         state.usualFooter.calling(.run(.shrink), shrinkWord(in: state))
     }
 
-    func nextStop(in state: DashboardState) -> PlaybackStop? { state.readingStop }
+    func nextStop(in state: DashboardState) -> PlaybackStop? {
+        state.readingStop ?? state.slowMotionStop
+    }
+
+    func speed(in state: DashboardState) -> Speed? { state.automaticSpeed }
 
     // MARK: Shrinking
 

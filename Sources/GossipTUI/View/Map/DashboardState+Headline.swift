@@ -66,7 +66,10 @@ extension DashboardState {
         guard let previous = comparedCluster, previous.origin == path.origin else { return nil }
         // With batches, the time also depends on the moment at which a value begins.
         let isEager = snapshot.scenario.broadcastProtocol.batching == .eager
-        guard let usual = previous.times[0], time * 20 < usual * (isEager ? 19 : 16),
+        // A lazy repair is part of the protocol, and so of the usual time.
+        let spreading = snapshot.scenario.broadcastProtocol
+        guard spreading.repairsLosses || spreading.traits.lazyRepair == nil,
+            let usual = previous.times[0], time * 20 < usual * (isEager ? 19 : 16),
             path.arrivals.contains(where: { $0.kind.map { $0 != .dissemination } ?? false })
         else { return previousTime }
         return "anti-entropy took a short cut"

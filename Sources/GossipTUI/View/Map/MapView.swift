@@ -12,7 +12,14 @@ enum MapView: DashboardView {
             return spread.replacing(map)
         },
         PaneSource(.statistics) { state, _ in
-            MetricsPane(snapshot: state.snapshot, headline: state.headline, glyphs: state.glyphs)
+            MetricsPane(
+                snapshot: state.snapshot, headline: state.headline, glyphs: state.glyphs,
+                measuresDeliveries: state.measuresDeliveries)
+        },
+        PaneSource(.path) { state, _ in
+            PathPane(
+                path: state.details.path, snapshot: state.snapshot, glyphs: state.glyphs,
+                keys: state.keys)
         },
         PaneSource(.comparison) { state, _ in
             guard let comparison = state.topologies.comparison else { return TopologiesPane(state) }

@@ -18,6 +18,8 @@ struct MetricsPane: Pane {
     let snapshot: ClusterSnapshot
     let headline: ProtocolState.Headline
     let glyphs: GlyphSet
+    /// True to give the cost in duplicates, and not in messages.
+    var measuresDeliveries = false
 
     /// The rows in which the pane is complete.
     static let rows = LargeNumber.rows + 4
@@ -56,7 +58,8 @@ struct MetricsPane: Pane {
     /// Returns the cost of a value or, for the challenges, of an operation, and its parts.
     private func costLines(within columns: Int) -> [StyledText] {
         let (total, parts) =
-            ChallengeLimits.areMeant(for: snapshot.scenario) ? operationCost : valueCost
+            ChallengeLimits.areMeant(for: snapshot.scenario)
+            ? operationCost : measuresDeliveries ? duplicateCost : valueCost
         return [total] + parts.filter { $0.columns <= columns }.prefix(1).map(StyledText.label)
     }
 
@@ -66,6 +69,11 @@ struct MetricsPane: Pane {
             return (.label("messages per operation: –"), [limits])
         }
         return (.metric(cost.text) + .label(" messages per operation"), [cost.parts ?? limits])
+    }
+
+    private var duplicateCost: (total: StyledText, parts: [String]) {
+        let messages = snapshot.settledMessagesPerValue.map { "\($0.whole) messages per value" }
+        return (snapshot.duplicatesText, [messages].compactMap(\.self))
     }
 
     private var valueCost: (total: StyledText, parts: [String]) {

@@ -22,7 +22,8 @@ extension ScreenLayout {
 
     /// The pane in the last summary line. Advice takes priority.
     private var lastLine: PaneKind {
-        content.hasAdvice ? .challenge : content.comparesTopologies ? .comparison : .messages
+        if content.hasAdvice { return .challenge }
+        return content.comparesTopologies ? .comparison : content.hasPath ? .path : .messages
     }
 
     /// The map over the verdict, beside the other panes. The map's frame does not depend on those
@@ -71,8 +72,12 @@ extension ScreenLayout {
         let tableRows = content.topologyRows - (isComparing ? TopologiesPane.verdictRows : 0)
         var latency = take(4...4)
         var (top, table) = (isComparing ? take(1...ComparisonPane.rows.least) : 0, 0)
+        // The path is worth a smaller histogram, and value sets of only the newest value.
+        let hasPath = content.hasPath && !isComparing
+        var path = hasPath ? take(PathPane.rows.least...PathPane.rows.usual) : 0
+        var values = hasPath ? take(2...2) : 0
         grow(&latency, to: Self.legibleRows + 1)
-        var values = take(3...(isComparing ? 3 : 5))
+        if !hasPath { values = take(3...(isComparing ? 3 : 5)) }
         if isComparing {
             // With two topologies, the table would repeat the comparison.
             if tableRows > 3 && spare >= 10 { table = take(3...min(tableRows, 5)) }
@@ -81,6 +86,9 @@ extension ScreenLayout {
             top = take(MetricsPane.rows...MetricsPane.rows)
             if tableRows > 0 { table = take(4...min(tableRows, 7)) }
         }
+        grow(&path, to: PathPane.rows.usual + 2)
+        if hasPath { grow(&values, to: 3) }
+        grow(&path, to: PathPane.rows.usual + 4)
         grow(&latency, to: 12)
         grow(&values, to: 8)
         grow(&table, to: tableRows)
@@ -91,8 +99,8 @@ extension ScreenLayout {
         grow(&values, to: height)
         grow(&latency, to: height)
         return [
-            (isComparing ? .comparison : .statistics, top), (.topologies, table), (.values, values),
-            (.latency, latency),
+            (isComparing ? .comparison : .statistics, top), (.path, path), (.topologies, table),
+            (.values, values), (.latency, latency),
         ]
     }
 
@@ -130,6 +138,9 @@ extension ScreenLayout {
         ]
         if lastLine == .comparison {
             preferredRows = [(.comparison, ComparisonPane.rows.least), (.latency, 6), (.values, 4)]
+        }
+        if lastLine == .path {
+            preferredRows = [(.path, PathPane.rows.usual), (.latency, 6), (.values, 4)]
         }
         for (pane, paneRows) in preferredRows where clusterRows - paneRows >= 14 {
             clusterRows -= paneRows

@@ -182,11 +182,20 @@ struct Screen {
             let time =
                 isFinished ? pane.arrivals?.nominalDuration(in: state.snapshot.scenario) : nil
             pane.countsMessages = counterEdge(in: layout) == nil
-            pane.caption = ClusterCaption(
-                snapshot: state.snapshot, focus: focus, latency: time,
+            let path = layout.shows(.path) ? state.details.path : nil
+            let isExplained = path.map { $0.value == focus?.value && !$0.isChosen } ?? false
+            var caption = ClusterCaption(
+                snapshot: state.snapshot, focus: focus, latency: isExplained ? nil : time,
                 isRepaired: pane.arrivalMap?.isRepaired ?? false,
                 hasTime: hasHeadline || (isFinished && !state.hasTimeAsHeadline(of: focus?.value))
-            ).text(within: (layout.frame(of: .cluster)?.inner.columns ?? 0) - 2)
+            )
+            if let next = state.details.nextValueTime, !state.mode.traits.isNarrated,
+                isFinished || !state.snapshot.isUseful(of: focus?.value)
+            {
+                caption.nextValueTime = next
+            }
+            pane.caption = caption.text(
+                within: (layout.frame(of: .cluster)?.inner.columns ?? 0) - 2)
         }
         // A chapter has its own words for a cluster without values.
         if state.mode.traits.isNarrated, layout != nil, state.snapshot.valueCount == 0 {

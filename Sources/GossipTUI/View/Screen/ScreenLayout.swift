@@ -64,6 +64,10 @@ struct ScreenLayout: Hashable {
         var comparesTopologies = false
         /// True if the nodes keep member lists.
         var hasMembership = false
+        /// True if the path to the last node has a pane.
+        var hasPath = false
+        /// True if the statistics count per delivery, and not per client operation.
+        var measuresDeliveries = false
         var frame = Frame.main
         var filling = Filling.view
     }
@@ -105,6 +109,9 @@ struct ScreenLayout: Hashable {
         content.answerRows = state.snapshot.answers.map { ($0.counts.count + 1) / 2 }
         content.hasKeys = state.snapshot.answers?.haveKeys ?? false
         content.hasMembership = state.hasMembership
+        (content.hasPath, content.measuresDeliveries) = (
+            state.showsHopTimes, state.measuresDeliveries
+        )
         content.topologyRows = TopologiesPane.rows(for: state.topologies)
         content.comparesTopologies = state.comparesTopologies
         switch state.mode {

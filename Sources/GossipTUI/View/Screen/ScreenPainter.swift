@@ -56,6 +56,8 @@ extension DashboardState {
 extension ClusterSnapshot {
     /// The largest number of messages that the eye can compare with their count on the screen.
     private static let maxCountableMessages = 24
+    /// The largest number of messages among which those with the value in focus are kept apart.
+    private static let maxExchangedMessages = 2_000
 
     /// Returns this snapshot with the time and the messages of a later snapshot, as far as they
     /// agree with the rest. A message that has delivered the value in focus waits at its receiver.
@@ -65,6 +67,11 @@ extension ClusterSnapshot {
         guard messages.count > Self.maxCountableMessages else { return moved }
         (moved.messages, moved.arrivedMessages) = (later.messages, later.arrivedMessages)
         if let focus, spread(of: focus)?.holderCount != later.spread(of: focus)?.holderCount {
+            // Among so many, nobody misses the newest, and sorting them out would take long.
+            guard messages.count <= Self.maxExchangedMessages else {
+                moved.messages = messages
+                return moved
+            }
             moved.messages.removeAll { $0.content.carries(focus) }
             moved.messages += messages.filter { $0.content.carries(focus) }
         }

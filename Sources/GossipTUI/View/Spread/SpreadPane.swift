@@ -28,6 +28,9 @@ struct SpreadPane: Pane {
             let expected = forecast.flatMap { $0.agrees(with: arrivals) ? $0.arrivals : nil }
             var picture = SpreadPicture(arrivals, expected: expected, on: map)
             picture.rival = rival(from: arrivals.origin, in: state)
+            if let path = state.details.path, path.value == arrivals.value {
+                picture.highlightedNode = path.destination
+            }
             return picture
         }
         let plans = pictures.compactMap { $0?.plan }

@@ -27,6 +27,8 @@ struct LatencyPane: Pane {
     /// True beside a lesson's text, whose `median` is neither the stable median nor the median of
     /// the deliveries. The pane then names the first, and omits the second.
     var isNarrated = false
+    /// True to give the mean and p95 of the deliveries before their median.
+    var measuresDeliveries = false
 
     private var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
 
@@ -43,6 +45,9 @@ struct LatencyPane: Pane {
         let earlier =
             earlierRun.map { Self.outline("earlier") + quantiles(of: $0.statistics.propagation) }
             ?? .empty
+        if hasMean, latencies.count > 0 {
+            return .joining([line(.empty, latencies, width: columns), earlier], within: columns)
+        }
         guard propagation.count > 0 else {
             return .joining([.faint("no value complete yet"), earlier], within: columns)
         }
@@ -96,7 +101,7 @@ struct LatencyPane: Pane {
             snapshot.scenario.network, snapshot.scenario.broadcastProtocol.batching
         )
         guard network.latency.distribution == .constant, network.hasEqualLinks,
-            batching == .eager
+            batching == .eager, !snapshot.scenario.hasSlowSenders
         else { return .zero }
         return network.latency.mean
     }
@@ -104,6 +109,8 @@ struct LatencyPane: Pane {
     /// True if times are shown without jitter. Stable latencies are estimates, and not multiples of
     /// a hop.
     private var isNominal: Bool { measure != .stable && !areLimitsMeant && !isJudged }
+
+    private var hasMean: Bool { measuresDeliveries && measure == .delivery }
 
     private var propagation: LatencyHistogram { snapshot.statistics.propagation }
 
@@ -174,6 +181,16 @@ struct LatencyPane: Pane {
     /// Returns as many quantiles as fit after `start`.
     private func line(_ start: StyledText, _ latencies: LatencyHistogram, width: Int) -> StyledText
     {
+        if hasMean {
+            let mean =
+                StyledText.label("mean ") + .metric(latencies.meanMilliseconds?.whole ?? "—")
+            let lines = [[50, 95, 99], [50, 95], [95]].map {
+                start + .joining([mean, quantiles($0, of: latencies)])
+            }
+            let tight =
+                start + .joining([mean, quantiles([95], of: latencies, isTight: true)], by: " ")
+            if let text = (lines + [tight]).first(where: { $0.columns <= width }) { return text }
+        }
         let choices: [(percents: [Int], isTight: Bool)] = [
             ([50, 95, 99], false), ([50, 95], false), ([50, 95], true), ([50], false), ([50], true),
         ]
@@ -207,7 +224,7 @@ extension LatencyPane {
             earlierRun: state.details.earlierRun, isJudged: state.realNodes?.verdict != nil,
             chosenMeasure: state.preferences.latencyMeasure,
             previous: state.details.previousLatencies, isBrief: state.view == .map,
-            isNarrated: state.mode.traits.isNarrated)
+            isNarrated: state.mode.traits.isNarrated, measuresDeliveries: state.measuresDeliveries)
         // Topologies are compared from all origins, and a histogram may have seen only a few.
         if state.comparesTopologies { earlierRun = nil }
     }

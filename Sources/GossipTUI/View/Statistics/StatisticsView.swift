@@ -14,7 +14,9 @@ enum StatisticsView: DashboardView {
                 AnswersPane(snapshot: state.snapshot)
             }
         },
-        PaneSource(.traffic) { state, _ in TrafficPane(snapshot: state.snapshot) },
+        PaneSource(.traffic) { state, _ in
+            TrafficPane(snapshot: state.snapshot, measuresDeliveries: state.measuresDeliveries)
+        },
         PaneSource(.challenge, name: { $0.realNodes == nil ? nil : "advice" }) { state, _ in
             guard let nodes = state.realNodes else {
                 return ChallengePane(snapshot: state.snapshot)
@@ -49,23 +51,27 @@ enum StatisticsView: DashboardView {
         let latency = PaneClaim(
             .latency, rows: content.answerRows.map { min(max(2, $0), 12) } ?? 8,
             weight: hasValues ? 3 : 0)
-        let traffic = PaneClaim(.traffic, rows: 4, weight: 1)
+        let traffic = PaneClaim(.traffic, rows: content.measuresDeliveries ? 8 : 4, weight: 1)
         let table = PaneClaim(
             .topologies, rows: min(content.topologyRows, max(4, layout.body.rows / 4)))
         let verdict = PaneClaim(.challenge, rows: content.outcomeRows > 0 ? content.verdictRows : 0)
         let path = PaneClaim(.value, rows: hasValues ? 6 : 0, weight: 2)
-        let tradeOff = PaneClaim(.tradeOff, rows: hasValues && hasRoomForChart ? 14 : 0, weight: 2)
+        let hops = PaneClaim(.path, rows: content.hasPath ? PathPane.rows.usual : 0, weight: 1)
+        // The trade-off is that of Maelstrom's measures.
+        let isWanted = !content.measuresDeliveries || content.mainPane == .tradeOff
+        let tradeOff = PaneClaim(
+            .tradeOff, rows: hasValues && hasRoomForChart && isWanted ? 14 : 0, weight: 2)
         layout.layOutColumns(
             layout.isWide
-                ? [[latency, traffic], [path, tradeOff], [verdict, table, .map]]
-                : [[latency, traffic, table, .map], [verdict, path, tradeOff]])
+                ? [[latency, traffic], [hops, path, tradeOff], [verdict, table, .map]]
+                : [[latency, traffic, table, .map], [verdict, hops, path, tradeOff]])
     }
 
     static func footer(in state: DashboardState) -> FooterKeys {
-        var actions: [Action] = [
-            .view(.next), .cluster(.nextTopology), .cluster(.cycleBatchInterval),
-            .front(.toggleSearch),
-        ]
+        var actions: [Action] = [.view(.next), .cluster(.nextTopology)]
+        if !state.measuresDeliveries || state.mainPane == .tradeOff {
+            actions += [.cluster(.cycleBatchInterval), .front(.toggleSearch)]
+        }
         actions += state.limitedActions
         actions += [
             .display(.histogram(nil)), .selection(.slowestValue), .display(.nextLatencyScale),

@@ -2,7 +2,7 @@ import Drawing
 import Engine
 import Text
 
-/// The message traffic between nodes: cost per operation, useful share, payload and rate.
+/// The message traffic between nodes: cost per operation, useful share, payload, kinds and rate.
 ///
 /// ```
 ///  27.8 messages per operation   1,015 lost
@@ -12,17 +12,23 @@ import Text
 /// ```
 struct TrafficPane: Pane {
     let snapshot: ClusterSnapshot
+    /// True to give the cost in duplicates and by kind, and not per operation.
+    var measuresDeliveries = false
 
     private var statistics: RunFigures { snapshot.statistics }
 
     var title: String { "traffic ── messages between nodes" + statistics.sinceNote }
 
     func summary(within columns: Int) -> StyledText {
+        if measuresDeliveries {
+            return .joining([snapshot.duplicatesText, lost, rateText], within: columns)
+        }
         guard let headline else { return .faint("after a few values") }
         return .joining([headline] + costs + [rateText], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
+        if measuresDeliveries { return drawDuplicates(on: &canvas, in: area) }
         guard let headline else {
             let text = "This pane will show the messages per client operation, after a few values."
             return canvas.write(text, wrappedIn: area)
@@ -36,6 +42,19 @@ struct TrafficPane: Pane {
         // The payload gets a line if two rows are left for the rate.
         let lines = area.rows >= 6 ? [costs, payload] : [costs]
         canvas.append(lines.map { .joining($0, by: "   ", within: area.columns) }, to: &rest)
+        let kinds = KindTable(statistics.traffic)
+        if kinds.kindCount > 1, rest.rows >= kinds.kindCount + 4 {
+            canvas.append(kinds.lines(columns: area.columns, rows: rest.rows), to: &rest)
+        }
+        drawRate(on: &canvas, in: rest)
+    }
+
+    private func drawDuplicates(on canvas: inout Canvas, in area: Rect) {
+        var rest = area
+        let first = StyledText.joining([snapshot.duplicatesText, lost], within: area.columns)
+        canvas.append([first], to: &rest)
+        let kinds = KindTable(statistics.traffic)
+        canvas.append(kinds.lines(columns: area.columns, rows: rest.rows), to: &rest)
         drawRate(on: &canvas, in: rest)
     }
 
@@ -43,9 +62,13 @@ struct TrafficPane: Pane {
 
     /// `27.8 messages per operation   1,015 lost`; nil before there are enough values.
     private var headline: StyledText? {
-        let lost =
-            lostCount == 0 ? .empty : .label("   ") + StyledText("\(lostCount.grouped) lost", .cut)
-        return cost.map { .metric($0.text) + .label(" messages per operation") + lost }
+        cost.map {
+            .joining([.metric($0.text) + .label(" messages per operation"), lost], by: "   ")
+        }
+    }
+
+    private var lost: StyledText {
+        lostCount == 0 ? .empty : StyledText("\(lostCount.grouped) lost", .cut)
     }
 
     /// The number of messages dropped by cut links, by the network, or at nodes that are down.
@@ -84,6 +107,7 @@ struct TrafficPane: Pane {
         if let share = traffic.usefulShare {
             parts.append(.metric("\(Int((share * 100).rounded())) %") + .label(" useful"))
         }
+        if snapshot[.duplicatesPerNode] != nil { parts.append(snapshot.duplicatesText) }
         return parts
     }
 

@@ -140,57 +140,41 @@ struct ValuePane: Pane {
     /// Returns the route to the last node, `last n16: n7→n12→n17→n16`, and the slowest hop unless
     /// all hops took equally long: `slowest hop: n17→n16, 1,240 ms, until 0:09.29`.
     private func pathLines(of arrivals: ValueArrivals, within columns: Int) -> [StyledText] {
-        let steps = steps(of: arrivals)
-        guard let first = steps.first, let last = steps.last,
-            let longest = steps.max(by: { $0.duration < $1.duration })
+        let validationTime = snapshot.scenario.broadcastProtocol.validationTime
+        let steps = arrivals.arrivals.last.map {
+            arrivals.path(to: $0.node, validationTime: validationTime)
+        }
+        guard let steps, let last = steps.last, let origin = steps[0].arrival.source,
+            let longest = steps.max(by: { $0.times.total < $1.times.total })
         else { return [] }
         let names = snapshot.names
-        let route = [first.source] + steps.map(\.arrival.node)
+        let route = [origin] + steps.map(\.arrival.node)
         let start = StyledText.label("last \(names[last.arrival.node]): ")
         let path = route.map { names[$0] }.joined(separator: arrow)
-        let step = names[longest.source] + arrow + names[longest.arrival.node]
+        let step = names[longest.arrival.source ?? origin] + arrow + names[longest.arrival.node]
         let pathLine = start + .metric(path.shortened(to: max(0, columns - start.columns)))
-        guard steps.contains(where: { $0.duration < longest.duration }) else { return [pathLine] }
+        let time = longest.times.total
+        guard steps.contains(where: { $0.times.total < time }) else { return [pathLine] }
         let hop: StyledText =
-            .label("slowest hop: ") + .metric(step)
-            + .label(", \(longest.duration.wholeMilliseconds) ms")
+            .label("slowest hop: ") + .metric(step) + .label(", \(time.wholeMilliseconds) ms")
         let timed: StyledText = hop + .label(", until ") + .metric(longest.arrival.at.fineClock)
-        return [pathLine, timed.columns <= columns ? timed : hop, Self.sendingLine(of: longest)]
+        let sending = sendingLine(of: longest.arrival, longest.times)
+        return [pathLine, timed.columns <= columns ? timed : hop, sending]
     }
 
-    /// Returns when the value was sent, and how long the sender had held it: `gossiped at 0:05.63,
-    /// after 2,102 ms`.
-    private static func sendingLine(of step: Step) -> StyledText {
-        guard let sentAt = step.arrival.sentAt, let kind = step.arrival.kind else { return .empty }
-        let wait = sentAt - step.start
-        let start =
-            StyledText.label(kind == .dissemination ? "forwarded at " : "gossiped at ")
-            + .metric(sentAt.fineClock)
+    /// Returns when the value left its sender, and how long the sender had held it: `gossiped at
+    /// 0:05.63, after 2,102 ms`.
+    private func sendingLine(of arrival: ValueArrivals.Arrival, _ times: HopTimes) -> StyledText {
+        guard let sentAt = arrival.sentAt, let kind = arrival.kind else { return .empty }
+        let spreading = snapshot.scenario.broadcastProtocol
+        let isRequested = spreading.traits.lazyRepair != nil && spreading.antiEntropy == nil
+        let verb = kind == .dissemination ? "forwarded" : isRequested ? "served" : "gossiped"
+        let wait = times[.validation] + times[.waiting] + times[.queue]
+        let start = StyledText.label("\(verb) at ") + .metric((sentAt + times[.queue]).fineClock)
         guard wait >= .milliseconds(1) else { return start + .label(", at once") }
         return start + .label(", after ") + .metric("\(wait.wholeMilliseconds) ms")
     }
 
     private var arrow: String { glyphs == .ascii ? ">" : "→" }
 
-    /// One hop of the route, timed from when its source got the value.
-    private struct Step {
-        let source: NodeID
-        let start: Instant
-        let arrival: ValueArrivals.Arrival
-
-        var duration: TimeSpan { arrival.at - start }
-    }
-
-    /// Returns the steps from the origin to the node that got the value last.
-    private func steps(of arrivals: ValueArrivals) -> [Step] {
-        let latest = arrivals.latest(nodeCount: snapshot.neighbors.count)
-        var steps: [Step] = []
-        var next = arrivals.arrivals.last
-        while let arrival = next, let source = arrival.source, steps.count < latest.count {
-            next = latest[source.index]?.arrival
-            let start = next?.at ?? arrivals.acceptedAt
-            steps.append(Step(source: source, start: start, arrival: arrival))
-        }
-        return steps.reversed()
-    }
 }

@@ -1,0 +1,44 @@
+import Drawing
+import Engine
+
+/// The speed for values at a fixed interval, until the user chooses one: slow motion while a value
+/// spreads, and real time in between. No single speed suits half a second in every six.
+extension DashboardState {
+    /// The time by which slow motion begins before a value, and outlasts its latest arrival.
+    private static let margin = TimeSpan.milliseconds(20)
+
+    private var hasAutomaticSpeed: Bool {
+        preferences.hasAutomaticSpeed && realNodes == nil
+            && snapshot.scenario.workload.valueInterval != nil
+    }
+
+    /// The speed for this moment; nil if it is not automatic.
+    var automaticSpeed: Speed? {
+        guard hasAutomaticSpeed else { return nil }
+        guard isValueStarting || isValueSpreading else { return .real }
+        let slow = Speed.slowMotion(of: ArrivalMap.expectedTime(in: snapshot.scenario))
+        return slow.isReal ? .real : slow
+    }
+
+    /// The moment at which slow motion begins; nil if there is none ahead.
+    var slowMotionStop: PlaybackStop? {
+        guard hasAutomaticSpeed, let next = details.nextValueTime, !isValueStarting else {
+            return nil
+        }
+        return PlaybackStop(instant: next - Self.margin)
+    }
+
+    /// True just before a client's request, and until a node has accepted it.
+    private var isValueStarting: Bool {
+        details.nextValueTime.map { $0 - now <= Self.margin } == true || awaitedValue != nil
+            || snapshot.valueCount > snapshot.recentValues.last.map { $0.value.index + 1 } ?? 0
+    }
+
+    private var isValueSpreading: Bool {
+        guard let newest = snapshot.recentValues.last, newest.holderCount < snapshot.liveCount
+        else { return false }
+        let latest = max(newest.acceptedAt, details.arrivals?.arrivals.last?.at ?? .zero)
+        return now - latest <= snapshot.scenario.broadcastProtocol.validationTime + Self.margin
+            || snapshot.isUseful(of: newest.value)
+    }
+}

@@ -1,0 +1,158 @@
+import Drawing
+import Engine
+import Text
+
+/// The reason why a node got a value late: a sentence, and the hops of its path on a time axis.
+///
+/// ```
+///  Queues took 184 of 397 ms. At worst, n7
+///  first sent the value to 6 other peers.
+///   n3→n7 ▒▒▒▒██─────                     132
+///  n7→n12            ▒▒▒▒▒▒▒▒▒▒██────     194
+///  n12→n5                           █───   71
+///         0                        397 ms
+///  ▒ queue 184  █ upload 61  ─ flight 150
+/// ```
+struct PathPane: Pane {
+    /// The path; nil if there is none to show.
+    let path: ValuePath?
+    let snapshot: ClusterSnapshot
+    let glyphs: GlyphSet
+    var keys = KeyMap.standard
+
+    /// The rows in which the pane is useful, and in which a usual path is complete.
+    static let rows = (least: 5, usual: 10)
+    /// The width from which a row names its receiver too.
+    private static let wideColumns = 40
+
+    var title: String { title(within: .max) }
+
+    func title(within columns: Int) -> String {
+        guard let path else { return "path to the last node" }
+        let (node, value) = (snapshot.label(of: path.destination), "value \(path.value)")
+        let isComplete = snapshot.spread(of: path.value).map {
+            $0.holderCount >= snapshot.liveCount
+        }
+        let choices =
+            if path.isChosen {
+                [", \(keys.label(for: .close)): the last node", ""].map {
+                    "path to \(node) ── \(value)\($0)"
+                }
+            } else if isComplete == false {
+                ["path to \(node) ── the last so far with \(value)", "path to \(node) ── \(value)"]
+            } else {
+                [", hop by hop", ""].map { "why \(node) was last ── \(value)\($0)" }
+            }
+        return choices.first { $0.columns <= columns } ?? choices[1]
+    }
+
+    func summary(within columns: Int) -> StyledText {
+        .label(
+            (path.map { PathCause(path: $0, snapshot: snapshot).text } ?? placeholder)
+                .abridged(to: columns))
+    }
+
+    private var placeholder: String {
+        snapshot.statistics.propagation.count == 0
+            ? "Once a value has reached every node, this pane shows why the last node got it late."
+            : "The path of this value is unknown: it is too old, or has no hop."
+    }
+
+    func draw(on canvas: inout Canvas, in area: Rect) {
+        guard let path else { return canvas.write(placeholder, wrappedIn: area) }
+        let cause = PathCause(path: path, snapshot: snapshot)
+        var rest = area
+        let sentence = cause.text.wrapped(to: area.columns, style: .metric)
+        canvas.append(sentence.abridged(toRows: area.rows), to: &rest)
+        let legend = legend(of: cause, within: area.columns)
+        guard rest.rows > legend.count, area.columns >= 20 else { return }
+        let rowCount = min(path.hops.count, rest.rows - legend.count)
+        var spare = rest.rows - legend.count - rowCount
+        /// Returns `lines` if there is room for all of them.
+        func optional(_ lines: [StyledText]) -> [StyledText] {
+            guard lines.count <= spare else { return [] }
+            spare -= lines.count
+            return lines
+        }
+        let chart = chart(of: cause, rowCount: rowCount, columns: area.columns)
+        let axis = optional([chart.axis])
+        let repair = optional(cause.repairText?.wrapped(to: area.columns, style: .label) ?? [])
+        let gap = optional([.empty])
+        canvas.write(repair + gap + chart.rows + axis + legend, in: rest)
+    }
+
+    /// Returns a row for each hop, or for several if they are more than `rowCount`, and the axis.
+    private func chart(of cause: PathCause, rowCount: Int, columns: Int)
+        -> (rows: [StyledText], axis: StyledText)
+    {
+        let (path, isWide) = (cause.path, columns >= Self.wideColumns)
+        let groups = (0..<rowCount).map {
+            path.hops[$0 * path.hops.count / rowCount..<($0 + 1) * path.hops.count / rowCount]
+        }
+        let name = { (node: NodeID) in snapshot.names[node].shortened(to: columns / 5) }
+        let labels = groups.map { hops in
+            let (source, last) = (name(hops[hops.startIndex].source), hops[hops.endIndex - 1])
+            let link = hops.count > 1 ? "…" : "→"
+            return source + link + (isWide ? name(last.destination) : "")
+        }
+        let numbers = groups.map { cause.number(HopTimes(sumOf: $0.map(\.times)).total) }
+        let labelColumns = (labels.map(\.columns).max() ?? 0) + 1
+        let numberColumns = (numbers.map(\.columns).max() ?? 0) + 1
+        let cells = max(1, columns - labelColumns - numberColumns)
+        let total = max(1, path.times.total.microseconds)
+        let worst = path.worstHop(for: path.largestPart)
+        var (time, column) = (Int64(0), 0)
+        var rows: [StyledText] = []
+        for (index, hops) in groups.enumerated() {
+            let style: Style = hops.indices.contains(worst) ? .metric : .label
+            var bar = StyledText.sign(" ", .plain, count: column)
+            for (part, span) in hops.flatMap(\.times.parts) {
+                time += span.microseconds
+                let (end, cell) = (Int((time * Int64(cells) + total / 2) / total), cell(of: part))
+                if end > column { bar += .sign(cell.glyph, cell.style, count: end - column) }
+                column = end
+            }
+            rows.append(
+                StyledText("\(labels[index]) ".rightAligned(to: labelColumns), style)
+                    + bar.padded(to: cells)
+                    + StyledText(numbers[index].rightAligned(to: numberColumns), style))
+        }
+        let end = "\(cause.number(path.times.total)) ms"
+        let axis = "0".rightAligned(to: labelColumns + 1) + end.rightAligned(to: cells + 2)
+        return (rows, .faint(axis))
+    }
+
+    /// Returns the lines with the symbol and the sum of each part that took any time.
+    private func legend(of cause: PathCause, within columns: Int) -> [StyledText] {
+        var lines: [StyledText] = []
+        for (part, span) in cause.path.times.parts where cause.number(span) != cause.number(.zero) {
+            let (cell, isLargest) = (cell(of: part), part == cause.path.largestPart)
+            let entry =
+                StyledText.sign(cell.glyph, cell.style)
+                + StyledText(
+                    " \(part.rawValue) \(cause.number(span))", isLargest ? .metric : .label)
+            if let last = lines.last, last.columns + 2 + entry.columns <= columns {
+                lines[lines.count - 1] = .joining([last, entry])
+            } else {
+                lines.append(entry)
+            }
+        }
+        return lines
+    }
+
+    /// Returns the cell of a part. The parts differ in their glyphs, and so need no colour.
+    private func cell(of part: HopTimes.Part) -> Cell {
+        switch part {
+        case .validation: Cell(glyph: "✓", style: .pass)
+        case .waiting: Cell(glyph: ClusterGlyphs(glyphs).tail, style: .label)
+        case .queue: Cell(glyph: "▒", style: .partlyInformed)
+        case .upload: Cell(glyph: "█", style: .bar)
+        case .flight: Cell(glyph: "─", style: .label)
+        }
+    }
+}
+
+extension PaneKind {
+    /// The path to the last node, with the parts of each hop.
+    static let path = PaneKind("path", in: .map)
+}
