@@ -1,5 +1,4 @@
 package import Engine
-import Text
 
 /// A trade-off chart on a grid of cells, for text reports and terminals.
 ///
@@ -52,6 +51,7 @@ package struct CellChart {
         drawAxes()
         for limits in chart.limits.reversed() { draw(limits) }
         for place in layout.reference { draw("·", at: place, .reference) }
+        if chart.axes != nil { drawLines() }
         for mark in layout.marks {
             let sign = chart.series[mark.series].sign
             let character: Character =
@@ -62,6 +62,7 @@ package struct CellChart {
                 }
             draw(character, at: mark.place, .series(mark.series))
         }
+        if layout.joinsLabels { joinLabels() }
         write(chart.caption, column: Self.margin + 1, row: 0, .tickLabel)
         for label in layout.labels {
             if chart.isSmall { clear(around: label) }
@@ -70,6 +71,31 @@ package struct CellChart {
             write(
                 label.text, column: Int(label.box.x), row: Int(label.box.y),
                 label.series.map(Part.series) ?? limits.map(Part.limit) ?? .frame)
+        }
+    }
+
+    /// Connects the points of each series with dots.
+    private mutating func drawLines() {
+        for (start, end) in layout.lines.flatMap({ zip($0, $0.dropFirst()) }) {
+            let (width, height) = (end.x - start.x, end.y - start.y)
+            let count = max(abs(width), abs(height))
+            for step in stride(from: 1, to: count, by: 1) {
+                let place = ChartLayout.Point(
+                    x: start.x + width * step / count, y: start.y + height * step / count)
+                draw(isASCII ? "." : "·", at: place, .frame)
+            }
+        }
+    }
+
+    /// Writes the label of each visible point after its sign, unless it would cover another point.
+    private mutating func joinLabels() {
+        var places: Set<ChartLayout.Point> = []
+        for mark in layout.marks.reversed() where places.insert(mark.place).inserted {
+            let (row, start, label) = (Int(mark.place.y), Int(mark.place.x) + 1, mark.point.label)
+            let cells = rows[row].dropFirst(start).prefix(label.count)
+            guard cells.count == label.count, cells.allSatisfy({ $0 == nil || $0?.part == .frame })
+            else { continue }
+            write(label, column: start, row: row, .series(mark.series))
         }
     }
 
@@ -104,15 +130,15 @@ package struct CellChart {
         for row in 0..<floor { draw("│", column: axis, row: row, .frame) }
         for column in axis..<end { draw("─", column: column, row: floor, .frame) }
         draw("└", column: axis, row: floor, .frame)
-        for (tick, y) in layout.messageTicks {
-            let (label, row) = (tick.grouped, Int(y))
+        for (tick, y) in layout.yTicks {
+            let (label, row) = (layout.chart.label(ofTick: tick), Int(y))
             draw("┤", column: axis, row: row, .frame)
             write(label, column: max(0, axis - label.count), row: row, .tickLabel)
         }
-        write("ms", column: end - 2, row: floor + 1, .tickLabel)
+        write(layout.chart.xUnit, column: end - 2, row: floor + 1, .tickLabel)
         var free = 0
-        for (tick, x) in layout.latencyTicks {
-            let (label, column) = (tick.grouped, Int(x))
+        for (tick, x) in layout.xTicks {
+            let (label, column) = (layout.chart.label(ofTick: tick), Int(x))
             let start = column - (label.count - 1) / 2
             draw("┬", column: column, row: floor, .frame)
             guard start >= free, start + label.count < end - 2 else { continue }

@@ -54,6 +54,8 @@ struct ChartLayout {
     let chart: TradeOffChart
     let plot: Box
     let unit: Unit
+    /// True if each label is a part of its mark, and not among the `labels`.
+    let joinsLabels: Bool
     /// The marks in the order to draw them, the front last.
     private(set) var marks: [Mark] = []
     private(set) var reference: [Point] = []
@@ -66,6 +68,7 @@ struct ChartLayout {
         self.chart = chart
         self.plot = plot
         self.unit = unit
+        joinsLabels = unit == .cell && chart.joinsLabels
         let all = chart.series.enumerated().flatMap { index, series in
             series.points.map { Mark(place: place(of: $0.place), series: index, point: $0) }
         }
@@ -89,17 +92,18 @@ struct ChartLayout {
         }
         for limits in chart.limits { label(limits) }
         reserveLines()
-        labelMarks()
+        // Joined labels leave no room for the names of the series, which the key has too.
+        if !joinsLabels { labelMarks() }
     }
 
     /// The tick values with their positions.
-    var latencyTicks: [(tick: Double, x: Double)] {
-        chart.latencies.ticks(atMost: min(10, max(2, Int(plot.width / unit.letter.width / 8))))
-            .map { ($0, place(of: TradeOff(latency: $0, messages: 0)).x) }
+    var xTicks: [(tick: Double, x: Double)] {
+        chart.xScale.ticks(atMost: min(10, max(2, Int(plot.width / unit.letter.width / 8))))
+            .map { ($0, place(of: TradeOff(x: $0, y: 0)).x) }
     }
-    var messageTicks: [(tick: Double, y: Double)] {
-        chart.messages.ticks(atMost: min(8, max(2, Int(plot.height / unit.letter.height / 2))))
-            .map { ($0, place(of: TradeOff(latency: 0, messages: $0)).y) }
+    var yTicks: [(tick: Double, y: Double)] {
+        chart.yScale.ticks(atMost: min(8, max(2, Int(plot.height / unit.letter.height / 2))))
+            .map { ($0, place(of: TradeOff(x: 0, y: $0)).y) }
     }
 
     /// The line through the points of each series; empty if the chart has no lines.
@@ -111,17 +115,17 @@ struct ChartLayout {
     func corner(of limits: ChallengeLimits) -> Point { place(of: TradeOff(limits)) }
 
     /// Returns the ends of the error bar of `point`; empty for a single run.
-    func latencyBar(of point: TradeOffChart.Point) -> [Point] {
-        point.latencyBounds.map { place(of: TradeOff(latency: $0, messages: point.place.messages)) }
+    func xBar(of point: TradeOffChart.Point) -> [Point] {
+        point.xBounds.map { place(of: TradeOff(x: $0, y: point.place.y)) }
     }
-    func messagesBar(of point: TradeOffChart.Point) -> [Point] {
-        point.messagesBounds.map { place(of: TradeOff(latency: point.place.latency, messages: $0)) }
+    func yBar(of point: TradeOffChart.Point) -> [Point] {
+        point.yBounds.map { place(of: TradeOff(x: point.place.x, y: $0)) }
     }
 
     /// Returns the position of a point, clamped to the plot.
     func place(of point: TradeOff) -> Point {
-        let across = chart.latencies.position(of: point.latency) * (plot.width / unit.step - 1)
-        let down = (1 - chart.messages.position(of: point.messages)) * (plot.height / unit.step - 1)
+        let across = chart.xScale.position(of: point.x) * (plot.width / unit.step - 1)
+        let down = (1 - chart.yScale.position(of: point.y)) * (plot.height / unit.step - 1)
         return Point(
             x: plot.x + (across.rounded() + 0.5) * unit.step,
             y: plot.y + (down.rounded() + 0.5) * unit.step)
@@ -167,8 +171,8 @@ struct ChartLayout {
         }
         let front = shown.filter { $0.point.rank == .front && $0.point.claim == .usual }
         let others = shown.filter { $0.point.rank != .front }
-        // Cells have no room for the labels of all points.
-        for mark in front + (unit == .pixel ? others : []) {
+        // Cells have no room for the labels of all points, and the front matters most.
+        for mark in front + (unit == .pixel || chart.labelName != nil ? others : []) {
             let boxes = boxes(for: mark.point.label, beside: mark)
             write(
                 mark.point.label, in: boxes.filter { !isMisleading($0, for: mark) },
@@ -245,7 +249,7 @@ struct ChartLayout {
         }
         guard unit == .pixel else { return }
         for place in reference { reserveLine(from: place, to: place) }
-        for line in chart.points.map(latencyBar) + lines {
+        for line in (chart.axes == nil ? chart.points.map(xBar) : []) + lines {
             for (start, end) in zip(line, line.dropFirst()) { reserveLine(from: start, to: end) }
         }
     }

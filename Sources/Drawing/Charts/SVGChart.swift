@@ -17,41 +17,33 @@ private struct SVGChart {
     typealias Point = ChartLayout.Point
 
     private static let (left, right) = (SVGDocument.left, SVGDocument.right)
-    private static let plot = ChartLayout.Box(x: left, y: 104, width: right - left, height: 430)
-    private static let floor = plot.y + plot.height
+    private static let top = 104.0
+    /// The space between two plots.
+    private static let gap = 62.0
 
     private let chart: TradeOffChart
-    private let layout: ChartLayout
     private var svg: SVGDocument
-    /// The y coordinate of the next line below the plot.
-    private var bottom = floor + 66
+    /// The y coordinate of the next line below the plots.
+    private var bottom = 0.0
+    private var hasReference = false
 
     init(_ chart: TradeOffChart) {
         self.chart = chart
-        layout = ChartLayout(chart, in: Self.plot, unit: .pixel)
+        let title = "\(chart.yTitle) against \(chart.axes == nil ? "latency" : chart.xTitle)"
         svg = SVGDocument(
-            title: "Messages per operation against latency", subtitle: chart.subtitle,
+            title: title.prefix(1).uppercased() + title.dropFirst(), subtitle: chart.subtitle,
             textColor: SVGDocument.ink)
         drawBest()
-        for corner in chart.limits.reversed().map(layout.corner) {
-            let area = "M\(Self.left) \(corner.y)H\(corner.x)V\(Self.floor)H\(Self.left)"
-            svg.draw(area, as: "limit")
-        }
-        drawAxes()
-        // The reference curve has gaps where the Pareto front dominates it.
-        for (start, end) in zip(layout.reference, layout.reference.dropFirst())
-        where end.x - start.x < 10 {
-            svg.draw(SVGDocument.line([start, end]), as: "line")
-        }
-        for (index, line) in layout.lines.enumerated() {
-            svg.draw(SVGDocument.line(line), as: "line", color: SVGDocument.color(ofSeries: index))
-        }
-        for mark in layout.marks { draw(mark) }
-        for label in layout.labels {
-            svg.write(
-                label.text, at: Point(x: label.box.x, y: label.box.y + 10),
-                as: label.isBold ? "note strong" : "note",
-                color: label.series.map(SVGDocument.color))
+        let panels = chart.panels
+        let height = panels.count > 1 ? 210.0 : 430
+        for (index, panel) in panels.enumerated() {
+            let plot = ChartLayout.Box(
+                x: Self.left, y: Self.top + Double(index) * (height + Self.gap),
+                width: Self.right - Self.left, height: height)
+            draw(
+                ChartLayout(panel.chart, in: plot, unit: .pixel), called: panel.name,
+                isLast: index == panels.count - 1)
+            bottom = plot.y + height + 66
         }
         drawKey()
         drawNotes()
@@ -59,25 +51,48 @@ private struct SVGChart {
 
     var text: String { svg.text(height: bottom) }
 
+    private mutating func draw(_ layout: ChartLayout, called name: String, isLast: Bool) {
+        let (top, floor) = (layout.plot.y, layout.plot.y + layout.plot.height)
+        for corner in chart.limits.reversed().map(layout.corner) {
+            svg.draw("M\(Self.left) \(corner.y)H\(corner.x)V\(floor)H\(Self.left)", as: "limit")
+        }
+        svg.drawAxes(
+            top: top, floor: floor, rows: layout.yTicks, columns: layout.xTicks,
+            label: chart.label(ofTick:))
+        svg.write(chart.yHeading, at: Point(x: 30, y: top - 10))
+        if !name.isEmpty {
+            let middle = Point(x: (Self.left + Self.right) / 2, y: top - 10)
+            svg.write(name, at: middle, as: "middle strong")
+        }
+        if isLast { svg.write(chart.xHeading, at: Point(x: Self.right, y: floor + 40), as: "end") }
+        // The reference curve has gaps where the Pareto front dominates it.
+        for (start, end) in zip(layout.reference, layout.reference.dropFirst())
+        where end.x - start.x < 10 {
+            svg.draw(SVGDocument.line([start, end]), as: "line")
+        }
+        hasReference = !layout.reference.isEmpty
+        for (index, line) in layout.lines.enumerated() where !line.isEmpty {
+            svg.draw(SVGDocument.line(line), as: "line", color: SVGDocument.color(ofSeries: index))
+        }
+        for mark in layout.marks { draw(mark, in: layout) }
+        for label in layout.labels {
+            svg.write(
+                label.text, at: Point(x: label.box.x, y: label.box.y + 10),
+                as: label.isBold ? "note strong" : "note",
+                color: label.series.map(SVGDocument.color))
+        }
+    }
+
     // MARK: Around the plot
 
     private mutating func drawBest() {
         let best = chart.points.filter { !$0.bestFor.isEmpty }.map { point in
             "\(point.name) for \(point.bestFor.joined(separator: " and ")) "
-                + "(\(point.place.messages.fixed(2)) msgs/op)"
+                + "(\(point.place.y.fixed(2)) msgs/op)"
         }
         if best.isEmpty { return }
         let text = "Best: \(best.joined(separator: ", "))"
         svg.write(text, at: Point(x: Self.left, y: 69), as: "strong")
-    }
-
-    private mutating func drawAxes() {
-        svg.drawAxes(
-            top: Self.plot.y, floor: Self.floor, rows: layout.messageTicks,
-            columns: layout.latencyTicks)
-        svg.write("messages per operation", at: Point(x: 30, y: Self.plot.y - 10))
-        svg.write(
-            "\(chart.latencyTitle), ms", at: Point(x: Self.right, y: Self.floor + 40), as: "end")
     }
 
     /// Names the series below the plot.
@@ -102,20 +117,25 @@ private struct SVGChart {
                 + "median below \(limits.median.inMilliseconds.fixed(0)) ms, "
                 + "maximum below \(limits.maximum.inMilliseconds.fixed(0)) ms."
         }
+        if let name = chart.labelName { notes.append("Beside each point: the value of \(name).") }
         let points = chart.points
         if points.contains(where: { !$0.bestFor.isEmpty }) {
             notes.append("Ringed: fewest messages with every run within the limits.")
         }
         if points.contains(where: { $0.rank == .front }) {
-            notes.append("Large: on the Pareto front; no other point is both as fast and cheaper.")
+            let rule =
+                chart.axes == nil
+                ? "no other point is both as fast and cheaper"
+                : "no point under the same conditions is lower on both axes"
+            notes.append("Large: on the Pareto front; \(rule).")
         }
-        if points.contains(where: { !$0.messagesBounds.isEmpty }) {
+        if points.contains(where: { !$0.yBounds.isEmpty }) {
             notes.append("Bars: 95 % confidence intervals.")
         }
         if points.contains(where: { $0.rank == .incomparable }) {
             notes.append("Crosses: values were lost or not measured; at an edge, beyond it.")
         }
-        if !layout.reference.isEmpty {
+        if hasReference {
             notes.append("Grey curve: a well-run hub by true latencies, which are never lower.")
         }
         for note in notes {
@@ -126,9 +146,9 @@ private struct SVGChart {
 
     // MARK: Points
 
-    private mutating func draw(_ mark: ChartLayout.Mark) {
+    private mutating func draw(_ mark: ChartLayout.Mark, in layout: ChartLayout) {
         let (point, mean) = (mark.point, mark.point.place)
-        let bars = [layout.latencyBar(of: point), layout.messagesBar(of: point)]
+        let bars = [layout.xBar(of: point), layout.yBar(of: point)]
         var strokes = bars.filter { !$0.isEmpty }.map(SVGDocument.line).joined()
         if point.rank == .incomparable {
             strokes += SVGDocument.line([mark.place]) + "m-4 -4l8 8m0 -8l-8 8"
@@ -142,9 +162,16 @@ private struct SVGChart {
         let marker = SVGDocument.marker(ofSeries: mark.series, at: mark.place, radius: radius)
         let (x, y, color) = (mark.place.x, mark.place.y, SVGDocument.color(ofSeries: mark.series))
         let ring = #"<circle cx="\#(x)" cy="\#(y)" r="10" fill="none" stroke-width="2"/>"#
-        let title = "\(point.name): \(mean.messages.fixed(2)) msgs/op, \(mean.latency.fixed(0)) ms"
+        let values =
+            chart.axes == nil
+            ? "\(mean.y.fixed(2)) msgs/op, \(mean.x.fixed(0)) ms"
+            : "\(chart.yHeading): \(mean.y.fixed(2)); \(chart.xHeading): \(mean.x.fixed(2))"
+        let title = "\(point.name): \(values)"
+        // On chosen axes, the bars can be longer than the lines are steep, and must not hide them.
+        let opacity = chart.axes == nil || point.rank == .incomparable ? "" : #" opacity="0.35""#
         svg.elements.append(
             #"<g fill="\#(color)" stroke="\#(color)"><title>\#(title.escapedForXML)</title>"#
-                + #"<path d="\#(strokes)"/>\#(marker)\#(point.bestFor.isEmpty ? "" : ring)</g>"#)
+                + #"<path d="\#(strokes)"\#(opacity)/>\#(marker)"#
+                + "\(point.bestFor.isEmpty ? "" : ring)</g>")
     }
 }

@@ -58,15 +58,15 @@ struct SVGDocument {
     /// Draws the axes of a plot, with a grid line at each tick.
     mutating func drawAxes(
         top: Double, floor: Double, rows: [(tick: Double, y: Double)],
-        columns: [(tick: Double, x: Double)]
+        columns: [(tick: Double, x: Double)], label: (Double) -> String = \.grouped
     ) {
         for (tick, y) in rows {
             draw("M\(Self.left) \(y)H\(Self.right)", as: "grid")
-            write(tick.grouped, at: Point(x: Self.left - 8, y: y + 4), as: "end")
+            write(label(tick), at: Point(x: Self.left - 8, y: y + 4), as: "end")
         }
         for (tick, x) in columns {
             draw("M\(x) \(top)V\(floor)", as: "grid")
-            write(tick.grouped, at: Point(x: x, y: floor + 20), as: "middle")
+            write(label(tick), at: Point(x: x, y: floor + 20), as: "middle")
         }
         draw("M\(Self.left) \(top)V\(floor)H\(Self.right)", as: "axis")
     }

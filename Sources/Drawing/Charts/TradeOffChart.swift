@@ -1,16 +1,15 @@
 package import Engine
+import Text
 
-/// A latency, and the messages that it costs.
+/// The values of two metrics that compete, such as a latency and the messages that it costs.
 package struct TradeOff: Hashable, Sendable {
-    /// The maximum latency in milliseconds, 0 or more.
-    package var latency: Double
-    /// Messages per operation, 0 or more.
-    package var messages: Double
+    package var x: Double
+    package var y: Double
 
-    package init(latency: Double, messages: Double) {
-        self.latency = latency
-        self.messages = messages
-    }
+    package init(x: Double, y: Double) { (self.x, self.y) = (x, y) }
+
+    /// Creates the usual pair: the maximum latency in milliseconds, and messages per operation.
+    package init(latency: Double, messages: Double) { self.init(x: latency, y: messages) }
 
     /// Creates the corner of the area that `limits` allow.
     init(_ limits: ChallengeLimits) {
@@ -19,14 +18,14 @@ package struct TradeOff: Hashable, Sendable {
     }
 }
 
-/// Messages per operation against latency: points, the challenge's limits, and the reference curve.
+/// One metric against another, by default messages per operation against latency: points, the
+/// challenge's limits, and the reference curve.
 ///
 /// `svg` draws it as a picture, `CellChart` with characters.
 package struct TradeOffChart {
     package struct Point {
         package enum Rank {
-            /// On the Pareto front: no other point needs fewer messages at the same or a lower
-            /// latency.
+            /// On the Pareto front: no other point is lower on one axis, and as low on the other.
             case front
             case dominated
             /// Some run lost values or could not be measured.
@@ -43,8 +42,8 @@ package struct TradeOffChart {
 
         package let place: TradeOff
         /// The bounds of the 95 % confidence intervals of the two means; empty for a single run.
-        private(set) var latencyBounds: [Double] = []
-        private(set) var messagesBounds: [Double] = []
+        private(set) var xBounds: [Double] = []
+        private(set) var yBounds: [Double] = []
         /// The text beside the point, such as `50ms`; may be empty.
         package let label: String
         /// The difference from all other points, such as `tree4, 50ms`.
@@ -54,28 +53,27 @@ package struct TradeOffChart {
         /// points whose runs are all within the limits.
         package var bestFor: [String] = []
         package var claim = Claim.usual
+        /// The name of the plot that has the point; empty if the chart has a single plot.
+        package var panel = ""
 
         package init(_ place: TradeOff, label: String = "") {
             self.place = place
             (self.label, name) = (label, label)
         }
 
-        /// Creates the point for a sweep's `combination`, with `metric` as its latency; nil if a
-        /// measurement is missing.
+        /// Creates the point for a sweep's `combination`; nil if a measurement is missing.
         package init?(
-            _ combination: SweepReport.Combination, by metric: Metric, label: String,
+            _ combination: SweepReport.Combination, on axes: SweepReport.Axes, label: String,
             name: String
         ) {
-            let latency = combination.outcomes.mean(of: metric)
-            let messages = combination.outcomes.mean(of: .messagesPerOperation)
-            guard let latencyMean = latency.mean, let messagesMean = messages.mean else {
-                return nil
-            }
-            place = TradeOff(latency: latencyMean, messages: messagesMean)
-            latencyBounds = latency.interval.map { [$0.lowerBound, $0.upperBound] } ?? []
-            messagesBounds = messages.interval.map { [$0.lowerBound, $0.upperBound] } ?? []
+            let (x, y) = (combination.mean(of: axes.x), combination.mean(of: axes.y))
+            guard let xMean = x.mean, let yMean = y.mean else { return nil }
+            let (xScale, yScale) = (axes.x.metric.scale, axes.y.metric.scale)
+            place = TradeOff(x: xMean * xScale, y: yMean * yScale)
+            xBounds = x.interval.map { [$0.lowerBound * xScale, $0.upperBound * xScale] } ?? []
+            yBounds = y.interval.map { [$0.lowerBound * yScale, $0.upperBound * yScale] } ?? []
             (self.label, self.name) = (label, name)
-            if !combination.isComparable(by: metric) { rank = .incomparable }
+            if !combination.isComparable(by: axes) { rank = .incomparable }
         }
     }
 
@@ -85,7 +83,7 @@ package struct TradeOffChart {
         package let name: String
         /// The character for a point of the series; a capital on the front.
         package let sign: Character
-        package let points: [Point]
+        package fileprivate(set) var points: [Point]
         /// True if labels may cover the points.
         let isBackground: Bool
 
@@ -97,7 +95,7 @@ package struct TradeOffChart {
         }
     }
 
-    package let series: [Series]
+    package private(set) var series: [Series]
     /// True if the points of a series are in order and lines connect them.
     let hasLines: Bool
     let subtitle: String
@@ -107,28 +105,62 @@ package struct TradeOffChart {
     let isSmall: Bool
     /// The names of both axes above a small picture.
     let caption: String
-    let latencies: AxisScale
-    let messages: AxisScale
+    let xScale: AxisScale
+    private(set) var yScale: AxisScale
+    /// The quantities on the axes; nil for messages per operation against latency.
+    package let axes: SweepReport.Axes?
+    /// The option whose values are the labels of the points; nil if they need no explanation.
+    package var labelName: String?
 
     /// Creates a chart that shows all comparable points, or all if there are no such points, and
     /// the limits; other points are at its edges.
     ///
-    /// Both axes are logarithmic if possible, so that equal ratios have equal distances and a
-    /// single slow run does not crowd the other points together.
+    /// Without `axes`, both are logarithmic if possible, so that equal ratios have equal distances
+    /// and a single slow run does not crowd the other points together.
     package init(
-        _ series: [Series], isChallenge: Bool, hasLines: Bool = false, subtitle: String = ""
+        _ series: [Series], isChallenge: Bool, hasLines: Bool = false, subtitle: String = "",
+        axes: SweepReport.Axes? = nil
     ) {
-        self.series = series
+        (self.series, self.axes) = (series, axes)
         self.hasLines = hasLines
         self.subtitle = subtitle
         limits = isChallenge ? ChallengeLimits.all : []
+        let shown = Self.shownPlaces(in: series) + limits.map { TradeOff($0) }
+        xScale = Self.scale(of: axes?.x, covering: shown.map(\.x))
+        yScale = Self.scale(of: axes?.y, covering: shown.map(\.y))
+        (isSmall, caption) = (false, "")
+    }
+
+    private static func shownPlaces(in series: [Series]) -> [TradeOff] {
         let points = series.flatMap(\.points)
         let comparable = points.filter { $0.rank != .incomparable }
-        var shown = (comparable.isEmpty ? points : comparable).map(\.place)
-        shown += limits.map { TradeOff($0) }
-        latencies = AxisScale(.logarithmic, covering: shown.map(\.latency))
-        messages = AxisScale(.logarithmic, covering: shown.map(\.messages))
-        (isSmall, caption) = (false, "")
+        return (comparable.isEmpty ? points : comparable).map(\.place)
+    }
+
+    /// The plots of the chart, one above the other. Each has its own vertical scale.
+    package var panels: [(name: String, chart: TradeOffChart)] {
+        let names: [String] = points.map(\.panel).reduce([]) { $0.contains($1) ? $0 : $0 + [$1] }
+        guard names.count > 1 else { return [(names.first ?? "", self)] }
+        return names.map { name in
+            var chart = self
+            for index in series.indices {
+                chart.series[index].points.removeAll { $0.panel != name }
+            }
+            let values = Self.shownPlaces(in: chart.series).map(\.y)
+            chart.yScale = Self.scale(of: axes?.y, covering: values)
+            return (name, chart)
+        }
+    }
+
+    /// Returns the scale of a quantity, which is linear unless its values are far apart.
+    private static func scale(of quantity: Quantity?, covering values: [Double]) -> AxisScale {
+        guard let quantity else { return AxisScale(.logarithmic, covering: values) }
+        let (least, greatest) = (values.min() ?? 0, values.max() ?? 0)
+        let isWide = least > 0 && greatest / least >= (quantity.metric.isTime ? 4 : 20)
+        // The margin leaves room for labels.
+        let room = isWide ? 0 : (greatest - least) / 20
+        let ends = [least < 0 ? least - room : max(0, least - room), greatest + room]
+        return AxisScale(isWide ? .logarithmic : .linear, covering: ends)
     }
 
     /// Creates a small chart with logarithmic axes that do not depend on the points.
@@ -136,16 +168,40 @@ package struct TradeOffChart {
         _ series: [Series], isChallenge: Bool, latencies: ClosedRange<Double>,
         messages: ClosedRange<Double>, caption: String = ""
     ) {
-        self.series = series
+        (self.series, axes) = (series, nil)
         (hasLines, subtitle, isSmall, self.caption) = (false, "", true, caption)
         limits = isChallenge ? ChallengeLimits.all : []
-        self.latencies = AxisScale(.logarithmic, range: latencies)
-        self.messages = AxisScale(.logarithmic, range: messages)
+        xScale = AxisScale(.logarithmic, range: latencies)
+        yScale = AxisScale(.logarithmic, range: messages)
     }
 
-    /// The title of the latency axis. The challenges limit Maelstrom's stable latency.
-    package var latencyTitle: String {
-        limits.isEmpty ? "longest latency" : "maximum stable latency"
+    /// The title of the horizontal axis. The challenges limit Maelstrom's stable latency.
+    package var xTitle: String {
+        axes?.x.title ?? (limits.isEmpty ? "longest latency" : "maximum stable latency")
+    }
+    var yTitle: String { axes?.y.title ?? "messages per operation" }
+
+    /// The unit of the horizontal axis; empty for plain numbers.
+    var xUnit: String { axes?.x.unitSymbol ?? "ms" }
+
+    /// The titles with their units.
+    var xHeading: String { Self.heading(xTitle, unit: xUnit) }
+    package var yHeading: String { Self.heading(yTitle, unit: axes?.y.unitSymbol ?? "") }
+
+    private static func heading(_ title: String, unit: String) -> String {
+        unit.isEmpty ? title : "\(title), \(unit)"
+    }
+
+    /// True if the labels are so short that cells have room for all, each right after its sign.
+    package var joinsLabels: Bool {
+        labelName != nil && points.allSatisfy { $0.label.count <= 3 }
+    }
+
+    /// Returns the label of a tick. On chosen axes, large numbers such as bytes get a prefix.
+    func label(ofTick tick: Double) -> String {
+        guard axes != nil, abs(tick) >= 10_000 else { return tick.grouped }
+        let (size, prefix) = [(1e9, "G"), (1e6, "M")].first { abs(tick) >= $0.0 } ?? (1e3, "k")
+        return (tick / size).plain + prefix
     }
 
     /// Returns the name of a challenge in the picture.
@@ -158,15 +214,22 @@ package struct TradeOffChart {
     /// Returns the point of the reference curve at a position, 0...1, on the latency axis; nil if
     /// it is outside the chart or dominated by the Pareto front.
     func reference(at across: Double) -> TradeOff? {
-        let latency = latencies.value(at: across)
+        let latency = xScale.value(at: across)
         guard !limits.isEmpty,
             let messages = ReferenceCurve.messagesPerOperation(
                 within: .microseconds(Int64(latency * 1_000))),
-            self.messages.range.contains(messages),
+            yScale.range.contains(messages),
             !points.contains(where: {
-                $0.rank == .front && $0.place.latency <= latency && $0.place.messages <= messages
+                $0.rank == .front && $0.place.x <= latency && $0.place.y <= messages
             })
         else { return nil }
         return TradeOff(latency: latency, messages: messages)
     }
+}
+
+extension Quantity {
+    /// The quantity in words, without its unit.
+    fileprivate var title: String { instant == nil ? metric.title : text }
+
+    fileprivate var unitSymbol: String { metric.isTime ? "ms" : metric.unit == .share ? "%" : "" }
 }

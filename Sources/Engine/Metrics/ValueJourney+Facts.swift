@@ -89,6 +89,19 @@ public struct Carrier: Hashable, Sendable {
     public let kind: Message.Kind
     /// The time of sending.
     public let sentAt: Instant
+    /// The circumstances of its sending, as far as the journey knows the scenario.
+    package internal(set) var departure = Departure()
+
+    /// The circumstances under which a node sent a message.
+    package struct Departure: Hashable, Sendable {
+        package var transmission = Transmission()
+        package var ahead = QueueAhead()
+        /// The time for which nodes then checked a value before they forwarded it.
+        package var validationTime = TimeSpan.zero
+        /// The name of the protocol's own exchange to which the message belongs: its `lazyRepair`,
+        /// or the verb of a protocol file. Nil for dissemination and anti-entropy.
+        package var ownExchange: String?
+    }
 
     init(_ message: Message) {
         number = message.number
@@ -105,6 +118,8 @@ public struct CarrierCounts: Hashable, Sendable {
     public internal(set) var sentCount = 0
     /// The sent messages that belonged to anti-entropy or another repair.
     public internal(set) var exchangeCount = 0
+    /// Those of them that belonged to the protocol's own exchanges, by name.
+    package internal(set) var ownExchangeCounts: [String: Int] = [:]
     /// Duplicates made by the network.
     public internal(set) var duplicateCount = 0
     /// Copies that arrived.
@@ -126,9 +141,10 @@ public struct CarrierCounts: Hashable, Sendable {
         sentCount + duplicateCount - deliveredCount - cutCount - lostCount - downCount
     }
 
-    mutating func countSent(_ kind: Message.Kind) {
+    mutating func countSent(_ carrier: Carrier) {
         sentCount += 1
-        if kind != .dissemination { exchangeCount += 1 }
+        if carrier.kind != .dissemination { exchangeCount += 1 }
+        if let name = carrier.departure.ownExchange { ownExchangeCounts[name, default: 0] += 1 }
     }
 
     mutating func countDropped(_ reason: DropReason) {

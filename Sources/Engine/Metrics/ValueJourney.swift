@@ -1,8 +1,8 @@
 /// The journey of one value, computed from a run's trace: when and from whom each node learned it,
 /// the outcome of the messages that carried it, and the reads that showed it or missed it.
 ///
-/// Its size depends on the nodes, the faults and the events of the value, but not on the other
-/// messages of the run.
+/// Its size depends on the nodes, the faults, the events of the value and the queues of uplinks,
+/// but not on the other messages of the run.
 public struct ValueJourney: Sendable {
     /// The value.
     public let value: ValueID
@@ -42,6 +42,11 @@ public struct ValueJourney: Sendable {
     private var clogs = ClogLog()
     /// The number of messages sent, with or without the value.
     private var sentCount = 0
+    /// The scenario with its changes so far; nil if it is not known.
+    private var scenario: Scenario?
+    private var uplinks: UplinkReplay?
+    /// The departures of the messages with the value that are in flight, by their numbers.
+    private var departures: [Int: Carrier.Departure] = [:]
 
     /// The state of one node.
     private struct NodeRecord: Sendable {
@@ -66,16 +71,21 @@ public struct ValueJourney: Sendable {
         liveCount = nodeCount
     }
 
+    /// Creates the journey of `value` in a run of `scenario`, which gives carriers a `departure`.
+    package init(of value: ValueID, in scenario: Scenario) {
+        self.init(of: value, nodeCount: scenario.nodeCount)
+        (self.scenario, uplinks) = (scenario, UplinkReplay(scenario))
+    }
+
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
         now = instant
         switch event {
         case .sent(let message):
-            sentCount += 1
-            if message.content.carries(value) { send(Carrier(message)) }
+            send(message)
         case .delivered(let message):
             deliver(message)
         case .dropped(let message, let reason):
-            if message.content.carries(value) { drop(Carrier(message), reason) }
+            if message.content.carries(value) { drop(takeCarrier(message), reason) }
         case .duplicated(let message):
             if message.content.carries(value) { duplicate(Carrier(message)) }
         case .learned(let node, let learned, let source):
@@ -92,16 +102,69 @@ public struct ValueJourney: Sendable {
             if change == .restarted { liveCount += nodes.count }
             outages.end(nodes, at: now, keepsPast: broadcast != nil)
         case .entered(let phase): self.phase = phase
-        case .believed, .cut, .changed: break
+        case .changed(let change): apply(change)
+        case .believed, .cut: break
         }
+    }
+
+    private mutating func apply(_ change: LiveChange) {
+        guard var changed = scenario else { return }
+        let old = changed.network
+        change.apply(to: &changed)
+        let new = changed.network
+        // Like the network, start with idle uplinks under new limits.
+        if (old.nodeBandwidth, old.linkBandwidth) != (new.nodeBandwidth, new.linkBandwidth) {
+            uplinks = UplinkReplay(changed)
+        }
+        scenario = changed
     }
 
     // MARK: Messages
 
-    private mutating func send(_ carrier: Carrier) {
-        carriers.countSent(carrier.kind)
+    private mutating func send(_ message: Message) {
+        sentCount += 1
+        guard message.content.carries(value) else {
+            _ = uplinks?.send(message, isCopy: false)
+            return
+        }
+        var carrier = Carrier(message)
+        carrier.departure = depart(message)
+        if carrier.departure != Carrier.Departure() {
+            departures[message.number] = carrier.departure
+        }
+        carriers.countSent(carrier)
         nodes[carrier.destination.index].underWayCount += 1
         if let index = nodes[carrier.source.index].learning { learnings[index].sentCount += 1 }
+    }
+
+    /// Puts a message with the value into its uplink.
+    private mutating func depart(_ message: Message) -> Carrier.Departure {
+        var departure = Carrier.Departure()
+        guard let spreading = scenario?.broadcastProtocol else { return departure }
+        departure.ahead = uplinks?.queue(aheadOf: message) ?? QueueAhead()
+        departure.transmission = uplinks?.send(message, isCopy: true) ?? Transmission()
+        departure.validationTime = spreading.validationTime
+        guard message.content.kind != .dissemination, let control = message.content.controlMessage
+        else { return departure }
+        if spreading.traits.file != nil {
+            departure.ownExchange = "'\(control.verb)' messages"
+        } else if spreading.traits.verbs.contains(where: { $0.name == control.verb }) {
+            departure.ownExchange = spreading.traits.lazyRepair
+        }
+        return departure
+    }
+
+    /// Returns a message with the value that has arrived or is lost, and forgets its departure.
+    private mutating func takeCarrier(_ message: Message) -> Carrier {
+        var carrier = Carrier(message)
+        guard let departure = departures.removeValue(forKey: message.number) else { return carrier }
+        carrier.departure = departure
+        // The network's duplicate of a message does not pass the uplink.
+        if now - message.sentAt < departure.transmission.total, duplicates.contains(message.number)
+        {
+            (carrier.departure.transmission, carrier.departure.ahead) = (.init(), .init())
+        }
+        return carrier
     }
 
     private mutating func duplicate(_ carrier: Carrier) {
@@ -120,7 +183,7 @@ public struct ValueJourney: Sendable {
         guard message.content.carries(value) else { return }
         carriers.deliveredCount += 1
         nodes[node].underWayCount -= 1
-        arrival = Carrier(message)
+        arrival = takeCarrier(message)
     }
 
     private mutating func drop(_ carrier: Carrier, _ reason: DropReason) {

@@ -58,6 +58,11 @@ extension BroadcastProtocol {
     /// The time for which a node checks a value from another node before it forwards it.
     package var validationTime: TimeSpan { traits.validationTime?(rule) ?? .zero }
 
+    /// Returns the nodes of a cluster that receive values, but pass none on. O(nodes).
+    package func silentNodes(among nodeCount: Int) -> NodeSet {
+        traits.silentNodes?(rule, nodeCount) ?? NodeSet()
+    }
+
     /// True if nodes keep version vectors.
     package var usesVectors: Bool { strategyType?.usesVectors == true }
 

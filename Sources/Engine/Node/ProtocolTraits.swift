@@ -76,6 +76,8 @@ package struct ProtocolTraits: Hashable, Sendable {
     package var settingsPhrase: @Sendable (DisseminationRule) -> String = { _ in "" }
     /// Returns the time for which a node checks a value from another node before it forwards it.
     var validationTime: (@Sendable (DisseminationRule) -> TimeSpan)?
+    /// Returns those of a number of nodes that receive values, but pass none on.
+    var silentNodes: (@Sendable (DisseminationRule, _ nodeCount: Int) -> NodeSet)?
     /// Returns a sentence about own settings that contradict each other; nil if there are none.
     package var contradiction: (@Sendable (DisseminationRule) -> String?)?
     /// Returns the words for one of the rule's control messages; nil for any other message.

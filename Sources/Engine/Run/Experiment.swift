@@ -37,7 +37,7 @@ public struct Experiment: Sendable {
     public func journey(
         of value: ValueID, while isWanted: (RunProgress) -> Bool = { _ in true }
     ) -> ValueJourney {
-        var journey = ValueJourney(of: value, nodeCount: scenario.nodeCount)
+        var journey = ValueJourney(of: value, in: scenario)
         _ = run(while: isWanted) { journey.fold($0, at: $1) }
         return journey
     }

@@ -107,12 +107,19 @@ public struct RaceReport: Sendable {
             difference: MeanEstimate(of: pairs.map { $0.a - $0.b }))
     }
 
+    /// The metrics that decide the race. Clients that send values at an interval do not read, so
+    /// that their operations are no measure of cost.
+    package var criteria: (cost: Metric, speed: Metric) {
+        a.scenario.workload.valueInterval == nil
+            ? (.messagesPerOperation, .latency(1)) : (.bytes, .deliveryMean)
+    }
+
     /// The verdict on the heats so far.
     public var verdict: RaceVerdict {
-        let latencies = comparison(by: .latency(1))
+        let latencies = comparison(by: criteria.speed)
         var verdict = RaceVerdict(
             complete: Side.allCases.filter { invalidSeeds(of: $0).isEmpty },
-            cheaper: comparison(by: .messagesPerOperation).lower, faster: latencies.lower)
+            cheaper: comparison(by: criteria.cost).lower, faster: latencies.lower)
         verdict.areLatenciesKnown = latencies.difference.mean != nil
         return verdict
     }

@@ -23,14 +23,24 @@ public struct SweepReport: Sendable {
         /// combinations can be compared.
         public var isComparable: Bool { isValid && measuredCount == outcomes.count }
 
-        /// Returns the number of runs with messages per operation and `latency`.
-        package func measuredCount(by latency: Metric) -> Int {
-            outcomes.count { $0.isMeasured(by: latency) }
+        /// Returns the mean of `quantity` over the runs in which it is known and finite.
+        package func mean(of quantity: Quantity) -> MeanEstimate {
+            MeanEstimate(of: outcomes.compactMap { value(of: quantity, in: $0) })
         }
 
-        /// True if all runs are valid, and have messages per operation and `latency`.
-        package func isComparable(by latency: Metric) -> Bool {
-            isValid && measuredCount(by: latency) == outcomes.count
+        /// Returns the number of runs that have the quantities of both `axes`.
+        package func measuredCount(by axes: Axes) -> Int {
+            outcomes.count { value(of: axes.x, in: $0) != nil && value(of: axes.y, in: $0) != nil }
+        }
+
+        /// True if all runs are valid, and have the quantities of both `axes`.
+        package func isComparable(by axes: Axes) -> Bool {
+            isValid && measuredCount(by: axes) == outcomes.count
+        }
+
+        private func value(of quantity: Quantity, in outcome: RunOutcome) -> Double? {
+            quantity.value { $0.metric.setting(in: scenario) ?? outcome.value(of: $0) }
+                .flatMap { $0.isFinite ? $0 : nil }
         }
 
         /// Returns the number of runs that stay below `limits`.
@@ -44,8 +54,18 @@ public struct SweepReport: Sendable {
         }
     }
 
+    /// The two quantities by which combinations are compared.
+    package struct Axes: Hashable, Sendable {
+        package let x: Quantity
+        package let y: Quantity
+
+        package init(x: Quantity, y: Quantity) { (self.x, self.y) = (x, y) }
+    }
+
     /// The combinations, in the order of reports.
     public let combinations: [Combination]
+    /// The axes in place of messages per operation against `latency`; nil for those.
+    package var chosenAxes: Axes?
 
     /// Creates the report on `combinations`.
     public init(_ combinations: [Combination]) {
@@ -54,7 +74,7 @@ public struct SweepReport: Sendable {
 
     /// True if the challenge's limits and the reference curve apply to every scenario.
     public var isChallenge: Bool {
-        !combinations.isEmpty
+        !combinations.isEmpty && chosenAxes == nil
             && combinations.allSatisfy { ChallengeLimits.areMeant(for: $0.scenario) }
     }
 
@@ -64,18 +84,25 @@ public struct SweepReport: Sendable {
         isChallenge ? .stable(1) : .latency(1)
     }
 
+    package var axes: Axes {
+        chosenAxes ?? Axes(x: Quantity(latency), y: Quantity(.messagesPerOperation))
+    }
+
     /// The Pareto front: indices in `combinations`, by ascending latency. O(c log c).
     ///
     /// It holds the comparable combinations that are not dominated. A combination dominates another
     /// if it is lower in mean messages per operation or mean `latency`, and higher in neither.
-    public var front: [Int] {
-        let metric = latency
-        let points = combinations.indices.compactMap { index -> FrontPoint? in
-            guard combinations[index].isComparable(by: metric),
-                let latency = combinations[index].outcomes.mean(of: metric).mean,
-                let messages = combinations[index].outcomes.mean(of: .messagesPerOperation).mean
+    public var front: [Int] { front(among: Array(combinations.indices)) }
+
+    /// Returns the Pareto front of some combinations on the `axes`, by ascending x.
+    package func front(among indices: [Int]) -> [Int] {
+        let axes = axes
+        let points = indices.compactMap { index -> FrontPoint? in
+            guard combinations[index].isComparable(by: axes),
+                let x = combinations[index].mean(of: axes.x).mean,
+                let y = combinations[index].mean(of: axes.y).mean
             else { return nil }
-            return FrontPoint(index: index, latency: latency, messages: messages)
+            return FrontPoint(index: index, x: x, y: y)
         }
         var front: [FrontPoint] = []
         for point in points.sorted(by: FrontPoint.comesFirst) {
@@ -83,8 +110,7 @@ public struct SweepReport: Sendable {
                 front.append(point)
                 continue
             }
-            let isEqual = point.messages == last.messages && point.latency == last.latency
-            if point.messages < last.messages || isEqual { front.append(point) }
+            if point.y < last.y || (point.x, point.y) == (last.x, last.y) { front.append(point) }
         }
         return front.map(\.index)
     }
@@ -102,10 +128,10 @@ public struct SweepReport: Sendable {
 
 private struct FrontPoint {
     let index: Int
-    let latency: Double
-    let messages: Double
+    let x: Double
+    let y: Double
 
     static func comesFirst(_ left: FrontPoint, _ right: FrontPoint) -> Bool {
-        (left.latency, left.messages, left.index) < (right.latency, right.messages, right.index)
+        (left.x, left.y, left.index) < (right.x, right.y, right.index)
     }
 }

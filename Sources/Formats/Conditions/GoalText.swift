@@ -9,7 +9,7 @@ package enum GoalText {
         A goal is a condition on a metric, as in a lesson. 'p99 <= 1s' means that 99 % of the \
         values reach all nodes within a second. Others are 'msgs/op < 20 and residue <= 1%', \
         'reached at 1.5 >= 20' and 'max <= 2 * median'. The metrics are \
-        \(Metric.all.filter { $0.subject != .moves }.map(\.name).joined(separator: ", ")); \
+        \(Metric.list(of: Metric.all.filter { $0.subject != .moves })); \
         docs/guides/metrics.md defines them.
         """
 

@@ -39,10 +39,19 @@ extension Metric {
         let names = all.map(\.name)
         let similar = names.last { word.hasPrefix($0) } ?? names.first { $0.hasPrefix(word + "-") }
         let advice =
-            similar.map { "; did you mean '\($0)'?" } ?? ": use \(names.joined(separator: ", "))"
+            similar.map { "; did you mean '\($0)'?" } ?? ": use \(list(of: all))"
         throw ValidationError(
             "there is no metric '\(name.shortened(to: 30))'"
                 + name.suggestion(among: names + settings, or: advice))
+    }
+
+    /// Returns the names of `metrics`, with one name for all kinds of messages.
+    static func list(of metrics: [Metric]) -> String {
+        let names = metrics.map { metric in
+            guard metric.path.starts(with: kindsPath) else { return metric.name }
+            return metric.unit == .bytes ? "KIND-bytes (such as ihave-bytes)" : "KIND-messages"
+        }
+        return names.reduce([]) { $0.last == $1 ? $0 : $0 + [$1] }.joined(separator: ", ")
     }
 
     /// Returns `value` with its unit: `800 ms`, `18 %`, `1,240`.

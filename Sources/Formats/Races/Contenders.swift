@@ -6,7 +6,9 @@ import JSON
 /// The scenarios of a race, with the same seed and the same client operations.
 package struct Contenders: Hashable, Sendable {
     /// The options that decide what clients do and when.
-    private static let sharedOptions = ["node-count", "rate", "time-limit"]
+    private static let sharedOptions = [
+        "node-count", "rate", "time-limit", "value-interval", "warm-up",
+    ]
 
     /// The largest number of contenders on a screen.
     package static let maxCount = 4
@@ -244,12 +246,23 @@ struct RaceArguments {
                 common.append(Option(words: [word] + [value].compactMap(\.self)))
             }
         }
+        if contenders.isEmpty, let flag = common.first(where: { Self.isNegated($0, in: common) }) {
+            // The blank makes each a contender, as if it stood in quotes with other options.
+            let both = [flag.name, "--no-\(flag.name.dropFirst(2))"]
+            contenders = both.map { $0 + " " }
+            common.removeAll { both.contains($0.name) }
+        }
         _ = try ScenarioOptions.parse(reading: common.flatMap(\.words))
         guard (2...maxCount).contains(contenders.count) else {
             throw Self.wrongCount(of: contenders, program, maxCount)
         }
         self.contenders = contenders
         self.common = common
+    }
+
+    /// Returns true if `option` is a flag that `options` also have with `no-`.
+    private static func isNegated(_ option: Option, in options: [Option]) -> Bool {
+        options.contains { $0.name == "--no-\(option.name.dropFirst(2))" }
     }
 
     private static func isContender(_ word: String) throws -> Bool {

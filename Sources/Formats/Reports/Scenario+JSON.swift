@@ -29,24 +29,25 @@ extension Scenario {
         "gossip-interval", "gossip-fanout", "gossip-clock", "gossip-relay", "recovery", "seed",
     ]
 
-    /// The released options that were added after version 0.4.0, oldest first.
+    /// The options that were added between the metrics of version 0.4.0 and those of deliveries,
+    /// oldest first.
     private static let laterOptions = [
         "value-size", "round-trip", "bandwidth", "link-bandwidth", "retransmit-mult", "graft-after",
         "durable", "tcp", "rest", "probe-interval", "probe-timeout", "suspicion-mult",
         "indirect-checks", "lifeguard", "stall", "probes", "legacy-memberlist", "rejoin-interval",
         "dead-gossip-time", "until-converged", "round-interval", "rumor-counter", "gossip-peers",
-        "strict-rounds",
+        "strict-rounds", "topology-format", "link-latency", "protocol", "set", "legacy-convergence",
     ]
 
-    /// The options as CSV columns: those of version 0.4.0, and the later options, oldest first,
-    /// which go at the end of a row. Column positions therefore never change.
-    package var columns: (first: [NamedValue], later: [NamedValue]) {
+    /// The options as CSV columns: those of version 0.4.0, the later options, oldest first, and the
+    /// newest, which go at the end of a row. Column positions therefore never change.
+    package var columns: (first: [NamedValue], later: [NamedValue], newest: [NamedValue]) {
         let options = options
         let later = Self.laterOptions.compactMap { name in options.first { $0.name == name } }
         let new = options.filter {
             !Self.firstOptions.contains($0.name) && !Self.laterOptions.contains($0.name)
         }
-        return (options.filter { Self.firstOptions.contains($0.name) }, later + new)
+        return (options.filter { Self.firstOptions.contains($0.name) }, later, new)
     }
 
     private static let standardOptions = Scenario().options

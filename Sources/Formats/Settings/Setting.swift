@@ -51,7 +51,7 @@ package struct Setting: Sendable {
     /// The unit of the value in conditions; nil unless it is a number.
     let unit: MetricUnit?
     /// The name of an earlier setting whose change also sets this one; nil if there is none.
-    private(set) var leader: String?
+    package private(set) var leader: String?
 
     /// True if the setting may be given several times: a fault, or a setting of a protocol file.
     package var isRepeatable: Bool { name == "fault" || name == "set" }

@@ -44,18 +44,13 @@ struct Question {
         let given = try Self.settings(axes.filter { $0.choices.count == 1 }.flatMap(\.choices))
         let isChosen = axes.contains { Self.protocolOptions.contains($0.name) }
         var base = isChosen ? Scenario() : NamedScenario.named("memberlist-lan") ?? Scenario()
-        let rate = try given.scenario(base: base).workload.rate
+        let rate = try given.scenario(base: base).workload.valueRate
         if rate > 0 && !isAboutFailureDetection {
-            // Half of the requests are broadcasts.
-            let seconds = min(200, max(20, (Self.valueCount * 2 / rate).rounded(.up)))
+            let seconds = min(200, max(20, (Self.valueCount / rate).rounded(.up)))
             base.workload.timeLimit = .seconds(Int64(seconds))
         }
         let usual = try given.scenario(base: base)
-        guard isAboutFailureDetection || usual.workload.timeLimit != nil && usual.workload.rate > 0
-        else {
-            throw ValidationError(
-                "without '--rate' and '--time-limit' there is nothing to measure.")
-        }
+        if !isAboutFailureDetection { try Self.checkSearchable(usual) }
         let isTunable = { (axis: SweepAxis) in
             SearchSpace.includes(
                 axis.name, for: usual, isAboutFailureDetection: isAboutFailureDetection)
@@ -85,6 +80,21 @@ struct Question {
             try? zip(conditions, scenarios).map { condition, scenario in
                 try condition.adding(settings.map { ($0.name, $0.text) }, to: scenario, base)
             }
+        }
+    }
+
+    /// Throws a `ValidationError` unless `scenario` has values, and an interval to search for.
+    private static func checkSearchable(_ scenario: Scenario) throws {
+        guard scenario.workload.timeLimit != nil, scenario.workload.rate > 0 else {
+            throw ValidationError(
+                "without '--rate' and '--time-limit' there is nothing to measure.")
+        }
+        let traits = scenario.broadcastProtocol.traits
+        guard !traits.decidesWhenToSend else {
+            throw ValidationError(
+                "'advise' searches for the interval between messages, and \(traits.name) sends at "
+                    + "once: compare its settings with 'gossip-lab sweep', as in \"gossip-lab sweep "
+                    + "--preset ethereum --d 4..12 --goal 'delivery-p95 <= 550ms'\".")
         }
     }
 

@@ -13,8 +13,8 @@ struct BenchCommand: ParsableCommand {
         discussion: """
             Floods grids and random regular graphs with a new value every 10 ms, in an ideal \
             network with a latency of 100 ms and all metrics on; building the cluster is not \
-            timed. Then runs the preset maelstrom-grid, including setup and report. Each time is \
-            the median of three runs. \
+            timed. Then runs the presets maelstrom-grid and ethereum, including setup and report. \
+            Each time is the median of three runs. \
             Exit status: 0 when every count matches theory, 1 when a count does not, 2 when the \
             options are wrong.
             """)
@@ -42,7 +42,7 @@ struct BenchCommand: ParsableCommand {
     @Option(help: ReportFormat.help)
     var format = ReportFormat.text
 
-    @Flag(help: "Flood a million nodes as well.")
+    @Flag(help: "Also flood a million nodes, and run the preset ethereum with 10000.")
     var large = false
 
     @Option("Flood a single grid of this many nodes, once; 2 to 1000000.", in: 2...1_000_000)
@@ -100,7 +100,10 @@ struct BenchCommand: ParsableCommand {
                     }
                 }
             },
-            preset: Self.median(by: \.seconds) { PresetRun() })
+            preset: Self.median(by: \.seconds) { PresetRun() },
+            ethereum: (large ? [1_000, 10_000] : [1_000]).map { nodeCount in
+                Self.median(by: \.seconds) { EthereumRun(nodeCount: nodeCount) }
+            })
     }
 
     /// Measures `roundCount` times, and returns the measurement with the median time.
@@ -200,9 +203,13 @@ extension BenchCommand {
         let floods: [Flood]
         /// Nil if only a single flood was requested.
         let preset: PresetRun?
+        var ethereum: [EthereumRun] = []
 
         /// True if every count is as theory predicts.
-        var isExact: Bool { floods.allSatisfy(\.isExact) && preset?.isExact != false }
+        var isExact: Bool {
+            floods.allSatisfy(\.isExact) && preset?.isExact != false
+                && ethereum.allSatisfy(\.isValid)
+        }
 
         /// The report as text: one measurement per line, the verdict last.
         var text: String {
@@ -220,6 +227,7 @@ extension BenchCommand {
             if let preset {
                 lines.append("\(preset.name)   \((1_000 * preset.seconds).fixed(1)) ms")
             }
+            lines += ethereum.map { $0.text(beside: preset) }
             lines += floods.filter { !$0.isExact }.map { flood in
                 "\(flood.nodeCount) nodes: \(flood.deliveryCount) deliveries instead of "
                     + "\(flood.expectedDeliveryCount), \(flood.completeCount) of "
@@ -228,6 +236,7 @@ extension BenchCommand {
             if let preset, !preset.isExact {
                 lines.append("\(preset.name): not 56 messages per broadcast, or a loss")
             }
+            lines += ethereum.filter { !$0.isValid }.map { "\($0.name): a value is missing" }
             lines.append(isExact ? "valid: every count is exact" : "INVALID: the engine is wrong")
             return lines.joined(separator: "\n")
         }
@@ -239,6 +248,7 @@ extension BenchCommand {
                 "version": .string(Release.version),
                 "floods": .array(floods.map(\.json)),
                 "preset": preset?.json ?? .null,
+                "ethereum": .array(ethereum.map { $0.json(beside: preset) }),
                 "valid?": .bool(isExact),
             ]
         }

@@ -20,6 +20,10 @@ struct ExplainCommand: ParsableCommand {
             same as 'gossip-lab run' with these options, whose report lists lost and missing \
             values. For example: gossip-lab explain 17 --preset maelstrom-grid
 
+            With a bandwidth limit or a validation time, each hop of the path is split into \
+            validation, queue (behind the sender's earlier messages), upload and flight: \
+            gossip-lab explain 0 --preset ethereum
+
             --trace takes a file from 'gossip-lab trace', which is verified against a new run \
             unless another engine or a protocol file made it, or the log of 'gossip-lab test', such as store/latest. \
             For transactions, kafka and lin-kv, the number is a key, and the output is that key's \
@@ -81,7 +85,7 @@ struct ExplainCommand: ParsableCommand {
                 : try Self.answer(explanation(in: log, showing: line))
         }
         var file = try TraceFile(first, followedBy: lines)
-        var journey = ValueJourney(of: value, nodeCount: file.scenario.nodeCount)
+        var journey = ValueJourney(of: value, in: file.scenario)
         func take(_ entry: TimedEvent) { journey.fold(entry.event, at: entry.instant) }
         do {
             if file.origin.engine.hasSameEvents(as: .current), file.scenario.protocolFile == nil {

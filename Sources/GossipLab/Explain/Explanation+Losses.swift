@@ -16,12 +16,12 @@ extension Explanation {
     private var messagesText: String {
         let counts = journey.carriers
         guard counts.sentCount > 0 else { return "none carried it" }
-        let exchanges =
-            switch counts.exchangeCount {
-            case 0: ""
-            case counts.sentCount: ", all by \(exchangeName)"
-            default: ", \(counts.exchangeCount) of them by \(exchangeName)"
-            }
+        let own = counts.ownExchangeCounts.sorted { $0.key < $1.key }.map { ($0.value, $0.key) }
+        let otherCount = own.reduce(counts.exchangeCount) { $0 - $1.0 }
+        let exchanges = (own + [(otherCount, exchangeName)]).filter { $0.0 > 0 }
+            .map { count, name in
+                count == counts.sentCount ? ", all by \(name)" : ", \(count) of them by \(name)"
+            }.joined()
         let fates = [
             (counts.usefulCount, "useful"), (counts.redundantCount, "redundant"),
             (counts.cutCount, "cut"), (counts.lostCount, "lost"),
@@ -48,7 +48,7 @@ extension Explanation {
             let mishaps = delaying.filter { $0.reason == reason }
             guard !mishaps.isEmpty else { return nil }
             let texts = mishaps.lazy.map {
-                "\($0.carrier.link) at \($0.at.text)".replacing(" ", with: Fact.nonBreakingSpace)
+                "\($0.carrier.link) at \($0.at.text)".unbroken
             }
             let list = texts.listed(atMost: Self.maxDrops, separator: ", ")
             return Fact(
@@ -56,21 +56,24 @@ extension Explanation {
         }
     }
 
-    /// The nodes that dissemination missed, and that learned the value by anti-entropy.
+    /// The nodes that dissemination missed, for each exchange that brought them the value.
     private var repairFacts: [Fact] {
-        let repaired = journey.learnings.filter { $0.carrier?.isAntiEntropy == true }
-        guard scenario.broadcastProtocol.rule.repairsOnlyByGossip, let first = repaired.first,
-            let source = first.carrier?.source
-        else { return [] }
-        let by = "from \(source) at \(first.at.text)"
-        let nodeCount = NodeSet(repaired.map(\.node)).count
-        let text =
-            switch (nodeCount, repaired.count) {
-            case (1, 1): "\(first.node), \(by)"
-            case (1, let count): "\(first.node) \(count) times, first \(by)"
-            default: "\(nodeCount) nodes, first to \(first.node), \(by)"
-            }
-        return [Fact("repair", "anti-entropy brought it to \(text)")]
+        let rule = scenario.broadcastProtocol.rule
+        guard rule.repairsOnlyByGossip || rule.traits.lazyRepair != nil else { return [] }
+        let groups = journey.learnings.grouped { $0.carrier.flatMap(exchangeName(of:)) ?? "" }
+        return groups.compactMap { exchange, repaired in
+            guard !exchange.isEmpty, let first = repaired.first, let source = first.carrier?.source
+            else { return nil }
+            let by = "from \(source) at \(first.at.text)"
+            let nodeCount = NodeSet(repaired.map(\.node)).count
+            let text =
+                switch (nodeCount, repaired.count) {
+                case (1, 1): "\(first.node), \(by)"
+                case (1, let count): "\(first.node) \(count) times, first \(by)"
+                default: "\(nodeCount) nodes, first to \(first.node), \(by)"
+                }
+            return Fact("repair", "\(exchange) brought it to \(text)")
+        }
     }
 
     // MARK: Nodes that forgot the value
@@ -131,7 +134,10 @@ extension Explanation {
             }
         let when = isPartial ? "so far" : "in the end"
         let verb = absences.count == 1 ? "lacks" : "lack"
-        let repair = scenario.broadcastProtocol.repairsLosses ? "" : ", and nothing repairs"
+        let spreading = scenario.broadcastProtocol
+        let repair =
+            spreading.repairsLosses
+            ? "" : spreading.repairLimit.map { "; \($0)" } ?? ", and nothing repairs"
         return [Fact("missing", "\(nodes) \(verb) it \(when)\(repair)")]
             + reasonFacts(for: absences)
     }
@@ -180,20 +186,23 @@ extension Explanation {
     }
 }
 
-/// The reasons why a flood sent nothing to some nodes, as far as the journey and the topology show
-/// them.
+/// The reasons why neighbours sent nothing to some nodes, as far as the journey and the topology
+/// show them.
 private struct AbsenceCauses {
     /// `linkSources[i]` contains the nodes with a link to node i. The array is empty if links
     /// cannot be the reason.
     private var linkSources: [[NodeID]] = []
     private let learningsOfNode: [NodeID: [ValueJourney.Learning]]
+    private let floods: Bool
+    private let silentNodes: NodeSet
 
     init(scenario: Scenario, journey: ValueJourney) {
         learningsOfNode = Dictionary(grouping: journey.learnings, by: \.node)
+        let spreading = scenario.broadcastProtocol
+        floods = spreading.rule.floods
+        silentNodes = spreading.silentNodes(among: scenario.nodeCount)
         // If no node has the value, none could send it.
-        guard scenario.broadcastProtocol.rule.floods, journey.heldCount > 0 else {
-            return
-        }
+        guard floods || spreading.traits.lazyRepair != nil, journey.heldCount > 0 else { return }
         let nodeCount = scenario.nodeCount
         linkSources = Array(repeating: [], count: nodeCount)
         for (index, neighbors) in scenario.overlay.neighbors(nodeCount: nodeCount).enumerated() {
@@ -206,7 +215,7 @@ private struct AbsenceCauses {
     /// Returns the reason why nothing was sent to the node; nil if it is unknown.
     func cause(of absence: ValueJourney.Absence) -> String? {
         guard !linkSources.isEmpty else { return nil }
-        if absence.forgottenAt != nil { return "a flood passes only once" }
+        if absence.forgottenAt != nil { return floods ? "a flood passes only once" : nil }
         let sources = linkSources[absence.node.index]
         let learnings = sources.flatMap { learningsOfNode[$0] ?? [] }
         if learnings.isEmpty {
@@ -214,6 +223,9 @@ private struct AbsenceCauses {
             let verb = sources.count == 1 ? "has" : "have"
             return "\(sources.names()), which \(verb) a link to it, never had it"
         }
+        let silentCount = learnings.count { $0.hop > 0 && silentNodes.contains($0.node) }
+        if silentCount == learnings.count { return "only silent neighbours had it" }
+        if 2 * silentCount > learnings.count { return "most neighbours that had it are silent" }
         let crashed = learnings.filter { $0.sentCount == 0 && $0.forgottenAt != nil }
         guard crashed.count == learnings.count, let first = crashed.first else { return nil }
         return "\(first.node) crashed before it had sent it to anyone"

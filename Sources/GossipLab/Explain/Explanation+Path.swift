@@ -7,52 +7,74 @@ extension Explanation {
 
     /// One message of the path, from the time when its sender learned the value until its receiver
     /// learned it.
-    private struct Hop {
+    struct Hop {
         let carrier: Carrier
-        let knownAt: Instant
+        let start: ValueJourney.Learning
         let end: ValueJourney.Learning
 
+        var knownAt: Instant { start.at }
         var wait: TimeSpan { carrier.sentAt - knownAt }
         var journey: TimeSpan { end.at - carrier.sentAt }
         var span: TimeSpan { end.at - knownAt }
-        var isAntiEntropy: Bool { carrier.isAntiEntropy }
+        var isRepair: Bool { carrier.isRepair }
+
+        var times: HopTimes {
+            HopTimes(
+                knownAt: knownAt, sentAt: carrier.sentAt, arrivedAt: end.at,
+                transmission: carrier.departure.transmission,
+                validationTime: start.carrier == nil ? .zero : carrier.departure.validationTime)
+        }
     }
 
     /// The path to the live node that learned the value last. It takes one line if its hops are
-    /// alike, and otherwise a line per hop, or per slow hop if there are many.
+    /// alike, and otherwise a line per hop, or per slow hop if there are many. Hops that have parts
+    /// make a table.
     var pathFacts: [Fact] {
-        guard let completion = journey.completion, let index = completion.learning else {
-            return []
-        }
+        guard let index = lastLearning else { return [] }
         let path = journey.path(to: index)
         let hops = zip(path, path.dropFirst()).compactMap { start, end in
-            end.carrier.map { Hop(carrier: $0, knownAt: start.at, end: end) }
+            end.carrier.map { Hop(carrier: $0, start: start, end: end) }
         }
         guard let last = path.last, let first = hops.first else { return [] }
         // Nodes that were down may have learned it later.
-        let name = completion.downNodes.isEmpty ? "last" : "last live"
+        let name =
+            journey.completion.map { $0.downNodes.isEmpty ? "last" : "last live" } ?? "last reached"
         let isBack = journey.learnings[..<index].contains { $0.node == last.node }
         let node = "\(last.node)\(isBack ? ", which had forgotten it" : "")"
-        let remarks = hops.map { notes(on: $0) }
         let detour = detourText(from: path[0].node, to: last.node, by: hops)
+        let shown = Self.slowest(of: hops)
+        let lead = shown.count < hops.count ? ". The \(shown.count) that took longest:" : ":"
+        if hops.contains(where: \.carrier.hasParts) {
+            let sum = HopTimes(sumOf: hops.map(\.times))
+            let text = "\(node), in \(hops.count.of("hop"))\(detour): \(Self.summary(of: sum))"
+            return [Fact(name, text + (shown.count < hops.count ? lead : ""))]
+                + table(of: shown.map { hops[$0] }, sum: sum)
+        }
+        let remarks = hops.map { notes(on: $0) }
         let spans = hops.map(\.span)
         let (shortest, longest) = (spans.min() ?? first.span, spans.max() ?? first.span)
         let isEven =
             longest - shortest <= scenario.network.delivery.longestUsualDelay
-            && hops.allSatisfy { $0.wait == .zero && !$0.isAntiEntropy }
+            && hops.allSatisfy { $0.wait == .zero && !$0.isRepair }
         if isEven && remarks.allSatisfy(\.isEmpty) {
             let between = path.dropFirst().dropLast().map(\.node)
             let route = between.isEmpty ? "from \(path[0].node)" : "via \(between.names())"
             let hopsText = "\(hops.count.of("hop")) of \(shortest.brief(to: longest))"
             return [Fact(name, "\(node), \(route): \(hopsText)\(detour)")]
         }
-        let shown = Self.slowest(of: hops)
-        let lead = shown.count < hops.count ? ". The \(shown.count) that took longest:" : ":"
         let rows = shown.map {
             Fact(
                 hops[$0].carrier.link, ([text(of: hops[$0])] + remarks[$0]).joined(separator: "; "))
         }
         return [Fact(name, "\(node), in \(Self.summary(of: hops))\(detour)\(lead)")] + rows
+    }
+
+    /// The index of the event at the end of the path. If the value never reached every node, it is
+    /// the last arrival, provided that its hop has parts.
+    private var lastLearning: Int? {
+        if let completion = journey.completion { return completion.learning }
+        let learnings = journey.learnings
+        return learnings.last?.carrier?.hasParts == true ? learnings.count - 1 : nil
     }
 
     /// Returns the indices of the hops that get a line, in order: all, or the slowest if there are
@@ -76,7 +98,7 @@ extension Explanation {
     /// there are none.
     private func detourText(from origin: NodeID, to last: NodeID, by hops: [Hop]) -> String {
         guard scenario.broadcastProtocol.rule.floods,
-            !hops.contains(where: \.isAntiEntropy),
+            !hops.contains(where: \.isRepair),
             let distance = distance(from: origin, to: last), distance < hops.count
         else { return "" }
         return ", \(hops.count - distance) more than the shortest path"
@@ -97,10 +119,15 @@ extension Explanation {
         return traits.goal == nil ? "anti-entropy" : traits.name
     }
 
+    /// Returns the name of the exchange to which a message belongs; nil if it disseminates.
+    func exchangeName(of carrier: Carrier) -> String? {
+        carrier.isRepair ? carrier.departure.ownExchange ?? exchangeName : nil
+    }
+
     private func text(of hop: Hop) -> String {
         let (source, destination) = (hop.carrier.source, hop.carrier.destination)
-        if hop.isAntiEntropy {
-            return "\(exchangeName) from \(source) to \(destination), \(hop.wait.brief) after "
+        if let exchange = exchangeName(of: hop.carrier) {
+            return "\(exchange) from \(source) to \(destination), \(hop.wait.brief) after "
                 + "\(source) had it, then \(hop.journey.brief)"
         }
         return hop.wait > .zero
@@ -109,7 +136,7 @@ extension Explanation {
     }
 
     /// Returns the causes of delays on the hop, and a note if its message was duplicated.
-    private func notes(on hop: Hop) -> [String] {
+    func notes(on hop: Hop) -> [String] {
         let (source, destination) = (hop.carrier.source, hop.carrier.destination)
         let outages =
             hop.wait > .zero
@@ -128,12 +155,13 @@ extension Explanation {
     private func queueText(of hop: Hop, delay: TimeSpan) -> String? {
         let latency = scenario.network.latency(
             from: hop.carrier.source, to: hop.carrier.destination)
+        let flight = hop.times[.flight]
         guard scenario.network.delivery == .maelstrom, let longest = latency.longest,
-            hop.journey > longest + delay + scenario.network.delivery.longestUsualDelay
+            flight > longest + delay + scenario.network.delivery.longestUsualDelay
         else { return nil }
-        let wait = (hop.journey - longest - delay).brief
+        let wait = (flight - longest - delay).brief
         return (latency.distribution == .constant ? wait : "at least \(wait)")
-            + " of it in \(hop.end.node)'s queue"
+            + " of \(hop.carrier.hasParts ? "the flight" : "it") in \(hop.end.node)'s queue"
             + (hop.end.behind.map { " \(Self.text(of: $0))" } ?? "")
     }
 
@@ -149,8 +177,11 @@ extension Carrier {
     /// The link of the message, such as `n3>n8`.
     var link: String { "\(source)>\(destination)" }
 
-    /// True if the message belongs to an anti-entropy exchange.
-    var isAntiEntropy: Bool { kind != .dissemination }
+    /// True if the message belongs to anti-entropy, or to another exchange that repairs losses.
+    var isRepair: Bool { kind != .dissemination }
+
+    /// True if it was sent under a bandwidth limit or with a validation time.
+    var hasParts: Bool { departure.transmission.total > .zero || departure.validationTime > .zero }
 }
 
 extension ValueJourney.Learning {

@@ -52,7 +52,7 @@ struct Explanation {
                 facts += messageFacts + forgettingFacts + downFacts + absenceFacts
                 facts.append(Fact("propagation", propagationText))
             }
-            facts += lastReads?.facts(beside: journey) ?? [readsFact]
+            facts += lastReads?.facts(beside: journey) ?? readsFacts
         }
         if isPartial {
             let unit = lastReads == nil ? "simulated seconds" : "s"
@@ -161,6 +161,14 @@ extension Explanation {
             + completion.at.text + (down.isEmpty ? "" : "; down then: \(down.names())")
     }
 
+    /// The verdict of Maelstrom's checker, without a latency that no reads have sampled.
+    private var readsFacts: [Fact] {
+        if case .stable = journey.reads.verdict, scenario.workload.valueInterval != nil {
+            return []
+        }
+        return [readsFact]
+    }
+
     /// The verdict of Maelstrom's checker.
     var readsFact: Fact {
         switch journey.reads.verdict {
@@ -241,8 +249,8 @@ extension Explanation {
         let learnings = journey.learnings.filter { $0.node == read.node }
         if let next = learnings.first(where: { $0.at >= read.completedAt }) {
             return "\(read.node), which learned it \(next.text)"
-                + (next.carrier?.isAntiEntropy == true
-                    ? " by \(exchangeName)" : ", hop \(next.hop)")
+                + (next.carrier.flatMap(exchangeName(of:)).map { " by \($0)" }
+                    ?? ", hop \(next.hop)")
         }
         if let forgottenAt = learnings.last?.forgottenAt {
             return "\(read.node), which had forgotten it in its crash at \(forgottenAt.text)"

@@ -16,7 +16,8 @@ struct RaceCommand: ParsableCommand {
             seed is ignored. Options outside of quotes apply to both: they override a preset or a \
             file, and a contender's own options override them. Faults from both places are \
             combined. For example: gossip-lab race grid '--topology tree4 --batch-interval 50ms' \
-            --loss 0.01
+            --loss 0.01. A flag that is given both ways makes two contenders: gossip-lab race \
+            --idontwant --no-idontwant --preset ethereum
 
             For each seed, both get the same operations at the same times and nodes, so \
             '--node-count', '--rate' and '--time-limit' must be equal. The exception: if a client \
@@ -25,7 +26,8 @@ struct RaceCommand: ParsableCommand {
 
             Lower is better. Differences are paired by seed, with a 95 % confidence interval \
             (Student's t); an interval that contains 0 is not significant. The winner is better in \
-            msgs/op or in max latency, and worse in neither; a contender with invalid runs loses \
+            msgs/op or in max latency (with --value-interval: in bytes or in mean delivery \
+            latency), and worse in neither; a contender with invalid runs loses \
             to a contender without any. Ctrl-C ends the race and reports the seeds before the \
             first unfinished run. Exit status: 0 after the race, whether or not the runs are \
             valid, 2 when the options are wrong, 70 when the program failed, 130 after Ctrl-C.

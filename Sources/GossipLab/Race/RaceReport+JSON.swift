@@ -6,7 +6,9 @@ extension RaceReport {
     /// The report as a JSON object. The contenders are always `a` and `b`, and latencies are in
     /// milliseconds. Unmeasured metrics are null, and so is the winner if there is none.
     var json: JSONValue {
-        let metrics = Metric.columns.map { ($0.key, json(of: comparison(by: $0))) }
+        let metrics = (Metric.columns + Metric.deliveryColumns).map {
+            ($0.key, json(of: comparison(by: $0)))
+        }
         let results: JSONObject = [
             "names": both { .string(self[$0].name) }, "scenarios": both { self[$0].scenario.json },
             "seeds": .array(heats.map { JSONValue($0.seed) }),

@@ -13,6 +13,10 @@ extension RaceReport {
         lines += Fact("seeds", seedsText).lines()
         lines += Fact(downNodesOf: heats.flatMap { [$0.a, $0.b] })?.lines() ?? []
         lines += [""] + tableLines + [""]
+        for side in Side.allCases {
+            let name = "by kind \(side.rawValue.uppercased())"
+            lines += Fact(name, kindsOf: heats.map { $0[side] })?.lines() ?? []
+        }
         lines += Fact("verdict", verdictText).lines()
         lines += challengeLines
         for (letter, contender) in [("A", a), ("B", b)] {
@@ -77,6 +81,7 @@ extension RaceReport {
         let name = { (side: Side?) in side.map { heads[$0 == .a ? 0 : 1] } ?? "-" }
         var metrics = [Metric.messagesPerOperation, .messagesPerBroadcast, .bytesPerOperation]
         metrics += [0.5, 0.95, 0.99, 1].map { .latency($0) }
+        metrics += [.deliveryMean, .delivery(0.95), .duplicatesPerNode]
         // The challenges set limits on Maelstrom's estimates, so show those as well.
         if Side.allCases.contains(where: { ChallengeLimits.areMeant(for: self[$0].scenario) }) {
             metrics += [0.5, 1].map { .stable($0) }
@@ -88,7 +93,8 @@ extension RaceReport {
         if complete.count < 2 { metrics += [.lost, .incomplete] }
         let rows = metrics.map { metric in
             let comparison = comparison(by: metric)
-            return Self.row(metric.shortHeading, comparison.cells, better: name(comparison.lower))
+            let title = metric.shortHeading.replacing("delivery latency", with: "delivery")
+            return Self.row(title, comparison.cells, better: name(comparison.lower))
         }
         let valid = Side.allCases.map { heats.count - invalidSeeds(of: $0).count }
         return [Self.row("", heads + ["A - B", "± 95 %", "A/B"], better: "better")] + rows + [
@@ -99,7 +105,7 @@ extension RaceReport {
     }
 
     private static func row(_ title: String, _ cells: [String], better: String) -> String {
-        let columns = zip(cells, [10, 10, 10, 10, 7]).map { $0.rightAligned(to: $1) }
+        let columns = zip(cells, [9, 9, 9, 9, 6]).map { " " + $0.rightAligned(to: $1) }
         return title.padded(to: 22) + columns.joined() + "  " + better
     }
 
@@ -110,20 +116,19 @@ extension RaceReport {
         guard !heats.isEmpty else { return "none: no seed was finished by both." }
         let verdict = verdict
         let areValid = verdict.complete.count == 2
-        let (cost, speed) = (
-            comparison(by: .messagesPerOperation), comparison(by: .latency(1))
-        )
+        let (cost, speed) = (comparison(by: criteria.cost), comparison(by: criteria.speed))
+        let (costName, speedName) = (criteria.cost.name, criteria.speed.title)
         let metrics = verdict.text(
             names: [a.name, b.name], verb: areValid && verdict.areLatenciesKnown ? "wins" : nil,
             cost: (
-                cost.advantage { "needs \((100 * (1 - $0 / $1)).brief) % fewer msgs/op" },
-                "no significant difference in msgs/op"
+                cost.advantage { "needs \((100 * (1 - $0 / $1)).brief) % fewer \(costName)" },
+                "no significant difference in \(costName)"
             ),
             speed: (
-                speed.advantage { "is faster, by \(($1 - $0).brief) ms in max latency" },
+                speed.advantage { "is faster, by \(($1 - $0).brief) ms in \(speedName)" },
                 speed.difference.mean == nil
                     ? "no run of both has a latency to compare"
-                    : "no significant difference in max latency"
+                    : "no significant difference in \(speedName)"
             ))
         let text = (metrics.map { "\($0)." } ?? sameText) + repairText
         return areValid ? text : "\(validityText) Otherwise, \(text)"
@@ -136,6 +141,9 @@ extension RaceReport {
         guard repairing.count == 1, let side = repairing.first,
             self[side].scenario.broadcastProtocol.traits.goal == nil
         else { return "" }
+        if let limit = self[side.other].scenario.broadcastProtocol.repairLimit {
+            return " In \(self[side.other].name), \(limit); \(self[side].name) recovers all."
+        }
         return
             " Values dropped by a cut are never delivered by \(self[side.other].name), which "
             + "has no repair; "
@@ -169,8 +177,8 @@ extension RaceReport {
                 ? "the one seed that both finished shows no difference."
                 : "one seed shows no difference: take '--seeds 2' or more."
         }
-        return "no significant difference at 95 %, in msgs/op or in max latency: "
-            + "more '--seeds' may show one."
+        return "no significant difference at 95 %, in \(criteria.cost.name) or in "
+            + "\(criteria.speed.title): more '--seeds' may show one."
     }
 }
 

@@ -19,34 +19,43 @@ struct GoalAnswer {
         goals.reduce(0) { max($0, $1.limitRatio(in: combination.outcomes)) }
     }
 
-    /// The goals, the cheapest combination that meets them or the one that comes nearest, and the
-    /// largest cluster if there are several.
+    /// The goals and, for each task, the cheapest combination that meets them or the one that comes
+    /// nearest; or else the largest cluster.
     var facts: [Fact] {
-        var facts = goals.facts
-        let cost = { (combination: SweepReport.Combination) in
-            combination.outcomes.mean(of: .messagesPerOperation).mean ?? .infinity
-        }
         // The smallest cluster is always the cheapest, so report the sizes instead.
-        if names.showsGrowth { return facts + sizes }
-        let met = report.combinations.filter(isMet)
-        if let best = met.min(by: { cost($0) < cost($1) }) {
-            facts.append(Fact("cheapest", description(of: best)))
-            if let command = SweepReport.command(of: best) { facts.append(Fact("repeat", command)) }
-        } else if let nearest = report.combinations.min(by: { limitRatio($0) < limitRatio($1) }) {
-            facts.append(Fact("none", "nearest is \(description(of: nearest))"))
+        if names.showsGrowth { return goals.facts + sizes }
+        var tasks = names.tasks(of: report)
+        if tasks.count > SweepReport.maxAnsweredTasks { tasks = [Array(tasks.joined())] }
+        let cost: Metric = report.isAboutDeliveries ? .bytes : .messagesPerOperation
+        let mean = { (combination: SweepReport.Combination) in
+            combination.outcomes.mean(of: cost).mean ?? .infinity
+        }
+        var facts = goals.facts
+        for task in tasks {
+            let combinations = task.map { report.combinations[$0] }
+            if let best = combinations.filter(isMet).min(by: { mean($0) < mean($1) }) {
+                facts.append(Fact("cheapest", description(of: best, cost: cost)))
+                if tasks.count == 1, let command = SweepReport.command(of: best) {
+                    facts.append(Fact("repeat", command))
+                }
+            } else if let nearest = combinations.min(by: { limitRatio($0) < limitRatio($1) }) {
+                facts.append(Fact("none", "nearest is \(description(of: nearest, cost: cost))"))
+            }
         }
         return facts
     }
 
-    private func description(of combination: SweepReport.Combination) -> String {
-        let metrics = quantities.filter { $0 != Quantity(.messagesPerOperation) }.map { quantity in
+    private func description(of combination: SweepReport.Combination, cost: Metric) -> String {
+        let metrics = quantities.filter { $0 != Quantity(cost) }.map { quantity in
             let estimate = quantity.estimate(in: combination.outcomes)
             let unit = quantity.metric.unit == .share && estimate.mean != nil ? " %" : ""
             return "\(quantity.text) \(quantity.text(of: estimate))\(unit)"
         }
-        let cost = combination.outcomes.mean(of: .messagesPerOperation).mean
+        let costText = combination.outcomes.mean(of: cost).mean.map {
+            cost == .bytes ? $0.byteText : "\($0.fixed(2)) msgs/op"
+        }
         return "\(names.name(of: combination)): "
-            + (metrics + (cost.map { ["\($0.fixed(2)) msgs/op"] } ?? [])).joined(separator: ", ")
+            + (metrics + [costText].compactMap(\.self)).joined(separator: ", ")
     }
 
     /// The cluster sizes that meet the goals, for each series of a sweep over the node count.

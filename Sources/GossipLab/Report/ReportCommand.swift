@@ -13,8 +13,8 @@ struct ReportCommand: ParsableCommand {
         discussion: """
             Reads lines of 'gossip-lab sweep --output FILE.ndjson' and 'gossip-lab run --format \
             ndjson', from any number of files and machines, and prints what the sweep would have: \
-            a table of means with 95 % confidence intervals, a chart of messages per operation \
-            against latency, and the best combinations. Duplicate runs count once.
+            a table of means with 95 % confidence intervals, a chart of cost \
+            and latency, and the best combinations. Duplicate runs count once.
 
               gossip-lab sweep --topology grid,heap --list-jobs > jobs
               parallel < jobs | gossip-lab report -
@@ -32,6 +32,8 @@ struct ReportCommand: ParsableCommand {
 
     @Option(help: ArgumentHelp("Draw the chart into this file.", valueName: "file"))
     var svg: String?
+
+    @OptionGroup var axes: AxisOptions
 
     func validate() throws {
         try checkFilesDiffer(outputs: ["--svg": svg], inputs: files)
@@ -55,7 +57,14 @@ struct ReportCommand: ParsableCommand {
                 "\(names) \(files.count == 1 ? "has no runs: it is" : "have no runs: they are") "
                     + "empty.")
         }
-        let report = SweepReport(of: collection.runs)
+        let runs = collection.runs
+        for quantity in axes.operands
+        where runs.allSatisfy({ $0.outcome.value(of: quantity) == nil }) {
+            throw InputFailure(
+                "no stored run has '\(quantity.text)': give this axis to 'gossip-lab sweep', which "
+                    + "measures it.")
+        }
+        let report = SweepReport(of: runs).choosingAxes(x: axes.xAxis, y: axes.yAxis)
         try StandardOutput.writeLine(report.text(columns: SweepReport.columns))
         if collection.repeatedCount > 0 {
             let count = collection.repeatedCount

@@ -7,13 +7,15 @@ struct SweepNames {
     /// The options in which combinations differ, in the order of `Scenario.options`, without `--`.
     let varied: [String]
     /// The varied option along which a chart draws lines: the numeric or duration option with the
-    /// most values. Nil if there is none.
+    /// most values among the `lineCandidates`. Nil if there is none.
     let lineOption: String?
     /// The options with the same value in all combinations: the basic ones, such as `node-count`,
     /// and others that differ from the default.
     private let common: [(name: String, value: String)]
     /// The names of the presets if the sweep compares nothing else.
     private let presets: [Scenario: String]
+    /// True if the sweep shows how a cluster behaves as it grows.
+    let showsGrowth: Bool
 
     init(_ report: SweepReport) {
         let fileSettings = report.combinations.map(\.scenario).fileSettingNames
@@ -24,7 +26,14 @@ struct SweepNames {
         // An option does not count as varied just because it is inactive in some combinations.
         let essential = differing.filter { values[$0].subtracting([.absent]).count > 1 }
         let keys = Set(lists.map { list in essential.map { list[$0].value } })
-        let indices = keys.count == lists.count ? essential : differing
+        let indices = (keys.count == lists.count ? essential : differing).filter { index in
+            // Nor does an option that only follows its leader.
+            guard let name = Setting.named(names[index])?.leader,
+                let leader = names.firstIndex(of: name)
+            else { return true }
+            return Set(lists.map { [$0[leader].value, $0[index].value] }).count
+                > values[leader].count
+        }
         varied = indices.map { names[$0] }
         let numeric = indices.filter { index in
             values[index].allSatisfy { $0.quantity != nil || $0 == .absent }
@@ -36,9 +45,14 @@ struct SweepNames {
             lists.count > 1
             && report.combinations.allSatisfy { presets[$0.scenario.seeded(0)] != nil }
         self.presets = arePresets ? presets : [:]
+        let candidates = Self.lineCandidates(
+            among: numeric.map { names[$0] }, on: report.chosenAxes)
         lineOption =
             arePresets
-            ? nil : numeric.max { values[$0].count < values[$1].count }.map { names[$0] }
+            ? nil
+            : numeric.filter { candidates.contains(names[$0]) }
+                .max { values[$0].count < values[$1].count }.map { names[$0] }
+        showsGrowth = lineOption == "node-count" && report.chosenAxes == nil
         common = Self.common(of: report, without: Set(differing.map { names[$0] }))
     }
 
@@ -52,6 +66,15 @@ struct SweepNames {
             always = ["node-count", "topology", "gossip-mode"]
             (base, preset) = (NamedScenario.epidemic.scenario, [("preset", "epidemic")])
         }
+        if first.workload.valueInterval != nil { always.remove("rate") }
+        if report.isAboutDeliveries, first.broadcastProtocol.traits.hasOwnDefaults,
+            let rule = DisseminationRule.all.first(where: {
+                $0.name == first.broadcastProtocol.rule.name
+            })
+        {
+            base.broadcastProtocol.adopt(rule)
+            always.insert("dissemination")
+        }
         if !first.network.hasEqualLinks { always.remove("latency") }
         let own = [first].fileSettingNames
         let options = zip(first.optionsWithoutSeed(and: own), base.optionsWithoutSeed(and: own))
@@ -60,12 +83,46 @@ struct SweepNames {
                 guard !varied.contains(option.name), option.value != .absent,
                     always.contains(option.name) || option.value != standard.value
                 else { return nil }
-                return (option.name, option.value.text.onOneLine)
+                return (option.name, option.value.text(of: option.name))
             }
     }
 
-    /// True if the sweep shows how a cluster behaves as it grows.
-    var showsGrowth: Bool { lineOption == "node-count" }
+    /// The varied options that make the task of a protocol harder or easier.
+    var conditions: [String] { varied.filter(Self.isCondition) }
+
+    private static func isCondition(_ name: String) -> Bool {
+        guard let group = Setting.named(name)?.group else { return false }
+        return ["node-count", "silent-nodes", "validation"].contains(name)
+            || [.clients, .network, .faults].contains(group)
+    }
+
+    /// Returns the numeric options along which lines may run. On chosen axes, an option on an axis
+    /// comes first, and a condition last.
+    private static func lineCandidates(among names: [String], on axes: SweepReport.Axes?)
+        -> [String]
+    {
+        guard let axes else { return names }
+        let onAxes = [axes.x, axes.y].filter { $0.metric.subject == .settings }
+            .map { String($0.metric.name.trimmingPrefix("--")) }
+        let groups = [names.filter(onAxes.contains), names.filter { !isCondition($0) }]
+        return groups.first { !$0.isEmpty } ?? names
+    }
+
+    /// Returns the conditions for whose values a chart has separate plots; none if it has no lines,
+    /// or if the plots would be too many.
+    func panelOptions(of report: SweepReport) -> [String] {
+        guard report.chosenAxes != nil, lineOption != nil else { return [] }
+        let options = conditions.filter { $0 != lineOption }
+        return Set(report.combinations.map { text(of: $0, for: options) }).count <= 4 ? options : []
+    }
+
+    /// Returns the indices of the combinations that compete with each other. On chosen axes, those
+    /// are the combinations under the same `conditions`, and otherwise all.
+    func tasks(of report: SweepReport) -> [[Int]] {
+        let conditions = report.chosenAxes == nil ? [] : conditions
+        return Array(report.combinations.indices)
+            .grouped { text(of: report.combinations[$0], for: conditions) }.map(\.elements)
+    }
 
     /// The common options, for instance `node-count 25, rate 100`.
     var commonText: String { common.map { "\($0.name) \($0.value)" }.joined(separator: ", ") }
@@ -91,16 +148,19 @@ struct SweepNames {
     }
 
     /// Returns the name of the chart line through `combination`: its varied options without
-    /// `lineOption`.
-    func seriesName(of combination: SweepReport.Combination) -> String {
+    /// `lineOption` and `others`.
+    func seriesName(of combination: SweepReport.Combination, without others: [String] = [])
+        -> String
+    {
         presets[combination.scenario.seeded(0)]
-            ?? text(of: combination, for: varied.filter { $0 != lineOption })
+            ?? text(
+                of: combination, for: varied.filter { $0 != lineOption && !others.contains($0) })
     }
 
     /// Returns the clusters of each series by ascending size, the series in the order of `report`.
     func clusters(of report: SweepReport) -> [(series: String, clusters: [SweepReport.Combination])]
     {
-        report.combinations.grouped(by: seriesName).map { name, clusters in
+        report.combinations.grouped { seriesName(of: $0) }.map { name, clusters in
             (name, clusters.sorted { $0.scenario.nodeCount < $1.scenario.nodeCount })
         }
     }
@@ -108,15 +168,17 @@ struct SweepNames {
     /// Returns the value of `lineOption` for `combination`, such as `50ms`; empty if there are no
     /// lines.
     func pointLabel(of combination: SweepReport.Combination) -> String {
-        lineOption.map { combination.scenario.value(of: $0)?.text.onOneLine ?? "-" } ?? ""
+        lineOption.map { combination.scenario.value(of: $0)?.text(of: $0) ?? "-" } ?? ""
     }
 
     /// Returns the value of `option` for `combination`, `-` if it is inactive there.
     func value(of option: String, in combination: SweepReport.Combination) -> String {
-        combination.scenario.value(of: option)?.words.onOneLine ?? "-"
+        guard let value = combination.scenario.value(of: option) else { return "-" }
+        return value.quantity == nil ? value.words.onOneLine : value.text(of: option)
     }
 
-    private func text(of combination: SweepReport.Combination, for names: [String]) -> String {
+    /// Returns the values of some options for `combination`, such as `tree4, 50ms`.
+    func text(of combination: SweepReport.Combination, for names: [String]) -> String {
         let numericCount = names.count { combination.scenario.value(of: $0)?.quantity != nil }
         return names.compactMap { name in
             switch combination.scenario.value(of: name) {
@@ -125,9 +187,11 @@ struct SweepNames {
             case .texts([])?, .text("none")?: return "no \(name)"
             case let value?:
                 // Without its name, a number could belong to any of several options.
+                let text = value.text(of: name)
+                let hasOwnUnit = name == "bandwidth" || name == "value-size" && text.hasSuffix("B")
                 let needsName =
-                    value.quantity != nil && (numericCount > 1 || !value.isDuration)
-                return (needsName ? "\(name) \(value.text)" : value.text).onOneLine
+                    value.quantity != nil && (numericCount > 1 || !value.isDuration) && !hasOwnUnit
+                return needsName ? "\(name) \(text)" : text
             }
         }
         .joined(separator: ", ")
@@ -212,18 +276,28 @@ extension SettingValue {
         }
     }
 
+    /// Returns the value of the option `name` on one line, a round value size with its unit.
+    fileprivate func text(of name: String) -> String {
+        guard name == "value-size", case .integer(let size) = self, size > 0, size % 1_000 == 0
+        else { return text.onOneLine }
+        return size % 1_000_000 == 0 ? "\(size / 1_000_000)MB" : "\(size / 1_000)kB"
+    }
+
     /// Returns true if this value sorts before `other`, another value of the same option.
     fileprivate func comesBefore(_ other: SettingValue) -> Bool {
         if let quantity, let other = other.quantity { return quantity < other }
         return text < other.text
     }
 
-    /// The value as a number, a duration in microseconds; nil for anything else.
+    /// The value as a number, a duration in microseconds, a bandwidth in bits per second; nil for
+    /// anything else.
     fileprivate var quantity: Double? {
         switch self {
         case .integer(let integer): Double(integer)
         case .number(let number): number
         case .duration(let duration): Double(duration.microseconds)
+        case .text(let text) where text.hasSuffix("bit"):
+            OptionText.bitsPerSecond(text[...]).map { Double($0) }
         case .text, .flag, .texts, .absent: nil
         }
     }

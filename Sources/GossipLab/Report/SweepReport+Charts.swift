@@ -31,19 +31,21 @@ extension TradeOffChart {
     /// Creates the chart of `report`. Pass `names` to avoid computing them again.
     init(_ report: SweepReport, _ names: SweepNames? = nil) {
         let names = names ?? SweepNames(report)
-        let front = Set(report.front)
+        let (front, axes) = (Set(report.fronts(names).joined()), report.axes)
         let best = report.questions.map { question in
             (question.name, report.cheapest(within: question.limits)?.scenario)
         }
+        let panelOptions = names.panelOptions(of: report)
         var points: [(series: String, point: Point)] = []
         for (index, combination) in report.combinations.enumerated() {
             let (name, label) = (names.name(of: combination), names.pointLabel(of: combination))
             let point = Point(
-                combination, by: report.latency, label: label.isEmpty ? name : label, name: name)
+                combination, on: axes, label: label.isEmpty ? name : label, name: name)
             guard var point else { continue }
             if front.contains(index) { point.rank = .front }
             point.bestFor = best.filter { $0.1 == combination.scenario }.map(\.0)
-            points.append((names.seriesName(of: combination), point))
+            point.panel = names.text(of: combination, for: panelOptions)
+            points.append((names.seriesName(of: combination, without: panelOptions), point))
         }
         let series = points.grouped(by: \.series)
         let counts = report.combinations.map(\.outcomes.count)
@@ -55,7 +57,8 @@ extension TradeOffChart {
             },
             isChallenge: report.isChallenge, hasLines: names.lineOption != nil,
             subtitle: [names.subtitle, most > 1 ? "means of \(seeds) seeds" : ""]
-                .filter { !$0.isEmpty }.joined(separator: "; "))
+                .filter { !$0.isEmpty }.joined(separator: "; "), axes: report.chosenAxes)
+        if report.chosenAxes != nil { labelName = names.lineOption.map { "--\($0)" } }
     }
 
     /// Returns a letter for each series: its initial if that is unique, otherwise the next free
@@ -73,29 +76,38 @@ extension TradeOffChart {
     /// true.
     func text(columns: Int, isUTF8: Bool) -> String {
         guard !points.isEmpty else { return "no combination has the statistics for a chart" }
-        let chart = CellChart(self, columns: min(columns, 118), rows: 22, isASCII: !isUTF8)
-        let width = chart.rows[0].count
-        let rows = chart.rows.map { row in
-            String(row.map { $0?.character ?? " " }).trimmingTrailingBlanks
+        let panels = panels
+        let charts = panels.map {
+            CellChart(
+                $0.chart, columns: min(columns, 118), rows: panels.count > 1 ? 12 : 22,
+                isASCII: !isUTF8)
         }
-        let title = latencyTitle.replacing("maximum", with: "max")
-        let key = keyEntries(in: chart).joined(separator: "   ")
+        let width = charts[0].rows[0].count
+        let plots = zip(panels, charts).flatMap { panel, chart in
+            let heading = axes == nil ? "msgs/op" : yHeading
+            return [panel.name.isEmpty ? heading : "\(panel.name): \(heading)"]
+                + chart.rows.map { String($0.map { $0?.character ?? " " }).trimmingTrailingBlanks }
+        }
+        let title = xTitle.replacing("maximum", with: "max")
+        let key = keyEntries(in: charts).joined(separator: "   ")
             .wrapped(to: width - 6, apart: "   ").map { "      " + $0 }
-        return (["msgs/op"] + rows + [title.rightAligned(to: width), ""] + key)
-            .joined(separator: "\n")
+        return (plots + [title.rightAligned(to: width), ""] + key).joined(separator: "\n")
     }
 
-    private func keyEntries(in chart: CellChart) -> [String] {
+    private func keyEntries(in charts: [CellChart]) -> [String] {
         var entries: [String] = []
         for (index, series) in series.enumerated() where !series.name.isEmpty {
-            let cover = chart.cover(ofSeries: index).map { " (under \($0))" } ?? ""
-            entries.append("\(series.sign) \(series.name)\(cover)")
+            let cover = charts.lazy.compactMap { $0.cover(ofSeries: index) }.first
+            entries.append("\(series.sign) \(series.name)\(cover.map { " (under \($0))" } ?? "")")
+        }
+        if let labelName {
+            entries.append("\(joinsLabels ? "after" : "beside") a letter: \(labelName)")
         }
         if points.contains(where: { $0.rank == .front }) { entries.append("CAPITAL on the front") }
         if points.contains(where: { $0.rank == .incomparable }) {
             entries.append("x values lost or unmeasured")
         }
-        if let sign = chart.referenceSign {
+        if let sign = charts[0].referenceSign {
             entries.append("\(sign) reference: a well-run hub, by true latency")
         }
         return entries

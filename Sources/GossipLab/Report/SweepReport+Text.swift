@@ -19,7 +19,7 @@ extension SweepReport {
         let names = SweepNames(self)
         let goals = GoalAnswer(goals: goals, report: self, names: names)
         // A single value has no trade-off between latency and messages per operation.
-        let hasTradeOff = !endsAtConvergence
+        let hasTradeOff = !endsAtConvergence || chosenAxes != nil
         let chart =
             GrowthChart(self, names)?.text(isUTF8: isUTF8)
             ?? (hasTradeOff
@@ -39,10 +39,10 @@ extension SweepReport {
     private func head(_ names: SweepNames) -> [Fact] {
         let runs = combinations.flatMap(\.outcomes)
         let invalidCount = runs.count { !$0.isValid }
+        let axes = axes
         let unmeasuredCount =
-            runs.count - combinations.reduce(0) { $0 + $1.measuredCount(by: latency) }
-        let unequal = names.varied.filter(Self.affectsDifficulty)
-            .filter { $0 != "node-count" || !names.showsGrowth }
+            runs.count - combinations.reduce(0) { $0 + $1.measuredCount(by: axes) }
+        let unequal = names.conditions.filter { $0 != "node-count" || !names.showsGrowth }
         var facts = [Fact("common", names.commonText), Fact("seeds", seedsText)]
             .filter { !$0.text.isEmpty }
         if names.varied.contains("topology"),
@@ -61,14 +61,15 @@ extension SweepReport {
                         + "combinations are not on the front"))
         }
         if unmeasuredCount > 0 {
+            let lack = chosenAxes == nil ? "latency to measure" : "finite value on an axis"
             facts.append(
                 Fact(
                     "unmeasured",
-                    "\(unmeasuredCount.of("run")) had no latency to measure: such "
+                    "\(unmeasuredCount.of("run")) had no \(lack): such "
                         + "combinations are not on the front, and their means are over the other "
                         + "runs"))
         }
-        if !unequal.isEmpty {
+        if !unequal.isEmpty, chosenAxes == nil {
             facts.append(
                 Fact(
                     "caution",
@@ -76,12 +77,6 @@ extension SweepReport {
                         + "front compares unequal tasks"))
         }
         return facts
-    }
-
-    /// True if the option makes the task of a protocol harder or easier.
-    private static func affectsDifficulty(_ name: String) -> Bool {
-        guard let group = Setting.named(name)?.group else { return false }
-        return name == "node-count" || [.clients, .network, .faults].contains(group)
     }
 
     private var seedsText: String {
@@ -105,6 +100,7 @@ extension SweepReport {
     /// Returns the best combination for each challenge and for both, and the command that repeats
     /// the last. If the challenges do not apply, returns the two ends of the Pareto front.
     private func answer(_ names: SweepNames) -> [String] {
+        if chosenAxes != nil { return lowest(names).map(\.line) }
         // The cluster size is a given, not a setting to optimize.
         if names.showsGrowth || endsAtConvergence { return [] }
         guard isChallenge else { return ends(names).map(\.line) }

@@ -4,12 +4,30 @@ import Text
 
 /// The table of a sweep, with a row for each combination, and as many columns as fit.
 struct SweepTable {
+    private typealias Combination = SweepReport.Combination
+
     private struct Column {
         /// The heading, on two lines.
         let head: (String, String)
         let cells: [String]
         /// True if the column may be left out of a table that is too wide.
-        var isOptional = false
+        var isOptional: Bool
+        /// The metric whose means are the cells; nil for any other column.
+        var metric: Metric?
+
+        init(
+            _ head: (String, String), of rows: [Combination], isOptional: Bool = false,
+            cell: (Combination) -> String
+        ) {
+            (self.head, cells, self.isOptional) = (head, rows.map(cell), isOptional)
+        }
+
+        /// The same column, which is never left out.
+        var required: Column {
+            var column = self
+            column.isOptional = false
+            return column
+        }
 
         var width: Int { ([head.0, head.1] + cells).reduce(0) { max($0, $1.columns) } }
     }
@@ -23,6 +41,7 @@ struct SweepTable {
     private let goals: GoalAnswer
     private let plusMinus: String
     private let front: Set<Int>
+    private let isAboutDeliveries: Bool
 
     init(_ report: SweepReport, _ names: SweepNames, _ goals: GoalAnswer, isUTF8: Bool) {
         self.report = report
@@ -30,16 +49,22 @@ struct SweepTable {
         self.goals = goals
         plusMinus = isUTF8 ? "±" : "+-"
         // A Pareto front across cluster sizes is meaningless: the smallest always wins.
-        front = names.showsGrowth || report.endsAtConvergence ? [] : Set(report.front)
+        let hasFront = report.chosenAxes != nil || !names.showsGrowth && !report.endsAtConvergence
+        front = hasFront ? Set(report.fronts(names).joined()) : []
+        isAboutDeliveries = report.isAboutDeliveries
     }
 
     /// Returns the table in lines of at most `columns` characters, unless the options alone are
     /// wider.
     func lines(columns: Int) -> [String] {
-        let indices = Array(
+        var indices = Array(
             report.combinations.indices
                 .filter { !isShortened || front.isEmpty || front.contains($0) }
                 .prefix(Self.maxRows))
+        if report.chosenAxes != nil {
+            indices = indices.grouped { names.seriesName(of: report.combinations[$0]) }
+                .flatMap(\.elements)
+        }
         let columns = fitting(indices, in: columns)
         var lines = [columns.map(\.head.0), columns.map(\.head.1)].map {
             ("  " + row($0, of: columns)).trimmingTrailingBlanks
@@ -63,17 +88,25 @@ struct SweepTable {
 
     private var notes: [String] {
         var notes: [String] = []
+        let axes = report.axes
+        var rule = "nothing else is both cheaper and faster"
+        if report.chosenAxes != nil {
+            let conditions = names.conditions.joined(separator: ", ")
+            rule =
+                "nothing \(conditions.isEmpty ? "else" : "with this \(conditions)") is lower on both axes"
+        }
         if isShortened && front.isEmpty {
             notes.append(
                 "the first \(Self.maxRows) of \(report.combinations.count) combinations"
-                    + (names.showsGrowth ? "" : ": none is valid in all runs, so there is no front")
+                    + (names.showsGrowth || report.chosenAxes != nil
+                        ? "" : ": none is valid in all runs, so there is no front")
             )
         } else if isShortened {
             notes.append(
                 "* the Pareto front, \(front.count) of \(report.combinations.count) combinations: "
-                    + "nothing else is both cheaper and faster")
+                    + rule)
         } else if !front.isEmpty {
-            notes.append("* on the Pareto front: nothing else is both cheaper and faster")
+            notes.append("* on the Pareto front: \(rule)")
         }
         if report.endsAtConvergence && report.hasRounds {
             if report.combinations.contains(where: {
@@ -82,7 +115,7 @@ struct SweepTable {
                 notes.append("(1) mean over this many runs: the others did not converge")
             }
         } else if report.combinations.contains(where: {
-            $0.measuredCount(by: report.latency) < $0.outcomes.count
+            $0.measuredCount(by: axes) < $0.outcomes.count
         }) {
             notes.append("(1) mean over this many runs: the others had nothing to measure")
         }
@@ -103,80 +136,140 @@ struct SweepTable {
         return columns
     }
 
-    private func columns(of combinations: [SweepReport.Combination]) -> [Column] {
-        func column(
-            _ head: (String, String), isOptional: Bool = false,
-            cell: (SweepReport.Combination) -> String
-        ) -> Column {
-            Column(head: head, cells: combinations.map(cell), isOptional: isOptional)
-        }
-        func share(_ count: Int, of combination: SweepReport.Combination) -> String {
+    private func columns(of rows: [Combination]) -> [Column] {
+        func share(_ count: Int, of combination: Combination) -> String {
             "\(count)/\(combination.outcomes.count)"
         }
         var columns = names.varied.map { name in
-            column(Self.head(name)) { names.value(of: name, in: $0) }
+            Column(Self.head(name), of: rows) { names.value(of: name, in: $0) }
         }
-        if combinations.contains(where: { $0.outcomes.mean(of: .down).mean ?? 0 > 0 }) {
+        columns += reachColumns(of: rows)
+        let chosen = [report.chosenAxes?.y, report.chosenAxes?.x].compactMap(\.self)
+        let usual = isAboutDeliveries ? deliveryColumns(of: rows) : latencyColumns(of: rows)
+        columns += chosen.filter { !names.varied.contains($0.metric.name) }.map { quantity in
+            usual.first { $0.metric == quantity.metric && quantity.instant == nil }?.required
+                ?? column(of: quantity, in: rows)
+        }
+        columns += usual.filter { column in
+            !chosen.contains { $0.metric == column.metric && $0.instant == nil }
+        }
+        let cost: Metric = isAboutDeliveries ? .duplicatesPerNode : .messagesPerOperation
+        let shown = [cost, .rounds, .residue].map { Quantity($0) }
+        for quantity in goals.quantities where !shown.contains(quantity) {
+            let unit = quantity.metric.unit == .share ? ", %" : ""
             columns.append(
-                column(("nodes", "down")) { combination in
+                Column(("goal:", quantity.text + unit), of: rows) {
+                    quantity.text(of: quantity.estimate(in: $0.outcomes))
+                })
+        }
+        if !goals.goals.isEmpty {
+            columns.append(
+                Column(("meets", "goals"), of: rows) { goals.isMet(by: $0) ? "yes" : "no" })
+        }
+        if !rows.allSatisfy(\.isValid) {
+            columns.append(
+                Column(("valid", "runs"), of: rows) {
+                    share($0.outcomes.count(where: \.isValid), of: $0)
+                })
+        }
+        if report.isChallenge {
+            columns += ChallengeLimits.all.map { limits in
+                Column(("within", limits.shortName), of: rows) {
+                    share($0.count(within: limits), of: $0)
+                }
+            }
+        }
+        return columns
+    }
+
+    /// Returns the columns for the nodes that are down, the rounds and the reach, where they apply.
+    private func reachColumns(of rows: [Combination]) -> [Column] {
+        var columns: [Column] = []
+        if rows.contains(where: { $0.outcomes.mean(of: .down).mean ?? 0 > 0 }) {
+            columns.append(
+                Column(("nodes", "down"), of: rows) { combination in
                     let mean = combination.outcomes.mean(of: .down).mean ?? 0
                     return mean.fixed(mean == mean.rounded() ? 0 : 1)
                 })
         }
         if report.hasRounds {
             columns.append(
-                column(("", "rounds")) { text($0.outcomes.mean(of: .rounds), of: $0, 1) })
+                Column(("", "rounds"), of: rows) { text($0.outcomes.mean(of: .rounds), of: $0, 1) })
         }
-        let shares = combinations.compactMap { $0.outcomes.mean(of: .reachedShare).mean }
+        let shares = rows.compactMap { $0.outcomes.mean(of: .reachedShare).mean }
         let isReachWanted = report.hasRounds || goals.goals.contains { $0.metric == .residue }
         if shares.contains(where: { isReachWanted || $0 < 1 }) {
             columns.append(
-                column(("reached,", "%"), isOptional: !isReachWanted) { combination in
+                Column(("reached,", "%"), of: rows, isOptional: !isReachWanted) { combination in
                     combination.outcomes.mean(of: .reachedShare).mean.map { ($0 * 100).fixed(2) }
                         ?? "-"
                 })
         }
-        if report.endsAtConvergence {
-            columns.append(column(("messages", "per node")) { text($0.messagesPerNode, of: $0, 1) })
-        } else {
-            columns.append(column(("", "msgs/op")) { text($0, .messagesPerOperation) })
-        }
-        if report.endsAtConvergence && report.hasRounds {
-            // The rounds are the latency.
-        } else if report.isChallenge {
-            columns += [
-                column(("stable", "p50, ms")) { text($0, .stable(0.5)) },
-                column(("stable", "max, ms")) { text($0, .stable(1)) },
-                column(("true", "max, ms"), isOptional: true) { text($0, .latency(1)) },
-            ]
-        } else {
-            columns += [
-                column(("median,", "ms")) { text($0, .latency(0.5)) },
-                column(("p99,", "ms"), isOptional: true) { text($0, .latency(0.99)) },
-                column(("max,", "ms")) { text($0, .latency(1)) },
-            ]
-        }
-        let shown = [.messagesPerOperation, .rounds, .residue].map { Quantity($0) }
-        for quantity in goals.quantities where !shown.contains(quantity) {
-            let unit = quantity.metric.unit == .share ? ", %" : ""
-            columns.append(
-                column(("goal:", quantity.text + unit)) {
-                    quantity.text(of: quantity.estimate(in: $0.outcomes))
-                })
-        }
-        if !goals.goals.isEmpty {
-            columns.append(column(("meets", "goals")) { goals.isMet(by: $0) ? "yes" : "no" })
-        }
-        if !combinations.allSatisfy(\.isValid) {
-            columns.append(
-                column(("valid", "runs")) { share($0.outcomes.count(where: \.isValid), of: $0) })
-        }
+        return columns
+    }
+
+    /// Returns the columns for messages, and for the time until all nodes have a value.
+    private func latencyColumns(of rows: [Combination]) -> [Column] {
+        let cost =
+            report.endsAtConvergence
+            ? Column(("messages", "per node"), of: rows) { text($0.messagesPerNode, of: $0, 1) }
+            : column(("", "msgs/op"), .messagesPerOperation, in: rows)
+        // The rounds are the latency.
+        if report.endsAtConvergence && report.hasRounds { return [cost] }
         if report.isChallenge {
-            columns += ChallengeLimits.all.map { limits in
-                column(("within", limits.shortName)) { share($0.count(within: limits), of: $0) }
-            }
+            return [
+                cost, column(("stable", "p50, ms"), .stable(0.5), in: rows),
+                column(("stable", "max, ms"), .stable(1), in: rows),
+                column(("true", "max, ms"), .latency(1), in: rows, isOptional: true),
+            ]
+        }
+        return [
+            cost, column(("median,", "ms"), .latency(0.5), in: rows),
+            column(("p99,", "ms"), .latency(0.99), in: rows, isOptional: true),
+            column(("max,", "ms"), .latency(1), in: rows),
+        ]
+    }
+
+    private func deliveryColumns(of rows: [Combination]) -> [Column] {
+        var columns = [
+            column(("delivery", "mean, ms"), .deliveryMean, in: rows, isOptional: true),
+            column(("duplicates", "per node"), .duplicatesPerNode, in: rows, isOptional: true),
+            column(("delivery", "p95, ms"), .delivery(0.95), in: rows, isOptional: true),
+            column(of: Quantity(.bytes), in: rows, isOptional: true),
+            column(("", "msgs/op"), .messagesPerOperation, in: rows, isOptional: true),
+        ]
+        // Clients that send values at an interval do not read.
+        if rows.contains(where: { $0.scenario.workload.valueInterval != nil }) {
+            columns.removeLast()
         }
         return columns
+    }
+
+    private func column(
+        _ head: (String, String), _ metric: Metric, in rows: [Combination], isOptional: Bool = false
+    ) -> Column {
+        var column = Column(head, of: rows, isOptional: isOptional) {
+            text($0.outcomes.mean(of: metric), of: $0, metric.cell)
+        }
+        column.metric = metric
+        return column
+    }
+
+    /// Returns the column of any quantity, under its name.
+    private func column(
+        of quantity: Quantity, in rows: [Combination], isOptional: Bool = false
+    ) -> Column {
+        let metric = quantity.metric
+        let head =
+            metric.isTime || metric.unit == .share
+            ? (quantity.text + ",", metric.isTime ? "ms" : "%") : Self.head(quantity.text)
+        var column = Column(head, of: rows, isOptional: isOptional) { combination in
+            let estimate = combination.mean(of: quantity)
+            guard metric.unit != .bytes else { return estimate.mean?.byteText ?? "-" }
+            return text(estimate, of: combination, metric.cell)
+        }
+        column.metric = metric
+        return column
     }
 
     /// Returns an option's name on two lines, broken at a hyphen.
@@ -187,18 +280,14 @@ struct SweepTable {
         return (String(option[...hyphen]), String(option[option.index(after: hyphen)...]))
     }
 
-    /// Returns a mean with its margin of error, or with the number of runs if only some of them
-    /// have the metric.
-    private func text(_ combination: SweepReport.Combination, _ metric: Metric) -> String {
-        text(combination.outcomes.mean(of: metric), of: combination, metric.cell)
-    }
-
     private func text(
         _ estimate: MeanEstimate, of combination: SweepReport.Combination, _ decimals: Int
     ) -> String {
         text(estimate, of: combination) { $0.fixed(decimals) }
     }
 
+    /// Returns a mean with its margin of error, or with the number of runs if only some of them
+    /// have the metric.
     private func text(
         _ estimate: MeanEstimate, of combination: SweepReport.Combination,
         _ format: (Double) -> String

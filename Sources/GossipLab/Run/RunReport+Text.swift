@@ -15,9 +15,12 @@ extension RunReport {
             Fact("scenario", scenario.summary), Fact("messages", ratiosText),
             Fact("counts", countsText), Fact("payload", payloadText),
         ]
+        facts += Fact(kindsOf: traffic)?.wrapped() ?? []
         if let faultsText { facts.append(Fact("faults", faultsText)) }
         if protocolReport.progress == nil || traffic.broadcastCount > 0 {
-            facts += [Fact("propagation", propagationText), Fact("stable", stableText)]
+            facts += deliveryFacts + [Fact("propagation", propagationText)]
+            // Clients that send values at an interval do not read.
+            if scenario.workload.valueInterval == nil { facts.append(Fact("stable", stableText)) }
         }
         facts += epidemicFacts
         var results = membership.map { [Experiment(scenario).probeTraffic.fact] + $0.facts } ?? []
@@ -27,6 +30,7 @@ extension RunReport {
                 verdict(on: limits).map { Fact(limits.name, $0) }
             }
         }
+        results += advice?.wrapped() ?? []
         results += [Fact("digest", digest.digestText), Fact("repeat", command), verdict]
         return (facts.map(\.line) + (groups?.lines ?? []) + results.map(\.line)).joined(
             separator: "\n")
@@ -69,6 +73,23 @@ extension RunReport {
         return counts.isEmpty ? nil : counts.map { "\($0.0) \($0.1)" }.joined(separator: ", ")
     }
 
+    /// The latency per delivery and the duplicates per node, as far as they were measured.
+    private var deliveryFacts: [Fact] {
+        let latency = Metric.deliveryMean.value(in: self).map { mean in
+            let quantiles = [0.5, 0.95, 0.99, 1].compactMap { (share: Double) in
+                Metric.delivery(share).value(in: self).map {
+                    "\(share.percentileLabel) \($0.fixed(0))"
+                }
+            }
+            let numbers = (["mean \(mean.fixed(0))"] + quantiles).joined(separator: "  ")
+            return Fact("delivery", "\(numbers) ms until a node has a value")
+        }
+        let duplicates = Metric.duplicatesPerNode.value(in: self).map {
+            Fact("duplicates", "\($0.fixed(2)) per node and value")
+        }
+        return [duplicates, latency].compactMap(\.self)
+    }
+
     /// The word for a node that must have all values.
     private var judgedNoun: String { scenario.judgesLiveNodes ? nodeNoun : "node" }
 
@@ -90,6 +111,18 @@ extension RunReport {
     }
 
     // MARK: Verdicts
+
+    /// The likely causes of missing values if the protocol recovers only recent ones; else nil.
+    private var advice: Fact? {
+        let spreading = scenario.broadcastProtocol
+        guard !isPartial, !areAllDown, !propagation.incomplete.isEmpty,
+            let limit = spreading.repairLimit
+        else { return nil }
+        let count = spreading.silentNodes(among: scenario.nodeCount).count
+        let silence =
+            count == 0 ? "" : "\(count.grouped("node is", plural: "nodes are")) silent, and "
+        return Fact("advice", "\(silence)\(limit): add '--gossip-mode push-pull-digest'")
+    }
 
     private var verdict: Fact {
         if isPartial {

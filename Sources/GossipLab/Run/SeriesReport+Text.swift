@@ -26,12 +26,18 @@ extension SeriesReport {
             Fact("scenario", scenario.summaryWithoutSeed).line, Fact("seeds", seedsText).line, "",
             Self.row("", ["mean", "95 % from", "to"]),
         ]
-        var metrics = Metric.columns + (hasRounds ? [.rounds] : [])
+        // Clients that send values at an interval do not read.
+        let unmeasured =
+            scenario.workload.valueInterval == nil ? [] : Quantiles<Int>.shares.map(Metric.stable)
+        var metrics = Metric.columns.filter { !unmeasured.contains($0) }
+        metrics += [.deliveryMean, .delivery(0.95), .duplicatesPerNode]
+        if hasRounds { metrics.append(.rounds) }
         if hasRounds || outcomes.mean(of: .reachedShare).mean ?? 1 < 1 {
             metrics += [.reachedShare]
         }
         lines += metrics.map { Self.row($0.shortHeading, outcomes.mean(of: $0), times: $0.scale) }
         lines += [Self.row("valid runs, %", validShare, times: 100), ""]
+        lines += Fact("by kind", kindsOf: outcomes)?.lines() ?? []
         if let fact = Fact(downNodesOf: outcomes) { lines.append(fact.line) }
         if scenario.network.latencyMap?.groups.count ?? 0 > 1 {
             lines.append(Fact("groups", "a run without --seeds has statistics per group").line)
@@ -67,7 +73,7 @@ extension SeriesReport {
 
     /// Returns a line of a table with a title and several metrics.
     static func row(_ title: String, _ cells: [String]) -> String {
-        title.padded(to: 26) + cells.map { $0.rightAligned(to: 12) }.joined()
+        title.padded(to: 26) + cells.map { " " + $0.rightAligned(to: 11) }.joined()
     }
 
     private static func row(
@@ -83,7 +89,7 @@ extension SeriesReport {
     var json: JSONValue {
         var metrics = Metric.columns + [.reachedShare] + (hasRounds ? [.rounds] : [])
         if outcomes.mean(of: .down).mean ?? 0 > 0 { metrics.append(.down) }
-        let means = metrics.map { ($0.key, outcomes.mean(of: $0).json) }
+        let means = (metrics + Metric.deliveryColumns).map { ($0.key, outcomes.mean(of: $0).json) }
         let results: JSONObject = [
             "scenario": scenario.json,
             "seeds": ["first": JSONValue(scenario.seed), "count": JSONValue(outcomes.count)],

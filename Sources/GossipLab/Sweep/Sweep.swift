@@ -84,7 +84,7 @@ extension SweepCommand {
                 "'--output \(output ?? "")' cannot be written: \(failure). "
                     + advice(for: failure, after: sweep, in: file))
         }
-        if !printsRuns, sweep.completedCount == runs.count { try measureGoals(in: &sweep) }
+        if sweep.completedCount == runs.count { try measureQuantities(in: &sweep) }
         try report(on: sweep, countBefore: countBefore)
     }
 
@@ -104,12 +104,15 @@ extension SweepCommand {
         }
     }
 
-    private func measureGoals(in sweep: inout Sweep) throws {
+    /// Measures what the goals and the axes need, as far as anything shows them.
+    private func measureQuantities(in sweep: inout Sweep) throws {
+        let quantities =
+            (printsRuns ? [] : goals.quantities) + (printsRuns && svg == nil ? [] : axes.operands)
         let line = ProgressLine()
         defer { line.clear() }
-        guard sweep.measure(goals.quantities, while: { line.update { "measuring the goals" } })
+        guard sweep.measure(quantities, while: { line.update { "measuring the metrics" } })
         else {
-            StandardError.writeLine("gossip-lab: ended before the goals were measured")
+            StandardError.writeLine("gossip-lab: ended before the metrics were measured")
             throw ExitCode.interrupted
         }
     }
@@ -136,7 +139,8 @@ extension SweepCommand {
         let report = SweepReport(
             of: zip(sweep.runs, sweep.outcomes).compactMap { run, outcome in
                 outcome.map { (run, $0) }
-            })
+            }
+        ).choosingAxes(x: axes.xAxis, y: axes.yAxis)
         if !printsRuns {
             if completedCount > 0 {
                 try StandardOutput.writeLine(

@@ -18,7 +18,10 @@ struct SweepCommand: ParsableCommand {
     }
 
     @Option(
-        "The number of seeds for each combination, from --seed on. (default: 10)", in: 1...100_000)
+        """
+        The number of seeds for each combination, from --seed on. (default: 10; 3 with \
+        --value-interval and 1000 nodes or more)
+        """, in: 1...100_000)
     var seeds: Int?
 
     @Option(
@@ -36,6 +39,8 @@ struct SweepCommand: ParsableCommand {
 
     @Option(help: ArgumentHelp("Draw the chart into this file.", valueName: "file"))
     var svg: String?
+
+    @OptionGroup var axes: AxisOptions
 
     @Option(
         name: .customLong("goal"), parsing: .unconditionalSingleValue,
@@ -67,7 +72,7 @@ struct SweepCommand: ParsableCommand {
     private var plan: SweepPlan?
 
     private enum CodingKeys: String, CodingKey {
-        case seeds, output, parallel, svg, goalLists, format, listJobs, arguments
+        case seeds, output, parallel, svg, axes, goalLists, format, listJobs, arguments
     }
 
     mutating func validate() throws {
@@ -80,6 +85,7 @@ struct SweepCommand: ParsableCommand {
             }
             let others = [
                 ("svg", svg != nil), ("parallel", parallel != nil), ("format", format != nil),
+                ("x-axis", axes.xAxis != nil), ("y-axis", axes.yAxis != nil),
             ]
             if let other = others.first(where: { $0.1 }) {
                 throw ValidationError("'--list-jobs' runs nothing: leave '--\(other.0)' out.")
@@ -123,6 +129,7 @@ extension SweepCommand {
 
           --topology grid,heap,tree4        a list
           --batch-interval 0ms..500ms/50ms  a range and its step, ends included
+          --d 4..12                         whole numbers need no step
           --loss 0,0.01..0.05/0.02          a list with a range in it
           --seed 1,5,9                      seeds one by one, in place of --seeds
           --gossip-relay --no-gossip-relay  a flag both ways
@@ -134,7 +141,9 @@ extension SweepCommand {
         to a combination, such as a gossip interval without anti-entropy, are ignored there. All \
         combinations run with the same seeds. A table of means with 95 % confidence intervals, a \
         chart of messages per operation against latency, and the best combinations are printed at \
-        the end. With several node counts, the chart shows how latency and cost grow. With a \
+        the end. With a bandwidth limit or --value-interval, the chart has the latency per \
+        delivery against the duplicates per node; --x-axis and --y-axis choose other metrics. \
+        With several node counts, the chart shows how latency and cost grow. With a \
         --goal, the answer is the cheapest combination that meets it, and the largest cluster.
 
         \(GoalText.help)
@@ -157,6 +166,8 @@ extension SweepCommand {
               --fault 'none;kill n12 at 5s' --output repair.csv
           gossip-lab sweep --preset epidemic --node-count 8,64,216,1000 \\
               --topology line,grid3d,imperfect-grid,complete --svg rounds.svg
+          gossip-lab sweep --preset ethereum --d 4..12 --idontwant \\
+              --no-idontwant --value-size 2kB,128kB,512kB --svg duplicates.svg
           gossip-lab sweep --topology grid,heap --list-jobs \\
               | parallel --keep-order > runs.ndjson
 

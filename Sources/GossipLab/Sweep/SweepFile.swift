@@ -193,6 +193,10 @@ enum RunRow {
         ["version"] + Scenario().columns.first.map(\.name)
         + ["latency-map-text", "digest", "valid"] + Metric.columns.map(\.key) + ["engine"]
         + withRounds(Scenario().columns.later.map(\.name), laterMetrics.map(\.key))
+        + newestColumns
+
+    private static let newestColumns: [String] =
+        Metric.deliveryColumns.map(\.key) + Scenario().columns.newest.map(\.name)
 
     private static let laterMetrics: [Metric] = [.reachedShare, .rounds]
 
@@ -206,15 +210,15 @@ enum RunRow {
     /// there was nothing to measure.
     static func text(of report: RunReport) -> String {
         let scenario = report.scenario
-        let metrics = Metric.columns.map { $0.value(in: report)?.plain ?? "" }
+        let cell = { (metric: Metric) in metric.value(in: report)?.plain ?? "" }
         let options = scenario.columns
-        let rounds = laterMetrics.map { $0.value(in: report)?.plain ?? "" }
-        let later = withRounds(options.later.map(\.value.text), rounds)
+        let later = withRounds(options.later.map(\.value.text), laterMetrics.map(cell))
         let cells: [[String]] = [
             [Release.version], options.first.map(\.value.text),
             [scenario.network.latencyMap.map { "\($0)" } ?? ""],
-            [report.digest.digestText, "\(report.isValid)"], metrics,
-            ["\(EngineVersion.current.number)"], later,
+            [report.digest.digestText, "\(report.isValid)"], Metric.columns.map(cell),
+            ["\(EngineVersion.current.number)"], later, Metric.deliveryColumns.map(cell),
+            options.newest.map(\.value.text),
         ]
         return Array(cells.joined()).csvRow
     }

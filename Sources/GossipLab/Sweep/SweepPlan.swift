@@ -6,6 +6,9 @@ import Search
 /// The runs of a sweep: every combination of the values of its options, each with every seed.
 struct SweepPlan {
     private static let maxRuns = 1_000_000
+    /// The default number of seeds if a large cluster gets values at an interval. Each such run
+    /// averages thousands of deliveries.
+    private static let fewSeedCount = 3
 
     /// One scenario per combination, with the first seed. The values of the last option change
     /// fastest.
@@ -21,13 +24,13 @@ struct SweepPlan {
     /// values.
     ///
     /// `seedCount` is the number of consecutive seeds, starting with the scenario's own; nil means
-    /// 10. It must be nil if `--seed` is a list. Throws a `ValidationError` about the first
+    /// 10, or `fewSeedCount`. It must be nil if `--seed` is a list. Throws a `ValidationError` about the first
     /// mistake.
     init(arguments: [String], seedCount: Int?) throws {
         var axes = try SweepAxis.axes(of: arguments)
         let seedAxis = axes.first { $0.option == "--seed" }
         axes.removeAll { $0.option == "--seed" }
-        let seeds = try Self.seeds(from: seedAxis, count: seedCount)
+        var seeds = try Self.seeds(from: seedAxis, count: seedCount)
         // The product of long lists may not fit into an integer.
         let runCount = axes.reduce(Double(seeds.count)) { $0 * Double($1.choices.count) }
         guard runCount <= Double(Self.maxRuns) else {
@@ -36,6 +39,13 @@ struct SweepPlan {
                     + "\(Self.maxRuns): shorten a list, or take fewer '--seeds'.")
         }
         combinations = try Self.combinations(of: axes, firstSeed: seeds[0])
+        if seedCount == nil, seedAxis?.choices.count ?? 0 <= 1,
+            combinations.contains(where: {
+                $0.workload.valueInterval != nil && $0.nodeCount >= 1_000
+            })
+        {
+            seeds = Array(seeds.prefix(Self.fewSeedCount))
+        }
         (self.seeds, self.arguments, self.seedCount) = (seeds, arguments, seedCount)
     }
 

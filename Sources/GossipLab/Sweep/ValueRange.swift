@@ -2,7 +2,7 @@ import ArgumentParser
 import Engine
 import Formats
 
-/// Ranges of evenly spaced values, such as `0ms..500ms/50ms`, `10..100/10` or `0%..10%/2%`.
+/// Ranges of evenly spaced values, such as `0ms..500ms/50ms`, `10..100/10`, `0%..10%/2%` or `4..12`.
 ///
 /// The values are exact, because they are computed in whole millionths, microseconds, bytes or bits
 /// and not as binary fractions.
@@ -27,15 +27,18 @@ enum ValueRange {
     }
 
     private static let maxValues: Int64 = 10_000
-    private static let form = "a range is FROM..TO/STEP, such as 0ms..500ms/50ms or 10..100/10"
+    private static let form =
+        "a range is FROM..TO/STEP, such as 0ms..500ms/50ms; whole numbers need no step, as in 4..12"
 
     /// Returns the values of the range in `text` for `option`, both ends included, or `text` itself
     /// if it is not a range. Throws a `ValidationError` if the range is wrong.
     static func values(in text: String, of option: String = "") throws -> [String] {
         guard let dots = text.firstRange(of: "..") else { return [text] }
         // The slash in 'MB/s' is part of a unit.
-        let ends = text[dots.upperBound...].split(
+        var ends = text[dots.upperBound...].split(
             separator: /\/(?![a-z])/, omittingEmptySubsequences: false)
+        let isWhole = { (end: Substring) in !end.isEmpty && end.allSatisfy(\.isNumber) }
+        if ends.count == 1, isWhole(text[..<dots.lowerBound]), isWhole(ends[0]) { ends.append("1") }
         // '0...5' may end at 5 or at .5.
         guard ends.count == 2, !text.contains("...") else { throw ValidationError(form) }
         let (quantity, numbers) = try numbers(

@@ -7,7 +7,7 @@ struct Fact {
     /// A space at which lines are not broken.
     static let nonBreakingSpace = "\u{A0}"
 
-    private static let nameWidth = 12
+    static let nameWidth = 12
 
     let name: String
     let text: String
@@ -24,12 +24,20 @@ struct Fact {
     var line: String { (name.padded(to: Self.nameWidth) + " " + text).onOneLine }
 
     /// Returns the fact in lines of at most `columns` characters; only a longer word exceeds them.
-    func lines(columns: Int = 80) -> [String] {
+    func lines(columns: Int = 80) -> [String] { wrapped(to: columns).map(\.line) }
+
+    /// Returns a fact for each of those lines.
+    func wrapped(to columns: Int = 80) -> [Fact] {
         let lines = text.wrapped(to: columns - Self.nameWidth - 1)
         return (lines.isEmpty ? [""] : lines).enumerated().map { index, line in
-            Fact(index == 0 ? name : "", line.replacing(Self.nonBreakingSpace, with: " ")).line
+            Fact(index == 0 ? name : "", line.replacing(Self.nonBreakingSpace, with: " "))
         }
     }
+}
+
+extension String {
+    /// The text with spaces at which the lines of a `Fact` are not broken.
+    var unbroken: String { replacing(" ", with: Fact.nonBreakingSpace) }
 }
 
 extension [NodeID] {

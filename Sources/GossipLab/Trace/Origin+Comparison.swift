@@ -8,7 +8,9 @@ extension Origin {
     /// Returns `new` reshaped to the members of `stored`, a JSON object of this origin. The result
     /// equals `stored` if the runs agree in everything that can be compared.
     func form(of new: JSONValue, like stored: String) -> JSONValue {
-        guard self != .current, let stored = try? JSONValue(parsing: Array(stored.utf8)[...]) else {
+        // Builds that name the same version have written reports without deliveries.
+        let isComplete = self == .current && stored.contains(#""duplicates-per-node":"#)
+        guard !isComplete, let stored = try? JSONValue(parsing: Array(stored.utf8)[...]) else {
             return new
         }
         let corrected = Self.correctedKeys(in: stored, by: new)

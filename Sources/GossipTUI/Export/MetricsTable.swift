@@ -40,16 +40,22 @@ struct MetricsTable {
 
     private static var header: [String] {
         let options = Scenario().columns
-        return times + options.first.map(\.name) + metrics.map(\.key)
-            + options.later.map(\.name)
+        let names: [[String]] = [
+            times, options.first.map(\.name), metrics.map(\.key), options.later.map(\.name),
+            Metric.deliveryColumns.map(\.key), options.newest.map(\.name),
+        ]
+        return Array(names.joined())
     }
 
     private static func row(of stretch: WatchedRun.Stretch) -> [String] {
         let options = stretch.scenario.columns
-        return [stretch.statistics.since, stretch.end].map { $0.sinceStart.inSeconds.plain }
-            + options.first.map(\.value.text)
-            + metrics.map { $0.value(in: stretch.statistics)?.plain ?? "" }
-            + options.later.map(\.value.text)
+        let cell = { (metric: Metric) in metric.value(in: stretch.statistics)?.plain ?? "" }
+        let cells: [[String]] = [
+            [stretch.statistics.since, stretch.end].map { $0.sinceStart.inSeconds.plain },
+            options.first.map(\.value.text), metrics.map(cell), options.later.map(\.value.text),
+            Metric.deliveryColumns.map(cell), options.newest.map(\.value.text),
+        ]
+        return Array(cells.joined())
     }
 
     private static func lines(_ rows: [[String]]) -> String {

@@ -248,7 +248,7 @@ package struct SettingSearch: Sendable {
         while let trial = try measure([settings], count, runs)[0] {
             let work = trial.scenarios.reduce(0) { work, scenario in
                 let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
-                return work + scenario.workload.rate * seconds * Double(scenario.nodeCount)
+                return work + 2 * scenario.workload.valueRate * seconds * Double(scenario.nodeCount)
             }
             guard trial.isUndecided, count < Self.maxSeedFactor * seedCount,
                 Double(2 * count) * work <= Self.maxWork
@@ -373,14 +373,21 @@ package struct SettingSearch: Sendable {
             let timeLimit = scenario.workload.timeLimit
         else { return scenario }
         var scenario = scenario
-        // Half of the operations are broadcasts.
-        let seconds = Self.quickValueCount / (scenario.workload.rate / 2)
+        let workload = scenario.workload
+        let seconds = workload.warmUp.inSeconds + Self.quickValueCount / workload.valueRate
         scenario.workload.timeLimit = min(
             timeLimit, .microseconds(Int64(seconds.rounded(.up) * 1_000_000)))
         let longest = goals.filter(\.metric.isTime).compactMap(\.upperLimit).max() ?? 0
         scenario.recovery = min(
             scenario.recovery, .microseconds(Int64(longest * 1_000) + 1_000_000))
         return scenario
+    }
+}
+
+extension Workload {
+    /// The values that clients broadcast per second. At a rate, half of the requests are reads.
+    package var valueRate: Double {
+        rate > 0 ? valueInterval.map { 1 / $0.inSeconds } ?? rate / 2 : 0
     }
 }
 

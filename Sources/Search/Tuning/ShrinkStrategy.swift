@@ -32,6 +32,7 @@ private enum ShrinkStrategy: CaseIterable, Sendable {
                 scenario.withNodeCount($0)
             }
         case .requests:
+            if scenario.workload.isPaced { return [] }
             let count = scenario.workload.rate * timeLimit.inSeconds
             smaller = [2, 5, 10, 20, 50].filter { Double($0) * 1.5 <= count }.map { requests in
                 scenario.changed { $0.workload.rate = Double(requests) / timeLimit.inSeconds }
@@ -105,7 +106,7 @@ extension Scenario {
         return scenario
     }
 
-    /// Returns the scenario with a shorter time limit, and with its fault times scaled to match.
+    /// Returns the scenario with a shorter time limit, and with its schedule scaled to match.
     fileprivate func withTimeLimit(_ length: TimeSpan) -> Scenario {
         guard let timeLimit = workload.timeLimit else { return self }
         let scaled = { (time: TimeSpan) in
@@ -114,6 +115,10 @@ extension Scenario {
         }
         return changed { scenario in
             scenario.workload.timeLimit = length
+            scenario.workload.warmUp = scaled(workload.warmUp)
+            scenario.workload.valueInterval = workload.valueInterval.map {
+                max(.milliseconds(1), scaled($0))
+            }
             scenario.faults = faults.compactMap { fault in
                 let (start, end) = (scaled(fault.start), fault.end.map(scaled))
                 return end.map { $0 > start } ?? true

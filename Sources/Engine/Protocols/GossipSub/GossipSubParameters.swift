@@ -63,6 +63,9 @@ extension DisseminationRule {
             announcement: GossipSubNode.Verb.ihave,
             settingsPhrase: { " with D = \($0[count: "d"] ?? 0)" },
             validationTime: { $0[span: "validation"] ?? .zero },
+            silentNodes: { rule, nodeCount in
+                NodeSet((0..<nodeCount).map(NodeID.init).filter(GossipSubParameters(rule).isSilent))
+            },
             contradiction: contradiction(in:),
             adoptDefaults: { $0.antiEntropy = nil }, strategyType: { _ in GossipSubNode.self },
             monitor: GossipSubMonitor())

@@ -16,6 +16,9 @@ extension Metric {
         + Quantiles<Int>.shares.map(latency) + Quantiles<Int>.shares.map(stable)
         + [.lost, .incomplete]
 
+    /// The metrics that those formats also have since version 0.8.0.
+    package static let deliveryColumns: [Metric] = ofDeliveries + [duplicatesPerNode]
+
     // MARK: Times
 
     private static let ofTime: [Metric] =
@@ -72,11 +75,7 @@ extension Metric {
 
     private static let ofTraffic: [Metric] = [
         messages, messagesPerOperation, bytesPerOperation, messagesPerBroadcast, messagesPerValue,
-        messagesPerSecond,
-        Metric(
-            "bytes", .bytes, "bytes", path: ["net", "servers", "byte-count"],
-            "The bytes of all messages between nodes, with their values.",
-            .statistics { Double($0.traffic.sentBytes) }),
+        messagesPerSecond, bytes,
         Metric(
             "bytes/broadcast", .bytes, "bytes per broadcast", "The same per broadcast.",
             .statistics { $0.traffic.bytesPerBroadcast }),
@@ -93,6 +92,11 @@ extension Metric {
     package static let messages = Metric(
         "messages", .count, "messages", path: ["net", "servers", "send-count"],
         "The messages sent between nodes.", .statistics { Double($0.traffic.serverSendCount) })
+
+    package static let bytes = Metric(
+        "bytes", .bytes, "bytes", path: ["net", "servers", "byte-count"],
+        "The bytes of all messages between nodes, with their values.",
+        .statistics { Double($0.traffic.sentBytes) })
 
     package static let messagesPerOperation = Metric(
         "msgs/op", .number, "messages per operation", path: ["net", "servers", "msgs-per-op"],

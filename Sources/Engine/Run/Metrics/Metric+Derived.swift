@@ -4,7 +4,7 @@ extension Metric {
     package static func setting(
         _ name: String, _ unit: MetricUnit, value: @escaping @Sendable (Scenario) -> Double?
     ) -> Metric {
-        Metric(name, unit, name, of: .settings, "", .report { value($0.scenario) })
+        Metric(name, unit, name, of: .settings, "", .scenario(value))
     }
 
     /// Returns the metric that `value` computes from the readings of `operands`. Its name is

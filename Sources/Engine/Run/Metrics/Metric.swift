@@ -10,6 +10,7 @@ package struct Metric: Hashable, Sendable {
         case report(@Sendable (RunReport) -> Double?)
         /// From the state of the cluster.
         case sample(@Sendable (RunSample) -> Double?)
+        case scenario(@Sendable (Scenario) -> Double?)
         /// From the values of other quantities, none of which is derived itself.
         case derived([Quantity], @Sendable (Readings) -> Double?)
     }
@@ -75,8 +76,14 @@ package struct Metric: Hashable, Sendable {
         switch formula {
         case .statistics(let value): value(report)
         case .report(let value): value(report)
+        case .scenario(let value): value(report.scenario)
         case .sample, .derived: nil
         }
+    }
+
+    /// Returns the value of a setting in `scenario`; nil also for any other metric.
+    package func setting(in scenario: Scenario) -> Double? {
+        if case .scenario(let value) = formula { value(scenario) } else { nil }
     }
 
     /// Returns the value since the last change of the run; nil also if it takes a report or a

@@ -68,8 +68,8 @@ struct TradeOffPane: Pane {
 
     private static func statistics(of place: TradeOff, _ base: String = "") -> [StyledText] {
         [
-            .metric(place.messages.withTwoDecimals) + .label(" messages\(base)"),
-            .metric(place.latency.whole) + .label(" ms"),
+            .metric(place.y.withTwoDecimals) + .label(" messages\(base)"),
+            .metric(place.x.whole) + .label(" ms"),
         ]
     }
 
@@ -105,7 +105,7 @@ struct TradeOffPane: Pane {
         let ranges =
             showsLimits
             ? Self.challengeRanges
-            : (places.map(\.latency).wholeDecades, places.map(\.messages).wholeDecades)
+            : (places.map(\.x).wholeDecades, places.map(\.y).wholeDecades)
         return TradeOffChart(
             series, isChallenge: showsLimits, latencies: ranges.latencies,
             messages: ranges.messages, caption: captions.first { $0.count < columns - 8 } ?? "")

@@ -1,0 +1,71 @@
+/// The messages that were in an uplink when another message joined it.
+package struct QueueAhead: Hashable, Sendable {
+    /// The messages that carried the same value.
+    package fileprivate(set) var copyCount = 0
+    package fileprivate(set) var copyBytes = 0
+    /// All other messages.
+    package fileprivate(set) var otherCount = 0
+    package fileprivate(set) var otherBytes = 0
+}
+
+/// The uplinks of a run, computed from the messages that its trace lists as sent.
+struct UplinkReplay: Sendable {
+    private struct Entry: Sendable {
+        let destination: NodeID
+        let isCopy: Bool
+        let byteCount: Int
+        /// The times at which its last byte has passed the node's limit, and both limits.
+        let nodeEnd: Instant
+        let end: Instant
+    }
+
+    private let valueSize: Int
+    private var limiter: BandwidthLimiter
+    /// The limit of the nodes alone; nil if only links are limited.
+    private var nodeLimiter: BandwidthLimiter?
+    /// The messages of each node in sending order, some of which may have left.
+    private var queues: [ArraySlice<Entry>]
+
+    /// Creates the idle uplinks of `scenario`; nil if its bandwidth is unlimited.
+    init?(_ scenario: Scenario) {
+        guard let limiter = BandwidthLimiter(scenario.network) else { return nil }
+        (self.limiter, valueSize) = (limiter, scenario.workload.valueSize)
+        var nodesAlone = scenario.network
+        nodesAlone.linkBandwidth = nil
+        nodeLimiter = BandwidthLimiter(nodesAlone)
+        queues = Array(repeating: [], count: scenario.nodeCount)
+    }
+
+    /// Returns the messages for which `message` has to wait. O(queue).
+    func queue(aheadOf message: Message) -> QueueAhead {
+        var ahead = QueueAhead()
+        for entry in queues[message.source.index] {
+            let end = entry.destination == message.destination ? entry.end : entry.nodeEnd
+            guard end > message.sentAt else { continue }
+            if entry.isCopy {
+                ahead.copyCount += 1
+                ahead.copyBytes += entry.byteCount
+            } else {
+                ahead.otherCount += 1
+                ahead.otherBytes += entry.byteCount
+            }
+        }
+        return ahead
+    }
+
+    /// Queues a message, and returns its time at the sender.
+    mutating func send(_ message: Message, isCopy: Bool) -> Transmission {
+        let (source, destination, now) = (message.source, message.destination, message.sentAt)
+        let size = message.content.byteCount(from: source, to: destination, valueSize: valueSize)
+        let transmission = limiter.transmit(size, from: source, to: destination, at: now)
+        let atNode = nodeLimiter?.transmit(size, from: source, to: destination, at: now)
+        while let first = queues[source.index].first, first.end <= now {
+            queues[source.index].removeFirst()
+        }
+        queues[source.index].append(
+            Entry(
+                destination: destination, isCopy: isCopy, byteCount: size,
+                nodeEnd: now + (atNode?.total ?? .zero), end: now + transmission.total))
+        return transmission
+    }
+}

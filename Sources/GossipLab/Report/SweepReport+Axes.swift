@@ -1,0 +1,76 @@
+import Engine
+import Formats
+
+/// The choice of the metrics by which a sweep compares its combinations.
+extension SweepReport {
+    private static let deliveryAxes = Axes(
+        x: Quantity(.duplicatesPerNode), y: Quantity(.deliveryMean))
+
+    /// The largest number of tasks that each get an answer.
+    static let maxAnsweredTasks = 8
+
+    /// True if the question is the latency per delivery, and its cost in duplicates and bytes.
+    ///
+    /// Rounds and the challenges keep their own measures, and so do stored runs without these.
+    var isAboutDeliveries: Bool {
+        let isAsked = combinations.lazy.map(\.scenario).contains { scenario in
+            let isChallenge =
+                ChallengeLimits.areMeant(for: scenario) && scenario.workload.valueSize == 0
+            return scenario.workload.valueInterval != nil
+                || scenario.network.hasBandwidthLimit && !isChallenge
+        }
+        return isAsked && !(endsAtConvergence && hasRounds)
+            && combinations.lazy.flatMap(\.outcomes).allSatisfy {
+                Metric.duplicatesPerNode.value(in: $0) != nil
+            }
+    }
+
+    /// Returns the report with the axes that the user has chosen, and default axes for those that
+    /// are nil.
+    func choosingAxes(x: Quantity? = nil, y: Quantity? = nil) -> SweepReport {
+        var report = self
+        if x == nil && y == nil {
+            if isAboutDeliveries, !SweepNames(self).showsGrowth {
+                report.chosenAxes = Self.deliveryAxes
+            }
+            return report
+        }
+        let usual = isAboutDeliveries ? Self.deliveryAxes : axes
+        // A default that the user has taken for the other axis changes places.
+        report.chosenAxes = Axes(
+            x: x ?? (y?.metric == usual.x.metric ? usual.y : usual.x),
+            y: y ?? (x?.metric == usual.y.metric ? usual.x : usual.y))
+        return report
+    }
+
+    /// Returns the Pareto front of each task; none if there is nothing to compare, or if less is
+    /// not better on an axis.
+    func fronts(_ names: SweepNames) -> [[Int]] {
+        guard let chosenAxes else { return [front] }
+        let tasks = names.tasks(of: self)
+        let areCosts = [chosenAxes.x, chosenAxes.y].allSatisfy {
+            $0.metric.subject != .settings && !$0.metric.name.hasPrefix("reached")
+        }
+        return areCosts && tasks.count < combinations.count ? tasks.map(front(among:)) : []
+    }
+
+    /// Returns the lowest combination of each task on each of the chosen axes.
+    func lowest(_ names: SweepNames) -> [Fact] {
+        let (fronts, axes) = (fronts(names), axes)
+        guard fronts.count <= Self.maxAnsweredTasks else { return [] }
+        let titles =
+            axes == Self.deliveryAxes ? ["fastest", "cheapest"] : ["lowest y", "lowest x"]
+        let ends = [fronts.compactMap(\.last), fronts.compactMap(\.first)]
+        return zip(titles, ends).flatMap { title, indices in
+            indices.map { index in
+                let values = [axes.y, axes.x].map { quantity in
+                    let mean = combinations[index].mean(of: quantity).mean
+                    return "\(quantity.text) \(quantity.metric.text(of: mean))"
+                }
+                return Fact(
+                    index == indices[0] ? title : "",
+                    "\(names.name(of: combinations[index])): \(values.joined(separator: ", "))")
+            }
+        }
+    }
+}
