@@ -3,11 +3,12 @@
 import pathlib
 import re
 import shlex
+import shutil
 import subprocess
 
 import pytest
 
-from programs import DASHBOARD, PATIENCE
+from programs import DASHBOARD, PATIENCE, ROOT
 
 FLOOD = """\
 from gossip_lab import Node
@@ -102,6 +103,16 @@ def test_a_syntax_error_in_an_imported_file_keeps_the_run_until_the_next_save(pl
     save("LAST = 3\n", "limits.py")
     session.wait_for("4 of 5 nodes know it")
     assert "SyntaxError" not in session.text
+
+
+def test_a_save_of_the_base_class_reloads_a_variant_in_another_folder(dashboard):
+    shutil.copytree(ROOT / "docs/examples/protocols", "examples")
+    base = pathlib.Path("examples/gossipsub.py")
+    session = dashboard("--protocol", "examples/gossipsub_v2.py", *LINE[2:], "--do", "end@0.1")
+    session.wait_for("the session ends here")
+    save(base.read_text().replace("    d = 8\n", "    d = 8\n    mark = '@'\n"), base)
+    session.wait_for("reloaded gossipsub_v2.py")
+    session.wait_for("@")
 
 
 def test_a_failure_stops_the_replay_and_the_next_save_goes_on(played):

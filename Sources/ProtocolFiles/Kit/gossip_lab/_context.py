@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import functools
 import operator
 import reprlib
 import struct
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from ._random import GENERATOR
@@ -14,6 +15,8 @@ from ._random import GENERATOR
 _FLOAT_MARK = -(1 << 63)
 _LONGEST_DELAY = 1e9
 _MAX_EFFECTS = 200_000
+# The default of the lists of `Node.send`. Python has only one empty tuple.
+_ABSENT = ()
 
 
 class ProtocolError(Exception):
@@ -38,7 +41,7 @@ class Context:
 
     def __init__(
         self,
-        handlers: Collection[str],
+        handlers: frozenset[str],
         id: int,
         node_count: int,
         now: float,
@@ -81,11 +84,11 @@ class Context:
 
     def send(self, peer: Any, verb: Any, values: Any, about: Any, numbers: Any) -> None:
         peer = self.peer(peer, "send()")
-        # An empty batch is a message of values, too. The default of `Node.send` is ().
-        is_batch = type(values) is not tuple or len(values) > 0
-        values = _values(values, "values")
-        about = _values(about, "about")
-        numbers = [_number(number) for number in _listed(numbers, "numbers")]
+        # An empty batch is a message of values, too.
+        is_batch = values is not _ABSENT
+        values = _values(values, "values") if is_batch else []
+        about = [] if about is _ABSENT else _values(about, "about")
+        numbers = [] if numbers is _ABSENT else list(map(_number, _listed(numbers, "numbers")))
         if not isinstance(verb, str) or verb not in self.handlers:
             self._check_unhandled(verb, is_batch and not about and not numbers)
         for value in values:
@@ -101,7 +104,8 @@ class Context:
                     "numbers= is for other numbers"
                 )
         self.sends.append((peer, verb, values, about, numbers))
-        self._check_size(self.sends, "messages")
+        if len(self.sends) > _MAX_EFFECTS:
+            raise _too_many("messages")
 
     def _check_unhandled(self, verb: Any, has_only_values: bool) -> None:
         """Allows a verb without a handler if `on_value` gets everything that it carries."""
@@ -115,7 +119,7 @@ class Context:
                 raise ProtocolError(
                     f"on_{name} does not get the verb {verb!r}: name its handler on_{verb}"
                 )
-        if not has_only_values or any(is_typo(verb, name) for name in self.handlers):
+        if not has_only_values or _resembles(verb, self.handlers):
             raise self._unhandled("verb", verb, "message")
 
     def after(self, seconds: Any, name: Any, arguments: tuple[Any, ...]) -> None:
@@ -130,7 +134,8 @@ class Context:
         if name not in self.handlers:
             raise self._unhandled("timer", name, "*numbers" if arguments else "")
         self.timers.append((seconds, name, arguments))
-        self._check_size(self.timers, "timers")
+        if len(self.timers) > _MAX_EFFECTS:
+            raise _too_many("timers")
 
     def _unhandled(self, kind: str, name: str, parameter: str) -> ProtocolError:
         if name in ("start", "value"):
@@ -143,12 +148,11 @@ class Context:
             f"the {kind} {name!r} has no handler: add 'def on_{name}({signature})'"
         )
 
-    @staticmethod
-    def _check_size(effects: list[Any], kind: str) -> None:
-        if len(effects) > _MAX_EFFECTS:
-            raise ProtocolError(
-                f"one event causes more than {_MAX_EFFECTS:,} {kind}: does a loop never end?"
-            )
+
+def _too_many(effects: str) -> ProtocolError:
+    return ProtocolError(
+        f"one event causes more than {_MAX_EFFECTS:,} {effects}: does a loop never end?"
+    )
 
 
 def is_typo(word: str, intended: str) -> bool:
@@ -158,6 +162,11 @@ def is_typo(word: str, intended: str) -> bool:
         return sorted(word) == sorted(intended)
     short, long = sorted((word, intended), key=len)
     return any(long[:place] + long[place + 1 :] == short for place in range(len(long)))
+
+
+@functools.lru_cache(maxsize=256)
+def _resembles(verb: str, handlers: frozenset[str]) -> bool:
+    return any(is_typo(verb, name) for name in handlers)
 
 
 def encode_numbers(numbers: list[Any]) -> list[int]:
@@ -198,10 +207,11 @@ def _listed(elements: Any, name: str) -> list[Any]:
 
 
 def _values(values: Any, name: str) -> list[int]:
-    return [
-        value if type(value) is int else _integer(value, f"send(): {name}= lists values by number")
-        for value in _listed(values, name)
-    ]
+    listed = _listed(values, name)
+    for value in listed:
+        if type(value) is not int:
+            return [_integer(value, f"send(): {name}= lists values by number") for value in listed]
+    return listed
 
 
 def _number(number: Any) -> Any:

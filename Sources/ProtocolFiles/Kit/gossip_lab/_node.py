@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import operator
 import random
 from collections.abc import Collection, Iterable
 from typing import TYPE_CHECKING, Any, TypeVar
@@ -26,7 +27,7 @@ def _given(name: str) -> property:
     def refuse(node: Node, value: Any) -> None:
         raise ProtocolError(f"self.{name} cannot be changed: {GIVEN[name]}")
 
-    return property(lambda node: getattr(node._context, name), refuse)
+    return property(operator.attrgetter("_context." + name), refuse)
 
 
 class Node:

@@ -207,8 +207,9 @@ class Program:
                 for name, value in vars(space).items():
                     if name.startswith("__"):
                         continue
-                    state[prefix + name] = self._contents(value)
-                    if isinstance(value, FunctionType) and value.__defaults__:
+                    if not isinstance(value, FunctionType):
+                        state[prefix + name] = self._contents(value)
+                    elif value.__defaults__:
                         code = value.__code__
                         names = code.co_varnames[: code.co_argcount]
                         for argument, default in zip(names[::-1], value.__defaults__[::-1]):

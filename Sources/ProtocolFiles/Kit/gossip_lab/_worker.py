@@ -153,7 +153,7 @@ class Worker:
                 self.program.check_signature(event[1], ", ".join(["self", *names]))
             raise
         context = node._context
-        sends = [(*send[:4], encode_numbers(send[4])) for send in context.sends]
+        sends = [(*s[:4], encode_numbers(s[4])) if s[4] else s for s in context.sends]
         timers = [
             (round(seconds * 1e6), name, _events.stored(arguments, "a timer's argument").hex())
             for seconds, name, arguments in context.timers
