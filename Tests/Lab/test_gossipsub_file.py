@@ -112,6 +112,12 @@ def test_settings_that_contradict_each_other_are_refused():
     refusal("run", *words, says=["d_low <= d <= d_high"])
 
 
+def test_an_option_of_the_built_in_protocol_points_to_the_setting():
+    words = protocol(EXAMPLES / "gossipsub.py", {})
+    refusal("run", *words, "--d-low", "4", says=["write '--set d_low=4'"])
+    refusal("run", *words, "--no-idontwant", says=["write '--set idontwant=off'"])
+
+
 def test_the_mesh_replaces_peers_that_have_crashed():
     _, meshes = probe(*SMALL, "--topology", "total", "--fault", "kill n15-n49 at 2s")
     assert set(meshes) == set(range(15))

@@ -87,7 +87,8 @@ package struct GivenSettings: Sendable {
             if !value.isNeutral, !value.isStored, let advice = setting.inactivity(scenario)?.advice
             {
                 if skipsInactive { continue }
-                throw ValidationError("'\(value.option)' \(advice)")
+                let remedy = scenario.protocolFile?.advice(insteadOf: value) ?? advice
+                throw ValidationError("'\(value.option)' \(remedy)")
             }
             value.apply(&scenario)
         }

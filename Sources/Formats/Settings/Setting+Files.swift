@@ -134,6 +134,16 @@ extension ProtocolFile {
         return file
     }
 
+    /// Returns the advice for a built-in protocol's option; nil unless the file has a setting of
+    /// the same name.
+    func advice(insteadOf given: GivenSetting) -> String? {
+        let plain = given.name.replacingBytes(of: "-", with: "_")
+        guard declarations?.settings.contains(where: { $0.name == plain }) == true else {
+            return nil
+        }
+        return "is for a built-in protocol: for \(name), write '--set \(plain)=\(given.text)'."
+    }
+
     private func unknown(_ name: String, among names: [String]) -> ValidationError {
         let advice =
             names.isEmpty

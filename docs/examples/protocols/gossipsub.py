@@ -196,7 +196,7 @@ class GossipSub(Node):
 
     def is_outbound(self, peer: int) -> bool:
         """Returns true if this node dialled `peer`. Both ends compute the same direction."""
-        return (self.id < peer) == (bin(self.id ^ peer).count("1") % 2 == 0)
+        return (self.id < peer) == ((self.id + peer) % 2 == 0)
 
     def graft(self, peers: list[int]) -> None:
         for peer in peers:
