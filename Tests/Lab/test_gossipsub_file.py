@@ -2,6 +2,7 @@
 
 import json
 import pathlib
+import re
 import shutil
 import statistics
 
@@ -161,3 +162,11 @@ def test_silent_nodes_are_those_of_the_built_in_protocol():
     theirs = built_in(*SMALL, "--silent-nodes", "0.7")
     assert ours["push"] == pytest.approx(theirs["push"], rel=0.2)
     assert ours["push"] < built_in(*SMALL)["push"] / 2
+
+
+def test_explain_tells_a_reply_from_a_push_and_shows_the_validation():
+    # Without a mesh, each copy is the reply to an IWANT.
+    words = protocol(EXAMPLES / "gossipsub.py", {"d": 0, "validation": "7ms"})
+    text = output("explain", "0", *LOAD, "--node-count", "22", "--time-limit", "4", *words)
+    assert "by 'reply' messages" in text and "anti-entropy" not in text
+    assert re.search(r"^n\d+>n\d+ +7\.0 ", text, re.MULTILINE), text
