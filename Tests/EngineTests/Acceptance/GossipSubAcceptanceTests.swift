@@ -15,33 +15,42 @@ struct GossipSubAcceptanceTests {
     }
 
     struct LibraryRun: Sendable {
-        let size: Int
+        var size = 128_000
+        var degree = 8
+        var megabits = 50
         var validation: Int64 = 1
         var sendsIDontWant = true
         let mean: Double
         let p95: Double
         let duplicates: Double
+        var meshDegree = 8.6
     }
 
     static let libraryRuns = [
         LibraryRun(size: 2_000, mean: 179, p95: 209, duplicates: 5.44),
-        LibraryRun(size: 128_000, mean: 419, p95: 520, duplicates: 4.87),
-        LibraryRun(size: 128_000, sendsIDontWant: false, mean: 422, p95: 531, duplicates: 6.64),
-        LibraryRun(size: 128_000, validation: 50, mean: 551, p95: 696, duplicates: 3.55),
+        LibraryRun(mean: 419, p95: 520, duplicates: 4.87),
+        LibraryRun(sendsIDontWant: false, mean: 422, p95: 531, duplicates: 6.64),
+        LibraryRun(validation: 50, mean: 551, p95: 696, duplicates: 3.55),
         LibraryRun(size: 512_000, mean: 1_037, p95: 1_288, duplicates: 3.95),
+        LibraryRun(degree: 4, mean: 446, p95: 561, duplicates: 2.85, meshDegree: 5.6),
+        LibraryRun(degree: 12, mean: 415, p95: 520, duplicates: 8.35, meshDegree: 13.7),
+        LibraryRun(megabits: 10, mean: 1_230, p95: 1_534, duplicates: 3.68),
     ]
 
     @Test(arguments: libraryRuns, seeds)
     func `Ethereum's settings are within 5 % of the real library`(run: LibraryRun, seed: UInt64) {
         var scenario = NamedScenario.ethereum.scenario.seeded(seed)
         scenario.workload.valueSize = run.size
+        scenario.network.nodeBandwidth = run.megabits * 1_000_000
+        scenario.broadcastProtocol.rule.meshDegree = run.degree
         scenario.broadcastProtocol.rule[span: "validation"] = .milliseconds(run.validation)
         scenario.broadcastProtocol.rule[flag: "idontwant"] = run.sendsIDontWant
         let report = Experiment(scenario).run()
         #expect(report.isValid && report.traffic.broadcastCount == 5)
         let references: [(Metric, Double)] = [
             (.deliveryMean, run.mean), (.delivery(0.95), run.p95),
-            (.duplicatesPerNode, run.duplicates), (.of(GossipSubMonitor.meshDegree), 8.6),
+            (.duplicatesPerNode, run.duplicates),
+            (.of(GossipSubMonitor.meshDegree), run.meshDegree),
         ]
         for (metric, reference) in references {
             let value = metric.value(in: report)
