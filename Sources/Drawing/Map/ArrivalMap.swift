@@ -22,8 +22,10 @@ package struct ArrivalMap: Hashable, Sendable {
     package let value: ValueID
     /// Entry i is the value's latency to node i; nil if the value has not arrived there.
     private let times: [TimeSpan?]
-    /// The nodes that got the value through anti-entropy.
+    /// The nodes that got the value through anti-entropy or another repair.
     package let repairedNodes: NodeSet
+    /// The name of the exchange that brought them the value.
+    private let repairName: String
     /// The node that got the value first.
     let origin: NodeID
     /// The expected time for a value to reach every node in the absence of faults.
@@ -40,12 +42,13 @@ package struct ArrivalMap: Hashable, Sendable {
 
     /// Creates the map of a value that is expected to reach `nodeCount` nodes within `usual`. In a
     /// race, `rivals` has the arrivals in the other clusters, so that all maps use the same scale.
-    /// `hasRepairs` is false for a protocol that spreads all values by its exchanges.
+    /// `hasRepairs` is false for a protocol that spreads all values by its exchanges. They are
+    /// called anti-entropy unless they have a `repairName`.
     package init(
         _ arrivals: ValueArrivals, nodeCount: Int, usual: TimeSpan, rivals: [ValueArrivals] = [],
-        hasRepairs: Bool = true
+        hasRepairs: Bool = true, repairName: String? = nil
     ) {
-        value = arrivals.value
+        (value, self.repairName) = (arrivals.value, repairName ?? "anti-entropy")
         var times = [TimeSpan?](repeating: nil, count: nodeCount)
         var repairedNodes = NodeSet()
         // A node that lost the value in a crash may get it again; the latest arrival counts.
@@ -153,7 +156,7 @@ package struct ArrivalMap: Hashable, Sendable {
     /// Returns the forms of the scale, longest first. The last two have no heading.
     private func legends(_ form: ArrivalScale) -> [StyledText] {
         let mark =
-            repairedNodes.isEmpty ? .empty : StyledText("◆", .repair) + .faint(" anti-entropy")
+            repairedNodes.isEmpty ? .empty : StyledText("◆", .repair) + .faint(" \(repairName)")
         let heading = "reached after "
         let (wide, medium, narrow, brief) =
             form == .colors

@@ -21,6 +21,8 @@ package struct ClusterGlyphs {
     package var batch: Unicode.Scalar { pick("■", "■", "#") }
     package var redundant: Unicode.Scalar { pick("◦", "·", ".") }
     package var repair: Unicode.Scalar { pick("◆", "♦", "+") }
+    /// A message that steers the protocol, and carries no values.
+    package var control: Unicode.Scalar { pick("▫", ",", ",") }
     /// The middle of a link that a partition blocks.
     package var cut: Unicode.Scalar { pick("╳", "X", "X") }
     /// A link that loses, duplicates or delays messages.
@@ -84,15 +86,21 @@ extension NodeState {
 }
 
 extension InFlightMessage {
-    /// Returns the message's symbol: useful, batch, redundant or anti-entropy.
+    /// Returns the message's symbol: useful, batch, control, redundant or repair.
     package func sign(in glyphs: ClusterGlyphs) -> Cell {
         switch role {
         case .useful where message.content.valueCount > 1: Cell(glyph: glyphs.batch, style: .useful)
         case .useful: Cell(glyph: glyphs.useful, style: .useful)
+        case .redundant where content.isControl: Cell(glyph: glyphs.control, style: .label)
         case .redundant: Cell(glyph: glyphs.redundant, style: .redundant)
         case .repair: Cell(glyph: glyphs.repair, style: .repair)
         }
     }
+}
+
+extension Message.Content {
+    /// True for a message that only steers the protocol, such as IHAVE or a ping.
+    var isControl: Bool { controlMessage != nil && valueCount == 0 && purpose() == .control }
 }
 
 extension InFlightMessage.Fate {

@@ -27,7 +27,7 @@ extension ClusterPane {
         let form = scale(in: layout)
         guard let groups = layout.groups, groups.hiddenLinkCount > 0 else {
             let room = columns - 2 - (arrivalMap?.minLegendColumns(form) ?? 0)
-            let symbols = symbols(in: layout).first { $0.columns <= room } ?? .empty
+            let symbols = symbolsWithProtocol(in: layout).first { $0.columns <= room } ?? .empty
             let rest = symbols.columns > 0 ? columns - 2 - symbols.columns : columns
             return .joining([arrivalMap?.legend(within: rest, form) ?? .empty, symbols])
         }
@@ -40,6 +40,19 @@ extension ClusterPane {
             : ["the busiest \(shown) of \(count) links are drawn", "\(shown) of \(count) links"]
         let lines = notes.map { StyledText.joining([scale, .faint($0)], by: "   ") }
         return lines.first { $0.columns <= columns } ?? scale
+    }
+
+    /// Returns the `symbols` after those of the mesh and of marked nodes, which take priority.
+    private func symbolsWithProtocol(in layout: ClusterLayout) -> [StyledText] {
+        let (usual, mesh) = (symbols(in: layout), meshSymbols(in: layout))
+        let marks = symbolLegend
+        guard !mesh.isEmpty || marks.columns > 0 else { return usual }
+        let control = StyledText.sign(ClusterGlyphs(glyphs).control, .label) + .faint(" control")
+        let hasControl = snapshot.hasMesh && !layout.isTerritory
+        let rests = usual.map { hasControl ? .joining([$0, control]) : $0 } + usual
+        let starts = (mesh.isEmpty ? [.empty] : mesh).map { StyledText.joining([$0, marks]) }
+        return starts.prefix(2).flatMap { start in rests.map { .joining([start, $0]) } }
+            + starts + [marks]
     }
 
     /// Returns explanations of the symbols for the value in focus, longest first.

@@ -126,10 +126,10 @@ package struct ClusterPane {
         let nodes = layout.groups?.groups.map(\.frame) ?? layout.positions.indices.map(layout.area)
         var input = LinkPlan.Input(
             boxes: nodes + layout.services,
-            neighbors: layout.isGrouped || snapshot.ignoresLinks ? [] : snapshot.neighbors,
+            neighbors: layout.isGrouped || snapshot.ignoresLinks ? [] : drawnNeighbors,
             bounds: Rect(columns: columns, rows: rows), glyphs: glyphs, names: snapshot.names)
         input.isMoving = morph.map { $0.share < 1 } ?? false
-        input.isVolatile = snapshot.hasChosenLinks
+        input.isVolatile = snapshot.hasChosenLinks || snapshot.showsOneMesh
         guard !input.isVolatile else { return LinkPlan.plan(for: input) }
         let overlay = snapshot.overlay
         if case .tree(let arity) = overlay.base.outline {
@@ -182,7 +182,11 @@ package struct ClusterPane {
     /// The anti-entropy messages to draw: those that are bringing the value in focus to a node that
     /// lacks it, and those that did so in the last few hops' time, so that they can be noticed.
     var repairPaths: [(source: NodeID, destination: NodeID)] {
-        guard let focus else { return [] }
+        let spreading = snapshot.scenario.broadcastProtocol
+        // A lazy repair follows the links, like any other message.
+        guard let focus, spreading.repairsLosses || spreading.traits.lazyRepair == nil else {
+            return []
+        }
         let hop = snapshot.scenario.network.meanLatencies.upperBound
         let coming = snapshot.messages.filter {
             $0.role == .repair && $0.brings(focus.value) && !focus.holders.contains($0.destination)
@@ -212,8 +216,8 @@ extension ClusterPane {
             [least] + parts + outages + brief,
             [least] + parts + outages + ["\(brief.count) more"],
         ].prefix(brief.isEmpty ? 4 : 5)
-        let remarks =
-            partition.isEmpty && outages.isEmpty && brief.isEmpty ? unusedTopologyTitles : []
+        let isIntact = partition.isEmpty && outages.isEmpty && brief.isEmpty
+        let remarks = isIntact ? unusedTopologyTitles + meshTitles : []
         let titles = remarks + choices.map { "cluster ── " + $0.joined(separator: ", ") }
         return titles.first { $0.columns <= columns } ?? titles[titles.count - 1]
     }
@@ -262,7 +266,7 @@ extension ClusterPane {
         return snapshot.neighbors.joined().count(where: snapshot.isStalePeer)
     }
 
-    private var nodes: String { snapshot.neighbors.count.grouped("node") }
+    var nodes: String { snapshot.neighbors.count.grouped("node") }
 
     /// The number of components in a partition, with their sizes if there are at most four.
     private var partition: [String] {

@@ -118,10 +118,11 @@ extension ClusterPicture {
     /// took.
     private mutating func drawOmittedLinks() {
         var arcs: [(source: NodeID, destination: NodeID)] = []
+        let omitsLinks = plan.omitsLinks || snapshot.showsOneMesh
         if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
             arcs = (pane.chosenLinks ?? snapshot.neighbors[node.index]).map { (node, $0) }
         }
-        for (index, source) in (pane.followed?.sources ?? []).enumerated() where plan.omitsLinks {
+        for (index, source) in (pane.followed?.sources ?? []).enumerated() where omitsLinks {
             guard let source, snapshot.neighbors[source.index].contains(NodeID(index)) else {
                 continue
             }

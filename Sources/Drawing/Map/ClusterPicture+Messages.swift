@@ -34,14 +34,22 @@ extension ClusterPicture {
     /// True if the picture is so small and busy that most messages must leave the lines visible.
     private var isCramped: Bool { isBusy && layout.showsNumbers }
 
+    private var omitsTails: Bool { layout.size == .dot && snapshot.hasMesh }
+
     private var focusValue: ValueID? { pane.focus?.value }
 
-    /// Returns the messages to draw: those in flight, and those that were too quick to be seen,
-    /// slowed down.
+    /// Returns the messages to draw: those that have left their uplinks, and those that were too
+    /// quick to be seen, slowed down.
     static func visibleMessages(in pane: ClusterPane) -> [InFlightMessage] {
         let snapshot = pane.snapshot
         if snapshot.arrivedMessages.isEmpty && snapshot.serviceMessages.isEmpty {
-            return snapshot.messages
+            var messages = snapshot.messages
+            if snapshot.scenario.network.hasBandwidthLimit {
+                messages.removeAll {
+                    $0.departure > snapshot.now && $0.number != pane.selectedMessage
+                }
+            }
+            return snapshot.showsOneMesh ? pane.messagesBesideMesh(messages) : messages
         }
         let calls = snapshot.serviceMessages.filter { $0.arrivesAt >= snapshot.now }
         let quick: [InFlightMessage] = (snapshot.arrivedMessages + snapshot.serviceMessages)
@@ -109,7 +117,8 @@ extension ClusterPicture {
         {
             return
         }
-        guard let near = place.tail.0, isVacant(near) else { return }
+        // Among nodes of one cell, tails without lines would look like more nodes.
+        guard let near = place.tail.0, isVacant(near), !omitsTails else { return }
         let isLong = isLeading && place.tail.1 != nil
         let glyph = isLong ? glyphs.thickTail : glyphs.tail
         put(Cell(glyph: glyph, style: style), at: near, for: index)
@@ -210,6 +219,7 @@ extension ClusterPicture {
         case .repair: Cell(glyph: glyphs.repair, style: .repair)
         case .carryingFocus: Cell(glyph: glyphs.hollowHead(heading), style: style ?? .label)
         case .useful: Cell(glyph: glyphs.useful, style: style ?? .label)
+        case .redundant where message.content.isControl: Cell(glyph: glyphs.control, style: .label)
         case .redundant: Cell(glyph: glyphs.hollow, style: .redundant)
         case .lost: Cell(glyph: glyphs.hollow, style: .faint)
         }

@@ -43,6 +43,7 @@ struct ClusterPicture {
         drawLinksToServices()
         if let groups = layout.groups { drawGroups(of: groups) }
         drawLinks()
+        drawStubs()
         if !layout.isGrouped { drawRepairPaths() }
         drawLabels()
         drawMessages()

@@ -128,18 +128,33 @@ struct MarkingOverlay {
 
 extension ClusterPane {
     private var marking: Marking? {
-        snapshot.runsProtocolFile ? nil : snapshot.protocolState.marking(about: focus?.value)
+        symbolMarking == nil && !snapshot.runsProtocolFile
+            ? snapshot.protocolState.marking(about: focus?.value) : nil
     }
 
-    /// Draws the marks of a protocol file. They have no colours, so the arrival times stay visible.
+    /// The marks without colours, such as those of a protocol file; nil if there are none.
+    private var symbolMarking: Marking? {
+        let marking = snapshot.protocolState.marking(about: nil)
+        return snapshot.runsProtocolFile || marking?.hasColors == false ? marking : nil
+    }
+
+    /// The meanings of the marks without colours. Those of a protocol file have none.
+    var symbolLegend: StyledText {
+        let groups = snapshot.runsProtocolFile ? [] : symbolMarking?.groups ?? []
+        return .joining(
+            groups.map { .sign($0.mark.symbol, .metric) + .faint(" \($0.mark.meaning)") })
+    }
+
+    /// Draws the marks without colours, beside which the arrival times stay visible.
     func drawSymbols(on canvas: inout Canvas, layout: ClusterLayout) {
-        guard snapshot.runsProtocolFile else { return }
-        for group in snapshot.protocolState.marking(about: nil)?.groups ?? [] {
+        for group in symbolMarking?.groups ?? [] {
             for node in group.nodes {
                 let area = layout.area(of: node.index)
                 // A node that shows only its number has no cell to spare.
                 let column = area.column - (area.columns == 2 && area.column > 0 ? 1 : 0)
                 let below = canvas[column, area.row].style
+                // The markers of a large cluster's single cells matter more.
+                if layout.isTerritory, [.selected, .title].contains(below) { continue }
                 let isFilled = below == .holder || Style.heard.contains(below)
                 canvas.write(
                     String(group.mark.symbol), column: column, row: area.row,

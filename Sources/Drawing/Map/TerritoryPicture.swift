@@ -27,7 +27,8 @@ struct TerritoryPicture {
         sides = isHealed ? pane.previousCut.sides(nodeCount: nodeCount) : snapshot.sides
         isArriving = Array(repeating: false, count: nodeCount)
         if let focus = pane.focus {
-            for message in snapshot.messages where message.brings(focus.value) {
+            for message in snapshot.messages
+            where message.brings(focus.value) && message.departure <= snapshot.now {
                 isArriving[message.destination.index] = !focus.holders.contains(message.destination)
             }
         }
@@ -36,6 +37,7 @@ struct TerritoryPicture {
         drawWalls()
         drawRepairPaths()
         markRepairedNodes()
+        markMesh()
         for (index, state) in snapshot.nodeStates.enumerated() {
             if let sign = state.sign(in: glyphs) { canvas[territory.middle(of: index)] = sign }
         }
@@ -139,6 +141,18 @@ struct TerritoryPicture {
                 guard canvas[cell] == .blank || canvas[cell].glyph == "·" else { continue }
                 canvas[cell] = Cell(glyph: glyphs.useful, style: .repair)
             }
+        }
+    }
+
+    /// Marks the peers of the selected node, in and outside its mesh.
+    private mutating func markMesh() {
+        guard let mesh = pane.mesh else { return }
+        // In a nearly complete graph, the other peers would hide the value.
+        for peer in mesh.others where 8 * mesh.others.count < territory.nodeCount {
+            canvas[territory.middle(of: peer.index)] = Cell(glyph: "p", style: .label)
+        }
+        for peer in mesh.peers {
+            canvas[territory.middle(of: peer.index)] = Cell(glyph: "m", style: .title)
         }
     }
 

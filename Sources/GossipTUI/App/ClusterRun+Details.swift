@@ -35,6 +35,9 @@ extension ClusterRun {
         if layout.includes(.load) { details.loads = run.loads }
         details.failureRumor = run.failureRumor(about: state.selectedNode, memory: .seconds(4))
         if layout.includes(.node) { details.memberView = run.memberView(of: state.selectedNode) }
+        if layout.includes(.uplink), state.hasUplinks {
+            details.uplink = run.uplink(of: state.selectedNode)
+        }
         details.nodeReport = run.report(of: state.selectedNode)
         details.arrivals = state.shownValue.flatMap(run.arrivals)
         if state.shows(.statistics) {

@@ -222,6 +222,11 @@ struct ClusterRun: Sendable {
         if case .single(let event) = milestone, history.step(to: event, until: limit) {
             return true
         }
+        if case .upload(let node) = milestone {
+            if history.stepToUpload(by: node, until: limit) { return true }
+            advance(to: limit)
+            return false
+        }
         advance(to: limit)
         // The cue's command is an event as well.
         return cue != nil && milestone != .delivery && milestone != .batch
@@ -242,7 +247,7 @@ struct ClusterRun: Sendable {
     /// event in the 30 s before.
     mutating func stepBack(_ unit: StepUnit) -> Bool {
         switch unit {
-        case .wave: return stepBackOneWave()
+        case .wave, .upload: return stepBackOneWave()
         case .single(let event):
             return history.stepBack(to: event, since: now - StepUnit.maxSearchSpan)
         case .time(let span):

@@ -22,8 +22,8 @@ extension Clusters {
         guard snapshot.scenario.nodeCount <= Self.drainLimit.nodeCount else {
             return snapshot.isUseful() || spreading.batching != .eager ? nil : ([], false)
         }
-        // Clients that send one value at a time wait anyway.
-        let stopsClients = workload.rest == nil && workload.rate > 0
+        // Clients that send one value at a time wait anyway, and a rate would end an interval.
+        let stopsClients = !workload.isPaced && workload.rate > 0
         let isFork = stopsClients && apply(.change(.rate(0)))
         let step = max(.milliseconds(1), min(.milliseconds(50), workload.rest ?? .seconds(1)))
         var lastUse = now
@@ -31,8 +31,9 @@ extension Clusters {
             advance(to: now + step)
             snapshot = first.snapshot(columns: 0)
             if snapshot.isUseful() { lastUse = now }
-            // A value that no message carries may be waiting for a batch.
-            let isStuck = now - lastUse > spreading.batching.interval ?? .zero
+            // A value that no message carries may be waiting for a batch or its validation.
+            let wait = (spreading.batching.interval ?? .zero) + spreading.validationTime
+            let isStuck = now - lastUse > wait
             guard !snapshot.hasIncompleteValue && lastUse < now || isStuck else { continue }
             if isOver || snapshot.waitsForPausedNode { break }
             return (stopsClients ? [.change(.rate(workload.rate))] : [], isFork)

@@ -23,7 +23,7 @@ extension DashboardModel {
         else { return }
         // The clients' first value goes first, so that the two do not overlap.
         clusters.advance(to: clusters.now + .milliseconds(50))
-        if scenario.workload.rest != nil { _ = clusters.drain() }
+        if scenario.workload.isPaced { _ = clusters.drain() }
         state.change(&clusters, by: [.broadcast(at: node)])
     }
 

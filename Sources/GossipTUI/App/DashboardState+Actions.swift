@@ -57,6 +57,10 @@ extension DashboardState {
         }
         if linkStart.take() != nil { return refuse("no link is changed") }
         if deselectMessage() { return nil }
+        if mainPane == .uplink {
+            toggleUplink()
+            return nil
+        }
         if details.path?.isChosen == true, spread.followsSelection {
             spread.followsSelection = false
             return nil
@@ -140,6 +144,7 @@ extension DashboardState {
         case .previous: mainPane = ViewKind.allCases.element(-1, after: view).mainPane
         case .open(let view): open(view)
         case .toggleSpread: toggleSpread()
+        case .toggleUplink: toggleUplink()
         case .show(let pane): mainPane = pane
         case .toggleStatistics: view = view == .map ? .statistics : .map
         case .zoom(let isZoomed): zoom(isZoomed ?? !self.isZoomed)
@@ -181,6 +186,8 @@ extension DashboardState {
             let unit = StepUnit.all.element(1, after: preferences.stepUnit)
             preferences.stepUnit = unit
             notice = "a step is \(unit.eventName.map { "one \($0)" } ?? unit.name)"
+        case .step(nil) where stepsThroughUplink: return stepInUplink()
+        case .stepBack(nil) where stepsThroughUplink: return stepBackInUplink()
         case .step(let unit):
             (playback, preferences.stepUnit) = (.paused, unit ?? preferences.stepUnit)
             return whileRunning(.step(preferences.stepUnit))

@@ -8,7 +8,7 @@ extension DashboardState {
     var awaitsAntiEntropy: Bool {
         defersAntiEntropy && refusal(of: .clusterSettings) == nil
             && !snapshot.scenario.broadcastProtocol.repairsLosses
-            && snapshot.scenario.protocolFile == nil
+            && snapshot.scenario.acceptsDeferredAntiEntropy
     }
 
     /// Returns the scenario to which a typed command applies. Setting the interval or the fan-out
@@ -27,7 +27,7 @@ extension DashboardState {
         guard awaitsAntiEntropy else { return false }
         var changed = clusters.first.scenario
         for case .change(let change) in commands { change.apply(to: &changed) }
-        guard changed.withAntiEntropy != changed,
+        guard changed.withAntiEntropy != changed, changed.acceptsDeferredAntiEntropy,
             changed.needsAntiEntropy || commands.contains(where: \.losesValues)
         else { return false }
         let reason = changed.broadcastProtocol.rule.sendsNothing ? "spread values" : "repair losses"
@@ -40,6 +40,13 @@ extension DashboardState {
         }
         commands = commands.map { if case .change(.broadcastProtocol) = $0 { command } else { $0 } }
         return false
+    }
+}
+
+extension Scenario {
+    /// False if the protocol may repair losses in its own way, which anti-entropy would hide.
+    var acceptsDeferredAntiEntropy: Bool {
+        protocolFile == nil && broadcastProtocol.traits.lazyRepair == nil
     }
 }
 

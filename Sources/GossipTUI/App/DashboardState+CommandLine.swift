@@ -64,7 +64,8 @@ extension DashboardState {
     mutating func restart(as typed: Scenario, typed line: String) -> Effect {
         resetKeepingChoices(nodeCount: typed.nodeCount)
         if Setting.chooseAntiEntropy(Command.words(of: line)) { defersAntiEntropy = false }
-        let getsRepair = defersAntiEntropy && typed.needsAntiEntropy && typed.protocolFile == nil
+        let getsRepair =
+            defersAntiEntropy && typed.needsAntiEntropy && typed.acceptsDeferredAntiEntropy
         let scenario = getsRepair ? typed.withAntiEntropy : typed
         notice = "new run: \(line)" + changedFanouts(in: scenario) + topologyWarning(in: scenario)
         return .restart(scenario)

@@ -146,13 +146,14 @@ extension DashboardState {
         return snapshot.nodeBesideCut.map(FeedbackValue.wanted)
     }
 
-    /// Returns a value that anti-entropy delivers to another node within a second of playback, or
+    /// Returns a value that a repair delivers to another node within a second of playback, or
     /// else asks for a new value next to the healed partition.
     private func releasedValue(
         from previous: ClusterSnapshot, to present: ClusterSnapshot, _ clusters: Clusters
     ) -> FeedbackValue? {
         let waiting = candidates(in: present).first { $0.holderCount < present.liveCount }
-        if let waiting, present.scenario.broadcastProtocol.repairsLosses {
+        let spreading = present.scenario.broadcastProtocol
+        if let waiting, spreading.repairsLosses || spreading.lazyRepair != nil {
             var future = clusters
             let end = present.now + speed.clusterTime(of: .seconds(1))
             _ = future.advance(to: Waypoint(limit: end)) { true }

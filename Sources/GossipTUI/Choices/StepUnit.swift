@@ -8,6 +8,8 @@ enum StepUnit: Hashable {
     case wave
     /// To the next event of this kind.
     case single(WatchedRun.Milestone)
+    /// To the next value that this node queues in its uplink.
+    case upload(NodeID)
     case time(TimeSpan)
 
     static let (event, delivery, batch) = (single(.event), single(.delivery), single(.batch))
@@ -40,6 +42,7 @@ enum StepUnit: Hashable {
         switch self {
         case .wave: "wave"
         case .single(let event): "\(event)"
+        case .upload: "upload"
         case .time(let span): "\(span)"
         }
     }

@@ -25,6 +25,9 @@ struct FooterKeys {
     /// The faults of the selected node.
     static let faults: [Action] = [.cluster(.killOrRestart), .cluster(.pauseOrResume)]
 
+    /// The steps forward and back.
+    static let steps: [Action] = [.time(.step(nil)), .time(.stepBack(nil))]
+
     /// The actions on the selected message.
     static let messageCommands: [Action] = [
         .message(.alter(.drop)), .message(.alter(.duplicate)), .message(.delay),
@@ -59,13 +62,22 @@ extension DashboardState {
     var usualFooter: FooterKeys {
         var footer = view.definition.footer(in: self)
         let next: [Action] = [.time(.togglePause), .menu(.open)] + limitedActions
+        if mainPane == .uplink {
+            footer.actions =
+                [.view(.toggleUplink), .time(.togglePause)] + FooterKeys.steps + footer.actions
+            footer = footer.calling(.view(.toggleUplink), "close")
+        } else if hasUplinks, view == .map || view == .nodes {
+            footer.actions = [.view(.toggleUplink)] + footer.actions
+        }
         footer.actions =
             FooterKeys.first + footer.actions + KeyTable.ofViews.map(\.action) + next
             + FooterKeys.common
         if showsSpread { footer = footer.calling(.view(.toggleSpread), "map") }
         if hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
         if playback == .paused { footer = footer.calling(.time(.togglePause), "resume") }
-        if snapshot.runsProtocolFile { footer = footer.calling(.cluster(.cycleBatchInterval), nil) }
+        if snapshot.scenario.broadcastProtocol.traits.decidesWhenToSend {
+            footer = footer.calling(.cluster(.cycleBatchInterval), nil)
+        }
         // Protocols that choose their own peers ignore the topology.
         guard snapshot.ignoresLinks else { return footer }
         return footer.calling(.cluster(.nextTopology), nil).calling(.cluster(.toggleLink), nil)

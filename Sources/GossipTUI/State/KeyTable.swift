@@ -52,6 +52,9 @@ enum KeyTable {
             "pause-node", ["z"], "pause or resume selected node", footer: "stall", .cluster,
             .cluster(.pauseOrResume)),
         .init(
+            "uplink", ["U"], "queue of the selected node", footer: "uplink", .cluster,
+            .view(.toggleUplink)),
+        .init(
             "link", ["a"], "add or remove a link", footer: "link", .essential, .cluster(.toggleLink)
         ),
         .init("add-node", ["A"], "add a node at the selected one", .topology, .cluster(.addNode)),

@@ -83,10 +83,11 @@ struct Parameter: Hashable {
         case ("rest", "none"): return "none (random arrivals)"
         case ("rest", _): return "\(value.spaced) between values"
         case ("latency", _) where Int(value) != nil: return "\(value) ms"
-        case ("loss", _):
+        case ("loss", _), ("gossip-factor", _), ("silent-nodes", _):
             return Double(value).map { (($0 * 10_000).rounded() / 100).plain + " %" } ?? value
         case ("batch-interval", "0ms"): return "0 ms (no batching)"
         case ("dissemination", "flood"): return "flood (all neighbours)"
+        case ("mcache-len", _), ("mcache-gossip", _): return Int(value)?.of("heartbeat") ?? value
         case ("gossip-fanout", "1"), ("dissemination-fanout", "1"): return "1 node"
         case ("gossip-fanout", _), ("dissemination-fanout", _): return "\(value) nodes"
         case ("nemesis-interval", _): return "\(value) s"
@@ -150,8 +151,13 @@ extension DashboardState {
 
     /// Returns the value of `parameter` as the menu shows it.
     func phrase(of parameter: Parameter) -> String {
-        if parameter.name == "rate", snapshot.scenario.workload.rest != nil {
-            return "one at a time"
+        if parameter.name == "rate", case let workload = snapshot.scenario.workload,
+            workload.isPaced
+        {
+            return workload.valueInterval.map { "one every \($0.spaced)" } ?? "one at a time"
+        }
+        if parameter.name == "rest", snapshot.scenario.workload.valueInterval != nil {
+            return "none"
         }
         if parameter.name == "dissemination", let file = snapshot.scenario.protocolFile {
             return file.name

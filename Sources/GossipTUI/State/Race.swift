@@ -32,7 +32,10 @@ struct Race: Hashable {
     /// Returns different names: the given ones, or the parts that not all scenarios have, or else
     /// the `placeholders`.
     static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
-        let parts = scenarios.map { $0.briefPhrases }
+        // A lazy repair is part of its protocol, and would only lengthen the names.
+        let parts = scenarios.map { scenario in
+            scenario.briefPhrases.map { $0 == scenario.lazyRepairPhrase ? "no anti-entropy" : $0 }
+        }
         let names: [String] = scenarios.indices.map { index in
             let own = parts[index].filter { part in !parts.allSatisfy { $0.contains(part) } }
             return given[index].map { $0 == Overlay.total.name ? Overlay.total.title : $0 }
@@ -79,8 +82,9 @@ extension ClusterSnapshot {
         let isCut = sides.contains { $0 > 0 }
         // With gossip alone, the last node may be missed for many rounds.
         let roundCount: Int64 = spreading.rule.sendsNothing && !isCut ? 30 : isCut ? 0 : 3
-        // A protocol file may have batches and retries of its own.
-        let timers: TimeSpan = runsProtocolFile ? .seconds(2) : .zero
+        // A protocol file may have batches and retries of its own, and a lazy repair has timers.
+        let hasTimers = runsProtocolFile || spreading.lazyRepair != nil && !isCut
+        let timers = (hasTimers ? TimeSpan.seconds(2) : .zero) + spreading.validationTime
         return batch + timers + (spreading.antiEntropy?.interval ?? .zero) * roundCount
     }
 }

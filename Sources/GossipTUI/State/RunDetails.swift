@@ -33,6 +33,8 @@ struct RunDetails: Hashable {
     var memberView: MemberView?
     /// The fields and chosen links of the selected node; nil if it is down or real.
     var nodeReport: NodeReport?
+    /// The uplink of the selected node; nil without a bandwidth limit, or a pane for it.
+    var uplink: Uplink?
     /// The path of the followed value in each rival of a race.
     var rivalArrivals: [ValueArrivals?] = []
     /// The most recent set of links that were cut while the value in focus spread.
@@ -103,11 +105,15 @@ extension DashboardState {
             : ArrivalMap.expectedTime(ofRealNodes: snapshot, paths[0])
         let rivals = paths.count == 1 ? [] : paths.compactMap(\.self)
         return zip(snapshots, paths).map { cluster, arrivals in
-            let rule = cluster.scenario.broadcastProtocol.rule
+            let spreading = cluster.scenario.broadcastProtocol
+            let rule = spreading.rule
             return arrivals.map {
                 ArrivalMap(
                     $0, nodeCount: cluster.neighbors.count, usual: usual, rivals: rivals,
-                    hasRepairs: !rule.sendsNothing && rule.traits.goal == nil)
+                    hasRepairs: !rule.sendsNothing && rule.traits.goal == nil,
+                    repairName: rule.traits.lazyRepair.map {
+                        spreading.repairsLosses ? "repair" : $0
+                    })
             }
         }
     }
@@ -117,7 +123,9 @@ extension DashboardState {
     var followed: FollowedValue? {
         let isFinished =
             snapshot.spread(of: shownValue).map { $0.holderCount >= snapshot.liveCount } ?? false
-        guard selectedValue != nil || isFinished, let arrivals = details.arrivals,
+        // The lines of a tree would bury those of a mesh.
+        guard selectedValue != nil || isFinished && !snapshot.showsOneMesh,
+            let arrivals = details.arrivals,
             arrivals.value == shownValue, arrivals.acceptedAt >= snapshot.statistics.since
         else { return nil }
         var path = FollowedValue(arrivals, nodeStates: snapshot.nodeStates)

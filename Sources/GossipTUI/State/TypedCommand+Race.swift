@@ -28,13 +28,20 @@ extension TypedCommand {
         try Contenders.checkFairness(of: scenarios, called: ["this cluster"] + rivals.map(\.word))
         let hasPreset = words.contains { NamedScenario.named($0) != nil }
         let sharesFile = scenarios.allSatisfy { $0.protocolFile == present.protocolFile }
-        let name = sharesFile ? nil : present.protocolFile?.name
+        var name = sharesFile ? nil : present.protocolFile?.name
+        if words.contains(where: protocolNames.contains) {
+            name = present.broadcastProtocol.rule.name
+        }
         let own = name ?? (hasPreset ? nil : Contenders.name(of: present) ?? present.overlay.title)
         let given: [String?] = [own] + rivals.map { $0.rival.name }
         return .run(.race(scenarios, names: Race.names(of: scenarios, given: given)))
     }
 
-    /// Returns `present` with the preset, kind of gossip, protocol file or topology called `word`.
+    /// The built-in protocols that can be named as rivals.
+    static let protocolNames = DisseminationRule.all.filter { !$0.sendsNothing }.map(\.name)
+        .filter { !Contenders.names.contains($0) }
+
+    /// Returns `present` with the preset, kind of gossip, protocol or topology called `word`.
     private static func rival(of present: Scenario, called word: String) throws -> (
         scenario: Scenario, name: String
     ) {
@@ -47,6 +54,9 @@ extension TypedCommand {
         if let options = Contenders.gossipOptions(called: word) {
             return (try ScenarioOptions.parse(reading: options).scenario(base: present), word)
         }
+        if protocolNames.contains(word) {
+            return (try present.changed(by: ["dissemination", word]), word)
+        }
         if Contenders.isProtocolFile(word) {
             let rival = try present.changed(by: ["protocol", word])
             return (rival, rival.broadcastProtocol.rule.name)
@@ -57,8 +67,8 @@ extension TypedCommand {
         } catch {
             if Contenders.describesGraph(word) { throw error }
             throw ValidationError(
-                "'\(word)' is not a rival: name a topology, a preset, push, pull, or options such "
-                    + "as topology tree4 batch-interval 50ms")
+                "'\(word)' is not a rival: name a topology, a preset, a protocol, push, pull, or "
+                    + "options such as topology tree4 batch-interval 50ms")
         }
     }
 }

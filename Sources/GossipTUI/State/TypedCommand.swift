@@ -129,6 +129,7 @@ struct TypedCommand: Sendable {
             }
             return .view(.show(shortcut.pane))
         },
+        command("uplink", .view(.toggleUplink)),
         command("zoom", .view(.zoom(nil))),
         command(
             "histogram", .display(.histogram(nil)), choices: LatencyMeasure.allCases.map(\.rawValue)
@@ -144,7 +145,7 @@ struct TypedCommand: Sendable {
         command("glyphs", choices: GlyphSet.allCases.map(\.rawValue), example: "blocks") {
             .display(.glyphs(try choice($0, of: "set of symbols")))
         },
-        TypedCommand(name: "race", choices: Contenders.names) {
+        TypedCommand(name: "race", choices: Contenders.names + protocolNames) {
             try race(of: $0.scenario, against: $0.words)
         },
         command("select", example: "n3", node: { .selection(.node($0)) }),

@@ -87,6 +87,8 @@ enum ViewAction: Hashable {
     case toggleStatistics
     /// Switches between the map and the spread.
     case toggleSpread
+    /// Opens the uplink of the selected node, or closes it.
+    case toggleUplink
     /// Gives the main pane the whole screen if true; nil toggles.
     case zoom(Bool?)
     /// Scrolls the log or the values by this many lines, down if positive.

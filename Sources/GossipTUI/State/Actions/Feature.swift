@@ -74,7 +74,7 @@ extension ViewAction {
         // A race has maps, spreads and statistics of its own.
         case .toggleStatistics, .toggleSpread, .open(.map), .open(.spread), .open(.statistics): []
         case .show(.value), .show(.tradeOff): [.values, .panes]
-        case .next, .previous, .open, .show, .zoom, .scroll, .filterLog: [.panes]
+        case .next, .previous, .open, .show, .toggleUplink, .zoom, .scroll, .filterLog: [.panes]
         }
     }
 }

@@ -177,7 +177,7 @@ struct TopologyVerdict: Equatable {
             (spreading.batching != .eager, "batches"),
             (network.latency.distribution != .constant, "random latencies"),
             (!countsHops && network.delivery == .maelstrom, "head-of-line blocking"),
-            (network.nodeBandwidth != nil || network.linkBandwidth != nil, "bandwidth"),
+            (network.hasBandwidthLimit, "bandwidth"),
         ]
         let present = causes.filter(\.isPresent).map(\.name)
         guard let main = present.first else { return [] }

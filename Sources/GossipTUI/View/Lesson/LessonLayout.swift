@@ -44,6 +44,7 @@ extension ScreenLayout {
             case .values: .values
             case .latency: .latency
             case .membership: .membership
+            case .map where content.hasUplinkBesideMap: .uplink
             default: nil
             }
         if content.mainPane.view != .map, body.rows >= 4, columns >= 20 {

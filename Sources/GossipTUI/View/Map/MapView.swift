@@ -21,6 +21,7 @@ enum MapView: DashboardView {
                 path: state.details.path, snapshot: state.snapshot, glyphs: state.glyphs,
                 keys: state.keys)
         },
+        PaneSource(.uplink) { state, _ in UplinkPane(state) },
         PaneSource(.comparison) { state, _ in
             guard let comparison = state.topologies.comparison else { return TopologiesPane(state) }
             let verdict = TopologyVerdict(comparison: comparison, snapshot: state.snapshot)

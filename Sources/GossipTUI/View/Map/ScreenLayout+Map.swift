@@ -13,6 +13,8 @@ extension ScreenLayout {
             layOutMinimalRun()
         } else if columns >= 76 && body.rows >= 16 {
             layOutTwoColumns()
+        } else if content.mainPane == .uplink {
+            fillWithMainPane()
         } else if columns >= smallest.columns + 2 && body.rows >= smallest.rows + 3 {
             layOutOneColumn()
         } else {
@@ -42,8 +44,24 @@ extension ScreenLayout {
         stack(
             [(.cluster, mapRows), (.challenge, verdictRows)],
             in: area.leftmost(columns - right))
-        stack(sidePanes(height: height), in: area.droppingColumns(columns - right))
+        let side =
+            content.hasUplinkBesideMap ? panesWithUplink(height: height) : sidePanes(height: height)
+        stack(side, in: area.droppingColumns(columns - right))
         if hasAdviceLine { addLines([.challenge], row: area.endRow) }
+    }
+
+    /// Returns the uplink and the `sidePanes` for which it leaves room. On a low screen, it shares
+    /// the column only with the path to its node.
+    private func panesWithUplink(height: Int) -> [(PaneKind, Int)] {
+        let isMain = content.mainPane == .uplink
+        guard height >= 30 else {
+            let pathRows = content.hasPath && !isMain ? min(PathPane.rows.usual, height * 4 / 9) : 0
+            return [(.path, pathRows), (.uplink, height - (pathRows > 0 ? pathRows + 1 : 0))]
+        }
+        let rows = isMain ? UplinkPane.rows.most : UplinkPane.rows.usual
+        var panes = sidePanes(height: height - rows - 1)
+        panes.insert((.uplink, rows), at: panes.firstIndex { $0.0 == .values } ?? 0)
+        return panes
     }
 
     /// Returns the panes beside the map with their rows, which fill `height` with their borders.

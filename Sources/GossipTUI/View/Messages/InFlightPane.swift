@@ -43,12 +43,13 @@ struct InFlightPane: Pane {
             StyledText.sign(sign.glyph, sign.style) + .label(" \(route.padded(to: routeColumns))  ")
 
         let isWaiting = message.fate == .waits
+        let time = message.departure > snapshot.now ? "queued" : timeLeft(of: message)
         let cells = columns >= 70 ? 20 : columns >= 36 ? 10 : 0
         let done = Int(message.progress(at: snapshot.now) * Double(cells))
         let bar: StyledText =
             isWaiting
             ? .sign(" ", .label, count: cells) : .bar(done, of: cells, sign.style, isThin: true)
-        var tail = bar + .metric((dropReason?.word ?? timeLeft(of: message)).rightAligned(to: 8))
+        var tail = bar + .metric((dropReason?.word ?? time).rightAligned(to: 8))
         // If space is tight, the payload takes priority over the progress bar.
         if columns - head.columns - tail.columns - 1 < 6 { tail = .empty }
         let end = columns - tail.columns
@@ -76,6 +77,9 @@ struct InFlightPane: Pane {
             return (words + values).shortened(to: columns)
         }
         let values = controlMessage.named.isEmpty ? content.payload : .batch(controlMessage.named)
+        if controlMessage.named.isEmpty, content.valueCount == 0, content.purpose() == .control {
+            return controlMessage.verb.shortened(to: columns)
+        }
         let list = payload(values, columns: max(0, columns - controlMessage.verb.columns - 1))
         return "\(controlMessage.verb) \(list)".shortened(to: columns)
     }

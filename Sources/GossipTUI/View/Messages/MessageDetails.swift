@@ -97,6 +97,7 @@ struct MessageDetails {
             let subject = record.content.valueCount > 1 ? "its first value waited" : "waited"
             facts.append("\(subject) \(Self.text(batchWait)) \(place)")
         }
+        facts += transmission
         if let since = record.waitingSince {
             let span = Self.text((record.endedAt ?? snapshot.now) - since)
             facts.append("waited \(span) while \(receiver) was paused")
@@ -109,6 +110,19 @@ struct MessageDetails {
                     + (isOnItsWay ? ", a copy is in flight" : ""))
         }
         return facts
+    }
+
+    /// The times in the sender's uplink and on the link; empty if they are too short to matter.
+    private var transmission: [String] {
+        let (queue, upload) = (record.transmission.queue, record.transmission.upload)
+        guard queue + upload >= .microseconds(500) else { return [] }
+        var parts = ["queue \(Self.text(queue))", "upload \(Self.text(upload))"]
+        if record.fate == .delivered, let end = record.waitingSince ?? record.endedAt {
+            parts.append("flight \(Self.text(max(.zero, end - record.sentAt - queue - upload)))")
+        }
+        let isQueued = record.fate == .inFlight && snapshot.now < record.sentAt + queue
+        return (isQueued ? ["waits in the uplink of \(snapshot.names[record.source])"] : [])
+            + [parts.joined(separator: ", ")]
     }
 
     private func values(within columns: Int) -> [String] {

@@ -35,7 +35,8 @@ struct NodePane: Pane {
     func draw(on canvas: inout Canvas, in area: Rect) {
         var rest = area
         let first = state + .label("  ") + holdings(within: area.columns - state.columns - 2)
-        canvas.append([first, neighborLine(within: area.columns)], to: &rest)
+        let links = meshLines(within: area.columns) ?? [neighborLine(within: area.columns)]
+        canvas.append([first] + links, to: &rest)
         canvas.append(fields(within: area.columns), to: &rest)
         canvas.append(
             beliefs(within: area.columns) + notes(within: area.columns) + [.empty], to: &rest)
@@ -50,6 +51,7 @@ struct NodePane: Pane {
         for field in report?.fields ?? [] {
             // The line of the neighbours already lists them.
             if snapshot.hasChosenLinks, case .nodes = field.value { continue }
+            if snapshot.hasMesh, field.name == "mesh" { continue }
             let name = StyledText.label("\(field.name) ")
             let room = max(0, columns - name.columns)
             let text = name + .metric(field.text(names: snapshot.names).shortened(to: room))
@@ -133,6 +135,21 @@ struct NodePane: Pane {
         let style: Style = snapshot.outdatedNodes.contains(node) ? .missing : .label
         return start + .label(", lacks ")
             + StyledText(InFlightPane.payload(.batch(lacked), columns: room), style)
+    }
+
+    /// Returns the whole mesh, and the other peers in one line; nil if the node has no mesh.
+    private func meshLines(within columns: Int) -> [StyledText]? {
+        guard snapshot.hasMesh, let mesh = report?.links else { return nil }
+        let list = { (nodes: [NodeID]) in nodes.map { snapshot.names[$0] }.joined(separator: " ") }
+        let start = StyledText.label(mesh.isEmpty ? "empty mesh" : "mesh of \(mesh.count): ")
+        let rows = list(mesh).wrapped(to: max(8, columns - start.columns), style: .metric)
+        var lines = rows.abridged(toRows: 3).enumerated().map { row, line in
+            (row == 0 ? start : .empty).padded(to: start.columns) + line
+        }
+        if mesh.isEmpty { lines = [start] }
+        let others = snapshot.neighbors(of: node, outside: mesh)
+        guard !others.isEmpty else { return lines }
+        return lines + [.label("\(others.count.grouped("other peer")): ") + .metric(list(others))]
     }
 
     private func neighborLine(within columns: Int) -> StyledText {

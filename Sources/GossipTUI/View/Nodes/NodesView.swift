@@ -26,8 +26,11 @@ enum NodesView: DashboardView {
         let matrix = PaneClaim(.membership, rows: content.hasMembership ? 9 : 0, weight: 4)
         let first = content.hasMembership ? matrix : hasSets ? values : node
         let others = [node, values, load].filter { $0.pane != first.pane }
+        let uplink = PaneClaim(
+            .uplink, rows: content.hasUplinks ? UplinkPane.rows.usual : 0, weight: 2)
         layout.layOutColumns(
-            layout.isWide ? [[first], others, [.map]] : [[first], others + [.map]])
+            layout.isWide
+                ? [[first, uplink], others, [.map]] : [[first, uplink], others + [.map]])
     }
 
     static func footer(in state: DashboardState) -> FooterKeys {

@@ -196,8 +196,11 @@ struct RaceTable {
 
     /// Returns a remark if only one of the clusters repairs losses; otherwise empty.
     private func repair(_ names: [String]) -> String {
-        // A protocol file may repair losses by itself.
-        guard !snapshots.contains(where: \.runsProtocolFile) else { return "" }
+        // A protocol file or a lazy repair may make up for a short partition.
+        let mayRepair = { (cluster: ClusterSnapshot) in
+            cluster.runsProtocolFile || cluster.scenario.broadcastProtocol.lazyRepair != nil
+        }
+        guard !snapshots.contains(where: mayRepair) else { return "" }
         let repairing = zip(names, snapshots).filter {
             $0.1.scenario.broadcastProtocol.repairsLosses
         }

@@ -95,7 +95,20 @@ struct ClusterLegend {
         add(
             StyledText("─+─", .addedLink), "a link that you added",
             if: hasLines && state.snapshot.overlay.edits.contains { !$0.changesNodes })
-        add(StyledText("═══", .title), "a link of the selected node", if: false)
+        let hasMesh = state.snapshot.hasMesh
+        add(
+            StyledText("═══", .title),
+            hasMesh ? "the mesh of the selected node" : "a link of the selected node",
+            if: hasMesh && hasLines)
+        guard hasMesh else { return }
+        add(
+            StyledText("─", .link), "a peer outside that mesh", if: hasLines)
+        add(
+            .sign("m", .title) + .label(" p"), "its mesh and its other peers, in a large cluster",
+            if: isTerritory)
+        for group in state.snapshot.protocolState.marking(about: nil)?.groups ?? [] {
+            add(.sign(group.mark.symbol, .metric), "a \(group.mark.meaning) node", if: true)
+        }
     }
 
     private mutating func addMessages() {
@@ -118,7 +131,19 @@ struct ClusterLegend {
             StyledText("[3]\(head) \(signs.batch)3\(head)", .useful),
             "a batch of three values", if: hasMessages && (mayBatch || hasBatches))
         add(.label("\(signs.batch)3"), "values queued for a batch", if: hasMessages && hasBatches)
-        add(.sign(signs.repair, .repair), "anti-entropy, or a node that it reached", if: repairs)
+        let hasControl =
+            state.snapshot.runsProtocolFile
+            || spreading.traits.verbs.contains { $0.purpose == .control }
+        if hasControl {
+            add(.sign(signs.control, .label), "a control message, without values", if: hasMessages)
+        }
+        let repair = StyledText.sign(signs.repair, .repair)
+        if let name = spreading.traits.lazyRepair {
+            let names = name + (repairs ? ", or by anti-entropy" : "")
+            add(repair, "a value fetched by \(names)", if: repairs || spreading.lazyRepair != nil)
+        } else {
+            add(repair, "anti-entropy, or a node that it reached", if: repairs)
+        }
         if state.snapshot.hasChosenLinks {
             add(
                 StyledText("──", .cut), "a link to a node that is down",

@@ -168,7 +168,9 @@ struct Screen {
         var pane = ClusterPane(state)
         let focus = state.awaitedValue ?? state.snapshot.spread(of: state.shownValue)
         (pane.snapshot, pane.focus) = (state.snapshot, focus)
-        pane.selectedNode = state.marksSelection ? state.selectedNode : nil
+        // Without a selection, a picture of one mesh would have no links at all.
+        let isMarked = state.marksSelection || state.snapshot.showsOneMesh
+        pane.selectedNode = isMarked ? state.selectedNode : nil
         pane.draft = state.linkDraft
         pane.selectedMessage = state.selectedMessage?.number
         pane.arrivals = state.details.arrivals.flatMap { $0.value == focus?.value ? $0 : nil }

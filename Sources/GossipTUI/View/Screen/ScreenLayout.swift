@@ -66,6 +66,9 @@ struct ScreenLayout: Hashable {
         var hasMembership = false
         /// True if the path to the last node has a pane.
         var hasPath = false
+        /// True if nodes have uplinks, and if the map has one beside it.
+        var hasUplinks = false
+        var hasUplinkBesideMap = false
         /// True if the statistics count per delivery, and not per client operation.
         var measuresDeliveries = false
         var frame = Frame.main
@@ -112,6 +115,8 @@ struct ScreenLayout: Hashable {
         (content.hasPath, content.measuresDeliveries) = (
             state.showsHopTimes, state.measuresDeliveries
         )
+        content.hasUplinks = state.hasUplinks
+        content.hasUplinkBesideMap = state.hasUplinkBesideMap
         content.topologyRows = TopologiesPane.rows(for: state.topologies)
         content.comparesTopologies = state.comparesTopologies
         switch state.mode {

@@ -27,9 +27,14 @@ struct ChallengePane: Pane {
                     ? "Messages were lost, and \(file.name) has not repaired that so far."
                     : "No message was lost: \(file.name) has not sent them there so far.")
         }
+        let spreading = snapshot.scenario.broadcastProtocol
+        if isMissingValues, !spreading.repairsLosses, let repair = spreading.lazyRepair {
+            return "Some nodes lack old values. \(repair) repair only recent ones: try "
+                + ":gossip-mode push."
+        }
         if isMissingValues {
             return "Some nodes lack old values. Messages were lost"
-                + (snapshot.scenario.broadcastProtocol.repairsLosses
+                + (spreading.repairsLosses
                     ? ". Anti-entropy will deliver the values later."
                     : ", and nothing repairs that: try :gossip-mode push.")
         }

@@ -1,0 +1,92 @@
+import Drawing
+import Engine
+import Formats
+import Testing
+import Text
+
+@testable import GossipTUI
+
+/// GossipSub in the dashboard.
+@Suite struct MeshTests {
+    private static func player(_ words: String = "", nodeCount: Int = 25) throws -> Player {
+        var scenario = NamedScenario.ethereum.scenario
+        scenario.nodeCount = nodeCount
+        if !words.isEmpty { scenario = try scenario.changed(by: Command.words(of: words)) }
+        var player = Player(scenario)
+        player.play(to: .zero + .seconds(3))
+        return player
+    }
+
+    @Test func `A dense topology has lines only to the mesh of the selected node`() throws {
+        let state = try Self.player().state
+        let pane = Screen(state: state).clusterPane(in: nil)
+        let mesh = try #require(state.details.nodeReport?.links)
+        let area = Rect(columns: 72, rows: 33)
+        let lined = (0..<25).map(NodeID.init).filter {
+            pane.line(from: state.selectedNode, to: $0, inPicture: area) != nil
+        }
+        #expect(lined == mesh)
+        #expect(pane.line(from: mesh[0], to: mesh[1], inPicture: area) == nil)
+        let text = render(state).text
+        #expect(text.contains("the mesh of n12 has \(mesh.count) of its 20 peers"), "\(text)")
+    }
+
+    @Test func `The node pane lists the mesh and the other peers once`() throws {
+        var player = try Self.player()
+        player.press("2")
+        let count = try #require(player.state.details.nodeReport?.links).count
+        let text = render(player.state).text
+        #expect(text.contains("mesh of \(count): ") && text.contains("\(20 - count) other peers: "))
+        #expect(!text.contains("sends to") && !text.contains("│ mesh n"))
+    }
+
+    @Test func `Silent nodes are marked, and keep their arrival times`() throws {
+        var player = try Self.player("silent-nodes 0.2")
+        player.play(to: .zero + .seconds(6))
+        let text = render(player.state).text
+        #expect(text.contains("s silent") && text.contains(" 0 "), "\(text)")
+        #expect(player.state.arrivalMaps[0] != nil)
+    }
+
+    @Test func `Lazy gossip is not called anti-entropy`() throws {
+        var player = try Self.player("d 1")
+        player.play(to: .zero + .seconds(9))
+        #expect(player.state.arrivalMaps[0]?.repairedNodes.isEmpty == false)
+        player.state.display.columns = 200
+        let legend = HelpOverlay.lines(of: ClusterLegend(player.state).entries, width: 100)
+        let text = render(player.state).text + legend.map(plain).joined()
+        #expect(text.contains("IHAVE and IWANT") && !text.contains("anti-entropy"), "\(text)")
+    }
+
+    @Test func `Only GossipSub has its settings in the menu, and no fault adds anti-entropy`() {
+        var player = Player(Scenario.playground.withoutAntiEntropy)
+        player.state.defersAntiEntropy = true
+        let hasSettings = { (player: Player) in
+            player.state.activeParameters.contains { $0.name == "d-lazy" }
+        }
+        #expect(!hasSettings(player))
+        player.type("dissemination gossipsub")
+        player.press("p")
+        #expect(hasSettings(player) && !player.state.snapshot.blockedLinks.isEmpty)
+        #expect(player.state.snapshot.scenario.broadcastProtocol.antiEntropy == nil)
+        player.type("dissemination flood")
+        #expect(!hasSettings(player) && player.state.awaitsAntiEntropy)
+    }
+
+    @Test func `Another topology keeps the interval between values`() throws {
+        var scenario = try Scenario.playground.changed(by: ["value-interval", "2s"])
+        scenario.broadcastProtocol.antiEntropy = nil
+        var player = Player(scenario)
+        player.play(to: .zero + .milliseconds(150))
+        player.press("t")
+        #expect(player.state.snapshot.overlay != scenario.overlay)
+        #expect(player.state.snapshot.scenario.workload.valueInterval == .seconds(2))
+    }
+
+    @Test func `A protocol can be named as a rival`() throws {
+        var player = try Self.player()
+        player.type("race flood")
+        #expect(player.state.mode.behavior.clusterNames == ["gossipsub", "flood"])
+        #expect(player.state.snapshots.map(\.hasMesh) == [true, false])
+    }
+}

@@ -1,0 +1,102 @@
+import Drawing
+import Engine
+import Testing
+
+@testable import GossipTUI
+
+@Suite struct UplinkPaneTests {
+    /// Returns a paused dashboard of Ethereum's preset with 25 nodes, before its first value.
+    private static func player(columns: Int = 80, rows: Int = 24) -> Player {
+        var scenario = NamedScenario.ethereum.scenario
+        scenario.nodeCount = 25
+        var player = Player(scenario, columns: columns, rows: rows)
+        player.play(to: .zero + .seconds(4))
+        player.press(" ")
+        return player
+    }
+
+    @Test func `The footer offers the uplink only under a bandwidth limit`() {
+        #expect(render(Self.player().state).text.contains("U uplink"))
+        var player = Player(columns: 200)
+        #expect(!render(player.state).text.contains("uplink"))
+        player.press("U")
+        #expect(render(player.state).text.contains(":bandwidth 10Mbit"))
+        player.press("U")
+        #expect(player.state.mainPane == .cluster)
+    }
+
+    @Test func `Selecting a node puts its uplink beside the map, and moves no node`() {
+        var player = Self.player()
+        let frame = ScreenLayout(player.state).frame(of: .cluster)
+        #expect(!player.state.shows(.uplink))
+        player.type("select n3")
+        #expect(render(player.state).text.contains("uplink ── n3, 50 Mbit/s"))
+        #expect(ScreenLayout(player.state).frame(of: .cluster) == frame)
+    }
+
+    @Test func `Steps find the next upload, and go from copy to copy in both directions`() throws {
+        var player = Self.player()
+        player.press("U")
+        #expect(render(player.state).text.contains("n12 has sent no value yet."))
+        player.press(".")
+        let uplink = try #require(player.state.details.uplink)
+        #expect(player.now == uplink.start && uplink.copies.count > 2)
+        #expect(render(player.state).text.contains("busy: "))
+        for copy in uplink.copies {
+            player.press(".")
+            #expect(player.now == copy.end)
+        }
+        #expect(render(player.state).text.contains("idle since"))
+        player.press(",")
+        #expect(player.now == uplink.start)
+        player.press(".")
+        player.press(".")
+        player.press(",")
+        #expect(player.now == uplink.copies[0].end)
+    }
+
+    @Test func `The fates of all copies agree with the arrivals of the value`() throws {
+        var player = Self.player()
+        player.play(to: .zero + .milliseconds(5_600))
+        let run = player.clusters.first.history.run
+        let arrivals = try #require(run.arrivals(of: ValueID(0))).arrivals
+        var noticeCount = 0
+        for node in (0..<25).map(NodeID.init) {
+            let copies = run.uplink(of: node).copies
+            let served = copies.filter { $0.status == .useful }.map(\.message.destination)
+            #expect(Set(served) == Set(arrivals.filter { $0.source == node }.map(\.node)))
+            for copy in copies where copy.status == .duplicate {
+                guard let notice = copy.notice, notice.verb == "IDONTWANT" else { continue }
+                let learned = try #require(arrivals.first { $0.node == copy.message.destination })
+                #expect(copy.message.sentAt + notice.delay >= learned.at + .milliseconds(50))
+                noticeCount += 1
+            }
+        }
+        #expect(noticeCount > 10)
+    }
+
+    @Test(arguments: [(80, 24), (120, 40), (50, 16)])
+    func `An idle uplink still says how late IDONTWANT came`(columns: Int, rows: Int) {
+        var player = Self.player(columns: columns, rows: rows)
+        player.play(to: .zero + .seconds(8))
+        player.press("U")
+        let text = render(player.state).text
+        #expect(text.contains(/IDONTWANT (came )?[0-9]+ ms late/), "\(text)")
+        player.state.preferences.glyphs = .ascii
+        #expect(!render(player.state).text.replacing("? help", with: "").contains("?"))
+    }
+
+    @Test func `A queued message has made no progress, and its details give the wait`() throws {
+        var player = Self.player(columns: 120, rows: 40)
+        player.press("U")
+        player.press(".")
+        let copy = try #require(player.state.details.uplink?.copies.last)
+        let message = try #require(
+            player.state.snapshot.messages.first { $0.number == copy.message.number })
+        #expect(message.departure == copy.start && message.progress(at: copy.start) == 0)
+        player.type("message \(message.number)")
+        let lines = try #require(MessageDetails(player.state)).lines(columns: 200, rows: 5)
+        let text = lines.map(plain).joined(separator: " ")
+        #expect(text.contains("waits in the uplink of n12") && text.contains("upload 20 ms"))
+    }
+}
