@@ -47,6 +47,18 @@ import Testing
         #expect(json["valid?"] as? Bool == true)
     }
 
+    @Test func `the preset ethereum is timed against the preset maelstrom-grid`() throws {
+        let (grid, run) = (BenchCommand.PresetRun(), EthereumRun(nodeCount: 30))
+        let report = BenchCommand.Report(floods: [], preset: grid, ethereum: [run])
+        let line = try #require(report.text.split(separator: "\n").dropFirst().first)
+        #expect(line.hasPrefix("ethereum, 30 nodes ") && line.hasSuffix(" times maelstrom-grid"))
+        let data = Data(report.json.description.utf8)
+        let json = try #require(JSONSerialization.jsonObject(with: data) as? [String: Any])
+        let runs = try #require(json["ethereum"] as? [[String: Any]])
+        let ratio = try #require(runs[0]["ratio-to-preset"] as? Double)
+        #expect(abs(ratio * grid.seconds / run.seconds - 1) < 1e-9 && report.isExact)
+    }
+
     @Test func theTextReportHasOneLineForEachMeasurementAndTheVerdictLast() {
         let report = BenchCommand.Report(
             floods: [

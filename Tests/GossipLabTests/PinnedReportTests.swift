@@ -106,7 +106,13 @@ import Testing
         // The pinned reports are older than these members.
         if case .object(var propagation) = report["propagation"] {
             (propagation["reached-share"], propagation["rounds"]) = (.none, .none)
+            (propagation["delivery-latencies"], propagation["duplicates-per-node"]) = (.none, .none)
             report["propagation"] = .object(propagation)
+        }
+        if case .object(var net) = report["net"], case .object(var servers) = net["servers"] {
+            servers["by-kind"] = .none
+            net["servers"] = .object(servers)
+            report["net"] = .object(net)
         }
         return "\(JSONValue.object(report))"
     }

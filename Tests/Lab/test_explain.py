@@ -7,8 +7,10 @@ import re
 import pytest
 
 from laboratory import output, refusal, run
+from programs import ROOT
 
 BESET = ["--topology", "tree4", "--loss", "0.02", "--time-limit", "2", "--recovery", "3s"]
+GOSSIPSUB = ROOT / "docs/examples/protocols/gossipsub.py"
 
 
 def test_a_trace_is_explained_as_its_scenario_is():
@@ -44,3 +46,19 @@ def test_an_edited_trace_is_not_explained():
 def test_a_trace_that_cannot_be_explained_says_why(words, part):
     output("trace", *BESET, "--output", "trace.ndjson")
     refusal("explain", "17", *words, says=[part])
+
+
+@pytest.mark.parametrize("protocol", [[], ["--protocol", GOSSIPSUB]])
+def test_the_hops_in_a_trace_have_the_same_parts(protocol):
+    options = ["--preset", "ethereum", "--node-count", "30", "--time-limit", "6", *protocol]
+    output("trace", *options, "--output", "trace.ndjson")
+    explanations = [
+        output("explain", "0", *words) for words in (options, ["--trace", "trace.ndjson"])]
+    assert not any("by anti-entropy" in text for text in explanations)
+    direct, traced = (
+        [list(map(float, row.split())) for row in re.findall(r"(?m)^n\d+>n\d+([ \d.]+)", text)]
+        for text in explanations)
+    assert direct and [row[-4:] for row in direct] == [row[-4:] for row in traced]
+    for *parts, total in traced:
+        # 128 kB at 50 Mbit/s, and the latency.
+        assert parts[-2:] == [20.5, 50.0] and sum(parts) == pytest.approx(total, abs=0.25)

@@ -27,6 +27,14 @@ struct ShrinkingTests {
         #expect(smallest.workload.timeLimit == .milliseconds(100))
     }
 
+    @Test func `a schedule of values shrinks with the time limit, and keeps its rate`() {
+        var scenario = Self.large
+        (scenario.workload.warmUp, scenario.workload.valueInterval) = (.seconds(4), .seconds(2))
+        let workload = smallest(scenario) { _ in true }.workload
+        #expect(workload.timeLimit == .milliseconds(100) && workload.rate == 100)
+        #expect(workload.warmUp == .milliseconds(20) && workload.valueInterval == .milliseconds(10))
+    }
+
     @Test func `what is needed stays`() {
         let smallest = smallest(Self.large) { scenario in
             let hasCut =

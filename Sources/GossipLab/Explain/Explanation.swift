@@ -108,14 +108,16 @@ struct Explanation {
             return learning.hop > 0 && !nodes.contains(learning.node)
         }
         guard let last = firstLearnings.map(\.hop).max() else { return [] }
-        let step = last <= Self.maxHopLines ? 1 : (last + 5) / 6
+        // In a large cluster, the table of the path needs the room.
+        let isBrief = journey.nodeCount > 100 && firstLearnings.last?.carrier?.hasParts == true
+        let step = isBrief ? (last + 3) / 4 : last <= Self.maxHopLines ? 1 : (last + 5) / 6
         return stride(from: 1, through: last, by: step).compactMap { hop in
             let end = min(hop + step - 1, last)
             let group = firstLearnings.filter { (hop...end).contains($0.hop) }
             let times = group.map { $0.at - (journey.acceptedAt ?? .zero) }
             guard let fastest = times.min(), let slowest = times.max() else { return nil }
             let count = group.count.of("node")
-            let names = group.map(\.node).sorted().names(limit: hop == end ? 8 : 4)
+            let names = group.map(\.node).sorted().names(limit: hop == end && !isBrief ? 8 : 4)
             return Fact(
                 hop == end ? "hop \(hop)" : "hops \(hop)-\(end)",
                 "\(count) after \(fastest.brief(to: slowest)): \(names)")

@@ -51,8 +51,11 @@ extension TradeOffChart {
         let counts = report.combinations.map(\.outcomes.count)
         let (fewest, most) = (counts.min() ?? 0, counts.max() ?? 0)
         let seeds = fewest == most ? "\(most)" : "\(fewest) to \(most)"
+        // Before a number, these letters would look like digits.
+        let reserved = report.chosenAxes == nil ? "x" : "ilox"
+        let letters = Self.letters(for: series.map(\.key), without: reserved)
         self.init(
-            zip(series, Self.letters(for: series.map(\.key))).map {
+            zip(series, letters).map {
                 Series(name: $0.key, sign: $1, points: $0.elements.map(\.point))
             },
             isChallenge: report.isChallenge, hasLines: names.lineOption != nil,
@@ -62,13 +65,15 @@ extension TradeOffChart {
     }
 
     /// Returns a letter for each series: its initial if that is unique, otherwise the next free
-    /// letter. The letter x is reserved for lost values.
-    private static func letters(for names: [String]) -> [Character] {
+    /// letter. Among the `reserved` letters, x stands for lost values.
+    private static func letters(for names: [String], without reserved: String) -> [Character] {
         let firsts = names.map { $0.lowercased().first { $0.isASCII && $0.isLetter } ?? "o" }
         let unique = firsts.map { first in
-            first != "x" && firsts.count { $0 == first } == 1 ? first : nil
+            !reserved.contains(first) && firsts.count { $0 == first } == 1 ? first : nil
         }
-        var free = "abcdefghijklmnopqrstuvwyz".filter { !unique.contains($0) }[...]
+        var free = "abcdefghijklmnopqrstuvwxyz".filter {
+            !unique.contains($0) && !reserved.contains($0)
+        }[...]
         return unique.map { $0 ?? free.popFirst() ?? "o" }
     }
 

@@ -1,13 +1,6 @@
-import Text
+import Formats
 
 extension Double {
-    /// The number of bytes with three significant digits and a decimal unit: `128 kB`, `3.76 GB`.
-    var byteText: String {
-        var (number, units) = (self, ["B", "kB", "MB", "GB", "TB"][...])
-        while abs(number) >= 999.5, units.count > 1 {
-            (number, units) = (number / 1_000, units.dropFirst())
-        }
-        let digits = units.first == "B" || abs(number) >= 99.95 ? 0 : abs(number) >= 9.995 ? 1 : 2
-        return "\(number.fixed(digits)) \(units.first ?? "")"
-    }
+    /// A mean number of bytes with its unit: `128 kB`, `3.76 GB`.
+    var byteText: String { Int(exactly: rounded())?.scaled("B") ?? "\(self) B" }
 }

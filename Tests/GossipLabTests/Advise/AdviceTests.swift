@@ -24,6 +24,13 @@ struct AdviceTests {
         return try AdviceText(to: question, with: RunCache { _ in true }).text(isUTF8: false)
     }
 
+    @Test func `a protocol without an interval is referred to the sweep`() {
+        let error = #expect(throws: (any Error).self) {
+            try Self.question(["--dissemination", "gossipsub"], ["p99 <= 1s"])
+        }
+        #expect("\(error, default: "")".contains("compare its settings with 'gossip-lab sweep'"))
+    }
+
     @Test func `the answer has the names of the user's system, and fits on a screen`() throws {
         let text = try Self.answer(["--node-count", "20"], ["p99 <= 300ms"])
         for words in [

@@ -16,6 +16,19 @@ import Testing
         try Race(arguments: [a, b] + short + common, seedCount: 4)
     }
 
+    @Test func `a flag both ways makes two contenders, and large values are judged by bytes`()
+        throws
+    {
+        let options = "--idontwant --no-idontwant --preset ethereum --node-count 30 --time-limit 12"
+        let race = try Race(arguments: options.split(separator: " ").map(String.init), seedCount: 3)
+        let report = race.run { _ in true }
+        #expect(report.verdictText.hasPrefix("idontwant wins: it needs "), "\(report.verdictText)")
+        #expect(report.verdictText.contains("% fewer bytes"))
+        for start in ["mean delivery, ms ", "duplicates per node ", "by kind B    push "] {
+            #expect(report.text.contains("\n" + start))
+        }
+    }
+
     @Test func aScenarioIsTheSameByNameByOptionsAndFromAFile() throws {
         let byName = try Self.race("blog-heap", "grid")
         let byOptions = try Self.race("--preset blog-heap", "--topology 'grid'")

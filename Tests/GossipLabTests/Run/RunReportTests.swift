@@ -1,3 +1,4 @@
+import ArgumentParser
 import Engine
 import Formats
 import Foundation
@@ -15,7 +16,8 @@ import Text
             Set(json.keys).subtracting(["engine"]) == [
                 "version", "scenario", "digest", "net", "workload", "propagation", "valid?",
             ])
-        let net = try #require(json["net"] as? [String: [String: Double]])
+        let net = try #require(json["net"] as? [String: [String: Any]])
+            .mapValues { $0.compactMapValues { $0 as? Double } }
         let servers = try #require(net["servers"])
         let workload = try #require(json["workload"] as? [String: Any])
         let attempts = try #require(workload["attempt-count"] as? Double)
@@ -82,6 +84,18 @@ import Text
         #expect(text.contains("challenge 3d not passed: median"))
         #expect(text.contains("repeat       gossip-lab run --seed 42"))
         #expect(text.split(separator: "\n").last?.hasPrefix("valid ") == true)
+    }
+
+    @Test func `the text has deliveries, duplicates and kinds, and no latency of missing reads`()
+        throws
+    {
+        let options = "--node-count 3 --topology total --network ideal --value-size 1kB"
+        let words = try "\(options) --value-interval 1s --time-limit 2".shellWords()
+        let text = Experiment(try ScenarioOptions.parse(words).scenario()).run().text
+        #expect(text.contains("\nby kind      push 8 (8.52 kB)\n"), "\(text)")
+        #expect(text.contains("\nduplicates   0.67 per node and value\n"))
+        #expect(text.contains("\ndelivery     mean 100  p50 100  p95 100  p99 100  max 100 ms "))
+        #expect(!text.contains("stable"))
     }
 
     @Test func whatFaultsDidIsToldWhereTheyDidSomething() throws {

@@ -66,6 +66,9 @@ import Text
         #expect((json["digests"] as? [String])?.count == 12)
         let means = try #require(json["means"] as? [String: [String: Double]])
         let shares = ["0", "0.5", "0.95", "0.99", "1"]
+        let quantiles = [
+            "propagation.latencies", "propagation.delivery-latencies", "workload.stable-latencies",
+        ].flatMap { name in shares.map { "\(name).\($0)" } }
         #expect(
             Set(means.keys).symmetricDifference(["propagation.reached-share"])
                 == Set(
@@ -73,8 +76,8 @@ import Text
                         "servers.msgs-per-op", "servers.msgs-per-broadcast",
                         "servers.msgs-per-second", "servers.bytes-per-op", "workload.lost-count",
                         "propagation.incomplete-count", "valid-share",
-                    ] + shares.map { "propagation.latencies.\($0)" }
-                        + shares.map { "workload.stable-latencies.\($0)" }))
+                        "propagation.delivery-latencies.mean", "propagation.duplicates-per-node",
+                    ] + quantiles))
         let perOperation = try #require(means["servers.msgs-per-op"])
         let (low, mean) = (try #require(perOperation["low"]), try #require(perOperation["mean"]))
         let high = try #require(perOperation["high"])

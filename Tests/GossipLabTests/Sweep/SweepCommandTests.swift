@@ -35,6 +35,12 @@ import Testing
             (["--list-jobs", "--svg", "a.svg"], ["--list-jobs", "--svg"]),
             (["--list-jobs", "--parallel", "2"], ["--list-jobs", "--parallel"]),
             (["--list-jobs", "--format", "text"], ["--list-jobs", "--format"]),
+            (["--list-jobs", "--x-axis", "bytes"], ["--list-jobs", "--x-axis"]),
+            (["--y-axis", "delivery-maen"], ["--y-axis", "no metric", "'delivery-mean'"]),
+            (
+                ["--preset", "ethereum", "--d", "4..12", "--d-low", "6"],
+                ["'--d-low 6' must not be more than '--d 4'"]
+            ),
             (["--svg", "a.csv", "--output", "a.csv"], ["--svg", "--output", "same file"]),
         ] as [([String], [String])])
     func wrongOptionsAreRefusedWithTheSweepsOwnUsage(words: [String], parts: [String]) throws {
@@ -52,7 +58,7 @@ import Testing
         let text = lines.joined(separator: "\n")
         let examples = text.replacing("\\\n", with: "").replacing("\\\\n", with: "")
             .split(separator: "\n").filter { $0.hasPrefix("gossip-lab sweep") }
-        #expect(examples.count == 4)
+        #expect(examples.count == 5)
         for example in examples {
             let command = example.split(separator: " | ")[0]
             // Text in quotes is a single word.

@@ -166,27 +166,36 @@ import Testing
             + "\(report.digest.digestText),false,"
         #expect(RunRow.text(of: report).hasPrefix(start))
         let outcome = RunOutcome(report)
-        let metrics = cells.dropLast(31).suffix(RunFigure.all.count + 1).map { Double($0) }
+        let metrics = cells.dropLast(56).suffix(RunFigure.all.count + 1).map { Double($0) }
         #expect(metrics.dropLast() == RunFigure.all.map { outcome[$0] })
+        let deliveries = cells.dropLast(18).suffix(7).map { Double($0) }
+        #expect(deliveries == Metric.deliveryColumns.map { $0.value(in: report) })
         #expect(metrics.last == Double(EngineVersion.current.number))
-        #expect(
-            RunRow.header == "version,node-count,topology,rate,time-limit,latency,latency-map,"
-                + "latency-dist,loss,network,nemesis,nemesis-interval,fault,dissemination,"
-                + "dissemination-fanout,batch-interval,send-empty-batches,gossip-mode,"
-                + "gossip-interval,gossip-fanout,gossip-clock,gossip-relay,recovery,seed,"
-                + "latency-map-text,digest,valid,servers.msgs-per-op,servers.msgs-per-broadcast,"
-                + "servers.msgs-per-second,servers.bytes-per-op,propagation.latencies.0,"
-                + "propagation.latencies.0.5,propagation.latencies.0.95,"
-                + "propagation.latencies.0.99,propagation.latencies.1,"
-                + "workload.stable-latencies.0,workload.stable-latencies.0.5,"
-                + "workload.stable-latencies.0.95,workload.stable-latencies.0.99,"
-                + "workload.stable-latencies.1,workload.lost-count,propagation.incomplete-count,engine,"
-                + "value-size,round-trip,bandwidth,link-bandwidth,retransmit-mult,graft-after,"
-                + "durable,tcp,rest,probe-interval,probe-timeout,suspicion-mult,indirect-checks,"
-                + "lifeguard,stall,probes,legacy-memberlist,rejoin-interval,dead-gossip-time,"
-                + "propagation.reached-share,propagation.rounds,until-converged,round-interval,"
-                + "rumor-counter,gossip-peers,strict-rounds,topology-format,link-latency,"
-                + "protocol,set,legacy-convergence")
+        let header = """
+            version,node-count,topology,rate,time-limit,latency,latency-map,latency-dist,loss,\
+            network,nemesis,nemesis-interval,fault,dissemination,dissemination-fanout,\
+            batch-interval,send-empty-batches,gossip-mode,gossip-interval,gossip-fanout,\
+            gossip-clock,gossip-relay,recovery,seed,latency-map-text,digest,valid,\
+            servers.msgs-per-op,servers.msgs-per-broadcast,servers.msgs-per-second,\
+            servers.bytes-per-op,propagation.latencies.0,propagation.latencies.0.5,\
+            propagation.latencies.0.95,propagation.latencies.0.99,propagation.latencies.1,\
+            workload.stable-latencies.0,workload.stable-latencies.0.5,\
+            workload.stable-latencies.0.95,workload.stable-latencies.0.99,\
+            workload.stable-latencies.1,workload.lost-count,propagation.incomplete-count,engine,\
+            value-size,round-trip,bandwidth,link-bandwidth,retransmit-mult,graft-after,durable,\
+            tcp,rest,probe-interval,probe-timeout,suspicion-mult,indirect-checks,lifeguard,stall,\
+            probes,legacy-memberlist,rejoin-interval,dead-gossip-time,propagation.reached-share,\
+            propagation.rounds,until-converged,round-interval,rumor-counter,gossip-peers,\
+            strict-rounds,topology-format,link-latency,protocol,set,legacy-convergence,\
+            propagation.delivery-latencies.mean,propagation.delivery-latencies.0,\
+            propagation.delivery-latencies.0.5,propagation.delivery-latencies.0.95,\
+            propagation.delivery-latencies.0.99,propagation.delivery-latencies.1,\
+            propagation.duplicates-per-node,value-interval,warm-up,d,d-low,d-high,d-out,\
+            heartbeat-interval,prune-backoff,d-lazy,gossip-factor,mcache-len,mcache-gossip,\
+            idontwant,idontwant-threshold,validation,flood-publish,flood-publish-limit,\
+            silent-nodes
+            """
+        #expect(RunRow.header == header)
     }
 
     @Test func quotesAndLineBreaksStayWithinTheirCell() throws {

@@ -65,7 +65,14 @@ struct MetricsTableTests {
             probe-interval,probe-timeout,suspicion-mult,indirect-checks,lifeguard,stall,probes,\
             legacy-memberlist,rejoin-interval,dead-gossip-time,until-converged,round-interval,\
             rumor-counter,gossip-peers,strict-rounds,topology-format,link-latency,\
-            protocol,set,legacy-convergence
+            protocol,set,legacy-convergence,\
+            propagation.delivery-latencies.mean,propagation.delivery-latencies.0,\
+            propagation.delivery-latencies.0.5,propagation.delivery-latencies.0.95,\
+            propagation.delivery-latencies.0.99,propagation.delivery-latencies.1,\
+            propagation.duplicates-per-node,value-interval,warm-up,d,d-low,d-high,d-out,\
+            heartbeat-interval,prune-backoff,d-lazy,gossip-factor,mcache-len,mcache-gossip,\
+            idontwant,idontwant-threshold,validation,flood-publish,flood-publish-limit,\
+            silent-nodes
             """
         #expect(header == expected)
         let options = Scenario().options.map(\.name)

@@ -1,0 +1,39 @@
+"""Sweeps under a bandwidth limit, and stored runs without deliveries."""
+
+import json
+import pathlib
+
+from laboratory import output, refusal
+
+SWEEP = (
+    "sweep --preset ethereum --node-count 30 --time-limit 6 --recovery 3s --d 4..6 --idontwant "
+    "--no-idontwant --value-size 2kB,128kB --seeds 1 --output runs.ndjson"
+).split()
+
+
+def test_a_report_draws_the_same_chart_as_the_sweep():
+    summary = output(*SWEEP, "--svg", "sweep.svg")
+    assert "128kB: mean delivery latency, ms" in summary and "duplicates per node" in summary
+    assert output("report", "runs.ndjson", "--svg", "report.svg") == summary
+    assert pathlib.Path("report.svg").read_bytes() == pathlib.Path("sweep.svg").read_bytes()
+    chosen = output("report", "runs.ndjson", "--x-axis", "d", "--y-axis", "ihave-bytes")
+    assert "2kB: ihave bytes" in chosen
+
+
+def test_only_a_sweep_measures_an_axis_that_reports_lack():
+    summary = output(*SWEEP, "--x-axis", "mesh-degree")
+    assert "mesh-degree" in summary and "unmeasured" not in summary
+    refusal("report", "runs.ndjson", "--x-axis", "mesh-degree", says=["'gossip-lab sweep'"])
+
+
+def test_runs_without_deliveries_are_replayed_reported_and_continued():
+    output(*SWEEP)
+    path = pathlib.Path("runs.ndjson")
+    runs = [json.loads(line) for line in path.read_text().splitlines()[:3]]
+    for run in runs:
+        del run["net"]["servers"]["by-kind"]
+        del run["propagation"]["delivery-latencies"], run["propagation"]["duplicates-per-node"]
+    path.write_text("".join(json.dumps(run, separators=(",", ":")) + "\n" for run in runs))
+    assert "3, all as in the file" in output("replay", path)
+    assert "longest latency" in output("report", path)
+    assert "3 of 12 runs were in" in output(*SWEEP)
