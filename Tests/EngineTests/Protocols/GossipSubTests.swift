@@ -104,6 +104,18 @@ struct GossipSubTests {
         #expect(last?.node == NodeID(7) && last?.kind == .repair)
     }
 
+    @Test(arguments: UInt64(1)...8)
+    func `a peer that returns to a full mesh hears of what it has missed`(seed: UInt64) {
+        var run = cluster(seed: seed) { $0.nodeCount = 2 }
+        let cut = LinkGroup(from: .some(0), to: .some(1), isMutual: true)
+        run.apply(LiveCommand.strike(.cut(cut)))
+        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.run(until: run.now + .milliseconds(700))
+        run.apply(LiveCommand.heal)
+        run.run(until: run.now + .seconds(2))
+        #expect(run.arrivals(of: ValueID(0))?.arrivals.count == 2)
+    }
+
     @Test func `a new topology replaces the mesh, and loses no value`() {
         var run = cluster()
         run.apply(LiveCommand.change(.overlay(.grid)))

@@ -173,7 +173,9 @@ struct GossipSubNode: DisseminationStrategy {
             if !found.isEmpty {
                 host.send(Message.Content(Verb.reply, payload: .batch(found)), to: source)
             }
-        case Verb.graft.name: mesh.handleGraft(from: source, parameters, on: &host)
+        case Verb.graft.name:
+            if mesh.lostPeers.contains(source) { maintainMesh(on: &host) }
+            mesh.handleGraft(from: source, parameters, on: &host)
         case Verb.prune.name:
             let milliseconds = Int32(clamping: controlMessage.numbers.first ?? 0)
             mesh.handlePrune(

@@ -16,7 +16,7 @@ struct Mesh: Sendable {
     /// The neighbours and former mesh peers to which the node has no connection.
     private var disconnected: [NodeID] = []
     /// Those of them that were in the mesh.
-    private var lostPeers: [NodeID] = []
+    private(set) var lostPeers: [NodeID] = []
     private let id: NodeID
 
     private typealias Verb = GossipSubNode.Verb
@@ -142,9 +142,8 @@ struct Mesh: Sendable {
     mutating func handleGraft(
         from peer: NodeID, _ parameters: GossipSubParameters, on host: inout some NodeHost
     ) {
-        guard peer != id, !peers.contains(peer) else { return }
+        guard peer != id, !peers.contains(peer), !lostPeers.contains(peer) else { return }
         if nextExpiry <= host.now { expireBackoffs(at: host.now) }
-        lostPeers.removeAll { $0 == peer }
         if isBackedOff(peer) || peers.count >= parameters.highDegree && !isOutbound(peer) {
             prune(peer, for: parameters.pruneBackoff, on: &host)
         } else {
