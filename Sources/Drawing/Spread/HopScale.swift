@@ -37,7 +37,8 @@ package struct HopScale {
         longestTime = trees.flatMap(\.hops).map(\.latency).max() ?? .zero
         let nodeCount = trees.map(\.nodeCount).max() ?? 1
         let usual = max(1, depth, otherDepth, min(Self.usualDepth, nodeCount - 1))
-        let roomy = min(nodeCount > SpreadLayout.maxNodeCount ? 2 : 4, (lines - 1) / usual)
+        let hasOnlyBars = trees.contains { $0.isLarge && !$0.showsTimes }
+        let roomy = min(hasOnlyBars ? 2 : 4, (lines - 1) / usual)
         let pitch = roomy >= 2 ? roomy : 2 * depth < lines ? 2 : 1
         let hopsPerRow =
             depth < lines ? 1 : max(2, Self.roundStep(toFit: depth, into: max(1, lines - 2)))

@@ -12,9 +12,6 @@ import Text
 ///    3 ≤559 236            ▁▂▃▅▇█▆▃▂▁
 /// ```
 extension SpreadPicture {
-    /// True if rows without names show times, and not only counts.
-    var showsTimes: Bool { map.snapshot.scenario.hasSlowSenders }
-
     func drawTimes(in geometry: Geometry, on canvas: inout Canvas) {
         let (scale, body) = (geometry.scale, geometry.body)
         guard body.columns > 1 else { return }
@@ -34,6 +31,8 @@ extension SpreadPicture {
         var top = 1
         for row in scale.rows(of: tree) {
             let bottom = scale.line(ofHop: row.hops.startIndex) + 1
+            // A free line separates high rows.
+            if bottom - top > 3 { top += 1 }
             ColumnChart(heights: heights(of: row, in: tree), peak: peak)
                 .draw(on: &canvas, in: body.droppingRows(top).highest(bottom - top), style: .bar)
             top = bottom

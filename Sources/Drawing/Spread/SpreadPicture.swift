@@ -74,7 +74,7 @@ package struct SpreadPicture {
         let places = places(in: geometry)
         if let layout = geometry.layout {
             drawBranches(of: layout, in: geometry, on: &picture)
-        } else if places.isEmpty, showsTimes {
+        } else if places.isEmpty, tree.showsTimes {
             drawTimes(in: geometry, on: &picture)
         } else if places.isEmpty {
             drawBars(in: geometry, on: &picture)
@@ -243,7 +243,7 @@ package struct SpreadPicture {
     package func legend(ofPictureIn area: Rect, scale: HopScale, within columns: Int) -> StyledText
     {
         let nodes = places(in: geometry(in: area, scale: scale)).map(\.node)
-        if nodes.isEmpty, showsTimes {
+        if nodes.isEmpty, tree.showsTimes {
             let texts = [
                 "the nodes of each hop by their arrival times, in ms", "arrival times, in ms",
             ]

@@ -27,6 +27,8 @@ package struct SpreadTree: Equatable, Sendable {
     /// The number of nodes that got the value, but not along a known path, as when only a read of a
     /// real node shows it.
     private(set) var untracedCount = 0
+    /// True if the times of hops differ so much that rows without names show them.
+    let showsTimes: Bool
     private let arrivals: [ValueArrivals.Arrival]
     /// Entry i is for node i.
     private var entries: [Entry]
@@ -34,7 +36,7 @@ package struct SpreadTree: Equatable, Sendable {
     /// Creates the tree of a value in the cluster of `snapshot`. O(nodes + arrivals).
     package init(_ spread: ValueArrivals, in snapshot: ClusterSnapshot) {
         let acceptedAt = spread.acceptedAt
-        arrivals = spread.arrivals
+        (arrivals, showsTimes) = (spread.arrivals, snapshot.scenario.hasSlowSenders)
         entries = Array(repeating: Entry(), count: snapshot.nodeStates.count)
         for (index, arrival) in arrivals.enumerated() where entries[arrival.node.index].arrival < 0
         {
@@ -55,6 +57,9 @@ package struct SpreadTree: Equatable, Sendable {
     }
 
     var nodeCount: Int { entries.count }
+
+    /// True if the cluster is too large to be drawn node by node.
+    package var isLarge: Bool { nodeCount > SpreadLayout.maxNodeCount }
 
     var origin: NodeID { hops[0].nodes[0] }
 

@@ -43,7 +43,7 @@ import Text
         ),
         (
             "topology line node-count 4 bandwidth 1Gbit",
-            "Flight took 30 of 30 ms: the value crossed 3 links of 10 ms."
+            "Flight took 30 of 30 ms: 3 links of 10 ms."
         ),
         (
             "topology line node-count 4 dissemination gossipsub validation 50ms",
@@ -52,6 +52,14 @@ import Text
     ])
     func `A sentence names the largest cause`(settings: String, expected: String) throws {
         #expect(sentence(of: try player(settings)) == expected)
+    }
+
+    @Test func `After flight, a remark names the largest delay at the senders`() throws {
+        let player = try player("topology star node-count 6 bandwidth 800Mbit value-size 100kB")
+        let path = try #require(player.state.details.path)
+        let cause = PathCause(path: path, snapshot: player.state.snapshot)
+        #expect(cause.text == "Flight took 10.0 of 15.0 ms: 1 link of 10.0 ms.")
+        #expect(cause.remark == "Queues added 4.0 ms: n0 first sent the value to 4 other peers.")
     }
 
     @Test func `A batch and a request are told apart from anti-entropy`() throws {

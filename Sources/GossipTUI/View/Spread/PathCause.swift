@@ -13,42 +13,57 @@ struct PathCause {
 
     var text: String {
         let (part, times) = (path.largestPart, path.times)
-        let subject =
-            switch part {
-            case .validation: "Validation"
-            case .waiting: "Waiting"
-            case .queue: "Queues"
-            case .upload: "Uploads"
-            case .flight: "Flight"
-            }
-        let share = "\(subject) took \(number(times[part])) of \(number(times.total)) ms"
-        let hop = path.hops[path.worstHop(for: part)]
-        let spans = path.hops.map { $0.times[part] }.filter { $0 > .zero }
-        let count = spans.count
-        let isEven = spans.allSatisfy { $0 * 10 >= hop.times[part] * 9 }
-        let each = "\(number(.microseconds(times[part].microseconds / Int64(max(1, count))))) ms"
-        let link = count > 1 ? ". At worst," : ":"
-        return switch part {
-        case .validation:
-            "\(share): \(count.grouped("node")) checked the value for \(each)"
-                + (count > 1 ? " each." : ".")
-        case .waiting: "\(share)\(link) \(wait(before: hop))."
-        case .queue: "\(share)\(link) \(queue(before: hop))."
-        case .upload: "\(share): each sender must transmit the whole value."
-        case .flight where isEven:
-            "\(share): the value crossed \(path.hops.count.grouped("link")) of \(each)."
-        case .flight:
-            "\(share). At worst, the message from \(name(hop.source)) to "
-                + "\(name(hop.destination)) took \(number(hop.times[part])) ms."
+        return "\(subject(of: part)) took \(number(times[part])) of \(number(times.total)) ms"
+            + reason(for: part)
+    }
+
+    /// A sentence about a repair on the path or, after flight, about the largest delay at the
+    /// senders; nil if there is nothing to add.
+    var remark: String? {
+        if path.largestPart != .waiting, !spreading.rule.sendsNothing,
+            let hop = path.hops.last(where: { !$0.isPushed })
+        {
+            return "\(wait(before: hop))."
+        }
+        let times = path.times
+        guard path.largestPart == .flight,
+            let next = times.parts.filter({ $0.part != .flight }).max(by: { $0.span < $1.span }),
+            next.span * 10 > times.total
+        else { return nil }
+        return "\(subject(of: next.part)) added \(number(next.span)) ms" + reason(for: next.part)
+    }
+
+    private func subject(of part: HopTimes.Part) -> String {
+        switch part {
+        case .validation: "Validation"
+        case .waiting: "Waiting"
+        case .queue: "Queues"
+        case .upload: "Uploads"
+        case .flight: "Flight"
         }
     }
 
-    /// A sentence about a repair on the path that `text` does not name; nil if there is none.
-    var repairText: String? {
-        guard path.largestPart != .waiting, !spreading.rule.sendsNothing,
-            let hop = path.hops.last(where: { !$0.isPushed })
-        else { return nil }
-        return "\(wait(before: hop))."
+    /// Returns the rest of a sentence about `part`, from its punctuation on.
+    private func reason(for part: HopTimes.Part) -> String {
+        let hop = path.hops[path.worstHop(for: part)]
+        let spans = path.hops.map { $0.times[part] }.filter { $0 > .zero }
+        let mean = TimeSpan.microseconds(path.times[part].microseconds / Int64(max(1, spans.count)))
+        let start = spans.count > 1 ? ". At worst," : ":"
+        switch part {
+        case .validation:
+            return ": \(spans.count.grouped("node")) checked the value for \(number(mean)) ms"
+                + (spans.count > 1 ? " each." : ".")
+        case .waiting: return "\(start) \(wait(before: hop))."
+        case .queue: return "\(start) \(queue(before: hop))."
+        case .upload:
+            let load = spreading.batching == .eager ? "value" : "batch"
+            return ": each sender must transmit the whole \(load)."
+        case .flight where spans.allSatisfy({ $0 * 10 >= hop.times[.flight] * 9 }):
+            return ": \(path.hops.count.grouped("link")) of \(number(mean)) ms."
+        case .flight:
+            return "\(start) the message from \(name(hop.source)) to \(name(hop.destination)) took "
+                + "\(number(hop.times[.flight])) ms."
+        }
     }
 
     /// Returns milliseconds, with a decimal if the whole path is short.

@@ -33,15 +33,19 @@ struct PathPane: Pane {
         let isComplete = snapshot.spread(of: path.value).map {
             $0.holderCount >= snapshot.liveCount
         }
+        let statistics = snapshot.statistics
+        let isSlowest = statistics.propagation.count > 1 && statistics.slowestValue == path.value
         let choices =
             if path.isChosen {
-                [", \(keys.label(for: .close)): the last node", ""].map {
+                [", \(keys.label(for: .close)): last node", ""].map {
                     "path to \(node) ── \(value)\($0)"
                 }
             } else if isComplete == false {
                 ["path to \(node) ── the last so far with \(value)", "path to \(node) ── \(value)"]
             } else {
-                [", hop by hop", ""].map { "why \(node) was last ── \(value)\($0)" }
+                [isSlowest ? ", the slowest" : "", ""].map {
+                    "why \(node) was last ── \(value)\($0)"
+                }
             }
         return choices.first { $0.columns <= columns } ?? choices[1]
     }
@@ -76,9 +80,9 @@ struct PathPane: Pane {
         }
         let chart = chart(of: cause, rowCount: rowCount, columns: area.columns)
         let axis = optional([chart.axis])
-        let repair = optional(cause.repairText?.wrapped(to: area.columns, style: .label) ?? [])
+        let remark = optional(cause.remark?.wrapped(to: area.columns, style: .label) ?? [])
         let gap = optional([.empty])
-        canvas.write(repair + gap + chart.rows + axis + legend, in: rest)
+        canvas.write(remark + gap + chart.rows + axis + legend, in: rest)
     }
 
     /// Returns a row for each hop, or for several if they are more than `rowCount`, and the axis.
@@ -106,10 +110,10 @@ struct PathPane: Pane {
         for (index, hops) in groups.enumerated() {
             let style: Style = hops.indices.contains(worst) ? .metric : .label
             var bar = StyledText.sign(" ", .plain, count: column)
-            for (part, span) in hops.flatMap(\.times.parts) {
-                time += span.microseconds
-                let (end, cell) = (Int((time * Int64(cells) + total / 2) / total), cell(of: part))
-                if end > column { bar += .sign(cell.glyph, cell.style, count: end - column) }
+            for hop in hops {
+                time += hop.times.total.microseconds
+                let end = Int((time * Int64(cells) + total / 2) / total)
+                bar += self.bar(of: hop.times, cells: end - column)
                 column = end
             }
             rows.append(
@@ -120,6 +124,23 @@ struct PathPane: Pane {
         let end = "\(cause.number(path.times.total)) ms"
         let axis = "0".rightAligned(to: labelColumns + 1) + end.rightAligned(to: cells + 2)
         return (rows, .faint(axis))
+    }
+
+    /// Returns the bar of a hop. Its parts share the cells by the largest remainder method, so that
+    /// a short part never takes the cell of a longer part.
+    private func bar(of times: HopTimes, cells: Int) -> StyledText {
+        let (parts, total) = (times.parts, max(1, times.total.microseconds))
+        let quotas = parts.map {
+            ($0.span.microseconds * Int64(cells)).quotientAndRemainder(dividingBy: total)
+        }
+        let spareCount = cells - quotas.reduce(0) { $0 + Int($1.quotient) }
+        let favored = quotas.indices.sorted { quotas[$0].remainder > quotas[$1].remainder }
+            .prefix(spareCount)
+        return parts.indices.reduce(StyledText.empty) { bar, index in
+            let look = cell(of: parts[index].part)
+            let count = Int(quotas[index].quotient) + (favored.contains(index) ? 1 : 0)
+            return count == 0 ? bar : bar + .sign(look.glyph, look.style, count: count)
+        }
     }
 
     /// Returns the lines with the symbol and the sum of each part that took any time.

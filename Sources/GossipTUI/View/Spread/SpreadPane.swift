@@ -81,7 +81,10 @@ struct SpreadPane: Pane {
 
     func title(within columns: Int) -> String {
         let name = picture == nil ? "spread" : "spread of value \(value.map { "\($0)" } ?? "")"
-        let notes = ["each node below the node that told it", "who told whom"]
+        let notes =
+            picture?.tree.isLarge == true
+            ? ["the new nodes of each hop", "hop by hop"]
+            : ["each node below the node that told it", "who told whom"]
         return notes.map { "\(name) ── \($0)" }.first { $0.columns <= columns } ?? name
     }
 

@@ -158,13 +158,15 @@ struct ValuePane: Pane {
         let hop: StyledText =
             .label("slowest hop: ") + .metric(step) + .label(", \(time.wholeMilliseconds) ms")
         let timed: StyledText = hop + .label(", until ") + .metric(longest.arrival.at.fineClock)
-        let sending = sendingLine(of: longest.arrival, longest.times)
+        let sending = sendingLine(of: longest.arrival, longest.times, within: columns)
         return [pathLine, timed.columns <= columns ? timed : hop, sending]
     }
 
     /// Returns when the value left its sender, and how long the sender had held it: `gossiped at
     /// 0:05.63, after 2,102 ms`.
-    private func sendingLine(of arrival: ValueArrivals.Arrival, _ times: HopTimes) -> StyledText {
+    private func sendingLine(
+        of arrival: ValueArrivals.Arrival, _ times: HopTimes, within columns: Int
+    ) -> StyledText {
         guard let sentAt = arrival.sentAt, let kind = arrival.kind else { return .empty }
         let spreading = snapshot.scenario.broadcastProtocol
         let isRequested = spreading.traits.lazyRepair != nil && spreading.antiEntropy == nil
@@ -172,7 +174,9 @@ struct ValuePane: Pane {
         let wait = times[.validation] + times[.waiting] + times[.queue]
         let start = StyledText.label("\(verb) at ") + .metric((sentAt + times[.queue]).fineClock)
         guard wait >= .milliseconds(1) else { return start + .label(", at once") }
-        return start + .label(", after ") + .metric("\(wait.wholeMilliseconds) ms")
+        let end = StyledText.label(" after ") + .metric("\(wait.wholeMilliseconds) ms")
+        let whole = start + .label(",") + end
+        return whole.columns <= columns ? whole : .label(verb) + end
     }
 
     private var arrow: String { glyphs == .ascii ? ">" : "→" }
