@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Formats
+import Lessons
 import Testing
 import Text
 
@@ -15,7 +16,9 @@ import Text
         var scenario = Scenario.opening.withoutAntiEntropy
         scenario.workload.rate = 0
         let words = "network ideal latency 10 \(settings)".split(separator: " ").map(String.init)
-        var player = Player(try scenario.changed(by: words), columns: columns, rows: rows)
+        // A scene has no first value of its own.
+        let scene = Chapter.Scene(name: "", scenario: try scenario.changed(by: words), cues: [])
+        var player = Player(ClusterRun(scene), columns: columns, rows: rows)
         player.type("broadcast n0")
         player.play(to: player.now + .seconds(seconds))
         return player
@@ -154,6 +157,6 @@ import Text
         player.press("Y")
         let text = render(player.state).text
         #expect(text.contains("by their arrival times"))
-        #expect(text.firstMatch(of: /hop +ms new 0 +50 +100 +150/) != nil)
+        #expect(text.firstMatch(of: /hop +ms new 0 +100 +200/) != nil)
     }
 }
