@@ -65,8 +65,9 @@ struct DeliveryMetricsTests {
         run.apply(LiveCommand.change(.overlay(.total)))
         run.apply(LiveCommand.broadcast(at: NodeID(0)))
         run.run(until: .zero + .seconds(1))
+        let duplicates: Double = 11 * 10 / 12
         #expect(run.report.deliveries.count == 22)
         #expect(run.snapshot(newest: 0)[.deliveryMean] == 100)
-        #expect(run.snapshot(newest: 0)[.duplicatesPerNode] == 11.0 * 10 / 12)
+        #expect(run.snapshot(newest: 0)[.duplicatesPerNode] == duplicates)
     }
 }

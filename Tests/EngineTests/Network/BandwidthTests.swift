@@ -44,21 +44,19 @@ struct BandwidthTests {
         #expect(transmission == Transmission(upload: .milliseconds(8)))
     }
 
-    @Test func `an uplink has the copies that have not left yet`() {
+    @Test func `an arrival has the times of its copy in the uplink`() {
         var scenario = Scenario.idle
         (scenario.nodeCount, scenario.topology) = (4, .total)
         (scenario.workload.valueSize, scenario.network.nodeBandwidth) = (9_932, 8_000_000)
         var run = WatchedRun(scenario)
         run.apply(LiveCommand.broadcast(at: NodeID(0)))
-        let entries = run.uplink(of: NodeID(0))
-        #expect(
-            entries.count == 3 && entries.dropFirst().map(\.start) == entries.dropLast().map(\.end))
-        run.run(until: entries[0].end)
-        #expect(run.uplink(of: NodeID(0)) == Array(entries.dropFirst()))
+        let copies = run.uplink(of: NodeID(0)).copies
+        let (starts, ends) = (copies.map(\.start), copies.map(\.end))
+        #expect(copies.count == 3 && starts[0] == .zero)
+        #expect(starts[1...] == ends[..<2])
         run.run(until: .zero + .seconds(1))
-        #expect(run.uplink(of: NodeID(0)).isEmpty)
-        let arrivals = run.arrivals(of: ValueID(0))?.arrivals.dropFirst()
-        #expect(arrivals?.map(\.transmission) == entries.map(\.transmission))
+        let arrivals = run.arrivals(of: ValueID(0))?.arrivals ?? []
+        #expect(arrivals.dropFirst().map(\.transmission) == copies.map(\.transmission))
     }
 
     /// A flood of large values over a line of nodes takes the latency and the time for the bytes of

@@ -181,7 +181,7 @@ struct GossipSubTests {
         }
         run.apply(LiveCommand.broadcast(at: NodeID(0)))
         let (receivers, mesh) = (
-            run.uplink(of: NodeID(0)).map(\.message.destination), meshes(run)[0]
+            run.uplink(of: NodeID(0)).copies.map(\.message.destination), meshes(run)[0]
         )
         #expect(receivers.count == count && receivers.prefix(mesh.count).sorted() == mesh)
     }
