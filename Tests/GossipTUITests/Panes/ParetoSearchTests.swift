@@ -11,7 +11,7 @@ import Testing
             front.combinations.map(\.name) == [
                 "everyone to everyone, 0 ms", "star, 0 ms", "tree4, 100 ms", "star, 700 ms",
             ])
-        #expect(front.others.map(\.latency) == [800, 2_500])
+        #expect(front.others.map(\.x) == [800, 2_500])
         #expect(
             front.combinations.map { $0.passed.map(\.shortName) } == [
                 [], ["3d", "3e"], ["3d", "3e"], ["3e"],
