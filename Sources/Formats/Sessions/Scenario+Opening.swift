@@ -44,11 +44,11 @@ extension Scenario {
     }
 
     /// The broadcast that starts an endless run, so that there is something to see at once. Nil for
-    /// a run with a time limit, whose statistics must match those of `gossip-lab`.
+    /// a run with a warm-up, or with a time limit, whose statistics must match `gossip-lab`'s.
     ///
     /// Gossip in rounds does not start at a node that a fault names for a crash at time zero.
     package var firstBroadcast: LiveCommand? {
-        guard workload.timeLimit == nil, broadcastProtocol.roundInterval != nil else {
+        guard broadcastInTheMiddle != nil, broadcastProtocol.roundInterval != nil else {
             return broadcastInTheMiddle
         }
         let crashing = faults.reduce(NodeSet()) { nodes, scheduled in
@@ -64,6 +64,7 @@ extension Scenario {
 
     /// The same at the node with the middle number, whatever the faults.
     var broadcastInTheMiddle: LiveCommand? {
-        workload.timeLimit == nil ? .broadcast(at: NodeID(nodeCount / 2)) : nil
+        workload.timeLimit == nil && workload.warmUp == .zero
+            ? .broadcast(at: NodeID(nodeCount / 2)) : nil
     }
 }

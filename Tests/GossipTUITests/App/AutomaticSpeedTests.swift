@@ -48,6 +48,14 @@ import Testing
         #expect(Set(labels) == ["x2"])
     }
 
+    @Test func `An endless run has no value during its warm-up`() {
+        var scenario = Scenario.playground
+        scenario.workload.warmUp = .seconds(2)
+        var player = Player(scenario)
+        player.play(to: .zero + .seconds(1))
+        #expect(render(player.state).text.contains("Warm-up: values start in 1 s."))
+    }
+
     @Test func `The caption counts down to the first and to the next value`() {
         var player = player()
         player.play(to: .zero + .milliseconds(2_500))

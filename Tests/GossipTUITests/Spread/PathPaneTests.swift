@@ -15,7 +15,8 @@ import Text
     ) throws -> Player {
         var scenario = Scenario.opening.withoutAntiEntropy
         scenario.workload.rate = 0
-        let words = "network ideal latency 10 \(settings)".split(separator: " ").map(String.init)
+        scenario.network.latency.meanMilliseconds = 10
+        let words = "network ideal \(settings)".split(separator: " ").map(String.init)
         // A scene has no first value of its own.
         let scene = Chapter.Scene(name: "", scenario: try scenario.changed(by: words), cues: [])
         var player = Player(ClusterRun(scene), columns: columns, rows: rows)
@@ -47,6 +48,10 @@ import Text
         (
             "topology line node-count 4 bandwidth 1Gbit",
             "Flight took 30 of 30 ms: 3 links of 10 ms."
+        ),
+        (
+            "topology star node-count 3 latency 120 \(large)",
+            "Flight took 120 of 320 ms, and queues 100: n0 first sent the value to 1 other peer."
         ),
         (
             "topology line node-count 4 dissemination gossipsub validation 50ms",

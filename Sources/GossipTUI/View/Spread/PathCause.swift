@@ -11,26 +11,42 @@ struct PathCause {
 
     private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
+    /// The sentence. If flight is the largest part, but not most of the time, it is about the
+    /// largest delay at the senders too.
     var text: String {
         let (part, times) = (path.largestPart, path.times)
-        return "\(subject(of: part)) took \(number(times[part])) of \(number(times.total)) ms"
-            + reason(for: part)
+        let share = "\(subject(of: part)) took \(number(times[part])) of \(number(times.total)) ms"
+        guard !isMostlyFlight, let next = nextPart else { return share + reason(for: part) }
+        return "\(share), and \(subject(of: next).lowercased()) \(number(times[next]))"
+            + reason(for: next)
     }
 
-    /// A sentence about a repair on the path or, after flight, about the largest delay at the
-    /// senders; nil if there is nothing to add.
+    /// A sentence about a repair on the path, or about a delay that `text` leaves out; nil if there
+    /// is nothing to add.
     var remark: String? {
-        if path.largestPart != .waiting, !spreading.rule.sendsNothing,
+        if path.largestPart != .waiting, nextPart != .waiting, !spreading.rule.sendsNothing,
             let hop = path.hops.last(where: { !$0.isPushed })
         {
             return "\(wait(before: hop))."
         }
+        guard isMostlyFlight, let next = nextPart else { return nil }
+        return "\(subject(of: next)) added \(number(path.times[next])) ms" + reason(for: next)
+    }
+
+    /// The index of the hop with the longest queue or wait, if one of these is a cause.
+    var slowHop: Int? {
+        let part = nextPart ?? path.largestPart
+        return part == .queue || part == .waiting ? path.worstHop(for: part) : nil
+    }
+
+    private var isMostlyFlight: Bool { path.times[.flight] * 2 >= path.times.total }
+
+    /// The second largest part if flight is the largest; nil otherwise, or if it hardly matters.
+    private var nextPart: HopTimes.Part? {
+        guard path.largestPart == .flight else { return nil }
         let times = path.times
-        guard path.largestPart == .flight,
-            let next = times.parts.filter({ $0.part != .flight }).max(by: { $0.span < $1.span }),
-            next.span * 10 > times.total
-        else { return nil }
-        return "\(subject(of: next.part)) added \(number(next.span)) ms" + reason(for: next.part)
+        let others = times.parts.filter { $0.part != .flight && $0.span * 10 > times.total }
+        return others.max { $0.span < $1.span }?.part
     }
 
     private func subject(of part: HopTimes.Part) -> String {

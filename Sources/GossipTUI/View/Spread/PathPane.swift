@@ -104,11 +104,11 @@ struct PathPane: Pane {
         let numberColumns = (numbers.map(\.columns).max() ?? 0) + 1
         let cells = max(1, columns - labelColumns - numberColumns)
         let total = max(1, path.times.total.microseconds)
-        let worst = path.worstHop(for: path.largestPart)
+        let slowHop = cause.slowHop ?? -1
         var (time, column) = (Int64(0), 0)
         var rows: [StyledText] = []
         for (index, hops) in groups.enumerated() {
-            let style: Style = hops.indices.contains(worst) ? .metric : .label
+            let style: Style = hops.indices.contains(slowHop) ? .metric : .label
             var bar = StyledText.sign(" ", .plain, count: column)
             for hop in hops {
                 time += hop.times.total.microseconds
