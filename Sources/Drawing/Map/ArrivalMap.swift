@@ -24,8 +24,8 @@ package struct ArrivalMap: Hashable, Sendable {
     private let times: [TimeSpan?]
     /// The nodes that got the value through anti-entropy or another repair.
     package let repairedNodes: NodeSet
-    /// The name of the exchange that brought them the value.
-    private let repairName: String
+    /// The name of the exchange that brought them the value; nil for anti-entropy.
+    let repairName: String?
     /// The node that got the value first.
     let origin: NodeID
     /// The expected time for a value to reach every node in the absence of faults.
@@ -48,7 +48,7 @@ package struct ArrivalMap: Hashable, Sendable {
         _ arrivals: ValueArrivals, nodeCount: Int, usual: TimeSpan, rivals: [ValueArrivals] = [],
         hasRepairs: Bool = true, repairName: String? = nil
     ) {
-        (value, self.repairName) = (arrivals.value, repairName ?? "anti-entropy")
+        (value, self.repairName) = (arrivals.value, repairName)
         var times = [TimeSpan?](repeating: nil, count: nodeCount)
         var repairedNodes = NodeSet()
         // A node that lost the value in a crash may get it again; the latest arrival counts.
@@ -156,7 +156,8 @@ package struct ArrivalMap: Hashable, Sendable {
     /// Returns the forms of the scale, longest first. The last two have no heading.
     private func legends(_ form: ArrivalScale) -> [StyledText] {
         let mark =
-            repairedNodes.isEmpty ? .empty : StyledText("◆", .repair) + .faint(" \(repairName)")
+            repairedNodes.isEmpty || repairName != nil
+            ? .empty : StyledText("◆", .repair) + .faint(" anti-entropy")
         let heading = "reached after "
         let (wide, medium, narrow, brief) =
             form == .colors

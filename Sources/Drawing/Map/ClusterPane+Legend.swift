@@ -46,10 +46,14 @@ extension ClusterPane {
     private func symbolsWithProtocol(in layout: ClusterLayout) -> [StyledText] {
         let (usual, mesh) = (symbols(in: layout), meshSymbols(in: layout))
         let marks = symbolLegend
-        guard !mesh.isEmpty || marks.columns > 0 else { return usual }
-        let control = StyledText.sign(ClusterGlyphs(glyphs).control, .label) + .faint(" control")
+        let signs = ClusterGlyphs(glyphs)
+        let name = arrivalMap?.repairedNodes.isEmpty == false ? arrivalMap?.repairName : nil
+        let repair = name.map { StyledText.sign(signs.repair, .repair) + .faint(" \($0)") }
+        guard !mesh.isEmpty || marks.columns > 0 || repair != nil else { return usual }
+        let control = StyledText.sign(signs.control, .label) + .faint(" control")
         let hasControl = snapshot.hasMesh && !layout.isTerritory
-        let rests = usual.map { hasControl ? .joining([$0, control]) : $0 } + usual
+        var rests = usual.map { hasControl ? .joining([$0, control]) : $0 } + usual
+        if let repair { rests = (rests + [.empty]).map { .joining([repair, $0]) } }
         let starts = (mesh.isEmpty ? [.empty] : mesh).map { StyledText.joining([$0, marks]) }
         return starts.prefix(2).flatMap { start in rests.map { .joining([start, $0]) } }
             + starts + [marks]

@@ -12,9 +12,13 @@ extension ClusterPane {
         let others: [NodeID]
     }
 
+    /// The largest cluster in which the copies of other nodes leave a mesh visible.
+    private static let maxNodesWithCopies = 200
+
     /// The mesh of the selected node; nil if there is none.
     var mesh: Mesh? {
-        guard snapshot.hasMesh, let node = selectedNode, node.index < snapshot.neighbors.count,
+        guard snapshot.hasMesh || snapshot.showsOneMesh, let node = selectedNode,
+            node.index < snapshot.neighbors.count,
             let peers = chosenLinks
         else { return nil }
         return Mesh(node: node, peers: peers, others: snapshot.neighbors(of: node, outside: peers))
@@ -31,12 +35,15 @@ extension ClusterPane {
     }
 
     /// Returns those of `messages`, which are in order of arrival, that a picture of one mesh has
-    /// room for: all of the selected node, and the first new copy for each other node.
+    /// room for: all of the selected node and, in a small cluster, the first new copy for each
+    /// other node.
     func messagesBesideMesh(_ messages: [InFlightMessage]) -> [InFlightMessage] {
         guard let node = mesh?.node else { return messages.filter { $0.content.valueCount > 0 } }
+        let isSmall = snapshot.neighbors.count <= Self.maxNodesWithCopies
         var served = NodeSet()
         return messages.filter { message in
-            let isFirst = message.role != .redundant && !served.contains(message.destination)
+            let isFirst =
+                isSmall && message.role != .redundant && !served.contains(message.destination)
             if isFirst { served.insert(message.destination) }
             return isFirst || message.source == node || message.destination == node
                 || message.number == selectedMessage
@@ -47,6 +54,10 @@ extension ClusterPane {
     var meshTitles: [String] {
         guard snapshot.showsOneMesh, let mesh else { return [] }
         let (name, count) = (snapshot.names[mesh.node], mesh.peers.count)
+        guard snapshot.hasMesh else {
+            return ["\(size); those of \(name) are drawn", "\(nodes); the links of \(name)"]
+                .map { "cluster ── \($0)" }
+        }
         let share = mesh.others.isEmpty ? "" : " of its \((count + mesh.others.count).grouped)"
         return [
             "\(size); the mesh of \(name) has \(count)\(share) peers",
@@ -57,26 +68,49 @@ extension ClusterPane {
 
     /// Returns the explanations of the mesh, longest first; empty if none is drawn.
     func meshSymbols(in layout: ClusterLayout) -> [StyledText] {
-        guard let mesh, !layout.isGrouped else { return [] }
-        let own = layout.isTerritory ? .sign("m", .title) : StyledText("══", .title)
-        let other = layout.isTerritory ? .sign("p", .label) : StyledText("─", .link)
+        guard let mesh, snapshot.hasMesh, !layout.isGrouped else { return [] }
+        // Slanted lines consist of dots.
+        let isDotted = glyphs == .braille && snapshot.showsOneMesh
+        var own = StyledText(isDotted ? "⠶⠶" : "══", .title)
+        var other = StyledText(isDotted ? "⠒" : "─", .link)
         let name = snapshot.names[mesh.node]
-        let start =
-            layout.isTerritory ? .sign("+", .selected) + .faint(" \(name)") : StyledText.empty
+        var start = StyledText.empty
+        if layout.hasSingleCells {
+            (own, other) = (.sign("m", .title), .sign("p", .label))
+            start = .sign("+", .selected) + .faint(" \(name)")
+        }
         let brief = own + .faint(" mesh")
-        let long = layout.isTerritory ? brief : own + .faint(" mesh of \(name)")
+        let long = start.columns > 0 ? brief : own + .faint(" mesh of \(name)")
         guard !mesh.others.isEmpty else { return [.joining([start, long]), brief] }
         return [
             .joining([start, long, other + .faint(" other peer")]),
             .joining([brief, other + .faint(" peer")]), brief,
         ]
     }
+
+    /// Marks the selected node and its peers in a picture whose nodes are single cells.
+    func drawMeshLetters(on canvas: inout Canvas, layout: ClusterLayout) {
+        guard let mesh, snapshot.hasMesh, layout.hasSingleCells else { return }
+        // In a nearly complete graph, the other peers would hide the value.
+        let others = 4 * mesh.others.count < layout.positions.count ? mesh.others : []
+        let groups: [([NodeID], Cell)] = [
+            (others, Cell(glyph: "p", style: .label)),
+            (mesh.peers, Cell(glyph: "m", style: .title)),
+            ([mesh.node], Cell(glyph: "+", style: .selected)),
+        ]
+        for (nodes, cell) in groups {
+            for node in nodes where snapshot.nodeStates[node.index] == .running {
+                canvas[layout.positions[node.index]] = cell
+            }
+        }
+    }
 }
 
 extension ClusterPicture {
     /// Draws the start of a line from each peer outside the mesh towards the selected node.
     mutating func drawStubs() {
-        guard snapshot.showsOneMesh, !layout.isGrouped, let mesh = pane.mesh else { return }
+        guard snapshot.showsOneMesh, !layout.isGrouped, layout.size != .dot, let mesh = pane.mesh
+        else { return }
         for peer in mesh.others {
             let steps = plan.direct(from: peer.index, to: mesh.node.index)?.steps ?? []
             for step in steps.prefix(2) where canvas[step.cell] == .blank && !isCovered(step.cell) {
@@ -86,15 +120,22 @@ extension ClusterPicture {
     }
 }
 
+extension ClusterLayout {
+    /// True if nodes are too small for names, and for a line to be seen to end at one.
+    package var hasSingleCells: Bool { size == .dot && !isGrouped }
+}
+
 extension ClusterSnapshot {
     /// True if each node pushes values to a mesh among its neighbours.
     package var hasMesh: Bool { scenario.broadcastProtocol.traits.hasMesh }
 
-    /// True if the map draws the mesh of one node in place of the topology, in which nodes have
-    /// more than five links on average. O(nodes).
+    /// True if the map draws the mesh of one node in place of a dense topology, or the links of one
+    /// node among those that a protocol file has chosen. O(nodes).
     package var showsOneMesh: Bool {
-        hasMesh
-            && (hasImplicitLinks || neighbors.reduce(0) { $0 + $1.count } > 5 * neighbors.count)
+        guard hasMesh || hasChosenLinks else { return false }
+        let maxMeanDegree = hasMesh ? 5 : 6
+        return hasMesh && hasImplicitLinks
+            || neighbors.reduce(0) { $0 + $1.count } > maxMeanDegree * neighbors.count
     }
 
     /// Returns the other nodes to which `node` has links, except for those in `mesh`.

@@ -162,6 +162,7 @@ package struct ClusterPane {
         membership?.draw(on: &drawn, layout: layout, of: self)
         marks?.draw(on: &drawn, layout: layout, of: self)
         drawSymbols(on: &drawn, layout: layout)
+        drawMeshLetters(on: &drawn, layout: layout)
         draft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
         canvas.draw(drawn, column: area.column, row: area.row)
         return layout

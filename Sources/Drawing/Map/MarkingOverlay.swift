@@ -151,10 +151,14 @@ extension ClusterPane {
             for node in group.nodes {
                 let area = layout.area(of: node.index)
                 // A node that shows only its number has no cell to spare.
-                let column = area.column - (area.columns == 2 && area.column > 0 ? 1 : 0)
+                var column = area.column - (area.columns == 2 && area.column > 0 ? 1 : 0)
+                // A letter that touches the name would read as a part of it.
+                if snapshot.hasMesh, area.columns > 2, area.rows == 1, column > 0,
+                    canvas[column, area.row].glyph == " ", canvas[column + 1, area.row].glyph != " "
+                {
+                    column -= 1
+                }
                 let below = canvas[column, area.row].style
-                // The markers of a large cluster's single cells matter more.
-                if layout.isTerritory, [.selected, .title].contains(below) { continue }
                 let isFilled = below == .holder || Style.heard.contains(below)
                 canvas.write(
                     String(group.mark.symbol), column: column, row: area.row,

@@ -37,7 +37,6 @@ struct TerritoryPicture {
         drawWalls()
         drawRepairPaths()
         markRepairedNodes()
-        markMesh()
         for (index, state) in snapshot.nodeStates.enumerated() {
             if let sign = state.sign(in: glyphs) { canvas[territory.middle(of: index)] = sign }
         }
@@ -141,18 +140,6 @@ struct TerritoryPicture {
                 guard canvas[cell] == .blank || canvas[cell].glyph == "·" else { continue }
                 canvas[cell] = Cell(glyph: glyphs.useful, style: .repair)
             }
-        }
-    }
-
-    /// Marks the peers of the selected node, in and outside its mesh.
-    private mutating func markMesh() {
-        guard let mesh = pane.mesh else { return }
-        // In a nearly complete graph, the other peers would hide the value.
-        for peer in mesh.others where 8 * mesh.others.count < territory.nodeCount {
-            canvas[territory.middle(of: peer.index)] = Cell(glyph: "p", style: .label)
-        }
-        for peer in mesh.peers {
-            canvas[territory.middle(of: peer.index)] = Cell(glyph: "m", style: .title)
         }
     }
 

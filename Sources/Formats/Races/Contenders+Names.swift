@@ -4,10 +4,13 @@ package import Engine
 extension Contenders {
     private static let gossipNames = ["push", "pull", "push-pull"]
 
-    /// The names of all topologies, presets and kinds of gossip.
+    /// The names of the built-in protocols that forward values.
+    package static let protocolNames = DisseminationRule.all.filter { !$0.sendsNothing }.map(\.name)
+
+    /// The names of all topologies, presets, kinds of gossip and protocols.
     package static var names: [String] {
         Overlay.choices + NamedScenario.all.map(\.name)
-            + gossipNames
+            + gossipNames + protocolNames
     }
 
     /// Returns the options of `push`, `pull` or `push-pull`; nil for any other word.

@@ -132,6 +132,10 @@ private struct ContenderReader {
                 // Options for all contenders override the fan-out and the timing.
                 let defaults = [RaceArguments.Option(words: options)]
                 scenario = try Self.scenario(with: ["--gossip-mode", word], defaults + common)
+            } else if Contenders.protocolNames.contains(word), !LineFile.exists(at: word) {
+                name = word
+                ownOptions = ["--dissemination"]
+                scenario = try Self.scenario(with: ["--dissemination", word], common)
             } else if Contenders.isProtocolFile(word) {
                 ownOptions = ["--protocol"]
                 scenario = try Self.scenario(with: ["--protocol", word], common)
@@ -183,7 +187,8 @@ private struct ContenderReader {
                 """
                 '\(path)' is not a contender\(path.suggestion(among: Contenders.names, or: ".")) \
                 It must be a preset (\(presets.joined(separator: ", "))), a topology \
-                (\(topologies.joined(separator: ", "))), push, pull, push-pull, a protocol file (fanout.py), \
+                (\(topologies.joined(separator: ", "))), push, pull, push-pull, \
+                a protocol (\(Contenders.protocolNames.joined(separator: ", "))), a protocol file (fanout.py), \
                 options in quotes ('--topology tree4 --batch-interval 50ms'), or \
                 a file with a scenario. Reading it as a file failed: \(failure).
                 """)

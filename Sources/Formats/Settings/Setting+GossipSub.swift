@@ -49,7 +49,8 @@ extension Setting {
             .flag, \.[flag: "idontwant"]),
         own(
             "idontwant-threshold", "The smallest --value-size with IDONTWANT. (default: 1024)",
-            .bytes(upTo: 100_000_000), example: "1024, bytes", \.[count: "idontwant-threshold"]),
+            .bytes(upTo: 100_000_000), example: "1024, bytes",
+            steps: ["0", "1024", "10000", "100000", "1000000"], \.[count: "idontwant-threshold"]),
         own(
             "validation",
             "The time that a node checks a value before it forwards it. (default: 0ms)",
@@ -62,7 +63,8 @@ extension Setting {
         own(
             "flood-publish-limit",
             "The bytes per value after which flood publishing stops; 0 for no limit. (default: 0)",
-            .bytes(upTo: 1_000_000_000), example: "12.5MB", \.[count: "flood-publish-limit"],
+            .bytes(upTo: 1_000_000_000), example: "12.5MB",
+            steps: ["0", "100000", "1000000", "12500000"], \.[count: "flood-publish-limit"],
             inactivity: {
                 guard $0.broadcastProtocol.rule[flag: "flood-publish"] == false else { return nil }
                 return Inactivity(reason: "no flood publishing", advice: nil)

@@ -11,7 +11,7 @@ struct RaceCommand: ParsableCommand {
         abstract: "Run two scenarios with the same seeds and compare them.",
         usage: "gossip-lab race <a> <b> [--seeds <n>] [--format <format>] [<scenario options>]",
         discussion: """
-            A contender is the name of a preset, a topology, push, pull or push-pull, options of 'gossip-lab run' in \
+            A contender is the name of a preset, a topology, a protocol, push, pull or push-pull, options of 'gossip-lab run' in \
             quotes, or a file from 'gossip-lab run --format json' or 'gossip-lab trace', whose \
             seed is ignored. Options outside of quotes apply to both: they override a preset or a \
             file, and a contender's own options override them. Faults from both places are \

@@ -14,7 +14,7 @@ struct WatchRaceCommand: FirstWordCommand {
             usage: "gossip-tui race <a> <b> [<c> [<d>]] [<screen options>] [<scenario options>]",
             discussion: """
                 The same value starts in all at the same moment, in slow motion, and then the next one at another \
-                node. Y shows the tree along which it travels, and P statistics over a thousand values. A contender is the name of a preset, a topology, push, pull or push-pull, a protocol file, \
+                node. Y shows the tree along which it travels, and P statistics over a thousand values. A contender is the name of a preset, a topology, a protocol, push, pull or push-pull, a protocol file, \
                 options of a scenario in quotes, or a file that 'gossip-lab run --format json' or 'gossip-lab trace' has written. \
                 Options of a scenario outside of quotes are for all. For example: gossip-tui race grid \
                 '--topology tree4 --batch-interval 50ms' --loss 0.01

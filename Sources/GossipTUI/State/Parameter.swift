@@ -19,7 +19,13 @@ struct Parameter: Hashable {
     static let allCases: [Parameter] = {
         let settings = Setting.all.dropFirst().filter { !$0.steps.isEmpty || $0.name == "seed" }
         // The topology comes first, because most people change it.
-        let sorted = settings.sorted { $0.name == "topology" && $1.name != "topology" }
+        var sorted: [Setting] = []
+        for setting in settings.sorted(by: { $0.name == "topology" && $1.name != "topology" }) {
+            // Files list later settings at their end, but the menu keeps each group together.
+            let isLate = sorted.last?.name == "seed"
+            let last = isLate ? sorted.lastIndex { $0.group == setting.group } : nil
+            sorted.insert(setting, at: last.map { $0 + 1 } ?? sorted.count)
+        }
         let ofScenario = (sorted + Setting.all.prefix(1)).map(Parameter.init)
         return ofScenario + [
             Parameter(name: "speed", group: "run", steps: Speed.all.map(\.label)),
@@ -62,8 +68,10 @@ struct Parameter: Hashable {
             : steps.last { (Self.number($0) ?? 0) < number }
     }
 
-    /// Returns the number in `text`, in milliseconds for durations; nil for a word.
+    /// Returns the number in `text`, in milliseconds for durations and in bits per second for
+    /// bandwidths; nil for a word.
     private static func number(_ text: String) -> Double? {
+        if text.hasSuffix("bit") { return OptionText.bitsPerSecond(text[...]).map { Double($0) } }
         if text.hasSuffix("ms") { return Double(text.dropLast(2)) }
         if text.hasSuffix("s") { return Double(text.dropLast()).map { $0 * 1_000 } }
         return Double(text.trimmingPrefix("x"))
@@ -91,7 +99,9 @@ struct Parameter: Hashable {
         case ("gossip-fanout", "1"), ("dissemination-fanout", "1"): return "1 node"
         case ("gossip-fanout", _), ("dissemination-fanout", _): return "\(value) nodes"
         case ("nemesis-interval", _): return "\(value) s"
-        case ("value-size", _) where Int(value) != nil: return "\(value) bytes"
+        case ("flood-publish-limit", "0"): return "none"
+        case ("value-size", _), ("idontwant-threshold", _), ("flood-publish-limit", _):
+            return Int(value).map { "\($0) bytes" } ?? value
         case ("bandwidth", "none"), ("link-bandwidth", "none"): return "unlimited"
         default: return value.spaced
         }
@@ -130,7 +140,11 @@ extension DashboardState {
     /// The rows of the menu: the parameters that currently have an effect, and the selected
     /// parameter.
     var activeParameters: [Parameter] {
-        parameters.filter { $0 == parameter || inactiveReason(of: $0) == nil }
+        let hasInterval = snapshot.scenario.workload.valueInterval != nil
+        return parameters.filter {
+            $0 == parameter
+                || inactiveReason(of: $0) == nil && (hasInterval || $0.name != "value-interval")
+        }
     }
 
     /// Returns the value of `parameter` now.

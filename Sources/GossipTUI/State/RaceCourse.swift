@@ -62,7 +62,9 @@ struct RaceCourse: Hashable {
     init(_ scenarios: [Scenario] = []) {
         var longest = (time: TimeSpan.zero, hopCount: 0)
         for (side, scenario) in scenarios.enumerated()
-        where scenario.broadcastProtocol.routing == .given && scenario.protocolFile == nil {
+        where scenario.broadcastProtocol.routing == .given && scenario.protocolFile == nil
+            && !scenario.broadcastProtocol.traits.hasMesh
+        {
             let profile = FloodProfile(scenario)
             guard let hops = profile.hops, let time = profile.worstLatency,
                 (time, hops.diameter) > longest

@@ -29,17 +29,13 @@ extension TypedCommand {
         let hasPreset = words.contains { NamedScenario.named($0) != nil }
         let sharesFile = scenarios.allSatisfy { $0.protocolFile == present.protocolFile }
         var name = sharesFile ? nil : present.protocolFile?.name
-        if words.contains(where: protocolNames.contains) {
+        if words.contains(where: Contenders.protocolNames.contains) {
             name = present.broadcastProtocol.rule.name
         }
         let own = name ?? (hasPreset ? nil : Contenders.name(of: present) ?? present.overlay.title)
         let given: [String?] = [own] + rivals.map { $0.rival.name }
         return .run(.race(scenarios, names: Race.names(of: scenarios, given: given)))
     }
-
-    /// The built-in protocols that can be named as rivals.
-    static let protocolNames = DisseminationRule.all.filter { !$0.sendsNothing }.map(\.name)
-        .filter { !Contenders.names.contains($0) }
 
     /// Returns `present` with the preset, kind of gossip, protocol or topology called `word`.
     private static func rival(of present: Scenario, called word: String) throws -> (
@@ -54,7 +50,7 @@ extension TypedCommand {
         if let options = Contenders.gossipOptions(called: word) {
             return (try ScenarioOptions.parse(reading: options).scenario(base: present), word)
         }
-        if protocolNames.contains(word) {
+        if Contenders.protocolNames.contains(word) {
             return (try present.changed(by: ["dissemination", word]), word)
         }
         if Contenders.isProtocolFile(word) {

@@ -38,7 +38,8 @@ import Text
             "no-strict-rounds", "legacy-convergence", "no-legacy-convergence",
             "probe-interval", "probe-timeout", "suspicion-mult", "indirect-checks", "lifeguard",
             "stall", "no-stall", "probes", "no-probes", "legacy-memberlist",
-            "no-legacy-memberlist", "rejoin-interval", "dead-gossip-time",
+            "no-legacy-memberlist", "rejoin-interval", "dead-gossip-time", "warm-up",
+            "no-idontwant", "no-flood-publish",
         ]
         let options = TypedCommand.all.filter { $0.kind != .command }.map(\.name)
         let offered = Set(Parameter.allCases.map(\.name))
@@ -115,6 +116,8 @@ import Text
         #expect(interval.value(1, after: "1500ms") == "2s")
         #expect(interval.value(1, after: "2s") == nil)
         #expect(interval.value(-1, after: "0ms") == nil)
+        #expect(Parameter.named("bandwidth").value(1, after: "50Mbit") == "100Mbit")
+        #expect(Parameter.named("bandwidth").value(-1, after: "50Mbit") == "10Mbit")
         #expect(Parameter.named("seed").value(1, after: "42") == "43")
         #expect(Parameter.named("nemesis").value(1, after: "kill,pause") == "none")
     }

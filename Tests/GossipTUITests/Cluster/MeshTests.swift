@@ -31,6 +31,15 @@ import Text
         #expect(text.contains("the mesh of n12 has \(mesh.count) of its 20 peers"), "\(text)")
     }
 
+    @Test func `A large cluster marks the mesh with letters`() throws {
+        let state = try Self.player(nodeCount: 300).state
+        var canvas = Canvas(columns: 72, rows: 33)
+        Screen(state: state).clusterPane(in: nil).drawPicture(on: &canvas, in: canvas.bounds)
+        let count = try #require(state.details.nodeReport?.links).count
+        #expect(canvas.text.count { $0 == "m" } == count)
+        #expect(canvas.text.count { $0 == "p" } == 20 - count)
+    }
+
     @Test func `The node pane lists the mesh and the other peers once`() throws {
         var player = try Self.player()
         player.press("2")

@@ -10,11 +10,11 @@ import Text
 /// ```
 ///  busy: 82 ms queued
 ///  5 copies in 103 ms, 2 useless
-///  n1  ████████ in flight, new
-///  n12 █████▌░░ sending, new
-///  n3  ░░░░░░░░ waiting, new
-///  n19 ░░░░░░░░ IDONTWANT came 14 ms late
-///  n4  ░░░░░░░░ waiting, has it by now
+///  n1  ▰▰▰▰▰▰▰▰ in flight, new
+///  n12 ▰▰▰▰▰▱▱▱ sending, new
+///  n3  ▱▱▱▱▱▱▱▱ waiting, new
+///  n19 ▱▱▱▱▱▱▱▱ IDONTWANT came 14 ms late
+///  n4  ▱▱▱▱▱▱▱▱ waiting, has it by now
 /// ```
 struct UplinkPane: Pane {
     /// The uplink; nil if no simulated node has a bandwidth limit.
@@ -113,14 +113,12 @@ struct UplinkPane: Pane {
         return lines + (hiddenCount > 0 ? [.faint("and \(hiddenCount.grouped) more")] : [])
     }
 
-    /// Returns the share of the copy that has left, in half cells.
+    /// Returns the share of the copy that has left. It is full only once the last byte has.
     private func bar(of copy: Uplink.Copy, cells: Int) -> StyledText {
         let whole = max(1, copy.transmission.upload.microseconds)
         let done = min(max(0, (snapshot.now - copy.start).microseconds), whole)
-        let halves = max(phase(of: copy) == .sending ? 1 : 0, Int(done) * 2 * cells / Int(whole))
-        let style = copy.isUseless ? Self.uselessStyle : .bar
-        return .sign("█", style, count: halves / 2) + .sign("▌", style, count: halves % 2)
-            + .sign("░", .faint, count: cells - (halves + 1) / 2)
+        let filled = phase(of: copy) == .waiting ? 0 : 1 + Int(done) * (cells - 1) / Int(whole)
+        return .bar(filled, of: cells, copy.isUseless ? Self.uselessStyle : .bar, isThin: true)
     }
 
     /// The place of a copy that has not arrived.
@@ -146,7 +144,9 @@ struct UplinkPane: Pane {
         case .useless, .duplicate:
             let brief = copy.status == .useless ? "has it by now" : "duplicate"
             let long = "\(copy.status == .useless ? phase : "arrived"), \(brief)"
-            guard let notice = copy.notice else { return [long, brief] }
+            guard let notice = copy.notice else {
+                return copy.status == .useless ? [long, "\(phase), has it", brief] : [long, brief]
+            }
             let delay = Self.text(notice.delay)
             let late = "\(notice.verb) came \(delay) late"
             return [

@@ -105,7 +105,7 @@ struct ClusterLegend {
             StyledText("─", .link), "a peer outside that mesh", if: hasLines)
         add(
             .sign("m", .title) + .label(" p"), "its mesh and its other peers, in a large cluster",
-            if: isTerritory)
+            if: layout?.hasSingleCells ?? false)
         for group in state.snapshot.protocolState.marking(about: nil)?.groups ?? [] {
             add(.sign(group.mark.symbol, .metric), "a \(group.mark.meaning) node", if: true)
         }
