@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Formats
 import Testing
 
 @testable import GossipTUI
