@@ -62,9 +62,11 @@ import Testing
         let arrivals = try #require(run.arrivals(of: ValueID(0))).arrivals
         var noticeCount = 0
         for node in (0..<25).map(NodeID.init) {
-            let copies = run.uplink(of: node).copies
+            let uplink = run.uplink(of: node)
+            let copies = uplink.copies
+            let sent = arrivals.filter { $0.source == node && $0.sentAt ?? .zero >= uplink.start }
             let served = copies.filter { $0.status == .useful }.map(\.message.destination)
-            #expect(Set(served) == Set(arrivals.filter { $0.source == node }.map(\.node)))
+            #expect(Set(served) == Set(sent.map(\.node)))
             for copy in copies where copy.status == .duplicate {
                 guard let notice = copy.notice, notice.verb == "IDONTWANT" else { continue }
                 let learned = try #require(arrivals.first { $0.node == copy.message.destination })
