@@ -193,8 +193,10 @@ public struct WatchedRun: Sendable {
     package static func baselineLatency(
         in scenario: Scenario, from origin: NodeID
     ) -> TimeSpan? {
+        let size = scenario.workload.valueSize
         var scenario = scenario
         scenario.workload = Workload()
+        scenario.workload.valueSize = size
         (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
         (scenario.nemesis, scenario.faults, scenario.network.loss) = (Nemesis(), [], 0)
         if !scenario.broadcastProtocol.rule.sendsNothing {

@@ -33,8 +33,15 @@ struct Race: Hashable {
     /// the `placeholders`.
     static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
         // A lazy repair is part of its protocol, and would only lengthen the names.
-        let parts = scenarios.map { scenario in
+        var parts = scenarios.map { scenario in
             scenario.briefPhrases.map { $0 == scenario.lazyRepairPhrase ? "no anti-entropy" : $0 }
+        }
+        // Some settings have no phrase.
+        if Set(parts).count < parts.count {
+            parts = scenarios.map { scenario in
+                scenario.options.map { $0.value.arguments(of: $0.name).joined(separator: " ") }
+                    .filter { !$0.isEmpty }.map { String($0.trimmingPrefix("--")) }
+            }
         }
         let names: [String] = scenarios.indices.map { index in
             let own = parts[index].filter { part in !parts.allSatisfy { $0.contains(part) } }

@@ -20,6 +20,12 @@ struct RaceOfFourTests {
         return player
     }
 
+    @Test func `Contenders with the same phrases are named by their options`() {
+        var scenarios = [NamedScenario.ethereum.scenario, NamedScenario.ethereum.scenario]
+        scenarios[1].broadcastProtocol.rule[flag: "idontwant"] = false
+        #expect(Race.names(of: scenarios, given: [nil, nil]) == ["idontwant", "no-idontwant"])
+    }
+
     @Test func `Four clusters have their times and costs on one small screen`() throws {
         let player = try race(["grid", "heap", "ring", "chords"])
         let heat = try #require(player.state.race?.course.heats.first)
