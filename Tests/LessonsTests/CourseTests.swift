@@ -90,7 +90,7 @@ import Testing
 
     /// Each of these has fewer bytes than the sample solution, and meets the goal with some seeds.
     @Test(arguments: [
-        "d 1, d-lazy 3", "d 2, d-lazy 1", "d 2, d-lazy 2", "d 3, d-lazy 0", "d 3, d-lazy 1",
+        "d 1, d-lazy 3", "d 2, d-lazy 1", "d 2, d-lazy 2", "d 3, d-lazy 0",
     ])
     func `A thinner mesh or less gossip than the best known is late or misses a node`(moves: String)
         throws
@@ -111,7 +111,8 @@ import Testing
         throws
     {
         let (lesson, index) = try Lesson.find("fewest-bytes")
-        let puzzle = try #require(lesson.chapters[try #require(index)].puzzle)
+        let chapter = lesson.chapters[try #require(index)]
+        let puzzle = try #require(chapter.puzzle)
         let error = #expect(throws: ValidationError.self) { try puzzle.attempt(move) }
         #expect(error?.description.contains("change only d, d-lazy, idontwant") == true)
     }

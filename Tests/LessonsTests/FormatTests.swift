@@ -93,6 +93,7 @@ import Text
         ("do b: heal@1", "4: no cluster is called 'b'"),
         ("view: mpa", "4: there is no view 'mpa'; did you mean 'map'?"),
         ("view: membership", "4: this view needs a failure detector"),
+        ("view: path", "4: this view needs hops that take time to send"),
         ("ask: 1", "4: 'ask' needs a question"),
         ("select: n25", "4: there is no node 'n25'"),
         ("compare a:\ncompare b:\nselect: n1", "6: compared clusters have no selected node"),

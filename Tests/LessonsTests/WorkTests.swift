@@ -45,6 +45,9 @@ import Testing
         // Timers that visit all neighbours, and send nothing.
         "scenario: --topology total --node-count 200 --batch-interval 1ms --no-send-empty-batches"
             + "\nuntil: 0.025",
+        // Heartbeats that look for more peers than there are.
+        "scenario: --topology total --node-count 60 --dissemination gossipsub --d 100 "
+            + "--heartbeat-interval 10ms --latency 1\nuntil: 0.7",
         // Faults in a large cluster.
         "scenario: --node-count 1000\ndo: cut n0|n1@0.1 heal@0.2 cut n0|n1@0.3 heal@0.4",
         // The links of many runs.

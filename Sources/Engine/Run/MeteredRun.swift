@@ -26,6 +26,8 @@ package struct MeteredRun: Sendable {
     private var nextSurvey = 0
     /// The steps for the peers that a node's timer visits.
     private var peerSteps = 0
+    /// The neighbours for each of which a node's timer searches its lists.
+    private var searchedPeerCount = 0
     private var usesVectors = false
     /// The failure detector's verdicts so far; nil if no metric needs them.
     private(set) var detector: DetectorLog?
@@ -183,6 +185,7 @@ package struct MeteredRun: Sendable {
         let draws = spreading.gossipsWithNeighbors && spreading.antiEntropy?.fanout ?? 1 > 1
         let reachesAll = batches && spreading.rule.receivers == .all
         peerSteps = reachesAll ? 4 * nodeCount : batches || draws ? linkCount / nodeCount : 0
+        searchedPeerCount = spreading.traits.hasMesh ? linkCount / nodeCount : 0
         // Comparing two version vectors visits every node.
         if let repair = spreading.antiEntropy, repair.usesVectors {
             peerSteps += 2 * nodeCount * min(repair.fanout, nodeCount)
@@ -211,7 +214,8 @@ package struct MeteredRun: Sendable {
         steps += (new.valueCount - old.valueCount) * (300 + nodeCount / 2)
         steps += (new.effort.listedCount - old.effort.listedCount) * (4 + backlog / 8)
         steps += (new.effort.setCount - old.effort.setCount) * wordCount * 8
-        let timerSteps = peerSteps + 2 * (backlog + 2 * originCount) + wordCount / 4
+        let searchSteps = searchedPeerCount * (1 + backlog / 8)
+        let timerSteps = peerSteps + searchSteps + 2 * (backlog + 2 * originCount) + wordCount / 4
         steps += (new.effort.timerCount - old.effort.timerCount) * timerSteps
         let roundSteps = 500 + 20 * nodeCount + 4 * inFlightCount
         steps += (new.effort.roundCount - old.effort.roundCount) * roundSteps
@@ -226,7 +230,7 @@ package struct MeteredRun: Sendable {
         }
     }
 
-    /// Measures the backlog: the values that nodes have yet to send, and their membership lists.
+    /// Measures the backlog: the values that nodes have yet to send, and their lists of peers.
     private mutating func survey() {
         nextSurvey = cluster.activity + max(2_000, 10 * nodeCount)
         let current = cluster.simulation.current

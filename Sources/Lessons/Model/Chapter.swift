@@ -33,12 +33,15 @@ package struct Chapter: Hashable, Sendable {
         case map, spread, messages, nodes, statistics, log
         /// The map with one pane beside it.
         case values, latency, membership
+        /// The spread, beside the parts of each hop to the last node.
+        case path
         /// The share of the nodes that have the value, over time.
         case curves
         /// The same curves, which turn to the nodes that are still missing, on a logarithmic axis,
         /// once the question is answered.
         case missing
 
+        package var hasSpread: Bool { self == .spread || self == .path }
         package var hasCurves: Bool { self == .curves || self == .missing }
     }
 

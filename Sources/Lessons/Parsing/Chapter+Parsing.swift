@@ -84,6 +84,11 @@ extension Chapter {
             throw ValidationError(
                 "this view needs a failure detector: add '--preset memberlist-lan'")
         }
+        guard view != .path || scenes[0].scenario.hasSlowSenders else {
+            throw ValidationError(
+                "this view needs hops that take time to send: add '--bandwidth 10Mbit --value-size "
+                    + "100kB', or use the view spread")
+        }
         return view
     }
 

@@ -52,6 +52,7 @@ extension Quantity {
     /// The title as the singular subject of a sentence: `number of added links`, `diameter`.
     package var noun: String {
         guard operands == [self] else { return "value of \(title)" }
+        if metric.unit == .bytes { return title.replacing("bytes", with: "traffic") }
         if title.hasPrefix("mean ") { return "mean number of " + title.dropFirst(5) }
         let isPlural =
             !metric.isTime && metric.title.split(separator: " ").contains { $0.last == "s" }
@@ -61,7 +62,12 @@ extension Quantity {
     /// Returns `value` as it follows "is", with enough digits to tell it from `other`.
     package func words(for value: Double?, beside other: Double? = nil) -> String {
         guard let value else { return "unknown" }
-        return value.isFinite ? metric.text(of: value, beside: other) : "infinite"
+        guard value.isFinite else { return "infinite" }
+        let text = metric.text(of: value, beside: other)
+        guard metric.unit == .bytes else { return text }
+        let size = { (bytes: Double) in Int(exactly: bytes.rounded())?.scaled("B") }
+        let isAmbiguous = other != value && other.flatMap(size) == size(value)
+        return (isAmbiguous ? nil : size(value)) ?? "\(text) bytes"
     }
 }
 

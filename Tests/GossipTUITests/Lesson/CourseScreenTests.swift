@@ -86,6 +86,46 @@ import Testing
         }
     }
 
+    /// The texts of these chapters refer to the pictures, which depend on the seed.
+    @Test(arguments: [
+        ("uplink", "uplink ── n0, 10 Mbit/s"), ("large-value", "Queues took"),
+        ("mesh-or-flood", "flood: 141 MB sent"), ("lazy-gossip", "n2→n1 IWANT"),
+        ("too-late", " ms late"),
+    ])
+    func `The course on GossipSub shows what it explains`(name: String, phrase: String) throws {
+        let (course, index) = try Lesson.find("gossipsub", chapter: name)
+        var room = Classroom(course, chapter: try #require(index))
+        room.play(.seconds(60))
+        #expect(!room.text.contains("MB sent"))
+        room.press("1")
+        room.play(.seconds(60))
+        #expect(room.text.contains(phrase), "\(room.text)")
+    }
+
+    /// A line of 8 nodes sends 7 copies. The frame of each has about 65 bytes.
+    @Test(arguments: [
+        ("5MB", "The traffic is 7 MB, but must be at most 5 MB."),
+        ("7MB", "bytes, but must be at most 7,000,000 bytes."),
+    ])
+    func `A puzzle gives sizes with a prefix, unless they would look equal`(
+        limit: String, sentence: String
+    ) throws {
+        let source = """
+            # Mine
+            ## Bytes
+            ```
+            scenario: --topology line --node-count 8 --value-size 1MB
+            do: broadcast n0@0
+            change: links
+            goal: bytes <= \(limit)
+            solution: unlink n0 n1
+            ```
+            Send less.
+            """
+        let room = Classroom(try Lesson(source, name: "mine.md"))
+        #expect(room.text.contains(sentence), "\(room.text)")
+    }
+
     @Test func `The chart has no other median than the text`() throws {
         let (article, index) = try Lesson.find("limits")
         var room = Classroom(article, chapter: try #require(index), columns: 120, rows: 40)

@@ -69,7 +69,7 @@ struct GossipSubNode: DisseminationStrategy {
 
     var maySendLater: Bool { !validations.isEmpty || cache.last.map(isGossiped) == true }
 
-    var backlog: Int { cache.count + refusals.count + validations.count }
+    var backlog: Int { cache.count + refusals.count + validations.count + mesh.listedCount }
 
     var estimatedBytes: Int {
         MemoryLayout<Self>.size + mesh.estimatedBytes + cache.bufferBytes + validations.bufferBytes

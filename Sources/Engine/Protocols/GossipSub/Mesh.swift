@@ -27,6 +27,9 @@ struct Mesh: Sendable {
         peers.bufferBytes + backoffs.bufferBytes + disconnected.bufferBytes + lostPeers.bufferBytes
     }
 
+    /// The length of the lists in which a heartbeat looks up each neighbour.
+    var listedCount: Int { peers.count + backoffs.count + disconnected.count }
+
     /// The peers that were pruned lately.
     var backedOffPeers: [NodeID] { backoffs.map(\.peer) }
 

@@ -131,7 +131,7 @@ extension DashboardState {
     /// Shows a chapter, or another attempt at its puzzle, from the start of its run.
     mutating func show(_ shown: ChapterState) {
         let scenarios = shown.scenes.map(\.scenario)
-        var hasSpread = shown.chapter.view == .spread || preferences.opensChaptersWithSpread
+        var hasSpread = shown.chapter.view.hasSpread || preferences.opensChaptersWithSpread
         // The user's choice lasts through the attempts at a puzzle.
         if case .lesson(let old) = mode, old.shown.lesson.id == shown.lesson.id,
             old.shown.index == shown.index, shown.puzzle != nil

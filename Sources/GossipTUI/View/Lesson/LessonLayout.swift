@@ -44,6 +44,7 @@ extension ScreenLayout {
             case .values: .values
             case .latency: .latency
             case .membership: .membership
+            case .path: .path
             case .map where content.hasUplinkBesideMap: .uplink
             default: nil
             }
