@@ -26,8 +26,10 @@ package struct Uplink: Hashable, Sendable {
         package let message: Message
         package let transmission: Transmission
         package internal(set) var status = Status.new
-        /// The first notice after the copy was queued; nil if none has arrived.
+        /// The first notice that has crossed the copy; nil if none has arrived.
         package internal(set) var notice: Notice?
+        /// The time at which it has arrived or was lost.
+        var finishedAt = Instant.distantFuture
 
         /// The times at which its first and its last byte leave.
         package var start: Instant { message.sentAt + transmission.queue }

@@ -58,31 +58,39 @@ struct UplinkLog: Sendable {
     }
 
     /// Records that a message has arrived or is lost, and returns its transmission.
-    mutating func finish(message number: Int, as status: Uplink.Status) -> Transmission? {
+    mutating func finish(message number: Int, as status: Uplink.Status, at now: Instant)
+        -> Transmission?
+    {
         guard !isEmpty, let (source, transmission) = pending.removeValue(forKey: number) else {
             return nil
         }
-        set(status, ofMessage: number, from: source)
+        set(status, ofMessage: number, from: source, at: now)
         return transmission
     }
 
     /// Changes the status of a message; does nothing unless it is a copy that a screen can show.
-    mutating func set(_ status: Uplink.Status, ofMessage number: Int, from source: NodeID) {
+    mutating func set(
+        _ status: Uplink.Status, ofMessage number: Int, from source: NodeID, at now: Instant
+    ) {
         guard source.index < periods.count else { return }
         let index = periods[source.index].copies.prefix(Uplink.maxCopyCount)
             .firstIndex { $0.message.number == number }
-        if let index { periods[source.index].copies[index].status = status }
+        guard let index else { return }
+        periods[source.index].copies[index].status = status
+        periods[source.index].copies[index].finishedAt = now
     }
 
-    /// Notes that `control` has arrived at `node`, for the copies to `peer` whose values it names.
-    mutating func notice(
-        _ control: ControlMessage, from peer: NodeID, to node: NodeID, at now: Instant
-    ) {
+    /// Notes the arrival of a control message, for the copies to its sender that it names and that
+    /// had not arrived when it was sent.
+    mutating func notice(_ message: Message, at now: Instant) {
+        guard let control = message.content.controlMessage else { return }
+        let (peer, node) = (message.source, message.destination)
         guard node.index < periods.count, !control.named.isEmpty else { return }
         for index in periods[node.index].copies.indices.prefix(Uplink.maxCopyCount)
         where periods[node.index].copies[index].message.destination == peer {
             let copy = periods[node.index].copies[index]
-            guard copy.notice == nil, copy.message.content.values.allSatisfy(control.named.contains)
+            guard copy.notice == nil, message.sentAt <= copy.finishedAt,
+                copy.message.content.values.allSatisfy(control.named.contains)
             else { continue }
             periods[node.index].copies[index].notice = Uplink.Notice(
                 verb: control.verb, delay: now - copy.message.sentAt)

@@ -46,7 +46,8 @@ struct WatchLog: Sendable {
         switch event {
         case .sent(let message): count(message.content, sentBy: message.source)
         case .delivered(let message): countDelivery(of: message, at: instant)
-        case .dropped(let message, _): _ = uplinks.finish(message: message.number, as: .lost)
+        case .dropped(let message, _):
+            _ = uplinks.finish(message: message.number, as: .lost, at: instant)
         case .learned(let node, let value, let source):
             learn(value, by: node, from: source, at: instant)
         case .believed(let node, let status, let other):
@@ -114,10 +115,8 @@ struct WatchLog: Sendable {
             loads[destination.index].receivedCount += 1
             redundancy.countDelivery(of: content, to: destination)
         }
-        let transmission = uplinks.finish(message: message.number, as: .duplicate)
-        if transmission != nil, let control = content.controlMessage {
-            uplinks.notice(control, from: message.source, to: destination, at: instant)
-        }
+        let transmission = uplinks.finish(message: message.number, as: .duplicate, at: instant)
+        if transmission != nil { uplinks.notice(message, at: instant) }
         carrier = (message.number, content.kind, message.sentAt, transmission ?? Transmission())
         wasUseful = false
     }
@@ -138,7 +137,7 @@ struct WatchLog: Sendable {
         redundancy.countUseful(value, at: node)
         if !wasUseful {
             costs.countUseful(value)
-            uplinks.set(.useful, ofMessage: carrier.number, from: source)
+            uplinks.set(.useful, ofMessage: carrier.number, from: source, at: instant)
         }
         wasUseful = true
     }

@@ -212,6 +212,7 @@ extension DashboardState {
             var scenario = given
             if given.workload.rate == 0 || given.workload.timeLimit == nil {
                 scenario.workload = workload
+                scenario.workload.valueSize = given.workload.valueSize
             }
             return scenario
         }
