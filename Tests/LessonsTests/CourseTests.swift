@@ -81,7 +81,7 @@ import Testing
     @Test func `Challenge 3e is not solved by an interval that passes only with some seeds`() throws
     {
         let (lesson, index) = try Lesson.find("challenge-3e")
-        let chapter = lesson.chapters[index]
+        let chapter = lesson.chapters[try #require(index)]
         let attempt = try #require(chapter.puzzle).attempt(
             "dissemination hub, batch-interval 1850ms")
         let grade = try #require(try Grade(attempt, in: chapter))
@@ -96,7 +96,7 @@ import Testing
         throws
     {
         let (lesson, index) = try Lesson.find("fewest-bytes")
-        let chapter = lesson.chapters[index]
+        let chapter = lesson.chapters[try #require(index)]
         let attempt = try #require(chapter.puzzle).attempt(moves + ", idontwant")
         let grade = try #require(try Grade(attempt, in: chapter))
         let missed = grade.findings.filter { !$0.isMet }.map(\.condition.quantity.text)
@@ -111,7 +111,7 @@ import Testing
         throws
     {
         let (lesson, index) = try Lesson.find("fewest-bytes")
-        let chapter = lesson.chapters[index]
+        let chapter = lesson.chapters[try #require(index)]
         let puzzle = try #require(chapter.puzzle)
         let error = #expect(throws: ValidationError.self) { try puzzle.attempt(move) }
         #expect(error?.description.contains("change only d, d-lazy, idontwant") == true)
