@@ -67,8 +67,8 @@ extension BroadcastProtocol {
             .plumtree(graftTimeout: graftTimeout), batching: batching, antiEntropy: antiEntropy)
     }
 
-    /// Returns libp2p's GossipSub 1.2: values are pushed to a mesh of about `degree` neighbours, and
-    /// announced to other neighbours.
+    /// Returns libp2p's GossipSub 1.2: values are pushed to a mesh of about `degree` neighbours,
+    /// and announced to other neighbours.
     ///
     /// `degree` must be 0 or more. The other parameters are those of go-libp2p-pubsub.
     public static func gossipSub(

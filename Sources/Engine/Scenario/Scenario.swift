@@ -110,6 +110,11 @@ public struct Workload: Hashable, Sendable {
     /// True if clients broadcast single values by a schedule, and not at the rate.
     package var isPaced: Bool { rest != nil || valueInterval != nil }
 
+    /// The values that clients broadcast per second. At a rate, half of the requests are reads.
+    package var valueRate: Double {
+        rate > 0 ? valueInterval.map { 1 / $0.inSeconds } ?? rate / 2 : 0
+    }
+
     /// Creates a workload of 100 operations per second for 20 s.
     public init() {}
 }

@@ -133,7 +133,11 @@ struct TermParser {
     private mutating func readQuantity(after word: Substring) -> Substring {
         let start = rest
         rest = rest.hasPrefix("--") ? rest.dropFirst(2) : rest[word.endIndex...]
-        if rest.first == "/", Metric.find(word) == nil { rest.removeFirst() }
+        if rest.first == "/" {
+            // `bytes/op` is one name, although `bytes` is one too.
+            let name = "\(word)/\(rest.dropFirst().prefix(while: \.isLetter))"
+            if Metric.find(word) == nil || Metric.find(name) != nil { rest.removeFirst() }
+        }
         while let next = rest.first {
             if let reference = rest.reference(toOneOf: scenes) {
                 rest = rest[reference.endIndex...]

@@ -216,9 +216,8 @@ package struct GivenSettings: Sendable {
         try checkVectorSize(of: scenario)
         try checkValueSize(of: scenario)
         if scenario.endsAtConvergence { return }
-        let rate =
-            scenario.workload.valueInterval.map { 2 / $0.inSeconds } ?? scenario.workload.rate
-        let operations = rate * (scenario.workload.timeLimit?.inSeconds ?? 0)
+        let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
+        let operations = 2 * scenario.workload.valueRate * seconds
         guard operations <= 1_000_000_000 else {
             throw ValidationError(
                 "'--rate' times '--time-limit' is at most 1000000000 operations, "

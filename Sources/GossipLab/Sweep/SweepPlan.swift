@@ -24,8 +24,8 @@ struct SweepPlan {
     /// values.
     ///
     /// `seedCount` is the number of consecutive seeds, starting with the scenario's own; nil means
-    /// 10, or `fewSeedCount`. It must be nil if `--seed` is a list. Throws a `ValidationError` about the first
-    /// mistake.
+    /// 10, or `fewSeedCount`. It must be nil if `--seed` is a list. Throws a `ValidationError`
+    /// about the first mistake.
     init(arguments: [String], seedCount: Int?) throws {
         var axes = try SweepAxis.axes(of: arguments)
         let seedAxis = axes.first { $0.option == "--seed" }

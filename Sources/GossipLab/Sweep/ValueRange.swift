@@ -2,7 +2,7 @@ import ArgumentParser
 import Engine
 import Formats
 
-/// Ranges of evenly spaced values, such as `0ms..500ms/50ms`, `10..100/10`, `0%..10%/2%` or `4..12`.
+/// Ranges of evenly spaced values, such as `0ms..500ms/50ms`, `0%..10%/2%` or `4..12`.
 ///
 /// The values are exact, because they are computed in whole millionths, microseconds, bytes or bits
 /// and not as binary fractions.

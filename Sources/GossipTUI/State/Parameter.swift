@@ -63,9 +63,9 @@ struct Parameter: Hashable {
             return steps.indices.contains(index + step) ? steps[index + step] : nil
         }
         guard let number = Self.number(value) else { return steps.first }
-        return step > 0
-            ? steps.first { (Self.number($0) ?? 0) > number }
-            : steps.last { (Self.number($0) ?? 0) < number }
+        // A word at the end of the steps stands for no limit, and any other for zero.
+        let rank = { (text: String) in Self.number(text) ?? (text == steps.last ? .infinity : 0) }
+        return step > 0 ? steps.first { rank($0) > number } : steps.last { rank($0) < number }
     }
 
     /// Returns the number in `text`, in milliseconds for durations and in bits per second for

@@ -384,13 +384,6 @@ package struct SettingSearch: Sendable {
     }
 }
 
-extension Workload {
-    /// The values that clients broadcast per second. At a rate, half of the requests are reads.
-    package var valueRate: Double {
-        rate > 0 ? valueInterval.map { 1 / $0.inSeconds } ?? rate / 2 : 0
-    }
-}
-
 extension Scenario {
     /// The scenario without any faults.
     var withoutFaults: Scenario {

@@ -44,15 +44,16 @@ struct BandwidthTests {
         #expect(transmission == Transmission(upload: .milliseconds(8)))
     }
 
-    @Test func `an arrival has the times of its copy in the uplink`() {
+    @Test func `an arrival has the times of its copy in the uplink`() throws {
         var scenario = Scenario.idle
-        (scenario.nodeCount, scenario.topology) = (4, .total)
+        (scenario.nodeCount, scenario.topology, scenario.network.delivery) = (4, .total, .ideal)
         (scenario.workload.valueSize, scenario.network.nodeBandwidth) = (9_932, 8_000_000)
         var run = WatchedRun(scenario)
         run.apply(LiveCommand.broadcast(at: NodeID(0)))
         let copies = run.uplink(of: NodeID(0)).copies
         let (starts, ends) = (copies.map(\.start), copies.map(\.end))
-        #expect(copies.count == 3 && starts[0] == .zero)
+        try #require(copies.count == 3)
+        #expect(starts[0] == .zero)
         #expect(starts[1...] == ends[..<2])
         run.run(until: .zero + .seconds(1))
         let arrivals = run.arrivals(of: ValueID(0))?.arrivals ?? []

@@ -120,7 +120,10 @@ struct GossipSubTests {
         var run = cluster()
         run.apply(LiveCommand.change(.overlay(.grid)))
         #expect(broadcast(at: 0, in: &run).count == Self.nodeCount)
-        #expect(meshes(run) == run.snapshot(newest: 0).neighbors.map { $0.sorted() })
+        // A link may be missing because of an earlier back-off.
+        for (mesh, neighbors) in zip(meshes(run), run.snapshot(newest: 0).neighbors) {
+            #expect(!mesh.isEmpty && mesh.allSatisfy(neighbors.contains))
+        }
     }
 
     @Test func `a smaller D prunes the mesh of a running cluster`() throws {

@@ -68,7 +68,7 @@ struct MemberlistProgramTests {
         let names = Setting.all.filter { setting in
             [.spreading, .repair].contains(setting.group)
                 || setting.inactiveReason(in: Scenario()) == "no probes"
-        }.map(\.name)
+        }.filter { $0.inactiveReason(in: Scenario()) != "not gossipsub" }.map(\.name)
         let open = Set(names).subtracting(MemberlistProgram.lan.keys)
         // A stall is a kind of fault, and the others belong to other protocols.
         #expect(

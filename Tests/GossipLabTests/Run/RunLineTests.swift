@@ -69,7 +69,7 @@ import Testing
             ("\"digest\":\"", "\"digest\":\"x", "'digest' is missing or wrong"),
             ("\"valid?\":true}", "\"valid?\":1}", "'valid?' is missing or wrong"),
             ("\"msgs-per-op\"", "\"msgs\"", "'net.servers.msgs-per-op' is missing"),
-            ("\"0.95\"", "\"95\"", "0.95' is missing or wrong"),
+            ("\"latencies\":{\"0\"", "\"latencies\":{\"zero\"", "latencies.0' is missing or wrong"),
             ("\"valid?\":true}", "\"valid?\":true,\"partial\":true}", "ended early"),
         ]
         for edit in edits {

@@ -110,7 +110,9 @@ import Text
         columns: Int, rows: Int
     ) throws {
         let settings = "topology star node-count 6 \(Self.large)"
-        let text = render(try player(settings, columns: columns, rows: rows).state).text
+        var unselected = try player(settings, columns: columns, rows: rows)
+        unselected.press(.escape)
+        let text = render(unselected.state).text
         for words in ["why n5 was last", "Queues took 400 of 510 ms", "value sets", "mean 310"] {
             #expect(text.contains(words), "\(words)")
         }

@@ -174,7 +174,7 @@ class GossipSub(Node):
 
         libp2p forgets such a peer, so the two sides of a partition would keep separate meshes.
         """
-        if self.connections[0] != self.neighbors:
+        if self.connections[0] not in ([], self.neighbors):
             self.lost.intersection_update(self.neighbors)
             for peer in sorted(self.links.difference(self.neighbors)):
                 self.prune(peer, 0)

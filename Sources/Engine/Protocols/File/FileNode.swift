@@ -11,7 +11,7 @@ struct FileNode: DisseminationStrategy {
     private var timerCount = 0
     private var eventCount = 0
     private var limits = RunawayLimits()
-    /// The host's `connectionVersion` for which `context.disconnected` holds; nil if it is outdated.
+    /// The host's `connectionVersion` for which `context.disconnected` holds; nil for none.
     private var connectionVersion: Int?
     private(set) var mark: Unicode.Scalar?
     private(set) var links: [NodeID]?

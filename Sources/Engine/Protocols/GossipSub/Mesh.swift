@@ -58,6 +58,7 @@ struct Mesh: Sendable {
     /// libp2p forgets such a peer. The two sides of a partition would then keep their separate
     /// meshes after it has healed, because neither is short of peers.
     mutating func updateConnections(on host: inout some NodeHost) -> [NodeID] {
+        if connectionVersion == nil { neighbors = host.neighbors }
         connectionVersion = host.connectionVersion
         if case let current = host.neighbors, current != neighbors {
             neighbors = current
