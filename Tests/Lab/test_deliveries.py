@@ -3,7 +3,7 @@
 import json
 import pathlib
 
-from laboratory import output, refusal
+from laboratory import output, refusal, run
 
 SWEEP = (
     "sweep --preset ethereum --node-count 30 --time-limit 6 --recovery 3s --d 4..6 --idontwant "
@@ -37,3 +37,10 @@ def test_runs_without_deliveries_are_replayed_reported_and_continued():
     assert "3, all as in the file" in output("replay", path)
     assert "longest latency" in output("report", path)
     assert "3 of 12 runs were in" in output(*SWEEP)
+
+
+def test_full_uplinks_get_more_time_and_not_more_traffic():
+    options = "run --preset ethereum --node-count 25 --bandwidth 1Mbit".split()
+    report = " ".join(run(*options).stdout.split())
+    assert "raise '--recovery'" in report and "--gossip-mode" not in report
+    assert "every value is at every node" in output(*options, "--recovery", "60s")

@@ -62,3 +62,10 @@ def test_the_hops_in_a_trace_have_the_same_parts(protocol):
     for *parts, total in traced:
         # 128 kB at 50 Mbit/s, and the latency.
         assert parts[-2:] == [20.5, 50.0] and sum(parts) == pytest.approx(total, abs=0.25)
+
+
+def test_the_wait_for_a_paused_node_is_no_flight():
+    text = output("explain", "0", "--preset", "ethereum", "--node-count", "25",
+                  "--fault", "pause n15 at 4.9s for 2s")
+    assert "waiting for paused nodes" in " ".join(text.split())
+    assert re.search(r"(?m)^n\d+>n15 .* 20\.5 +50\.0 +1\d{3}\.\d ", text)

@@ -44,7 +44,9 @@ import Testing
         #expect(run.session.entries == session.entries && run.session.end == session.end)
         let text = try StoredFile.text("0.4.0/session.json")
         let stored = try JSONValue(parsing: Array(text.utf8)[...])
-        #expect(run.report.json.value(at: "net") == stored.value(at: "net"))
+        // The file is older than the counts by kind.
+        let counts = run.report.traffic.json(messagesPerSecond: run.report.messagesPerSecond)
+        #expect(counts == stored.value(at: "net"))
     }
 
     @Test func theSessionOfAHubOpensAtItsEnd() throws {

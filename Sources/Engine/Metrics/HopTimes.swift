@@ -10,8 +10,10 @@ package struct HopTimes: Hashable, Sendable {
         case queue
         /// The sender transmits it.
         case upload
-        /// It crosses the link, and waits for its receiver.
+        /// It crosses the link, and waits in its receiver's inbox.
         case flight
+        /// It waits for a paused receiver.
+        case pause
     }
 
     /// The time of each part, in the order of the cases.
@@ -25,8 +27,15 @@ package struct HopTimes: Hashable, Sendable {
         let validation = min(validationTime, sentAt - knownAt)
         spans = [
             validation, sentAt - knownAt - validation, transmission.queue, transmission.upload,
-            max(.zero, arrivedAt - sentAt - transmission.total),
+            max(.zero, arrivedAt - sentAt - transmission.total), .zero,
         ]
+    }
+
+    /// Counts the flight beyond the link's `latency` as a pause, for a message that arrived when
+    /// its receiver resumed.
+    package mutating func countPause(beyond latency: TimeSpan) {
+        let flight = min(latency, self[.flight])
+        spans.replaceSubrange((spans.count - 2)..., with: [flight, self[.flight] - flight])
     }
 
     /// Creates the sums of the parts of `hops`.

@@ -10,6 +10,8 @@ struct WatchLog: Sendable {
     /// The messages that it took to spread each value.
     private(set) var costs = CostLog()
     private(set) var redundancy: RedundancyLog
+    /// The latest restarts and ends of pauses, oldest first.
+    private(set) var recoveries: [OutageChange] = []
     /// The latest suspicions.
     private(set) var alarms: SuspicionLog
     /// The latest message delivered, which brought the values learned next.
@@ -53,7 +55,11 @@ struct WatchLog: Sendable {
         case .believed(let node, let status, let other):
             alarms.add(StatusChange(at: instant, by: node, status: status, node: other))
         case .nodes(let nodes, let change):
-            alarms.add(OutageChange(at: instant, nodes: nodes, change: change))
+            let outage = OutageChange(at: instant, nodes: nodes, change: change)
+            alarms.add(outage)
+            if change == .restarted || change == .resumed {
+                recoveries = recoveries.suffix(63) + [outage]
+            }
         case .entered(let phase): costs.isRecovering = phase != .operating
         case .changed(.nemesis):
             break

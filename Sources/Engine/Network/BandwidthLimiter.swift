@@ -43,6 +43,13 @@ struct BandwidthLimiter: Sendable {
         return Transmission(queue: .microseconds(total - upload), upload: .microseconds(upload))
     }
 
+    /// Returns true if the node or the link has not sent all its messages.
+    func isBusy(from source: NodeID, to destination: NodeID, at now: Instant) -> Bool {
+        let nodeEnd = source.index < nodeEnds.count ? nodeEnds[source.index] : 0
+        let linkEnd = linkEnds[Link(source: source, destination: destination)] ?? 0
+        return max(nodeEnd, linkEnd) > Int(now.microseconds) * 1_000
+    }
+
     /// Returns the transmission time in nanoseconds.
     private static func duration(of byteCount: Int, at bitsPerSecond: Int) -> Int {
         byteCount * 8_000_000_000 / bitsPerSecond

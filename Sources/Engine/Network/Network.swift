@@ -66,6 +66,11 @@ struct Network: Sendable {
         limiter?.transmit(byteCount, from: source, to: destination, at: now) ?? Transmission()
     }
 
+    /// Returns true if a message on this link would have to wait for a bandwidth limit.
+    func isSending(from source: NodeID, to destination: NodeID, at now: Instant) -> Bool {
+        limiter?.isBusy(from: source, to: destination, at: now) ?? false
+    }
+
     /// Returns the due time of a message sent at `now`; nil if it is lost on the way.
     ///
     /// The random draws do not depend on blocked or lost messages, so a cut does not change the

@@ -20,6 +20,9 @@ public struct RunReport: Sendable {
     /// The results that the protocol gives of itself; empty for real nodes.
     package private(set) var protocolReport = ProtocolReport()
 
+    /// True if messages with values still waited for a bandwidth limit at the end.
+    package private(set) var hasQueuedValues = false
+
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues { protocolReport.metrics }
 
@@ -113,6 +116,7 @@ public struct RunReport: Sendable {
             report.protocolReport = monitor.report(on: monitored)
             report.protocolReport.name = monitored.broadcastProtocol.rule.name
         }
+        report.hasQueuedValues = !propagation.incomplete.isEmpty && simulation.hasQueuedValues
         if let progress = report.protocolReport.progress {
             report.epidemic.rounds = progress.rounds.map(Double.init)
         }

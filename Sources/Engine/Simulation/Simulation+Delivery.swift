@@ -245,6 +245,15 @@ extension Simulation {
         return (shown, queued.count - shown.count)
     }
 
+    /// True if a message with values is in flight from a node whose uplink is busy. O(messages).
+    var hasQueuedValues: Bool {
+        network.hasLimits
+            && queuedMessages.contains { message, _, _ in
+                network.isSending(from: message.source, to: message.destination, at: now)
+                    && messages.content(message.content).valueCount > 0
+            }
+    }
+
     var queuedMessages: [(message: QueuedMessage, due: Instant, canBeCut: Bool)] {
         var found: [(message: QueuedMessage, due: Instant, canBeCut: Bool)] = []
         for (instant, event) in queue.events {

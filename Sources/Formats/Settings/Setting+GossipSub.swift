@@ -71,7 +71,8 @@ extension Setting {
             }),
         share(
             "silent-nodes",
-            "The share of nodes that stay in the mesh, but pass on no values. (default: 0)"),
+            "The share of nodes, evenly spaced by number, that stay in the mesh but pass on no "
+                + "values. (default: 0)"),
     ]
 
     private static let degrees = ["0", "1", "2", "3", "4", "5", "6", "8", "10", "12", "16", "24"]

@@ -15,6 +15,7 @@ extension Explanation {
             case .queue: "in the senders' queues"
             case .upload: "in uploads"
             case .flight: "in flight"
+            case .pause: "waiting for paused nodes"
             }
         let percent = (100 * largest.span.inSeconds / sum.total.inSeconds).fixed(0)
         return "\(sum.total.brief), \(percent)\(Fact.nonBreakingSpace)% of it \(place)"
@@ -23,7 +24,9 @@ extension Explanation {
     /// Returns a heading, a row for each of `hops` with the causes of its delays, and a row with
     /// the `sum` over the whole path.
     func table(of hops: [Hop], sum: HopTimes) -> [Fact] {
-        let parts = HopTimes.Part.allCases.filter { $0 != .waiting || sum[$0] > .zero }
+        let parts = HopTimes.Part.allCases.filter {
+            $0 != .waiting && $0 != .pause || sum[$0] > .zero
+        }
         let digits = sum.total < .seconds(10) ? 1 : 0
         let cells = { (times: HopTimes) in
             (parts.map { times[$0] } + [times.total]).map { $0.inMilliseconds.fixed(digits) }

@@ -11,6 +11,8 @@ extension Explanation {
         let carrier: Carrier
         let start: ValueJourney.Learning
         let end: ValueJourney.Learning
+        /// The link's mean latency if the message arrived when its receiver resumed; else nil.
+        var latencyBeforePause: TimeSpan?
 
         var knownAt: Instant { start.at }
         var wait: TimeSpan { carrier.sentAt - knownAt }
@@ -19,10 +21,12 @@ extension Explanation {
         var isRepair: Bool { carrier.isRepair }
 
         var times: HopTimes {
-            HopTimes(
+            var times = HopTimes(
                 knownAt: knownAt, sentAt: carrier.sentAt, arrivedAt: end.at,
                 transmission: carrier.departure.transmission,
                 validationTime: start.carrier == nil ? .zero : carrier.departure.validationTime)
+            if let latencyBeforePause { times.countPause(beyond: latencyBeforePause) }
+            return times
         }
     }
 
@@ -33,7 +37,7 @@ extension Explanation {
         guard let index = lastLearning else { return [] }
         let path = journey.path(to: index)
         let hops = zip(path, path.dropFirst()).compactMap { start, end in
-            end.carrier.map { Hop(carrier: $0, start: start, end: end) }
+            end.carrier.map { hop(by: $0, from: start, to: end) }
         }
         guard let last = path.last, let first = hops.first else { return [] }
         // Nodes that were down may have learned it later.
@@ -75,6 +79,16 @@ extension Explanation {
         if let completion = journey.completion { return completion.learning }
         let learnings = journey.learnings
         return learnings.last?.carrier?.hasParts == true ? learnings.count - 1 : nil
+    }
+
+    private func hop(
+        by carrier: Carrier, from start: ValueJourney.Learning, to end: ValueJourney.Learning
+    ) -> Hop {
+        var hop = Hop(carrier: carrier, start: start, end: end)
+        if endOfPause(of: end.node, at: end.at) != nil {
+            hop.latencyBeforePause = scenario.network.latency(from: start.node, to: end.node).mean
+        }
+        return hop
     }
 
     /// Returns the indices of the hops that get a line, in order: all, or the slowest if there are

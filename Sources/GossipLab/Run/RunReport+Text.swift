@@ -112,12 +112,18 @@ extension RunReport {
 
     // MARK: Verdicts
 
-    /// The likely causes of missing values if the protocol recovers only recent ones; else nil.
+    /// The likely causes of missing values if uplinks are full, or if the protocol recovers only
+    /// recent ones; else nil.
     private var advice: Fact? {
         let spreading = scenario.broadcastProtocol
-        guard !isPartial, !areAllDown, !propagation.incomplete.isEmpty,
-            let limit = spreading.repairLimit
-        else { return nil }
+        guard !isPartial, !areAllDown, !propagation.incomplete.isEmpty else { return nil }
+        if hasQueuedValues {
+            return Fact(
+                "advice",
+                "the uplinks had not sent all copies when the run ended: raise '--recovery' or "
+                    + "'--bandwidth'")
+        }
+        guard let limit = spreading.repairLimit else { return nil }
         let count = spreading.silentNodes(among: scenario.nodeCount).count
         let silence =
             count == 0 ? "" : "\(count.grouped("node is", plural: "nodes are")) silent, and "

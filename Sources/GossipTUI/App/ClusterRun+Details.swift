@@ -63,9 +63,7 @@ extension ClusterRun {
     /// there, or else a path of the explained value.
     private func path(for state: DashboardState) -> ValuePath? {
         func path(of value: ValueID?, to node: NodeID?) -> ValuePath? {
-            value.flatMap(arrivals).flatMap {
-                ValuePath($0, to: node, validationTime: scenario.broadcastProtocol.validationTime)
-            }
+            value.flatMap { ValuePath(of: $0, to: node, in: history.run) }
         }
         let (value, node) = (state.explainedValue, state.selectedNode)
         guard state.spread.followsSelection else { return path(of: value, to: nil) }

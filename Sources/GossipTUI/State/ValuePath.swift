@@ -6,11 +6,14 @@ struct ValuePath: Hashable {
     struct Hop: Hashable {
         let source: NodeID
         let destination: NodeID
-        let times: HopTimes
+        var times: HopTimes
         /// False if a repair brought the value, such as anti-entropy or a request.
         let isPushed: Bool
         /// The number of copies of the same message that were before it in the sender's uplink.
         let earlierCopyCount: Int
+        /// The time at which the receiver restarted while the value was spreading; nil if it did
+        /// not.
+        var restart: Instant?
     }
 
     let value: ValueID
@@ -21,16 +24,27 @@ struct ValuePath: Hashable {
 
     /// Creates the path to `node`, or to the last node if that is nil. Returns nil if no other node
     /// has sent the value there. O(arrivals).
-    init?(_ arrivals: ValueArrivals, to node: NodeID? = nil, validationTime: TimeSpan) {
-        guard let end = node ?? arrivals.arrivals.last?.node else { return nil }
-        (value, isChosen) = (arrivals.value, node != nil)
-        hops = arrivals.path(to: end, validationTime: validationTime).compactMap { arrival, times in
-            arrival.source.map {
-                Hop(
-                    source: $0, destination: arrival.node, times: times,
-                    isPushed: arrival.kind == .dissemination,
-                    earlierCopyCount: arrival.transmission.earlierCopyCount)
+    init?(of value: ValueID, to node: NodeID? = nil, in run: WatchedRun) {
+        guard let arrivals = run.arrivals(of: value),
+            let end = node ?? arrivals.arrivals.last?.node
+        else { return nil }
+        (self.value, isChosen) = (value, node != nil)
+        let scenario = run.currentScenario
+        let path = arrivals.path(to: end, validationTime: scenario.broadcastProtocol.validationTime)
+        hops = path.compactMap { arrival, times -> Hop? in
+            guard let source = arrival.source else { return nil }
+            var hop = Hop(
+                source: source, destination: arrival.node, times: times,
+                isPushed: arrival.kind == .dissemination,
+                earlierCopyCount: arrival.transmission.earlierCopyCount)
+            let recovery = run.recovery(of: arrival.node, in: arrivals.acceptedAt...arrival.at)
+            if recovery?.change == .restarted {
+                hop.restart = recovery?.at
+            } else if recovery?.at == arrival.at {
+                let link = scenario.network.latency(from: source, to: arrival.node)
+                hop.times.countPause(beyond: link.mean)
             }
+            return hop
         }
         if hops.isEmpty { return nil }
     }

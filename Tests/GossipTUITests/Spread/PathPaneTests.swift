@@ -11,7 +11,8 @@ import Text
 @Suite struct PathPaneTests {
     /// Returns a dashboard on which a value from n0 has had `seconds` to spread.
     private func player(
-        _ settings: String, columns: Int = 120, rows: Int = 40, seconds: Int64 = 5
+        _ settings: String, columns: Int = 120, rows: Int = 40, seconds: Int64 = 5,
+        before command: String? = nil
     ) throws -> Player {
         var scenario = Scenario.opening.withoutAntiEntropy
         scenario.workload.rate = 0
@@ -20,6 +21,7 @@ import Text
         // A scene has no first value of its own.
         let scene = Chapter.Scene(name: "", scenario: try scenario.changed(by: words), cues: [])
         var player = Player(ClusterRun(scene), columns: columns, rows: rows)
+        if let command { player.type(command) }
         player.type("broadcast n0")
         player.play(to: player.now + .seconds(seconds))
         return player
@@ -117,6 +119,20 @@ import Text
             #expect(text.contains(words), "\(words)")
         }
         #expect(!render(try player("seed 7").state).text.contains("was last"))
+    }
+
+    @Test(arguments: [
+        ("pause", "resume", "Pauses took 890 of 1,000 ms: the message waited for n1 to resume."),
+        ("kill", "restart", "n1 was down until 1.000 s, and then got it from n0."),
+    ])
+    func `An outage of the last node is named`(start: String, end: String, words: String) throws {
+        let settings = "topology line node-count 2 dissemination gossipsub \(Self.large)"
+        var player = try player(settings, seconds: 0, before: "\(start) n1")
+        player.play(to: .zero + .seconds(1))
+        player.type("\(end) n1")
+        player.play(to: .zero + .seconds(4))
+        player.press(.escape)
+        #expect(sentence(of: player).hasSuffix(words), "\(sentence(of: player))")
     }
 
     @Test func `A selected node has its path, until Esc`() throws {

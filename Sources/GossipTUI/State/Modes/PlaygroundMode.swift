@@ -17,6 +17,10 @@ struct PlaygroundMode: ModeBehavior, Hashable {
             state.topologies.closeComparison()
             return nil
         }
+        if state.hasUplinkBesideMap {
+            state.marksSelection = false
+            return nil
+        }
         return state.hasPreviousRun && state.snapshot.scenario == .wave ? .popRun() : nil
     }
 

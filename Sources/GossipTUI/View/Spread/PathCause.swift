@@ -1,3 +1,4 @@
+import Charts
 import Drawing
 import Engine
 import Text
@@ -33,10 +34,10 @@ struct PathCause {
         return "\(subject(of: next)) added \(number(path.times[next])) ms" + reason(for: next)
     }
 
-    /// The index of the hop with the longest queue or wait, if one of these is a cause.
+    /// The index of the hop with the longest queue, wait or pause, if one of these is a cause.
     var slowHop: Int? {
         let part = nextPart ?? path.largestPart
-        return part == .queue || part == .waiting ? path.worstHop(for: part) : nil
+        return [.queue, .waiting, .pause].contains(part) ? path.worstHop(for: part) : nil
     }
 
     private var isMostlyFlight: Bool { path.times[.flight] * 2 >= path.times.total }
@@ -56,6 +57,7 @@ struct PathCause {
         case .queue: "Queues"
         case .upload: "Uploads"
         case .flight: "Flight"
+        case .pause: "Pauses"
         }
     }
 
@@ -71,6 +73,7 @@ struct PathCause {
                 + (spans.count > 1 ? " each." : ".")
         case .waiting: return "\(start) \(wait(before: hop))."
         case .queue: return "\(start) \(queue(before: hop))."
+        case .pause: return "\(start) the message waited for \(name(hop.destination)) to resume."
         case .upload:
             let load = spreading.batching == .eager ? "value" : "batch"
             return ": each sender must transmit the whole \(load)."
@@ -104,6 +107,10 @@ struct PathCause {
 
     private func wait(before hop: ValuePath.Hop) -> String {
         let (source, destination) = (name(hop.source), name(hop.destination))
+        if let restart = hop.restart {
+            return "\(destination) was down until \(restart.timestamp) s, and then got it from "
+                + source
+        }
         if !hop.isPushed, !spreading.rule.sendsNothing {
             guard spreading.antiEntropy == nil, let exchange = spreading.traits.lazyRepair else {
                 return "\(destination) got no push in time, and a repair brought the value from "

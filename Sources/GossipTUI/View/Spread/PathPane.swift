@@ -169,6 +169,7 @@ struct PathPane: Pane {
         case .queue: Cell(glyph: "▒", style: .partlyInformed)
         case .upload: Cell(glyph: "█", style: .bar)
         case .flight: Cell(glyph: "─", style: .label)
+        case .pause: Cell(glyph: "z", style: .label)
         }
     }
 }
