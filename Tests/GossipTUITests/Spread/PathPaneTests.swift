@@ -21,7 +21,11 @@ import Text
         // A scene has no first value of its own.
         let scene = Chapter.Scene(name: "", scenario: try scenario.changed(by: words), cues: [])
         var player = Player(ClusterRun(scene), columns: columns, rows: rows)
-        if let command { player.type(command) }
+        if let command {
+            // A mesh has formed by then.
+            player.play(to: .zero + .seconds(2))
+            player.type(command)
+        }
         player.type("broadcast n0")
         player.play(to: player.now + .seconds(seconds))
         return player
@@ -123,14 +127,14 @@ import Text
 
     @Test(arguments: [
         ("pause", "resume", "Pauses took 890 of 1,000 ms: the message waited for n1 to resume."),
-        ("kill", "restart", "n1 was down until 1.000 s, and then got it from n0."),
+        ("kill", "restart", "n1 was down until 3.000 s, and then got it from n0."),
     ])
     func `An outage of the last node is named`(start: String, end: String, words: String) throws {
         let settings = "topology line node-count 2 dissemination gossipsub \(Self.large)"
         var player = try player(settings, seconds: 0, before: "\(start) n1")
-        player.play(to: .zero + .seconds(1))
+        player.play(to: .zero + .seconds(3))
         player.type("\(end) n1")
-        player.play(to: .zero + .seconds(4))
+        player.play(to: .zero + .seconds(6))
         player.press(.escape)
         #expect(sentence(of: player).hasSuffix(words), "\(sentence(of: player))")
     }
