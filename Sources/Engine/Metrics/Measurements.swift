@@ -14,6 +14,8 @@ public struct Measurements: Sendable {
     private var trafficBefore = TrafficCounts()
     /// The counts since then of messages that only disseminate older values.
     private var olderTraffic = TrafficCounts()
+    /// The redundant copies since then, up to the newest broadcast.
+    private var earlierRedundantCount = 0
     private var since = Instant.zero
     private var valueCountBefore = 0
     /// The number of the first value accepted since the last change that may be incomplete; all
@@ -60,6 +62,7 @@ public struct Measurements: Sendable {
             oldestIncompleteAge: oldestAge,
             sentPerQuarterSecond: sendRate.wholeQuarters(at: now))
         (statistics.deliveries, statistics.nodeCount) = (deliveries.sinceChange, ledger.nodeCount)
+        statistics.earlierRedundantCount = earlierRedundantCount
         statistics.incompleteCount =
             oldest == nil ? 0 : ledger.incompleteCount(from: firstOpenValue)
         statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(from: valueCountBefore)
@@ -190,7 +193,11 @@ public struct Measurements: Sendable {
 
     private mutating func invoke(_ operation: ClientOperation, at instant: Instant) {
         switch operation.action {
-        case .broadcast: traffic.broadcastCount += 1
+        case .broadcast:
+            traffic.broadcastCount += 1
+            earlierRedundantCount =
+                traffic.redundantCopies - trafficBefore.redundantCopies
+                - olderTraffic.redundantCopies
         case .read: traffic.readCount += 1
         case .call: traffic.callCount += 1
         }
@@ -265,6 +272,8 @@ public struct RunFigures: Hashable, Sendable {
     package var deliveries = LatencyHistogram()
     /// The number of nodes in the cluster.
     var nodeCount = 0
+    /// The redundant copies before the newest broadcast.
+    var earlierRedundantCount = 0
     /// Maelstrom's stable latencies of the values in `propagation`. Reads sample them, so a
     /// value's stable latency never exceeds its propagation latency.
     ///

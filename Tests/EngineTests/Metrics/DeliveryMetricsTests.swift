@@ -70,4 +70,16 @@ struct DeliveryMetricsTests {
         #expect(run.snapshot(newest: 0)[.deliveryMean] == 100)
         #expect(run.snapshot(newest: 0)[.duplicatesPerNode] == duplicates)
     }
+
+    @Test func `a value that is spreading does not lower the duplicates on the screen`() {
+        var scenario = Self.scenario(.flood, crashes: false)
+        (scenario.workload.rate, scenario.workload.timeLimit, scenario.overlay) = (0, nil, .total)
+        var run = WatchedRun(scenario)
+        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.run(until: .zero + .seconds(1))
+        let settled = run.snapshot(newest: 0)[.duplicatesPerNode]
+        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        #expect(run.snapshot(newest: 0)[.duplicatesPerNode] != settled)
+        #expect(run.snapshot(newest: 0).settledDuplicatesPerNode == settled)
+    }
 }

@@ -58,3 +58,19 @@ extension TrafficCounts {
         byKind.first { $0.kind == kind }
     }
 }
+
+extension ClusterSnapshot {
+    /// The duplicates per node as every screen shows them: without the newest of several single
+    /// values while copies of it are in flight, because it would lower the mean. O(messages).
+    package var settledDuplicatesPerNode: Double? {
+        let (earlierCount, newest) = (
+            statistics.traffic.broadcastCount - 1, ValueID(valueCount - 1)
+        )
+        guard earlierCount > 0, valueCount > 0, !scenario.workload.isConcurrent,
+            messages.contains(where: {
+                $0.content.kind == .dissemination && $0.content.carries(newest)
+            })
+        else { return self[.duplicatesPerNode] }
+        return Double(statistics.earlierRedundantCount) / Double(earlierCount * scenario.nodeCount)
+    }
+}
