@@ -255,10 +255,9 @@ def test_unless_options_say_how_a_node_sends_values_in_batches_to_a_hub(start, o
 def test_a_gossipsub_node_grafts_pushes_announces_and_serves(start):
     node = start("--dissemination", "gossipsub", "--d", "1", "--heartbeat-interval", "100ms",
                  "--mcache-len", "2000", node_count=3)
-    graft = node.receive()
-    assert graft["body"]["says"] == "GRAFT"
     node.send(broadcast("block"))
-    push, announcement = node.receive(), node.receive()
+    graft, push, announcement = node.receive(), node.receive(), node.receive()
+    assert graft["body"]["says"] == "GRAFT"
     assert (push["dest"], push["body"]["messages"]) == (graft["dest"], ["block"])
     assert (announcement["body"]["says"], announcement["body"]["about"]) == ("IHAVE", ["block"])
     request = {"src": announcement["dest"], "dest": "n0",

@@ -125,8 +125,8 @@ def test_the_script_draws_the_pictures_anew(copy):
     assert "GossipTUI" in "".join(root.itertext())
 
 
-def test_the_chart_is_what_the_command_above_it_draws_and_says_what_its_description_says():
-    (command,) = filter(draws_the_chart, COMMANDS)
+@pytest.mark.parametrize("command", list(filter(draws_the_chart, COMMANDS)))
+def test_the_chart_is_what_the_command_above_it_draws_and_says_what_its_description_says(command):
     options, path = command.split(" ", 1)[1].split(" --svg ")
     # The script draws all pictures, and another test compares them.
     assert options in one_line((ROOT / "scripts/pictures").read_text(encoding="utf-8"))
