@@ -3,7 +3,8 @@
 import json
 import pathlib
 
-from laboratory import output, refusal, run
+import laboratory
+from laboratory import output, refusal
 
 SWEEP = (
     "sweep --preset ethereum --node-count 30 --time-limit 6 --recovery 3s --d 4..6 --idontwant "
@@ -41,6 +42,6 @@ def test_runs_without_deliveries_are_replayed_reported_and_continued():
 
 def test_full_uplinks_get_more_time_and_not_more_traffic():
     options = "run --preset ethereum --node-count 25 --bandwidth 1Mbit".split()
-    report = " ".join(run(*options).stdout.split())
+    report = " ".join(laboratory.run(*options).stdout.split())
     assert "raise '--recovery'" in report and "--gossip-mode" not in report
     assert "every value is at every node" in output(*options, "--recovery", "60s")
