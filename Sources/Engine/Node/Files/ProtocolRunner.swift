@@ -24,7 +24,7 @@ package struct NodeContext: Sendable {
     /// The seed of the random numbers for this event.
     package var seed: UInt64 = 0
     package var neighbors: ArraySlice<NodeID> = []
-    /// The node's neighbours and links, present or former, to which it has no connection.
+    /// The node's neighbours and links, present or previous, to which it has no connection.
     package var disconnected: [NodeID] = []
     /// The payload size of a value in bytes.
     package var valueSize = 0

@@ -13,7 +13,7 @@ struct Mesh: Sendable {
     private var neighbors: ArraySlice<NodeID> = []
     /// The peers that may not be grafted until a time.
     private var backoffs: [(peer: NodeID, end: Instant)] = []
-    /// The neighbours and former mesh peers to which the node has no connection.
+    /// The neighbours and previous mesh peers to which the node has no connection.
     private var disconnected: [NodeID] = []
     /// Those of them that were in the mesh.
     private(set) var lostPeers: [NodeID] = []

@@ -46,7 +46,7 @@ class Node:
     node_count: int
     #: The nodes to which the topology links this one.
     neighbors: list[int]
-    #: The neighbours and links, present or former, that are down or behind a cut.
+    #: The neighbours and links, present or previous, that are down or behind a cut.
     disconnected: frozenset[int]
     #: The bytes of each value.
     value_size: int
