@@ -7,6 +7,7 @@ A test that exceeds its time limit fails, and its processes are ended.
 import contextlib
 import fcntl
 import pathlib
+import re
 import signal
 import sys
 import tempfile
@@ -30,6 +31,18 @@ if sys.platform == "darwin":
 for number in signal.valid_signals():
     if signal.getsignal(number) == signal.SIG_IGN:
         signal.signal(number, lambda *_: None)
+
+
+def require_seed(event, arguments):
+    """Fails a test that starts the tester without a seed, because the tester would draw one."""
+    if event != "subprocess.Popen":
+        return
+    command = " ".join(map(str, arguments[1]))
+    if re.search(r"(lab|tui|run)'? test .*--bin", command) and "--seed" not in command:
+        pytest.fail(f"add --seed, so that every run has the same requests: {command}")
+
+
+sys.addaudithook(require_seed)
 
 
 def pytest_collection_modifyitems(items):

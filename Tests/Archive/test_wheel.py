@@ -142,7 +142,8 @@ def test_a_run_is_the_same_as_before_packing(installed):
 def test_the_node_passes_challenge_3b(installed, resolve):
     # Maelstrom starts the target of a symbolic link.
     node = resolve(installed / "maelstrom-broadcast")
-    report = output(installed / "gossip-lab", "test", "--challenge", "3b", "--bin", node)
+    report = output(
+        installed / "gossip-lab", "test", "--challenge", "3b", "--seed", "5", "--bin", node)
     assert report.startswith("VALID")
     assert "5: n0 n1 n2 n3 n4" in report
 

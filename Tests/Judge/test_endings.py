@@ -61,13 +61,13 @@ def test_a_node_that_never_starts_is_named():
     program = pathlib.Path("node")
     program.write_text("#!/no/such/interpreter\n", encoding="utf-8")
     program.chmod(0o755)
-    ended = run(LABORATORY, "test", "-w", "echo", "--bin", "./node")
+    ended = run(LABORATORY, "test", "-w", "echo", "--seed", "5", "--bin", "./node")
     assert ended.returncode == 255
     assert "cannot be run: the program that its first line names does not exist" in ended.stderr
 
 
 def test_wrong_options_have_a_status_of_their_own():
-    ended = run(LABORATORY, "test", "-w", "log", "--bin", "/bin/sh")
+    ended = run(LABORATORY, "test", "-w", "log", "--seed", "5", "--bin", "/bin/sh")
     assert (ended.returncode, ended.stdout) == (254, "")
     assert "there are echo, unique-ids" in " ".join(ended.stderr.split())
 

@@ -127,7 +127,8 @@ def test_a_program_that_does_not_start_shows_its_error(tmp_path):
     program.write_text(f"#!{sys.executable}\nimport nothing_like_this\n")
     program.chmod(0o755)
     ended = run(
-        LABORATORY, "test", "-w", "echo", "--node-count", "1", "--runs", "40", "--bin", program)
+        LABORATORY, "test", "-w", "echo", "--node-count", "1", "--runs", "40", "--seed", "5",
+        "--bin", program)
     assert ended.returncode == 255
     # Two runs are enough to see that.
     assert ended.stdout.startswith("fails in 2 of 2 runs")

@@ -28,7 +28,7 @@ def test_thousands_of_starts_at_once_under_a_storm_of_signals(folder):
 def start_nodes(count):
     return subprocess.Popen(
         [LABORATORY, "test", "-w", "broadcast", "--node-count", str(count), "--time-limit", "1",
-         "--recovery", "1s", "--bin", NODE],
+         "--recovery", "1s", "--seed", "5", "--bin", NODE],
         stdout=subprocess.DEVNULL, start_new_session=True)
 
 

@@ -67,7 +67,8 @@ def test_a_partner_outside_gets_real_time(jumps, tmp_path):
     program.write_text(NODE.format(python=sys.executable))
     program.chmod(0o755)
     ended = run(
-        LABORATORY, "test", "-w", "echo", "--node-count", "1", "--time-limit", "1", "--bin", program)
+        LABORATORY, "test", "-w", "echo", "--node-count", "1", "--time-limit", "1", "--seed", "5",
+        "--bin", program)
     assert ended.returncode == 0
     line = next(line for line in ended.stdout.splitlines() if line.startswith("real time"))
     assert line.endswith("talks to another program over a socket")

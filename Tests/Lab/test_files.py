@@ -185,6 +185,6 @@ def test_a_store_replaces_only_its_own_links():
     pathlib.Path("latest").write_text("mine\n")
     pathlib.Path("current").symlink_to("latest")
     for _ in range(2):
-        run("test", "-w", "broadcast", "--bin", NODE, "--store", ".", *SHORT_TRACE)
+        run("test", "-w", "broadcast", "--seed", "5", "--bin", NODE, "--store", ".", *SHORT_TRACE)
     assert pathlib.Path("current").read_text() == "mine\n"
     assert os.readlink("broadcast/latest") == max(path.name for path in pathlib.Path().glob("*/2*"))

@@ -248,7 +248,7 @@ def test_lost_values_are_counted_as_in_tests_of_nodes():
     (["run", "--topology", "gird"], "; did you mean 'grid'?"),
     (["run", "--nemesis", "partitoin"], "; did you mean 'partition'?"),
     (["run", "--fault", "ct n3 at 2s"], "; did you mean 'cut'?"),
-    (["test", "--bin", "/bin/sh", "-w", "brodcast"], "; did you mean 'broadcast'?"),
+    (["test", "--seed", "5", "--bin", "/bin/sh", "-w", "brodcast"], "; did you mean 'broadcast'?"),
 ])
 def test_a_typing_error_gets_a_guess(words, part):
     ended = run(*words)

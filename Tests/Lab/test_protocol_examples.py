@@ -55,7 +55,7 @@ def test_retries_deliver_what_a_flood_loses(faults):
 def test_retries_pass_challenge_3c_as_a_maelstrom_node():
     ended = run(
         "test", "--challenge", "3c", "--time-limit", "3", "--fault", "cut n0|* at 0.5s for 2s",
-        "--bin", NODE, "--", *example("retry"))
+        "--seed", "5", "--bin", NODE, "--", *example("retry"))
     assert (ended.returncode, ended.stdout.split()[0]) == (0, "VALID"), ended
     assert re.search(r"\d+ messages cut", ended.stdout)
 
@@ -155,7 +155,7 @@ def test_the_protocol_of_the_guide_is_a_maelstrom_node(shell):
     save_step(4)
     command, _ = console("gossip-lab test")
     # The challenge's limits on latency would need an idle machine.
-    command = command.replace("--challenge 3d --must-pass", "--challenge 3b --time-limit 2")
+    command = command.replace("3d --must-pass", "3b --time-limit 2 --seed 5")
     ended = shell(command.replace("$(command -v maelstrom-broadcast)", NODE))
     assert (ended.returncode, ended.stdout.split()[0]) == (0, "VALID"), ended
 

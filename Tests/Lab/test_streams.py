@@ -31,8 +31,8 @@ def test_a_file_option_reads_a_pipe(name):
 
 def test_the_names_of_nodes_come_from_a_pipe():
     ended = run(
-        "test", "-w", "echo", "--bin", shutil.which("true"), "--nodes-file", "/dev/stdin",
-        input="a\nb\n")
+        "test", "-w", "echo", "--seed", "5", "--bin", shutil.which("true"),
+        "--nodes-file", "/dev/stdin", input="a\nb\n")
     logs = pathlib.Path("store/latest/node-logs")
     assert sorted(path.name for path in logs.iterdir()) == ["a.log", "b.log"], ended
 

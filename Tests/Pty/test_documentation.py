@@ -36,6 +36,11 @@ def opens_a_screen(command):
     return command.startswith("scripts/run") and not re.search("--(print|help)", command)
 
 
+def seeded(command):
+    """Gives the tester a seed, which it would otherwise draw."""
+    return command if "--seed" in command else command.replace(" test ", " test --seed 5 ", 1)
+
+
 def draws_the_chart(command):
     return "--svg docs/pictures/" in command
 
@@ -85,7 +90,7 @@ def test_the_readme_opens_with_the_two_scripts():
 ])
 def test_a_command_succeeds_and_prints_what_the_page_shows(copy, command):
     ended = subprocess.run(
-        ["bash", "-euo", "pipefail", "-c", command], stdin=subprocess.DEVNULL,
+        ["bash", "-euo", "pipefail", "-c", seeded(command)], stdin=subprocess.DEVNULL,
         capture_output=True, text=True, timeout=PATIENCE, check=False)
     assert ended.returncode == 0, ended.stderr
     assert ended.stdout.strip() != ""
@@ -94,7 +99,7 @@ def test_a_command_succeeds_and_prints_what_the_page_shows(copy, command):
 
 @pytest.mark.parametrize("command", filter(opens_a_screen, COMMANDS))
 def test_a_command_opens_the_dashboard(copy, start_in_terminal, command):
-    session = start_in_terminal(*shlex.split(command))
+    session = start_in_terminal(*shlex.split(seeded(command)))
     session.wait_until(
         lambda: session.emulator.shows_alternate_screen
         and re.search("[0-9] nodes|of 25", session.text),

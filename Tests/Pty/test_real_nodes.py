@@ -133,7 +133,7 @@ def test_the_nodes_run_at_the_speed_of_the_screen(watch):
 @pytest.mark.skipif(sys.platform != "linux", reason="time jumps only on Linux")
 def test_all_nodes_stop_at_the_first_mistake(watch):
     session = watch(
-        "-w", "echo", "--node-count", "2", "--time-limit", "600", "--stop-at-mistake",
+        "-w", "echo", "--node-count", "2", "--time-limit", "600", "--stop-at-mistake", "--seed", "7",
         program=MISTAKEN, mistake="wrong-echo")
     session.wait_for("all nodes have stopped at this mistake: . steps, space resumes")
     session.wait_for("‖ x1 ")
@@ -151,7 +151,9 @@ def test_in_real_time_only_the_screen_slows_down(watch):
 
 
 def test_the_first_mistake_is_shown_with_its_line_and_the_cure(watch):
-    session = watch("-w", "broadcast", "--node-count", "1", program=MISTAKEN, mistake="blank-line")
+    session = watch(
+        "-w", "broadcast", "--node-count", "1", "--seed", "7", program=MISTAKEN,
+        mistake="blank-line")
     session.wait_for("n0 printed an empty line")
     session.wait_for("Print no empty lines")
 

@@ -91,7 +91,7 @@ struct MeanEstimateTests {
     /// The places follow the binomial distribution: with ten elements, the second and the ninth.
     @Test(arguments: [(10, 1, 8), (6, 0, 5), (5, 0, 4), (20, 5, 14), (2, 0, 1)])
     func `the median lies between two elements`(count: Int, low: Int, high: Int) {
-        let estimate = MeanEstimate(medianOf: (0..<count).shuffled().map(Double.init))
+        let estimate = MeanEstimate(medianOf: (0..<count).reversed().map(Double.init))
         #expect(estimate.mean == Double(count / 2))
         #expect(estimate.interval == Double(low)...Double(high))
     }
