@@ -1,6 +1,6 @@
 /// The time from the acceptance of a value until its delivery, for each other node that it reaches.
 ///
-/// A node that recovers its values after a crash adds no samples for them.
+/// Only the first delivery to a node counts, so a value that it recovers after a crash does not.
 struct DeliveryLatencies: Sendable {
     /// The deliveries of the values accepted since the last change, like `RunFigures`.
     private(set) var sinceChange = LatencyHistogram()
@@ -10,9 +10,9 @@ struct DeliveryLatencies: Sendable {
     private var acceptanceTimes = ValueTable<Instant?>()
     /// The number of values before the last change.
     private var valueCountBefore = 0
-    /// Entry i is the number of values before the latest crash of node i; nodes beyond the end
-    /// have never crashed.
-    private var valueCountsAtCrash: [Int] = []
+    /// Entry i holds the values that node i has lost in crashes; nodes beyond the end have never
+    /// crashed.
+    private var forgotten: [ValueSet] = []
 
     /// The deliveries of the whole run.
     var all: LatencyHistogram { earlier.adding(sinceChange) }
@@ -23,8 +23,7 @@ struct DeliveryLatencies: Sendable {
         guard acceptanceTimes[value.index] != nil else {
             return acceptanceTimes.update(value.index) { $0 = instant }
         }
-        let isRecovered =
-            node.index < valueCountsAtCrash.count && value.index < valueCountsAtCrash[node.index]
+        let isRecovered = node.index < forgotten.count && forgotten[node.index].contains(value)
         if !isRecovered { record(1, of: value, at: instant) }
     }
 
@@ -38,10 +37,11 @@ struct DeliveryLatencies: Sendable {
         }
     }
 
-    mutating func crash(_ nodes: NodeSet) {
-        for node in nodes {
-            while node.index >= valueCountsAtCrash.count { valueCountsAtCrash.append(0) }
-            valueCountsAtCrash[node.index] = acceptanceTimes.count
+    /// Records that `node` crashed while it held `values`.
+    mutating func crash(_ node: NodeID, holding values: ValueSet) {
+        while node.index >= forgotten.count { forgotten.append(ValueSet()) }
+        for value in values.subtracting(forgotten[node.index]) {
+            _ = forgotten[node.index].insert(value)
         }
     }
 

@@ -223,7 +223,9 @@ public struct Measurements: Sendable {
     /// `holdings` supplies the holders if the ledger only counts.
     mutating func crash(_ nodes: NodeSet, at instant: Instant, _ holdings: Holdings? = nil) {
         crashCount += 1
-        deliveries.crash(nodes)
+        for node in nodes {
+            deliveries.crash(node, holding: holdings?.values(at: node) ?? ledger.values(at: node))
+        }
         checker.crash(nodes, holders: holdings?.holders ?? ledger.holders)
         for (value, latency) in ledger.crash(nodes, at: instant, holdings) {
             complete(value, after: latency)

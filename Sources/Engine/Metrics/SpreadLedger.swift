@@ -139,6 +139,11 @@ extension SpreadLedger {
         value.index < entries.count ? entries[value.index].holders : NodeSet()
     }
 
+    /// Returns the values that `node` holds. O(values).
+    func values(at node: NodeID) -> ValueSet {
+        ValueSet(entries.indices.filter { entries[$0].holders.contains(node) }.map(ValueID.init))
+    }
+
     /// True if a node accepted `value`.
     public func isAccepted(_ value: ValueID) -> Bool { entries[value.index].origin != nil }
 

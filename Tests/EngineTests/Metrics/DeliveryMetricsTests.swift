@@ -21,7 +21,7 @@ struct DeliveryMetricsTests {
     func `a report agrees with its trace`(rule: DisseminationRule, crashes: Bool) {
         let scenario = Self.scenario(rule, crashes: crashes)
         var (starts, latencies): ([ValueID: Instant], [Double]) = ([:], [])
-        var (bytes, copyCount, valueCountAtCrash): ([String: Int], Int, Int) = ([:], 0, 0)
+        var (bytes, copyCount, reached): ([String: Int], Int, Set<[Int]>) = ([:], 0, [])
         _ = Experiment(scenario).run(while: { _ in true }) { event, instant in
             switch event {
             case .sent(let message):
@@ -31,11 +31,10 @@ struct DeliveryMetricsTests {
                     content.wireSize(from: message.source, to: message.destination)
                     + 500 * content.valueCount
             case .delivered(let message): copyCount += message.content.valueCount
-            case .nodes(_, .killed): valueCountAtCrash = starts.count
             case .learned(let node, let value, let source):
                 if source != nil { copyCount -= 1 }
+                guard reached.insert([node.index, value.index]).inserted else { return }
                 guard let start = starts[value] else { return starts[value] = instant }
-                if node == NodeID(5) && value.index < valueCountAtCrash { return }
                 latencies.append((instant - start).inMilliseconds)
             default: break
             }
@@ -54,6 +53,27 @@ struct DeliveryMetricsTests {
             let value = Metric.delivery(entry.share).value(in: report) ?? 0
             #expect(abs(value - entry.value) <= 0.008 * entry.value)
         }
+    }
+
+    /// A copy takes 100 ms, so the first crash comes before it and the second after it.
+    @Test(arguments: [(50, true), (150, false)])
+    func `a delivery after a restart counts unless the node had the value before`(
+        crashTime: Int64, counts: Bool
+    ) {
+        var scenario = Self.scenario(.gossipSub(), crashes: false)
+        (scenario.nodeCount, scenario.overlay) = (2, .total)
+        (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
+        let kill = Fault.kill(.nodes(.nodes(NodeSet([NodeID(1)]))))
+        scenario.faults = [
+            ScheduledFault(kill, from: .milliseconds(crashTime), to: .milliseconds(500))
+        ]
+        var run = WatchedRun(scenario)
+        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.run(until: .zero + .seconds(5))
+        let arrivals = run.arrivals(of: ValueID(0))?.arrivals ?? []
+        #expect(arrivals.count == (counts ? 2 : 3) && run.report.deliveries.count == 1)
+        let latency = Metric.deliveryMean.value(in: run.report) ?? 0
+        #expect(counts ? latency > 500 : latency == 100)
     }
 
     @Test func `a report covers the whole run, and a snapshot the part since the last change`() {

@@ -3,8 +3,8 @@ extension Metric {
     static let ofDeliveries: [Metric] = [deliveryMean] + Quantiles<Int>.shares.map(delivery)
 
     private static let deliveryDefinition =
-        "The latency per delivery: the time from a value's acceptance until a node has it, over "
-        + "all values and the other nodes that they reach. Quantiles are within 0.8 %."
+        "The latency per delivery: the time from a value's acceptance until a node first has it, "
+        + "over all values and the other nodes that they reach. Quantiles are within 0.8 %."
 
     package static let deliveryMean = Metric(
         "delivery-mean", .milliseconds, "mean delivery latency",
