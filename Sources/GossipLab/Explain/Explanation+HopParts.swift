@@ -64,7 +64,11 @@ extension Explanation {
 
     private func causes(of hop: Hop) -> [String] {
         let exchange = exchangeName(of: hop.carrier).map { "by \($0)" }
-        return [exchange, queueCause(of: hop)].compactMap(\.self) + notes(on: hop)
+        let receiver = hop.end.node
+        let outages =
+            hop.times[.waiting] > .zero && hop.latencyBeforePause == nil
+            ? outagesText(of: receiver, from: hop.knownAt, to: hop.carrier.sentAt) : nil
+        return [exchange, outages, queueCause(of: hop)].compactMap(\.self) + notes(on: hop)
     }
 
     /// The event for which a node keeps a new value; nil if it has no schedule.

@@ -30,9 +30,9 @@ extension Explanation {
         }
     }
 
-    /// The path to the live node that learned the value last. It takes one line if its hops are
-    /// alike, and otherwise a line per hop, or per slow hop if there are many. Hops that have parts
-    /// make a table.
+    /// The path to the node that learned the value last. It takes one line if its hops are alike,
+    /// and otherwise a line per hop, or per slow hop if there are many. Hops that have parts make a
+    /// table.
     var pathFacts: [Fact] {
         guard let index = lastLearning else { return [] }
         let path = journey.path(to: index)
@@ -41,8 +41,8 @@ extension Explanation {
         }
         guard let last = path.last, let first = hops.first else { return [] }
         // Nodes that were down may have learned it later.
-        let name =
-            journey.completion.map { $0.downNodes.isEmpty ? "last" : "last live" } ?? "last reached"
+        let completion = journey.completion?.learning == index ? journey.completion : nil
+        let name = completion.map { $0.downNodes.isEmpty ? "last" : "last live" } ?? "last reached"
         let isBack = journey.learnings[..<index].contains { $0.node == last.node }
         let node = "\(last.node)\(isBack ? ", which had forgotten it" : "")"
         let detour = detourText(from: path[0].node, to: last.node, by: hops)
@@ -73,12 +73,13 @@ extension Explanation {
         return [Fact(name, "\(node), in \(Self.summary(of: hops))\(detour)\(lead)")] + rows
     }
 
-    /// The index of the event at the end of the path. If the value never reached every node, it is
-    /// the last arrival, provided that its hop has parts.
+    /// The index of the event at the end of the path: the one that completed the value. A later
+    /// first arrival takes its place if its hop has parts, as on the dashboard.
     private var lastLearning: Int? {
-        if let completion = journey.completion { return completion.learning }
-        let learnings = journey.learnings
-        return learnings.last?.carrier?.hasParts == true ? learnings.count - 1 : nil
+        let completing = journey.completion?.learning
+        guard let last = firstArrivals.last, journey.learnings[last].carrier?.hasParts == true
+        else { return completing }
+        return max(last, completing ?? last)
     }
 
     private func hop(

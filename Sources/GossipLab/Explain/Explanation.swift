@@ -99,14 +99,20 @@ struct Explanation {
 
     private static let maxHopLines = 8
 
+    /// The indices of the events in which nodes learned the value for the first time.
+    var firstArrivals: [Int] {
+        var nodes = NodeSet()
+        return journey.learnings.indices.filter { index in
+            let node = journey.learnings[index].node
+            defer { nodes.insert(node) }
+            return !nodes.contains(node)
+        }
+    }
+
     /// The nodes that first learned the value at each hop, and the time since the value was
     /// accepted. If there are many hops, several share a line.
     private var hopFacts: [Fact] {
-        var nodes = NodeSet()
-        let firstLearnings = journey.learnings.filter { learning in
-            defer { nodes.insert(learning.node) }
-            return learning.hop > 0 && !nodes.contains(learning.node)
-        }
+        let firstLearnings = firstArrivals.map { journey.learnings[$0] }.filter { $0.hop > 0 }
         guard let last = firstLearnings.map(\.hop).max() else { return [] }
         // In a large cluster, the table of the path needs the room.
         let isBrief = journey.nodeCount > 100 && firstLearnings.last?.carrier?.hasParts == true

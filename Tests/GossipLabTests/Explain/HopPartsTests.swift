@@ -58,6 +58,13 @@ struct HopPartsTests {
         #expect(!words.contains("anti-entropy"))
     }
 
+    @Test func `the path ends at a node that was down while the others got the value`() throws {
+        let words = try Self.words(
+            "\(Self.gossipSub) --node-count 3 --validation 30ms --fault 'kill n0 at 10ms for 0.5s'")
+        #expect(words.contains("last reached n0, in 1 hop"))
+        #expect(words.contains("by IHAVE and IWANT; n0 was down from 0.010 s to 0.510 s"))
+    }
+
     @Test func `silent neighbours are the reason why a value is missing`() throws {
         let options = "\(Self.gossipSub) --node-count 4 --silent-nodes 1"
         let words = try Self.words(options)
