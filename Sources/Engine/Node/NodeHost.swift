@@ -48,6 +48,9 @@ package protocol NodeHost {
     mutating func isConnected(to node: NodeID) -> Bool
     /// A number that changes whenever `neighbors` or `isConnected` may have changed.
     var connectionVersion: Int { mutating get }
+    /// Returns true if the host knows that a connection to `node` has closed since that
+    /// `connectionVersion`, even if it is open again.
+    mutating func hasLostConnection(to node: NodeID, since version: Int) -> Bool
 
     /// The settings of the failure detector.
     var membership: MembershipSettings { mutating get }
@@ -83,6 +86,8 @@ extension NodeHost {
     package var membership: MembershipSettings { mutating get { MembershipSettings() } }
 
     package mutating func isConnected(to node: NodeID) -> Bool { true }
+
+    package mutating func hasLostConnection(to node: NodeID, since version: Int) -> Bool { false }
 
     package mutating func canReach(_ node: NodeID) -> Bool { true }
 

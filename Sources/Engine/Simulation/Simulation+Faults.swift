@@ -80,8 +80,11 @@ extension Simulation {
     private mutating func applyCuts() {
         let links = BlockedLinks.union(of: faults.compactMap(\.cut))
         guard links != network.blockedLinks else { return }
-        network.blockedLinks = links
         connectionVersion += 1
+        if current.broadcastProtocol.traits.hasMesh {
+            connectionHistory.recordEnd(of: network.blockedLinks, at: connectionVersion)
+        }
+        network.blockedLinks = links
         record(.cut(links))
     }
 
@@ -128,6 +131,7 @@ extension Simulation {
         holdings.clear(killed)
         nodes.carryOut(.killed, of: killed, in: current)
         for node in killed {
+            connectionHistory.recordCrash(of: node, at: connectionVersion)
             dormantNodes.remove(node)
             outdatedNodes.remove(node)
             for timer in 0..<timers.count { timers[timer, of: node] = nil }

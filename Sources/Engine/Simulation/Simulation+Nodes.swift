@@ -146,6 +146,10 @@ extension Simulation: NodeHost {
             && !network.isCut(from: node, to: actingNode)
     }
 
+    func hasLostConnection(to node: NodeID, since version: Int) -> Bool {
+        connectionHistory.hasClosed(from: actingNode, to: node, since: version)
+    }
+
     func canReach(_ node: NodeID) -> Bool {
         outages.states[node.index] == .running && isConnected(to: node)
     }

@@ -72,6 +72,21 @@ struct GossipSubTests {
         #expect(broadcast(at: 0, in: &run).count == Self.nodeCount)
     }
 
+    @Test(arguments: [1, 200, 900] as [Int64], UInt64(1)...4)
+    func `peers notice a crash that is shorter than a heartbeat`(downtime: Int64, seed: UInt64) {
+        var run = cluster(seed: seed) { $0.overlay = .grid }
+        let crashed = NodeID(9)
+        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.run(until: run.now + .milliseconds(500))
+        #expect(run.arrivals(of: ValueID(0))?.arrivals.count { $0.node == crashed } == 1)
+        run.apply(LiveCommand.strike(.kill(.nodes(.nodes(NodeSet([crashed]))))))
+        run.run(until: run.now + .milliseconds(downtime))
+        run.apply(LiveCommand.restart(crashed))
+        run.run(until: run.now + .seconds(5))
+        #expect(run.arrivals(of: ValueID(0))?.arrivals.count { $0.node == crashed } == 2)
+        #expect(isSymmetric(meshes(run)))
+    }
+
     @Test(arguments: UInt64(1)...4)
     func `the meshes of two sides join again after a partition`(seed: UInt64) {
         var run = cluster(seed: seed)
@@ -86,6 +101,27 @@ struct GossipSubTests {
         run.apply(LiveCommand.heal)
         run.run(until: run.now + .seconds(5))
         #expect(crossingCount(run) > 20 && isSymmetric(meshes(run)))
+        #expect(broadcast(at: 0, in: &run).count == Self.nodeCount)
+    }
+
+    /// Each fault outlasts a hop, so that no message from before a crash arrives after the restart.
+    @Test(arguments: UInt64(1)...16)
+    func `the mesh is symmetric after many short faults`(seed: UInt64) {
+        var run = cluster(seed: seed)
+        var random = RandomStream(state: seed)
+        for _ in 0..<30 {
+            let some = NodeSet(Self.nodes.filter { _ in random.next() % 5 == 0 })
+            let others = some.complement(nodeCount: Self.nodeCount)
+            let cut = LinkGroup(from: .nodes(some), to: .nodes(others), isMutual: true)
+            let isCrash = random.next() % 2 == 0
+            run.apply(LiveCommand.strike(isCrash ? .kill(.nodes(.nodes(some))) : .cut(cut)))
+            run.run(until: run.now + .milliseconds(60) + random.span(below: .milliseconds(400)))
+            run.apply(LiveCommand.heal)
+            for node in some where isCrash { run.apply(LiveCommand.restart(node)) }
+            run.run(until: run.now + random.span(below: .milliseconds(400)))
+        }
+        run.run(until: run.now + .seconds(5))
+        #expect(isSymmetric(meshes(run)))
         #expect(broadcast(at: 0, in: &run).count == Self.nodeCount)
     }
 
@@ -104,13 +140,16 @@ struct GossipSubTests {
         #expect(last?.node == NodeID(7) && last?.kind == .repair)
     }
 
-    @Test(arguments: UInt64(1)...8)
-    func `a peer that returns to a full mesh hears of what it has missed`(seed: UInt64) {
+    /// The cut either precedes the push, or stops it in flight and is over before most heartbeats.
+    @Test(arguments: [false, true], UInt64(1)...8)
+    func `a peer that returns to a full mesh hears of what it has missed`(
+        isInFlight: Bool, seed: UInt64
+    ) {
         var run = cluster(seed: seed) { $0.nodeCount = 2 }
         let cut = LinkGroup(from: .some(0), to: .some(1), isMutual: true)
-        run.apply(LiveCommand.strike(.cut(cut)))
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
-        run.run(until: run.now + .milliseconds(700))
+        let commands: [LiveCommand] = [.strike(.cut(cut)), .broadcast(at: NodeID(0))]
+        for command in isInFlight ? commands.reversed() : commands { run.apply(command) }
+        run.run(until: run.now + .milliseconds(isInFlight ? 100 : 700))
         run.apply(LiveCommand.heal)
         run.run(until: run.now + .seconds(2))
         #expect(run.arrivals(of: ValueID(0))?.arrivals.count == 2)

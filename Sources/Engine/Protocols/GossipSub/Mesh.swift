@@ -59,11 +59,17 @@ struct Mesh: Sendable {
     /// meshes after it has healed, because neither is short of peers.
     mutating func updateConnections(on host: inout some NodeHost) -> [NodeID] {
         if connectionVersion == nil { neighbors = host.neighbors }
+        let previousVersion = connectionVersion ?? 0
         connectionVersion = host.connectionVersion
         if case let current = host.neighbors, current != neighbors {
             neighbors = current
             lostPeers.removeAll { !current.contains($0) }
             for peer in peers where !current.contains(peer) { prune(peer, for: .zero, on: &host) }
+        }
+        // A peer that is back already may have missed pushes, or lost its mesh.
+        for peer in peers where host.hasLostConnection(to: peer, since: previousVersion) {
+            remove(peer)
+            lostPeers.append(peer)
         }
         let known = Array(neighbors) + (peers + lostPeers).filter { !neighbors.contains($0) }
         disconnected = known.filter { !host.isConnected(to: $0) }
@@ -146,7 +152,9 @@ struct Mesh: Sendable {
     mutating func handleGraft(
         from peer: NodeID, _ parameters: GossipSubParameters, on host: inout some NodeHost
     ) {
-        guard peer != id, !peers.contains(peer), !lostPeers.contains(peer) else { return }
+        guard peer != id, !peers.contains(peer), !lostPeers.contains(peer),
+            host.isConnected(to: peer)
+        else { return }
         if nextExpiry <= host.now { expireBackoffs(at: host.now) }
         if isBackedOff(peer) || peers.count >= parameters.highDegree && !isOutbound(peer) {
             prune(peer, for: parameters.pruneBackoff, on: &host)

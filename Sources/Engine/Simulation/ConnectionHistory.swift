@@ -1,0 +1,30 @@
+/// The crashes and cuts that have closed connections, by the host's `connectionVersion`.
+///
+/// A node checks its connections only now and then, so it would miss a fault that is over by then.
+struct ConnectionHistory: Sendable {
+    /// A node misses a cut only if more than these end between two of its checks.
+    private static let keptCutCount = 16
+
+    /// Entry i is the version at the latest crash of node i; nodes beyond the end never crashed.
+    private var crashVersions: [Int] = []
+    /// The latest cuts, each with the first version without it.
+    private var cuts: [(links: BlockedLinks, end: Int)] = []
+
+    mutating func recordCrash(of node: NodeID, at version: Int) {
+        while crashVersions.count <= node.index { crashVersions.append(0) }
+        crashVersions[node.index] = version
+    }
+
+    mutating func recordEnd(of cut: BlockedLinks, at version: Int) {
+        if !cut.isEmpty { cuts = cuts.suffix(Self.keptCutCount - 1) + [(cut, version)] }
+    }
+
+    /// Returns true if, after `version`, `peer` has crashed or a cut between the two has ended.
+    func hasClosed(from node: NodeID, to peer: NodeID, since version: Int) -> Bool {
+        if peer.index < crashVersions.count, crashVersions[peer.index] > version { return true }
+        return cuts.contains { links, end in
+            end > version
+                && (links.contains(from: node, to: peer) || links.contains(from: peer, to: node))
+        }
+    }
+}
