@@ -74,7 +74,7 @@ extension Explanation {
     }
 
     /// The index of the event at the end of the path: the one that completed the value. A later
-    /// first arrival takes its place if its hop has parts, as on the dashboard.
+    /// first arrival takes its place if its hop has parts.
     private var lastLearning: Int? {
         let completing = journey.completion?.learning
         guard let last = firstArrivals.last, journey.learnings[last].carrier?.hasParts == true

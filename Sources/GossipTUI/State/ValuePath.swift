@@ -14,6 +14,8 @@ struct ValuePath: Hashable {
         /// The time at which the receiver restarted while the value was spreading; nil if it did
         /// not.
         var restart: Instant?
+        /// True if the receiver had held the value before that restart.
+        var isRecovery = false
     }
 
     let value: ValueID
@@ -40,6 +42,9 @@ struct ValuePath: Hashable {
             let recovery = run.recovery(of: arrival.node, in: arrivals.acceptedAt...arrival.at)
             if recovery?.change == .restarted {
                 hop.restart = recovery?.at
+                hop.isRecovery = arrivals.arrivals.contains {
+                    $0.node == arrival.node && $0.at < arrival.at
+                }
             } else if recovery?.at == arrival.at {
                 let link = scenario.network.latency(from: source, to: arrival.node)
                 hop.times.countPause(beyond: link.mean)

@@ -139,6 +139,19 @@ import Text
         #expect(sentence(of: player).hasSuffix(words), "\(sentence(of: player))")
     }
 
+    @Test func `A last node that had the value before is said to have lost it`() throws {
+        let settings = "topology line node-count 2 dissemination gossipsub \(Self.large)"
+        var player = try player(settings, seconds: 0)
+        player.play(to: .zero + .milliseconds(500))
+        player.type("kill n1")
+        player.play(to: .zero + .seconds(1))
+        player.type("restart n1")
+        player.play(to: .zero + .seconds(6))
+        player.press(.escape)
+        #expect(
+            sentence(of: player).contains("n1 lost the value in a crash, was down until 1.000 s"))
+    }
+
     @Test func `A selected node has its path, until Esc`() throws {
         var player = try player("topology line node-count 6 \(Self.large)")
         player.type("select n2")

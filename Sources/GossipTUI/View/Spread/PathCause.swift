@@ -108,8 +108,9 @@ struct PathCause {
     private func wait(before hop: ValuePath.Hop) -> String {
         let (source, destination) = (name(hop.source), name(hop.destination))
         if let restart = hop.restart {
-            return "\(destination) was down until \(restart.timestamp) s, and then got it from "
-                + source
+            let loss = hop.isRecovery ? " lost the value in a crash," : ""
+            return "\(destination)\(loss) was down until \(restart.timestamp) s, and then got it "
+                + "from \(source)"
         }
         if !hop.isPushed, !spreading.rule.sendsNothing {
             guard spreading.antiEntropy == nil, let exchange = spreading.traits.lazyRepair else {
