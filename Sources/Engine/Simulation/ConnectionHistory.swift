@@ -2,12 +2,12 @@
 ///
 /// A node checks its connections only now and then, so it would miss a fault that is over by then.
 struct ConnectionHistory: Sendable {
-    /// A node misses a cut only if more than these end between two of its checks.
+    /// A node misses a cut only if the blocked links change more often between two of its checks.
     private static let keptCutCount = 16
 
     /// Entry i is the version at the latest crash of node i; nodes beyond the end never crashed.
     private var crashVersions: [Int] = []
-    /// The latest cuts, each with the first version without it.
+    /// The latest sets of blocked links, each with the version that replaced it.
     private var cuts: [(links: BlockedLinks, end: Int)] = []
 
     mutating func recordCrash(of node: NodeID, at version: Int) {
@@ -19,7 +19,7 @@ struct ConnectionHistory: Sendable {
         if !cut.isEmpty { cuts = cuts.suffix(Self.keptCutCount - 1) + [(cut, version)] }
     }
 
-    /// Returns true if, after `version`, `peer` has crashed or a cut between the two has ended.
+    /// Returns true if, after `version`, `peer` has crashed or a past cut separated the two.
     func hasClosed(from node: NodeID, to peer: NodeID, since version: Int) -> Bool {
         if peer.index < crashVersions.count, crashVersions[peer.index] > version { return true }
         return cuts.contains { links, end in

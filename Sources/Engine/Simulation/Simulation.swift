@@ -64,7 +64,7 @@ struct Simulation: Sendable {
     private(set) var neighborLists: [[NodeID]] = []
     /// The number of changes of the links, of their cuts and of the nodes' states.
     var connectionVersion = 0
-    /// It has only the cuts that ended under a protocol with a mesh, since each takes O(nodes).
+    /// The past crashes and cuts. A cut takes O(nodes), so it is kept only if there is a mesh.
     var connectionHistory = ConnectionHistory()
     var timers: Timers
     /// The values of clients that each node has stored; empty if nodes are not durable.

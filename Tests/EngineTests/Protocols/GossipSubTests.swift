@@ -104,7 +104,24 @@ struct GossipSubTests {
         #expect(broadcast(at: 0, in: &run).count == Self.nodeCount)
     }
 
-    /// Each fault outlasts a hop, so that no message from before a crash arrives after the restart.
+    /// In the first case, the origin is back before its copies arrive. In the second, nodes have
+    /// sent IDONTWANT before they forget the value.
+    @Test(arguments: [(0...0, 10, 10), (1...3, 500, 200)], UInt64(1)...12)
+    func `restarted nodes get a recent value back`(
+        crash: (nodes: ClosedRange<Int>, start: Int, downtime: Int), seed: UInt64
+    ) {
+        var run = cluster(seed: seed) { ($0.nodeCount, $0.overlay) = (6, .ring) }
+        let crashed = NodeSet(crash.nodes.map(NodeID.init))
+        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.run(until: run.now + .milliseconds(Int64(crash.start)))
+        run.apply(LiveCommand.strike(.kill(.nodes(.nodes(crashed)))))
+        run.run(until: run.now + .milliseconds(Int64(crash.downtime)))
+        for node in crashed { run.apply(LiveCommand.restart(node)) }
+        run.run(until: run.now + .seconds(5))
+        #expect(run.arrivals(of: ValueID(0))?.arrivals.count == 6 + crashed.count)
+    }
+
+    /// Each fault outlasts a hop, so that no message sent before a crash arrives after the restart.
     @Test(arguments: UInt64(1)...16)
     func `the mesh is symmetric after many short faults`(seed: UInt64) {
         var run = cluster(seed: seed)

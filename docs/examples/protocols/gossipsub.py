@@ -84,9 +84,9 @@ class GossipSub(Node):
 
     def forward(self, value: int, sender: int | None) -> None:
         """Passes on a valid value. `sender` is None at its origin."""
+        self.mcache[value] = self.heartbeats
         if self.is_mesh_outdated():
             self.maintain_mesh()
-        self.mcache[value] = self.heartbeats
         for peer in self.receivers(value, sender):
             self.push(peer, value, sender)
 
@@ -182,6 +182,7 @@ class GossipSub(Node):
         returned = sorted(self.lost - self.disconnected)
         self.lost = (self.lost | self.links) & self.disconnected
         self.links -= self.lost
+        self.refusals = {key: beat for key, beat in self.refusals.items() if key[1] not in returned}
         self.graft(returned)
         # They have missed the pushes, and in the mesh they get no more gossip.
         self.gossip(returned)

@@ -126,9 +126,9 @@ struct GossipSubNode: DisseminationStrategy {
         _ value: ValueID, from source: NodeID?, on host: inout some NodeHost
     ) {
         if source != nil && isSilent { return }
+        cache.append((value, heartbeatCount))
         // A value may come before the first heartbeat, or just after a change of the topology.
         if mesh.isOutdated(on: &host) { maintainMesh(on: &host) }
-        cache.append((value, heartbeatCount))
         var receivers = mesh.peers
         receivers.removeAll { $0 == source || hasRefused(value, $0) }
         random.shuffle(&receivers)
@@ -223,8 +223,13 @@ struct GossipSubNode: DisseminationStrategy {
     }
 
     private mutating func maintainMesh(on host: inout some NodeHost) {
-        // Peers that return to the mesh have missed the pushes, and would miss the gossip.
-        if mesh.isOutdated(on: &host) { gossip(to: mesh.updateConnections(on: &host), on: &host) }
+        if mesh.isOutdated(on: &host) {
+            // Peers that return to the mesh have missed the pushes, and would miss the gossip. They
+            // may also have forgotten the values that they refused.
+            let returned = mesh.updateConnections(on: &host)
+            refusals.removeAll { returned.contains($0.peer) }
+            gossip(to: returned, on: &host)
+        }
         mesh.maintain(parameters, &random, on: &host)
     }
 
