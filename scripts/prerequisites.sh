@@ -3,9 +3,8 @@
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 
-# The python3 that the system's packages belong to; another one may come first in PATH.
+# need_python replaces this with one that is recent enough.
 python=python3
-[[ $(uname) == Linux && -x /usr/bin/python3 ]] && python=/usr/bin/python3
 # The virtual environment for Python packages that the system does not have.
 environment=$root/.build/python
 # The virtual environment for the tools that pack, check and install the wheel.
@@ -64,6 +63,20 @@ need_swift() {
     read -r major minor <<<"${version:-0 0}"
     ((major > 6 || (major == 6 && minor >= 2))) ||
         die "Swift 6.2 or newer is needed, not $major.$minor; get it at https://www.swift.org/install"
+    swift_version=$major.$minor
+}
+
+# is_tested_swift: after need_swift, true for the version whose warnings and format the checks enforce.
+# Package.swift names the same version.
+is_tested_swift() { [[ $swift_version == 6.3 ]]; }
+
+# need_clang: the C compiler. The Swift of Debian and Fedora has one, but does not put it in PATH.
+need_clang() {
+    local resources
+    command -v clang >/dev/null && return
+    resources=$(swiftc -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)".*/\1/p')
+    export PATH=$PATH:$resources/../../bin
+    command -v clang >/dev/null || install clang
 }
 
 # need_git: swift fetches the dependencies with it.
@@ -73,6 +86,7 @@ need_git() {
 
 # need_ncurses: the headers and the library with wide characters, which are part of macOS.
 need_ncurses() {
+    need_clang
     [[ $(uname) == Darwin ]] || has_ncurses || install libncurses-dev
 }
 
@@ -85,33 +99,37 @@ has_ncurses() {
     return "$status"
 }
 
-# need_python: the interpreter. The one that comes with macOS is too old for the tests.
+# need_python: sets python to the first interpreter that is recent enough for the tests, and prefers one
+# that can make a virtual environment.
 need_python() {
-    if ! command -v "$python" >/dev/null; then
-        install python3
-        python=/usr/bin/python3
-    fi
-    "$python" -c 'import sys; sys.exit(sys.version_info < (3, 10))' && return
+    find_python ensurepip || find_python sys && return
     [[ $(uname) == Darwin ]] && die "Python 3.10 or newer is needed; run: brew install python3"
-    die "Python 3.10 or newer is needed, and $python is older"
+    [[ -x /usr/bin/python3 ]] || install python3
+    find_python sys || die "Python 3.10 or newer is needed, and none is in PATH"
+}
+
+# find_python MODULES: sets python to a recent interpreter that has the modules; false if there is none.
+find_python() {
+    local name path
+    for name in /usr/bin/python3 python3 python3.{15,14,13,12,11,10}; do
+        path=$("$name" -c "import sys, $1; assert sys.version_info >= (3, 10); print(sys.executable)" \
+            2>/dev/null) || continue
+        python=$path
+        return
+    done
+    return 1
 }
 
 # need_pytest: the runner of the tests that start programs, its plugin to run them side by side, and
 # the terminal emulator that they look at the screen with. Sets python to one that has them.
 need_pytest() {
-    need_python
-    "$python" -c 'import pyte, pytest, xdist' 2>/dev/null && return
-    if [[ $(uname) == Linux ]] && command -v apt-get >/dev/null; then
-        install python3-pyte python3-pytest python3-pytest-xdist
-    else
-        # pip refuses to install into a Python that a package manager owns.
-        need_environment
-        python=$environment/bin/python3
-    fi
+    need_environment
+    python=$environment/bin/python3
 }
 
 # need_linters: ruff and mypy in the virtual environment, and shellcheck.
 need_linters() {
+    need_clang
     need_environment
     command -v shellcheck >/dev/null && return
     [[ $(uname) == Darwin ]] && die "run: brew install shellcheck"
@@ -125,6 +143,7 @@ need_environment() {
 
 # need_wheel_tools: a virtual environment with the Python packages of requirements-wheel.txt.
 need_wheel_tools() {
+    need_clang
     make_environment "$wheel_environment" "$root/scripts/requirements-wheel.txt"
 }
 

@@ -49,3 +49,19 @@ jobs:
         run: |
           scripts/install
           ~/.local/bin/gossip-lab run
+
+  oldest-swift:
+    name: Swift 6.2
+    runs-on: ubuntu-24.04
+    container:
+      image: swift:6.2-bookworm
+      options: --init
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - name: Trust the checkout, which belongs to a user outside the container
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: Print the first picture
+        run: scripts/run --print 120x40 --at 3850ms
+      - name: Build all products and tests, and run the short tier
+        run: scripts/test

@@ -10,7 +10,8 @@ extension Array where Element == RunOutcome {
     ) -> [RunOutcome]? {
         let results = [Int](indices).concurrentMap(chunkSize: 1) { index -> RunOutcome? in
             var outcome = self[index]
-            let lacking = quantities.flatMap(\.operands).filter { outcome.value(of: $0) == nil }
+            let lacking = quantities.flatMap(\.operands).flatMap { [$0, outcome.judged($0)] }.filter
+            { outcome.value(of: $0) == nil }
             guard !lacking.isEmpty else { return outcome }
             guard let readings = Experiment(scenarios[index]).readings(of: lacking, while: isWanted)
             else { return nil }

@@ -10,7 +10,8 @@ import Workloads
 /// scenario.
 ///
 /// Both use the same network, clients and faults, so their statistics differ only by the nodes.
-@Suite struct ForecastTests {
+@Suite(.enabled(if: LongTests.areWanted))
+struct ForecastTests {
     /// Expects that a run has as many messages for each operation as foretold.
     private func checkForecast(
         nodeCount: Int, seconds: Int64, _ change: (inout Scenario) -> Void

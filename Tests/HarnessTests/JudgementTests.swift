@@ -1,3 +1,4 @@
+import ArgumentParser
 import Checkers
 import Engine
 import JSON
@@ -26,21 +27,41 @@ import Workloads
     }
 
     @Test func theLimitsAreForBroadcastsWithoutFaults() throws {
-        #expect(try judgement(EchoWorkload()) { EchoNodes.plain($0) }.costs.isEmpty)
+        #expect(try judgement(EchoWorkload()) { EchoNodes.plain($0) }.results.isEmpty)
         let faulty = try judgement(BroadcastWorkload(), [.pause]) { BroadcastNodes.star($0) }
-        #expect(faulty.costs.isEmpty)
+        #expect(faulty.results.isEmpty)
     }
 
-    /// A flood over the grid has 28 messages for each operation, and a median of about 450 ms.
-    @Test(arguments: [nil, "3e"])
-    func aValidRunBeyondTheLimitsSaysSoAtOnce(challenge: String?) throws {
-        let judgement = try judgement(BroadcastWorkload(), challenge: challenge) {
-            BroadcastNodes.flood($0)
+    /// A flood over the grid has a median of about 450 ms.
+    @Test func `A slow node is blamed for its hops, also in the stored run`() throws {
+        var plan = try Self.plan(["--challenge", "3d", "--time-limit", "2"])
+        plan.scenario.seed = 5
+        let run = try ScriptedRun(plan, BroadcastNodes.flood)
+        #expect(run.verdict.hasPrefix("VALID") && run.verdict.hasSuffix(", but too slow for 3d"))
+        for record in [run.record, try run.part(until: .distantFuture)] {
+            #expect(
+                record.judgement.cause?.finding
+                    == "are too slow: the slowest value took 8 hops of 100 ms")
         }
-        #expect(judgement.word == "VALID")
-        #expect(!judgement.isWithinLimits)
-        let names = challenge ?? "3d or 3e"
-        #expect(judgement.reason.hasSuffix("too costly or slow for \(names)"))
+    }
+
+    private static func plan(_ words: [String]) throws -> TestPlan {
+        try TestOptions.parse(["--bin", "/bin/sh", "--seed", "1"] + words).plan()
+    }
+
+    @Test(
+        arguments: [
+            ("3b", []), ("3b --node-count 6 --time-limit 21", []),
+            ("3b -n 5", [.nodeCount(1, required: 5)]), ("3b --rate 2", [.rate(2, required: 10)]),
+            ("3b --recovery 11", [.option("recovery")]),
+            ("3b --concurrency 1", [.option("concurrency")]),
+            ("3c --nemesis duplicate", [.noPartitions]),
+        ] as [(String, [ChallengeVerdict.Gap])])
+    func `An easier run is not judged`(options: String, gaps: [ChallengeVerdict.Gap]) throws {
+        let plan = try Self.plan(["--challenge"] + options.split(separator: " ").map { String($0) })
+        let record = try ScriptedRun(plan, BroadcastNodes.flood).record
+        #expect(record.exitStatus == 0 && record.judgement.gaps == gaps)
+        #expect(record.isPassed == gaps.isEmpty)
     }
 
     @Test func losesInARunThatEndedEarlyAreNobodysFault() throws {

@@ -93,7 +93,7 @@ def test_a_correct_node_passes_the_minimal_run_of_a_node_that_crashes_in_a_read(
 
 
 @pytest.mark.parametrize(("options", "status", "result"), [
-    ([], 0, "passed"), (["--dissemination", "flood"], 1, "not passed: lost values")])
+    ([], 2, "valid"), (["--dissemination", "flood"], 1, "not passed: lost values")])
 def test_challenge_3d_must_pass_under_partitions_too(options, status, result):
     ended = run(
         LABORATORY, "test", "--challenge", "3d", "--node-count", "5", "--time-limit", "1",

@@ -12,15 +12,17 @@ from laboratory import output, refusal, run
 from programs import ROOT
 
 STORED = ROOT / "Tests/PromisesTests/Stored"
-V6, V7 = STORED / "0.6.0", STORED / "0.7.0"
-EXPECTED = {release: json.loads((release / "expected.json").read_text()) for release in (V6, V7)}
+V6, V7, V8 = STORED / "0.6.0", STORED / "0.7.0", STORED / "0.8.0"
+EXPECTED = {
+    release: json.loads((release / "expected.json").read_text()) for release in (V6, V7, V8)}
+RUNS = {**EXPECTED[V7]["generators"], **EXPECTED[V8]["generators"], **EXPECTED[V8]["latencies"]}
 OLD_SWEEP = [
     "sweep", "--preset", "memberlist-lan", "--node-count", "10,20",
     "--batch-interval", "100ms,200ms", "--time-limit", "3", "--seeds", "2"]
 
 
-def report(*words):
-    return json.loads(run("run", *words, "--format", "json").stdout)
+def report(*words, **settings):
+    return json.loads(run("run", *words, "--format", "json", **settings).stdout)
 
 
 def without(members, *names):
@@ -45,7 +47,12 @@ def assert_keeps_cells(stored, text):
     """Checks that a table begins with the columns of a stored table, and has the same cells."""
     rows = [csv.DictReader(table.splitlines()) for table in (stored.read_text(), text)]
     for old, new in zip(*rows, strict=True):
-        cells = [list(without(row, "version", "engine").items()) for row in (old, new)]
+        changed = ["version", "engine"]
+        if stored.parent == V7 and old.get("puzzle") == "challenge-3e":
+            # Its rule has changed, so the remark must give the stored score.
+            assert new["remark"].endswith(f"met the earlier rule, with {int(old['score']):,}")
+            changed += ["score", "best", "remark"]
+        cells = [list(without(row, *changed).items()) for row in (old, new)]
         assert list(new)[:len(old)] == list(old) and cells[1][:len(cells[0])] == cells[0]
 
 
@@ -55,10 +62,11 @@ def lines_of(path):
 
 @pytest.mark.parametrize("name", sorted(
     f"{release.name}/{path.name}" for release in EXPECTED
-    for pattern in ("report-*.json", "session*.json", "sweep.ndjson", "trace*.ndjson")
+    for pattern in ("report-*.json", "session*.json", "sweep.ndjson", "sweep-p*", "trace*.ndjson")
     for path in release.glob(pattern) if path.name != "report-seeds.json"))
 def test_a_stored_run_is_the_same_again(name):
-    text = output("replay", STORED / name)
+    code = ["--protocol", "protocol.py"] if "protocol" in name else []
+    text = output("replay", STORED / name, *code, cwd=V8 if code else None)
     assert "as in the file" in text and "not compared" not in text
 
 
@@ -71,7 +79,8 @@ def test_a_report_on_many_seeds_is_the_same_again():
 
 @for_each("do")
 def test_a_command_of_the_dashboard_gives_its_figures(path, expected):
-    assert as_released(report(*shlex.split(path.read_text())[1:]), expected) == expected
+    again = report(*shlex.split(path.read_text())[1:], cwd=path.parent)
+    assert as_released(again, expected) == expected
 
 
 @for_each("maps")
@@ -86,10 +95,10 @@ def test_a_graph_has_its_figures(path, expected):
     assert as_released(json.loads(ended.stdout), expected) == expected
 
 
-@pytest.mark.parametrize("options", EXPECTED[V7]["generators"])
-def test_a_seed_gives_the_same_graph(options):
-    expected = EXPECTED[V7]["generators"][options]
-    assert as_released(report(*options.split()), expected) == expected
+@pytest.mark.parametrize("options", RUNS)
+def test_a_seed_or_a_file_gives_the_same_graph(options):
+    expected = RUNS[options]
+    assert as_released(report(*options.split(), cwd=V8), expected) == expected
 
 
 @for_each("stores")
@@ -102,19 +111,35 @@ def test_a_store_has_its_verdict(path, expected):
     assert alone.returncode == expected["exit of history.edn alone"]
 
 
-def test_a_lesson_has_its_chapters_answers_and_scores():
-    assert output("lesson", V7 / "lesson.md") == (V7 / "lesson-check.txt").read_text()
+@pytest.mark.parametrize("path", [V7 / "lesson", V8 / "lesson", V8 / "handout"], ids=str)
+def test_a_lesson_has_its_chapters_answers_and_scores(path):
+    assert output("lesson", f"{path}.md") == pathlib.Path(f"{path}-check.txt").read_text()
+
+
+@for_each("tables")
+def test_a_table_of_a_lesson_keeps_its_cells(path, expected):
+    assert_keeps_cells(path, run(*expected.split(), cwd=path.parent).stdout)
+
+
+@pytest.mark.parametrize("name", ["gossipsub", "protocol"])
+def test_a_trace_is_explained_without_other_files(name):
+    assert "value 0" in run("explain", "0", "--trace", V8 / f"trace-{name}.ndjson").stdout
+
+
+def test_a_solution_under_an_earlier_rule_is_recognized():
+    line = "A: gossip-tui lesson puzzles challenge-3e --solution "
+    moves = "'dissemination hub, batch-interval 1850ms'"
+    text = output("lesson", "puzzles", "--grade", "-", input=line + moves)
+    assert "not solved" in text and "this met the earlier rule, with 605" in text
 
 
 @for_each("grades")
 def test_solutions_have_their_grades(path, expected):
     text = output("lesson", expected["lesson"], "--grade", path, "--format", "csv", cwd=path.parent)
-    # The scores of challenge-3e are the worst of ten seeds; the stored scores are of one seed.
-    text = text.replace("3e,solved,messages,1031,652,", "3e,solved,messages,1021,605,")
     assert_keeps_cells(path.parent / expected["grades"], text)
 
 
-@pytest.mark.parametrize("release, options", [(V6, ["--legacy-memberlist"]), (V7, [])])
+@pytest.mark.parametrize("release, options", [(V6, ["--legacy-memberlist"]), (V7, []), (V8, [])])
 def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options):
     shutil.copy(V7 / "towns.txt", ".")
     words = shlex.split((release / "sweep.txt").read_text())[1:]

@@ -14,7 +14,7 @@ import Testing
     {
         let chapter = try Example.chapter(fields, text)
         return SeedSensitivity(
-            chapter, own: try ChapterResult(chapter), within: (0..<20).map { _ in WorkBudget() })
+            chapter, own: try ChapterResult(chapter), seedCount: 20)
     }
 
     @Test func `The claims about a flood hold with every seed`() throws {

@@ -1,6 +1,7 @@
 import Engine
 import Testing
 
+@testable import Homework
 @testable import Lessons
 
 /// Solutions as mail, chat programs and forms deliver them.

@@ -14,7 +14,8 @@ import Testing
     private func message(_ fields: String, _ text: String = "Watch.") throws -> String? {
         let chapter = try Example.chapter(fields, text)
         do {
-            _ = try ChapterResult(chapter, within: WorkBudget(chapterLimit: Self.limit))
+            _ = try ChapterResult(
+                chapter, within: WorkBudget(chapterLimit: Self.limit, allowance: 1))
             return nil
         } catch {
             return error.message
@@ -86,13 +87,19 @@ import Testing
         #expect(try message("scenario: --node-count 100", text) == Self.refusal)
     }
 
-    @Test func `The chapters of a lesson share a budget`() throws {
+    @Test func `Each chapter has a budget of its own`() throws {
         let chapter = try Example.chapter("scenario: --node-count 400")
-        let (single, budget) = (WorkBudget(), WorkBudget(chapterLimit: 2_000))
-        _ = try ChapterResult(chapter, within: single)
-        for _ in 0...6_000 / single.spent { _ = try ChapterResult(chapter, within: budget) }
-        let error = #expect(throws: LessonError.self) { try ChapterResult(chapter, within: budget) }
-        #expect(error?.message.hasPrefix("the lesson takes more than 6,000 events") == true)
+        let budget = WorkBudget(chapterLimit: 2_000, allowance: 1)
+        for _ in 0..<20 { _ = try ChapterResult(chapter, within: budget) }
+        #expect(budget.spent > 6_000)
+    }
+
+    @Test func `The links of a complete graph do not outweigh the events of an epidemic`() throws {
+        let chapter = try Example.chapter(
+            "scenario: --preset epidemic --topology complete --node-count 1000")
+        let budget = WorkBudget()
+        _ = try ChapterResult(chapter, within: budget)
+        #expect(budget.spent < WorkBudget.chapterLimit / 100)
     }
 
     @Test(arguments: [
@@ -105,7 +112,8 @@ import Testing
     {
         let source = Example.source(fields) + "## Without code\n"
         let error = #expect(throws: InvalidLesson.self) {
-            try Lesson(source, name: "mine.md", within: WorkBudget(chapterLimit: Self.limit))
+            try Lesson(
+                source, name: "mine.md", within: WorkBudget(chapterLimit: Self.limit, allowance: 1))
         }
         #expect(
             error?.errors.map { $0.message.prefix(33) } == ["the lesson takes more than 30,000"])
@@ -116,7 +124,7 @@ import Testing
         let puzzle = try #require(try Example.chapter(fields + "solution: unlink n0 n1").puzzle)
         let moves = (1...20).map { "unlink n0 n\($0)" }.joined(separator: ", ")
         let error = #expect(throws: (any Error).self) {
-            try puzzle.attempt(moves, within: WorkBudget(chapterLimit: Self.limit))
+            try puzzle.attempt(moves, within: WorkBudget(chapterLimit: Self.limit, allowance: 1))
         }
         #expect(error.map { "\($0)" } == Self.refusal)
     }

@@ -57,9 +57,28 @@ import Testing
         #expect(done.dropFirst(2).first?.attempt == "batch-interval 50ms, kill n4, drop n0>n1")
     }
 
-    @Test func `The chapters of the courses keep their names`() throws {
+    @Test func `The progress has its right answers`() throws {
+        let lesson = try Lesson(path: StoredFile.path("0.8.0/lesson.md"))
+        let text = try StoredFile.text("0.8.0/progress.ndjson").replacing(
+            "FOLDER/lesson.md", with: lesson.id)
+        let progress = try StoredFile.withFile(text) { LearnerProgress(path: $0) }
+        let done = lesson.chapters.map { progress[$0, of: lesson] }.filter(\.isDone)
+        #expect(done.map(\.isCorrect) == [true, false] && done.last?.best == "link n0 n4")
+    }
+
+    @Test func `The table of a GossipSub session keeps its cells`() throws {
+        let run = ClusterRun(
+            try StoredFile.session(at: StoredFile.path("0.8.0/session-gossipsub.json")))
+        let stored = try StoredFile.text("0.8.0/session-gossipsub.csv").split(separator: "\n")
+        let lines = MetricsTable(run.stretches).text.split(separator: "\n")
+        #expect(lines.count == stored.count)
+        for (line, old) in zip(lines, stored) { #expect(line.hasPrefix(old)) }
+    }
+
+    @Test(arguments: ["0.7.0", "0.8.0"])
+    func `The chapters of the courses keep their names`(version: String) throws {
         struct Expected: Decodable { let courses: [String: [String]] }
-        let text = try StoredFile.text("0.7.0/expected.json")
+        let text = try StoredFile.text("\(version)/expected.json")
         for (course, names) in try JSONDecoder().decode(Expected.self, from: Data(text.utf8))
             .courses
         {

@@ -114,9 +114,7 @@ import Testing
         let run = ClusterRun(session)
         #expect(run.scenario.topology == .line && run.scenario.seed == 7)
         #expect(run.session.entries.count == 4 && run.now == .zero + .milliseconds(1_360))
-        if StoredFile.hasSameEvents {
-            #expect(run.shortCommand == words.map(\.shellWord).joined(separator: " "))
-        }
+        #expect(run.session.arguments?.last == words.last)
     }
 
     @Test func theCommandLineOfAnotherEngineNamesIt() throws {
@@ -133,7 +131,8 @@ import Testing
     @Test(arguments: [
         "0.6.0/session", "0.6.0/session-short", "0.6.0/session-membership", "0.6.0/session-switch",
         "0.6.0/session-shared", "0.7.0/session", "0.7.0/session-graph", "0.7.0/session-membership",
-        "0.7.0/session-epidemic",
+        "0.7.0/session-epidemic", "0.8.0/session-gossipsub", "0.8.0/session-latencies",
+        "0.8.0/session-switch",
     ])
     func aSessionSinceEngine3OpensWithItsDigest(name: String) throws {
         let session = try StoredFile.session(at: StoredFile.path("\(name).json"))
@@ -166,6 +165,13 @@ import Testing
         ]
         let labels = actions.map(configuration.keys.label)
         #expect(labels == ["Ctrl-A", "Delete", "Ctrl-G", "Ctrl-W"])
+    }
+
+    @Test func aConfigurationWithKeysForTheSpreadIsRead() throws {
+        let configuration = try Configuration(path: StoredFile.path("0.8.0/config.toml"))
+        #expect(
+            try configuration.scenario?.scenario(with: .parse([])).workload.valueSize == 128_000)
+        #expect(configuration.keys.label(for: .view(.toggleSpread)) == "Ctrl-Y")
     }
 
     @Test func theConfigurationIsRead() throws {

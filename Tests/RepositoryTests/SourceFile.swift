@@ -44,7 +44,7 @@ final class SourceFile: Sendable {
     private var partsInTarget: ArraySlice<String> {
         let isNested =
             ["Tester", "Support"].contains(parts[1])
-            || ["Charts", "GraphLayout"].contains(parts.dropFirst(2).first)
+            || ["Charts", "GraphLayout", "Homework"].contains(parts.dropFirst(2).first)
         return parts.dropFirst(isNested ? 2 : 1)
     }
 

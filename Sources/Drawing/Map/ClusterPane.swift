@@ -210,13 +210,14 @@ extension ClusterPane {
     package func title(within columns: Int) -> String {
         let brief = impairments.map(\.brief)
         let least = deadLinkCount.map { $0.grouped("dead link") } ?? nodes
-        let choices = [
-            [size] + partition + outages + impairments.map(\.full),
-            [size] + partition + outages + brief,
-            [size] + parts + outages + brief,
-            [least] + parts + outages + brief,
-            [least] + parts + outages + ["\(brief.count) more"],
-        ].prefix(brief.isEmpty ? 4 : 5)
+        let groups: [[[String]]] = [
+            [[size], partition, outages, impairments.map(\.full)],
+            [[size], partition, outages, brief],
+            [[size], parts, outages, brief],
+            [[least], parts, outages, brief],
+            [[least], parts, outages, ["\(brief.count) more"]],
+        ]
+        let choices: [[String]] = groups.prefix(brief.isEmpty ? 4 : 5).map { Array($0.joined()) }
         let isIntact = partition.isEmpty && outages.isEmpty && brief.isEmpty
         let remarks = isIntact ? unusedTopologyTitles + meshTitles : []
         let titles = remarks + choices.map { "cluster ── " + $0.joined(separator: ", ") }

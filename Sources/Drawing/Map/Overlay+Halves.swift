@@ -55,11 +55,6 @@ extension Scenario {
         return overlay.halves(nodeCount: nodeCount)
     }
 
-    /// The links between these halves.
-    package var middleLinks: LinkGroup {
-        let (one, other) = halves
-        return LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)
-    }
 }
 
 extension ClusterSnapshot {

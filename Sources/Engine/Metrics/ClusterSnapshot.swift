@@ -32,11 +32,14 @@ public struct ClusterSnapshot: Hashable, Sendable {
     public var omittedMessageCount: Int
     /// The statistics since topology, protocol, network or rate last changed.
     package var statistics: RunFigures
+    package var disturbances = Disturbances()
     /// The names of the nodes.
     public var names = NodeNames()
     /// The topology that real nodes actually use, if it differs from the topology that they were
     /// given; nil if it does not, or if it is not recognized.
     package var observedOverlay: Overlay?
+    /// True if real nodes have sent messages over links that their topology does not have.
+    package var ignoresTopology = false
     /// Messages of real nodes that have just arrived. Many would otherwise be too fast to see.
     public var arrivedMessages: [InFlightMessage] = []
     /// The services that real nodes have called.

@@ -5,6 +5,8 @@ public struct Measurements: Sendable {
     /// The counts of messages and operations since the start.
     public private(set) var traffic = TrafficCounts()
 
+    package private(set) var disturbances = Disturbances()
+
     /// The payload size of a value in bytes, in addition to its number.
     private let valueSize: Int
     private(set) var deliveries = DeliveryLatencies()
@@ -139,6 +141,7 @@ public struct Measurements: Sendable {
     }
 
     private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
+        disturbances.record(event)
         switch event {
         case .sent, .delivered, .learned: preconditionFailure("`fold` must handle \(event)")
         case .dropped(let message, .cut):
@@ -223,6 +226,7 @@ public struct Measurements: Sendable {
     /// `holdings` supplies the holders if the ledger only counts.
     mutating func crash(_ nodes: NodeSet, at instant: Instant, _ holdings: Holdings? = nil) {
         crashCount += 1
+        disturbances.hasFaults = true
         for node in nodes {
             deliveries.crash(node, holding: holdings?.values(at: node) ?? ledger.values(at: node))
         }

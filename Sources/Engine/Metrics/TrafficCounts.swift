@@ -95,6 +95,8 @@ public struct TrafficCounts: Hashable, Sendable {
 
     /// Adds a sent message between nodes with its bytes.
     mutating func countSent(_ content: Message.Content, bytes: Int) {
+        // Huge sets of huge values could overflow the sum, which therefore stops at 4 EB.
+        let bytes = min(bytes, max(0, 1 << 62 - sentBytes))
         serverSendCount += 1
         if content.kind != .dissemination { repairSendCount += 1 }
         kinds.count(content, bytes: bytes)

@@ -9,6 +9,9 @@ struct BandwidthLimiter: Sendable {
     private var nodeEnds: [Int] = []
     private var linkEnds: [Link: Int] = [:]
 
+    /// Three years in nanoseconds. No run lasts that long, and the limit keeps sums from overflowing.
+    private static let longestDelay = 100_000_000_000_000_000
+
     private struct Link: Hashable, Sendable {
         let source: NodeID
         let destination: NodeID
@@ -29,6 +32,7 @@ struct BandwidthLimiter: Sendable {
         if let ofNode {
             while nodeEnds.count <= source.index { nodeEnds.append(0) }
             end = max(now, nodeEnds[source.index]) + Self.duration(of: byteCount, at: ofNode)
+            end = min(end, now + Self.longestDelay)
             nodeEnds[source.index] = end
         }
         if let ofLink {
@@ -36,6 +40,7 @@ struct BandwidthLimiter: Sendable {
             let duration = Self.duration(of: byteCount, at: ofLink)
             // The link carries the first bytes while the node still sends the last ones.
             end = max(end, max(now, linkEnds[link] ?? 0) + duration)
+            end = min(end, now + Self.longestDelay)
             linkEnds[link] = end
         }
         let own = Self.duration(of: byteCount, at: min(ofNode ?? .max, ofLink ?? .max))
@@ -52,6 +57,11 @@ struct BandwidthLimiter: Sendable {
 
     /// Returns the transmission time in nanoseconds.
     private static func duration(of byteCount: Int, at bitsPerSecond: Int) -> Int {
-        byteCount * 8_000_000_000 / bitsPerSecond
+        let (product, overflows) = byteCount.multipliedReportingOverflow(by: 8_000_000_000)
+        let time =
+            overflows
+            ? Int(clamping: Int128(byteCount) * 8_000_000_000 / Int128(bitsPerSecond))
+            : product / bitsPerSecond
+        return min(time, longestDelay)
     }
 }

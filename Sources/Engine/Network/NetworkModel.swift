@@ -13,9 +13,8 @@ public struct NetworkModel: Hashable, Sendable {
         /// Independent delivery: a message arrives as soon as its latency is over, and a client
         /// request at once.
         ///
-        /// A partition stops a message when it is sent and again when it would arrive. Nothing
-        /// crosses the partition while it lasts, not even a message that was in flight when it
-        /// began.
+        /// A partition stops a message when it is sent and again when it would arrive. A
+        /// partition that begins and ends in between does not affect it.
         case ideal
 
         /// A practical bound on the delay that delivery adds to the latency, apart from

@@ -1,29 +1,43 @@
 import HeapModule
 
 /// The fastest paths over the arcs of one `LinkLatencies`, each computed when it is first needed.
+///
+/// A search between two nodes visits far fewer nodes than a search for all destinations. A source
+/// therefore gets a stored row only once its single searches have cost as much.
 package struct RouteCache: Sendable {
     /// The limit of stored times, which take 8 bytes each.
-    private static let capacity = 8_000_000
+    private static let capacity = 16_000_000
 
     /// Entry i holds the microseconds from node i to each node; empty if they are not known.
     private var rows: [[Int64]] = []
     private var storedCount = 0
+    /// Entry i is the number of nodes that single searches from node i have reached.
+    private var efforts: [Int] = []
+    @Indirect private var search: RouteSearch? = nil
 
     package init() {}
 
     mutating func time(
         from source: NodeID, to destination: NodeID, _ arcs: [[LinkLatencies.Arc]]
     ) -> TimeSpan? {
-        if rows.isEmpty { rows = Array(repeating: [], count: arcs.count) }
-        var row = rows[source.index]
-        if row.isEmpty {
-            row = Self.times(from: source, nodeCount: arcs.count) { node, relax in
+        if rows.isEmpty {
+            rows = Array(repeating: [], count: arcs.count)
+            efforts = Array(repeating: 0, count: arcs.count)
+            search = RouteSearch(arcs)
+        }
+        if rows[source.index].isEmpty {
+            guard efforts[source.index] >= arcs.count, storedCount < Self.capacity else {
+                let result = search?.time(from: source, to: destination)
+                efforts[source.index] += result?.reachedCount ?? 0
+                return result?.time
+            }
+            rows[source.index] = Self.times(from: source, nodeCount: arcs.count) { node, relax in
                 for arc in arcs[node.index] { relax(arc.target, arc.latency.microseconds) }
             }
-            if storedCount < Self.capacity { rows[source.index] = row }
-            storedCount += row.count
+            storedCount += arcs.count
         }
-        return row[destination.index] == .max ? nil : .microseconds(row[destination.index])
+        let time = rows[source.index][destination.index]
+        return time == .max ? nil : .microseconds(time)
     }
 
     /// Returns the length of the shortest path from `source` to each node, or `Int64.max` if there

@@ -80,6 +80,10 @@ package struct ProtocolTraits: Hashable, Sendable {
     var silentNodes: (@Sendable (DisseminationRule, _ nodeCount: Int) -> NodeSet)?
     /// Returns a sentence about own settings that contradict each other; nil if there are none.
     package var contradiction: (@Sendable (DisseminationRule) -> String?)?
+    /// Returns a warning about own settings that do not take effect as given; nil if all do.
+    package var adjustment: (@Sendable (DisseminationRule) -> String?)?
+    /// Returns a sentence if results with values of this size are known to be unreliable.
+    package var limitOfModel: (@Sendable (_ valueSize: Int) -> String?)?
     /// Returns the words for one of the rule's control messages; nil for any other message.
     var words: (@Sendable (ControlMessage) -> MessageWords?)?
     /// Applies the rule's default settings, except where the user has chosen a value.

@@ -39,24 +39,19 @@ public struct ChallengeLimits: Hashable, Sendable {
         excesses(measuring: { $0.value(in: outcome) })
     }
 
-    /// Like `excesses(in:)`, for real nodes. `stableLatencies` are ascending milliseconds.
-    package func excesses(in traffic: TrafficCounts, stableLatencies: [Int]) -> [Excess] {
-        let stable = Quantiles(sorted: stableLatencies)
-        return excesses(measuring: { metric in
-            guard metric != .messagesPerOperation else { return traffic.messagesPerOperation }
-            return stable.entries.first { metric == .stable($0.share) }.map { Double($0.value) }
-        })
+    /// The metrics with their exclusive upper limits.
+    var bounds: [(metric: Metric, limit: Double)] {
+        [
+            (.messagesPerOperation, messagesPerOperation), (.stable(0.5), median.inMilliseconds),
+            (.stable(1), maximum.inMilliseconds),
+        ]
     }
 
     /// Returns the metrics that are not below their limits. A metric for which `value` returns nil
     /// was not measured, and exceeds no limit.
     @_disfavoredOverload
     package func excesses(measuring value: (Metric) -> Double?) -> [Excess] {
-        let limits: [(Metric, Double)] = [
-            (.messagesPerOperation, messagesPerOperation), (.stable(0.5), median.inMilliseconds),
-            (.stable(1), maximum.inMilliseconds),
-        ]
-        return limits.compactMap { metric, limit in
+        bounds.compactMap { metric, limit in
             guard let value = value(metric), value >= limit else { return nil }
             return Excess(metric: metric, value: value, limit: limit)
         }
@@ -64,10 +59,7 @@ public struct ChallengeLimits: Hashable, Sendable {
 
     /// True if `scenario` has the cluster and the load for which the limits are meant.
     public static func areMeant(for scenario: Scenario) -> Bool {
-        scenario.nodeCount == 25 && scenario.workload.rate == 100 && !scenario.workload.isPaced
-            && !scenario.endsAtConvergence
-            && scenario.network.latency == LatencyModel(meanMilliseconds: 100)
-            && scenario.network.hasEqualLinks
+        challenge3d.rules.gapsInLoad(of: scenario).isEmpty
     }
 }
 

@@ -50,9 +50,14 @@ package struct MeteredRun: Sendable {
         inspectProtocol()
     }
 
-    /// The work so far, in events. Each event includes `stepsPerEvent` steps.
+    /// The factor by which other work may exceed a limit on events.
+    package var allowance = 1
+
+    /// The work so far, in events. Each event includes `allowance` times `stepsPerEvent` steps.
     package var work: Int {
-        max(cluster.simulation.eventCount, counted.messageCount, steps / Self.stepsPerEvent)
+        max(
+            cluster.simulation.eventCount, counted.messageCount,
+            steps / (Self.stepsPerEvent * allowance))
     }
 
     package var now: Instant { cluster.simulation.now }

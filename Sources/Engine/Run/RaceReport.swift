@@ -114,12 +114,28 @@ public struct RaceReport: Sendable {
             ? (.messagesPerOperation, .latency(1)) : (.bytes, .deliveryMean)
     }
 
+    /// The side whose values reach clearly fewer nodes; nil if both reach about as many.
+    package var lessReaching: Side? {
+        let reach = comparison(by: .reachedShare)
+        guard let a = reach.a.mean, let b = reach.b.mean, !Metric.isSameReach(a, b) else {
+            return nil
+        }
+        return a < b ? .a : .b
+    }
+
+    /// Returns the side that is significantly better in `metric`. A side that reaches fewer nodes is
+    /// never better, because that alone saves time and messages.
+    package func better(in metric: Metric) -> Side? {
+        guard metric != .reachedShare else { return lessReaching?.other }
+        return comparison(by: metric).lower.flatMap { $0 == lessReaching ? nil : $0 }
+    }
+
     /// The verdict on the heats so far.
     public var verdict: RaceVerdict {
         let latencies = comparison(by: criteria.speed)
         var verdict = RaceVerdict(
             complete: Side.allCases.filter { invalidSeeds(of: $0).isEmpty },
-            cheaper: comparison(by: criteria.cost).lower, faster: latencies.lower)
+            cheaper: better(in: criteria.cost), faster: better(in: criteria.speed))
         verdict.areLatenciesKnown = latencies.difference.mean != nil
         return verdict
     }

@@ -28,6 +28,9 @@ public struct RunReport: Sendable {
 
     /// The times from accepting a value until each other node had it.
     package let deliveries: LatencyHistogram
+    /// The number of deliveries that never happened, among the nodes by which the run is judged.
+    let missedDeliveryCount: Int
+    let disturbances: Disturbances
     /// The number of values that a live node lacks.
     let missingCount: Int
     /// The cost of the values that have spread; nil unless the run is watched.
@@ -90,6 +93,11 @@ public struct RunReport: Sendable {
             latencies: Quantiles(sorted: latencies), latencyCount: latencies.count,
             waits: Quantiles(sorted: ledger.waits(forNearlyAll: false, never: .never)),
             nearlyAllLatencies: Quantiles(sorted: ledger.waits(forNearlyAll: true, never: .never)))
+        disturbances = measurements.disturbances
+        let dueCount =
+            (propagation.completeCount + propagation.incomplete.count) * (judgedCount - 1)
+        missedDeliveryCount =
+            propagation.incomplete.isEmpty ? 0 : max(0, dueCount - deliveries.count)
         let spreading = scenario.broadcastProtocol
         let areSynchronous =
             spreading.rule.roundInterval != nil || spreading.antiEntropy?.clock == .synchronous

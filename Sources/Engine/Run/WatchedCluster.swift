@@ -149,6 +149,7 @@ extension ClusterSnapshot {
             recentValues: recent.filter(ledger.isAccepted).map(cluster.spread),
             figures: cluster.statistics,
             nodeStates: nodeStates)
+        disturbances = cluster.measurements.disturbances
         names = scenario.overlay.nodeNames
         names.groups = scenario.network.latencyMap?.division
     }

@@ -128,6 +128,17 @@ struct CommandReader {
         return value
     }
 
+    /// Reads a quantity that another command may follow. No command begins with a number, so in
+    /// `1 d 4`, `d` is a setting and not a day.
+    mutating func read<Value>(beforeCommand quantity: Quantity<Value>) throws -> Value {
+        for (value, rest) in readings(of: quantity)
+        where rest.words.first?.text.first?.isNumber != true {
+            self = rest
+            return value
+        }
+        return try read(quantity)
+    }
+
     /// Reads a quantity and the links after it. The quantity leaves the words that the links need:
     /// in `500 us eu`, `us` is a group and not a unit.
     mutating func quantityAndLinks<Value>(

@@ -63,7 +63,7 @@ extension TimedText.Time {
     fileprivate init(reading reader: inout CommandReader) throws {
         let words = reader.words
         _ = reader.word()
-        start = try reader.read(.time)
+        start = try reader.read(beforeCommand: .time)
         if reader.skip("for") {
             end = start + (try reader.read(.duration(in: .seconds)))
         } else {

@@ -63,6 +63,7 @@ struct LatencyMapParser {
     /// Reads the latency map in the file at `path`.
     static func map(inFileAt path: String) throws -> LatencyMap {
         guard !path.isEmpty else { throw ValidationError("it must be the path of a file") }
+        if let file = InlineFile(word: path) { return try map(in: file.contents, file: file.name) }
         do {
             return try map(in: TextFile(path: FileScope.current.path(of: path)).text, file: path)
         } catch let failure as SystemFailure {

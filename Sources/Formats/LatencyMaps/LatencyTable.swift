@@ -24,7 +24,7 @@ struct LatencyTable {
 
     /// Reads the table in `lines`, of which there is at least one.
     init(_ lines: [LatencyMapLine]) throws {
-        let rows = LatencyTableRow.rows(in: lines)
+        let rows = Self.withPairsFirst(LatencyTableRow.rows(in: lines))
         // If there is no latency at all, the second row still shows the table's shape.
         guard let start = rows.firstIndex(where: \.hasLatency) ?? rows.indices.dropFirst().first
         else { throw LatencyMapError.unknown(line: lines[0].number) }
@@ -42,6 +42,21 @@ struct LatencyTable {
             let matrix = try LatencyMatrix(
                 rows, below: heads, nameCount: max(1, nameCount ?? names.count))
             (groups, entries) = (matrix.groups, matrix.entries)
+        }
+    }
+
+    /// Moves the columns that a header calls source and target to the front, in this order.
+    private static func withPairsFirst(_ rows: [LatencyTableRow]) -> [LatencyTableRow] {
+        guard let start = rows.firstIndex(where: \.hasLatency), start > 0,
+            case let header = TableRow(fields: rows[start - 1].cells.map { String($0) }, line: 0),
+            let (source, target) = header.linkColumns, max(source, target) > 1,
+            rows[start...].allSatisfy({ $0.cells.count > max(source, target) }),
+            rows[start].cells[source].isName, rows[start].cells[target].isName
+        else { return rows }
+        return rows[(start - 1)...].map { row in
+            let others = row.cells.indices.filter { $0 != source && $0 != target }
+            return LatencyTableRow(
+                cells: ([source, target] + others).map { row.cells[$0] }, line: row.line)
         }
     }
 

@@ -6,6 +6,14 @@ extension Scenario {
     /// Returns `text` with the names of groups and nodes in place of `n0`, `n1` ….
     package func naming(_ text: String) -> String { overlay.nodeNames.naming(network.naming(text)) }
 
+    /// All warnings before a run.
+    package var warnings: [String] { topologyWarnings + settingWarnings }
+
+    /// The warnings about settings that do not take effect as given.
+    package var settingWarnings: [String] {
+        [broadcastProtocol.traits.adjustment?(broadcastProtocol.rule)].compactMap(\.self)
+    }
+
     /// The warnings about the topology's file, its edits, and a graph that is not connected.
     package var topologyWarnings: [String] {
         let ofFile = overlay.metadata.warnings

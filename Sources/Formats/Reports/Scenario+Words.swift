@@ -60,11 +60,16 @@ extension Scenario {
         let distribution =
             network.latency.distribution == .constant ? "" : " \(network.latency.distribution)"
         let delivery = network.delivery == .ideal ? ", ideal" : ""
-        return [disseminationPhrase, antiEntropyPhrase] + (isEarly ? faults : [])
-            + ["\(isEarly ? "links " : "")\(network.latencyPhrase)\(distribution)\(delivery)"]
-            + [isEarly ? bandwidthPhrase : longBandwidthPhrase].compactMap(\.self)
-            + (network.loss > 0 ? ["loss \(network.loss.plain)"] : []) + (isEarly ? [] : faults)
-            + [requestPhrase(isBrief: !isEarly), "seed \(seed)"]
+        var phrases: [String] = [disseminationPhrase, antiEntropyPhrase]
+        if isEarly { phrases += faults }
+        phrases.append(
+            "\(isEarly ? "links " : "")\(network.latencyPhrase)\(distribution)\(delivery)")
+        if let bandwidth = isEarly ? bandwidthPhrase : longBandwidthPhrase {
+            phrases.append(bandwidth)
+        }
+        if network.loss > 0 { phrases.append("loss \(network.loss.plain)") }
+        if !isEarly { phrases += faults }
+        return phrases + [requestPhrase(isBrief: !isEarly), "seed \(seed)"]
     }
 
     /// The size of values with the bandwidth, `128 kB at 50 Mbit/s`; nil without a limit.

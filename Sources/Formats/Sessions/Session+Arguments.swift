@@ -180,15 +180,7 @@ extension Scenario {
         guard !topology.isLongGraph else { return nil }
         let presets = NamedScenario.all.map { (["--preset", $0.name], $0.scenario) }
         let candidates = ([([], .opening)] + presets).map { start, base in
-            start
-                + zip(options, base.options).flatMap { option, usual -> [String] in
-                    let isImplied =
-                        option.name == "node-count" && overlay.fixedNodeCount != nil
-                        || option.name == Setting.topologyFormat.name && topology == inline
-                    if isImplied || option.value == usual.value { return [] }
-                    if option.name == Setting.topology.name { return ["--topology", topology] }
-                    return option.value.arguments(of: option.name)
-                }
+            start + arguments(over: base, topology: topology)
         }
         // With the protocol file in the base, checking the options starts no code.
         var base = Scenario.opening
@@ -199,6 +191,37 @@ extension Scenario {
         return candidates.filter {
             (try? ScenarioOptions.parse(reading: $0).scenario(base: base)) == self
         }.min { $0.joined(separator: " ").count < $1.joined(separator: " ").count }
+    }
+
+    /// Returns the options that turn `base` into this scenario, without those that earlier options
+    /// imply, such as the defaults of a protocol.
+    private func arguments(over base: Scenario, topology: String) -> [String] {
+        var implied = base
+        var arguments: [String] = []
+        for setting in Setting.all.dropFirst() {
+            let value = setting.value(self)
+            switch setting.name {
+            case "node-count" where overlay.fixedNodeCount != nil: continue
+            case Setting.topologyFormat.name where topology.hasPrefix(InlineGraph.prefix): continue
+            case "recovery" where broadcastProtocol.traits.missesNodes:
+                implied.recovery = recoveryForExchanges
+            default: break
+            }
+            guard value != setting.value(implied) else { continue }
+            if let text = setting.name == Setting.topology.name
+                ? topology : fileArgument(of: setting.name)
+            {
+                arguments += ["--\(setting.name)", text]
+                continue
+            }
+            arguments += value.arguments(of: setting.name)
+            if setting.name == Setting.protocolFile.name {
+                implied.broadcastProtocol.antiEntropy = nil
+            } else if !setting.isRepeatable {
+                setting.given(value)?.apply(&implied)
+            }
+        }
+        return arguments
     }
 }
 

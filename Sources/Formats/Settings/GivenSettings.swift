@@ -93,7 +93,11 @@ package struct GivenSettings: Sendable {
             value.apply(&scenario)
         }
         try checkNodeCount(of: scenario, skipsInactive: skipsInactive)
-        if !contains("recovery"), scenario.broadcastProtocol.traits.missesNodes {
+        // The base keeps its own recovery period unless the exchanges have changed.
+        let hasSameExchanges =
+            !contains("preset") && base.broadcastProtocol.traits.missesNodes
+            && base.recoveryForExchanges == scenario.recoveryForExchanges
+        if !contains("recovery"), !hasSameExchanges, scenario.broadcastProtocol.traits.missesNodes {
             scenario.recovery = scenario.recoveryForExchanges
         }
         let rule = scenario.broadcastProtocol.rule
@@ -264,9 +268,29 @@ extension Scenario {
         }
         return zip(options, standard.options).flatMap { option, standard -> [String] in
             guard option.value != standard.value || stated.contains(option.name) else { return [] }
-            if option.name == Setting.topology.name { return ["--topology", overlay.argument] }
+            if let text = fileArgument(of: option.name) { return ["--\(option.name)", text] }
             guard option.name == "fault" else { return option.value.arguments(of: option.name) }
             return faults.flatMap { ["--fault", text(of: $0)] }
+        }
+    }
+
+    /// Returns the value of a setting that refers to a file: with the contents in place of a file
+    /// that cannot be read again, such as a pipe. Nil for other settings.
+    func fileArgument(of name: String) -> String? {
+        switch name {
+        case Setting.topology.name: overlay.argument
+        case Setting.linkLatency.name:
+            network.linkLatencies.map {
+                let isInFile =
+                    $0.file == overlay.givenGraph?.name && overlay.argument == overlay.name
+                return isInFile ? $0.name : InlineFile(name: $0.name, contents: $0.text).word
+            }
+        case Setting.latencyMap.name:
+            network.latencyMap.map {
+                InlineFile.isNeeded(for: $0.name)
+                    ? InlineFile(name: $0.name, contents: "\($0)").word : $0.name
+            }
+        default: nil
         }
     }
 }

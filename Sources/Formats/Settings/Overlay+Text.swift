@@ -33,7 +33,7 @@ extension Overlay {
     /// The value of `--topology` that repeats the topology here: its file if that exists, and
     /// otherwise the graph itself.
     var argument: String {
-        givenGraph.map { LineFile.exists(at: $0.name) } == false ? text : name
+        givenGraph.map { InlineFile.isNeeded(for: $0.name) } == true ? text : name
     }
 
     /// Returns true if `word` names a topology without a file, although its parameters or edits may

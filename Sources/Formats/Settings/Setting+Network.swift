@@ -132,7 +132,6 @@ enum BandwidthText {
     private static let units: [(name: String, size: Int64)] = [
         ("Gbit", 1_000_000_000), ("Mbit", 1_000_000), ("kbit", 1_000), ("bit", 1),
     ]
-    /// At the lower bound, a gigabyte message still takes less than the maximum duration.
     private static let range = 1_000...1_000_000_000_000
 
     /// Parses a number with its unit: `10Mbit`, `38Mbps`, `5MB/s`. Throws a `ValidationError`.

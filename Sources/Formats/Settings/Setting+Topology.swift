@@ -66,7 +66,17 @@ extension Setting {
         },
         inactivity: {
             $0.overlay.givenGraph == nil && $0.network.linkLatencies == nil ? noGraphFile : nil
-        })
+        }
+    ).readingInlineLatencies
+
+    private var readingInlineLatencies: Setting {
+        var setting = self
+        setting.read = { [read] text in
+            guard let file = InlineFile(word: text) else { return try read(text) }
+            return GivenSetting(try LinkLatencies(file.contents, called: file.name))
+        }
+        return setting
+    }
 
     private static let noGraphFile = Inactivity(
         reason: "no graph file", advice: "needs a graph in a file: add '--topology FILE'.")

@@ -69,7 +69,7 @@ struct ExplainCommand: ParsableCommand {
         defer { line.clear() }
         guard let trace else {
             let scenario = try options.scenario()
-            Scenario.announceTopologies(of: [scenario])
+            Scenario.announceWarnings(of: [scenario])
             let journey = Experiment(scenario).journey(of: value) { progress in
                 line.update { progress.text }
             }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Files
+import Homework
 import Lessons
 
 /// The options of `gossip-lab lesson` that go with `--grade`.
@@ -61,10 +62,10 @@ struct GradeOptions: ParsableArguments {
             try StandardOutput.writeData(perStudent ? students.csv : grades.csv)
             return notes.forEach { StandardError.writeLine("gossip-lab: \($0)") }
         }
-        let lines =
-            perStudent
-            ? students.lines + [""] + notes + [students.total]
-            : grades.lines + [""] + notes + [students.total, grades.total]
+        var lines: [String] = perStudent ? students.lines : grades.lines
+        lines.append("")
+        lines += notes
+        lines += perStudent ? [students.total] : [students.total, grades.total]
         try StandardOutput.writeLine(lines.joined(separator: "\n"))
     }
 }

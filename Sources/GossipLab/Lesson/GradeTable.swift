@@ -1,6 +1,7 @@
 import ArgumentParser
 import Engine
 import Formats
+import Homework
 import Lessons
 import Text
 
@@ -45,8 +46,6 @@ struct GradeTable {
     /// Grades all submissions. Throws if the sample solution of a puzzle among them is wrong.
     init(_ submissions: [Submission], in lesson: Lesson) throws(LessonError) {
         var results: [Int: ChapterResult] = [:]
-        // Each solution has a budget of its own, so that no student's grade depends on another's.
-        let budget = WorkBudget()
         var graded: [Submission.Solution: Row] = [:]
         for submission in submissions {
             var row = Row(submission: submission)
@@ -72,13 +71,16 @@ struct GradeTable {
             }
             let chapter = lesson.chapters[index]
             if results[index] == nil {
-                let result = try ChapterResult(chapter, within: budget)
+                let result = try ChapterResult(chapter)
                 if let mistake = chapter.puzzleMistakes(in: result).first { throw mistake }
                 results[index] = result
             }
             row.puzzle = chapter.name
             do {
                 try Self.grade(solution, at: chapter, beside: results[index]?.sample, into: &row)
+                if let rule = lesson.earlierRule(of: chapter) {
+                    try Self.addRemark(on: solution, under: rule, to: &row)
+                }
             } catch {
                 row.remark = "\(error)".onOneLine
             }
@@ -114,6 +116,21 @@ struct GradeTable {
         } else if puzzle.score != nil, sample?.beats(grade, in: puzzle) == false {
             row.remark = puzzle.proof == nil ? "best known" : "optimal"
         }
+    }
+
+    /// Tells of a solution's result under an earlier rule, if that was better.
+    private static func addRemark(
+        on solution: Submission.Solution, under rule: (chapter: Chapter, change: String),
+        to row: inout Row
+    ) throws {
+        // A solution with a remark is as good as any known.
+        guard row.verdict == .unsolved || row.remark.isEmpty else { return }
+        var earlier = row
+        try grade(solution, at: rule.chapter, beside: nil, into: &earlier)
+        guard earlier.verdict == .solved, earlier.scores?.own != row.scores?.own else { return }
+        row.remark +=
+            (row.remark.isEmpty ? "" : "; ")
+            + "\(rule.change): this met the earlier rule, with \(earlier.scoreText)"
     }
 
     /// The lines of the table for people. Students of one name have their IDs.

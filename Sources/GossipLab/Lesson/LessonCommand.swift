@@ -106,16 +106,12 @@ struct LessonCommand: ParsableCommand {
         try StandardOutput.writeLine(lesson.title)
         let width = min(80, lesson.chapters.map(\.name.columns).max() ?? 0)
         var mistakes: [LessonError] = []
-        let budget = WorkBudget()
         for (index, chapter) in lesson.chapters.enumerated() {
-            let isRefused = budget.isExhausted
-            let (own, words) = Self.check(chapter, within: budget)
+            let (own, words) = Self.check(chapter)
             mistakes += own
             let line = "\("\(index + 1)".rightAligned(to: 3))  \(chapter.name.padded(to: width))  "
             try StandardOutput.writeLine(
                 (line + (own.isEmpty ? "ok     " : "WRONG  ") + words).trimmingTrailingBlanks)
-            // All further chapters would have the same mistake.
-            if isRefused { break }
         }
         for remark in lesson.remarks {
             try StandardOutput.writeLine(remark.text(asRemarkIn: self.lesson))
@@ -128,11 +124,11 @@ struct LessonCommand: ParsableCommand {
     }
 
     /// Returns the mistakes of a chapter, and its answer or its best known score.
-    private static func check(_ chapter: Chapter, within budget: WorkBudget)
+    private static func check(_ chapter: Chapter)
         -> (mistakes: [LessonError], words: String)
     {
         do {
-            let result = try ChapterResult(chapter, within: budget)
+            let result = try ChapterResult(chapter)
             let mistakes = chapter.mistakes(in: result)
             if let question = chapter.question, let answer = question.answer,
                 result.confirms(question)

@@ -17,19 +17,16 @@ struct SeedTable {
     func write() throws -> [LessonError] {
         try StandardOutput.writeLine(
             isCSV ? Self.header : "\(lesson.title), with \(seedCount.of("seed"))")
-        let (budget, budgets) = (WorkBudget(), (0..<seedCount).map { _ in WorkBudget() })
         var mistakes: [LessonError] = []
         for (index, chapter) in lesson.chapters.enumerated() {
-            let isRefused = budget.isExhausted
             let own: ChapterResult
             do {
-                own = try ChapterResult(chapter, within: budget)
+                own = try ChapterResult(chapter)
             } catch {
                 mistakes.append(error)
-                // All further chapters would have the same mistake.
-                if isRefused { break } else { continue }
+                continue
             }
-            let sensitivity = SeedSensitivity(chapter, own: own, within: budgets)
+            let sensitivity = SeedSensitivity(chapter, own: own, seedCount: seedCount)
             mistakes += (chapter.mistakes(in: own) + sensitivity.mistakes).sorted {
                 $0.line < $1.line
             }

@@ -1,4 +1,5 @@
 import Formats
+import Homework
 import Lessons
 import Text
 

@@ -64,7 +64,7 @@ struct RaceCommand: ParsableCommand {
         if arguments.contains(where: { $0.contains("--topology") || Overlay.named($0) != nil }) {
             Scenario.announceUnusedTopology(in: [race.a.scenario, race.b.scenario])
         }
-        Scenario.announceTopologies(of: [race.a.scenario, race.b.scenario])
+        Scenario.announceWarnings(of: [race.a.scenario, race.b.scenario])
         let line = ProgressLine()
         let report = race.run { progress in
             line.update { progress().text(count: 2 * race.seeds.count) }

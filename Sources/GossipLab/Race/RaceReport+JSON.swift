@@ -7,7 +7,7 @@ extension RaceReport {
     /// milliseconds. Unmeasured metrics are null, and so is the winner if there is none.
     var json: JSONValue {
         let metrics = (Metric.columns + Metric.deliveryColumns).map {
-            ($0.key, json(of: comparison(by: $0)))
+            ($0.key, json(of: $0))
         }
         let results: JSONObject = [
             "names": both { .string(self[$0].name) }, "scenarios": both { self[$0].scenario.json },
@@ -20,11 +20,12 @@ extension RaceReport {
         return .report(by: Origin.current.members, results, isPartial: isPartial)
     }
 
-    private func json(of comparison: Comparison) -> JSONValue {
-        [
+    private func json(of metric: Metric) -> JSONValue {
+        let comparison = comparison(by: metric)
+        return [
             "a": comparison.a.json, "b": comparison.b.json,
             "difference": comparison.difference.json,
-            "winner": Self.json(of: comparison.lower),
+            "winner": Self.json(of: better(in: metric)),
         ]
     }
 

@@ -19,6 +19,7 @@ extension RaceReport {
         }
         lines += Fact("verdict", verdictText).lines()
         lines += challengeLines
+        lines += Fact(limitOfModelIn: [a.scenario, b.scenario])?.lines() ?? []
         for (letter, contender) in [("A", a), ("B", b)] {
             let command = contender.scenario.command(beside: ["--seeds", "\(requestedCount)"])
             lines.append(Fact("repeat \(letter)", command).line)
@@ -42,10 +43,22 @@ extension RaceReport {
         let judged = Side.allCases.filter { ChallengeLimits.areMeant(for: self[$0].scenario) }
         guard !judged.isEmpty && !heats.isEmpty else { return [] }
         return ChallengeLimits.all.flatMap { limits in
-            let shares = judged.map { side in
-                "by \(self[side].name) in \(count(within: limits, of: side)) of \(heats.count)"
+            var shares: [String] = []
+            var remarks: [String] = []
+            for side in judged {
+                let verdicts = heats.map {
+                    limits.rules.verdict(on: ChallengeEvidence($0[side], of: self[side].scenario))
+                }
+                if let open = verdicts.first(where: { !$0.gaps.isEmpty }) {
+                    remarks.append("\(self[side].name) is \(open.text(under: limits))")
+                } else {
+                    shares.append(
+                        "by \(self[side].name) in \(verdicts.count { $0 == .passed }) of \(heats.count)"
+                    )
+                }
             }
-            return Fact(limits.name, "passed \(shares.joined(separator: ", ")) runs").lines()
+            let passes = shares.isEmpty ? [] : ["passed \(shares.joined(separator: ", ")) runs"]
+            return Fact(limits.name, (passes + remarks).joined(separator: "; ")).lines()
         }
     }
 
@@ -90,11 +103,12 @@ extension RaceReport {
             metrics.append(.rounds)
         }
         let complete = verdict.complete
-        if complete.count < 2 { metrics += [.lost, .incomplete] }
+        if complete.count < 2 { metrics += [.reachedShare, .lost, .incomplete] }
         let rows = metrics.map { metric in
             let comparison = comparison(by: metric)
             let title = metric.shortHeading.replacing("delivery latency", with: "delivery")
-            return Self.row(title, comparison.cells, better: name(comparison.lower))
+            return Self.row(
+                title, comparison.cells(scale: metric.scale), better: name(better(in: metric)))
         }
         let valid = Side.allCases.map { heats.count - invalidSeeds(of: $0).count }
         return [Self.row("", heads + ["A - B", "± 95 %", "A/B"], better: "better")] + rows + [
@@ -116,6 +130,13 @@ extension RaceReport {
         guard !heats.isEmpty else { return "none: no seed was finished by both." }
         let verdict = verdict
         let areValid = verdict.complete.count == 2
+        if !areValid, let side = lessReaching {
+            let reach = comparison(by: .reachedShare)
+            let shares = [side, side.other].map { (100 * (reach[$0].mean ?? 0)).fixed(1) }
+            return "\(validityText) A value reaches \(shares[0]) % of the nodes with "
+                + "\(self[side].name), and \(shares[1]) % with \(self[side.other].name), so their "
+                + "costs and latencies are not comparable.\(repairText)"
+        }
         let (cost, speed) = (comparison(by: criteria.cost), comparison(by: criteria.speed))
         let (costName, speedName) = (criteria.cost.name, criteria.speed.title)
         let metrics = verdict.text(
@@ -183,16 +204,16 @@ extension RaceReport {
 }
 
 extension RaceReport.Comparison {
-    /// The cells of the table: both means, their difference with its margin of error, and their
-    /// ratio.
-    fileprivate var cells: [String] {
-        let means = [a.mean, b.mean]
+    /// Returns the cells of the table: both means, their difference with its margin of error, and
+    /// their ratio.
+    fileprivate func cells(scale: Double) -> [String] {
+        let means: [Double?] = [a.mean, b.mean].map { $0.map { $0 * scale } }
         let largest = means.compactMap { $0?.magnitude }.max() ?? 0
         let digits = largest < 100 ? 2 : largest < 10_000 ? 1 : 0
         let ratio = a.mean.flatMap { a in b.mean.flatMap { b in b == 0 ? nil : a / b } }
-        return (means + [difference.mean]).map { $0?.fixed(digits) ?? "-" }
+        return (means + [difference.mean.map { $0 * scale }]).map { $0?.fixed(digits) ?? "-" }
             + [
-                difference.marginOfError.map { "± " + $0.fixed(digits) } ?? "-",
+                difference.marginOfError.map { "± " + ($0 * scale).fixed(digits) } ?? "-",
                 ratio?.fixed(2) ?? "-",
             ]
     }

@@ -32,17 +32,34 @@ struct GoalAnswer {
         }
         var facts = goals.facts
         for task in tasks {
-            let combinations = task.map { report.combinations[$0] }
+            let combinations = candidates(among: task.map { report.combinations[$0] })
             if let best = combinations.filter(isMet).min(by: { mean($0) < mean($1) }) {
                 facts.append(Fact("cheapest", description(of: best, cost: cost)))
                 if tasks.count == 1, let command = SweepReport.command(of: best) {
                     facts.append(Fact("repeat", command))
                 }
-            } else if let nearest = combinations.min(by: { limitRatio($0) < limitRatio($1) }) {
+            } else if let nearest = combinations.min(by: isNearer) {
                 facts.append(Fact("none", "nearest is \(description(of: nearest, cost: cost))"))
             }
         }
         return facts
+    }
+
+    /// Returns the combinations that may be the answer. If the goals do not say how many nodes a
+    /// value must reach, these are the combinations that reach the most.
+    private func candidates(among all: [SweepReport.Combination]) -> [SweepReport.Combination] {
+        guard !quantities.contains(where: \.metric.boundsReach), let most = all.map(reach).max()
+        else { return all }
+        return all.filter { Metric.isSameReach(reach(of: $0), most) }
+    }
+
+    private func reach(of combination: SweepReport.Combination) -> Double {
+        combination.outcomes.mean(of: .reachedShare).mean ?? 1
+    }
+
+    private func isNearer(_ one: SweepReport.Combination, _ other: SweepReport.Combination) -> Bool
+    {
+        (limitRatio(one), reach(of: other)) < (limitRatio(other), reach(of: one))
     }
 
     private func description(of combination: SweepReport.Combination, cost: Metric) -> String {
@@ -54,8 +71,11 @@ struct GoalAnswer {
         let costText = combination.outcomes.mean(of: cost).mean.map {
             cost == .bytes ? $0.byteText : "\($0.fixed(2)) msgs/op"
         }
+        let percent = (1_000 * reach(of: combination)).rounded(.down) / 10
+        let isStated = percent == 100 || quantities.contains { $0.metric == .residue }
+        let reachText: String? = isStated ? nil : "reaches \(percent.plain) % of the nodes"
         return "\(names.name(of: combination)): "
-            + (metrics + [costText].compactMap(\.self)).joined(separator: ", ")
+            + (metrics + [costText, reachText].compactMap(\.self)).joined(separator: ", ")
     }
 
     /// The cluster sizes that meet the goals, for each series of a sweep over the node count.

@@ -50,6 +50,7 @@ extension SweepReport {
         {
             facts.append(Fact("caution", remark))
         }
+        facts += Fact(limitOfModelIn: combinations.map(\.scenario))?.wrapped() ?? []
         if endsAtConvergence {
             return facts + [Fact(downNodesOf: runs), unconvergedFact].compactMap(\.self)
         }

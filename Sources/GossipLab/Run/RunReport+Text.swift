@@ -26,11 +26,14 @@ extension RunReport {
         var results = membership.map { [Experiment(scenario).probeTraffic.fact] + $0.facts } ?? []
         results = results.map { $0.naming(scenario.overlay.nodeNames) }
         if ChallengeLimits.areMeant(for: scenario) && !isPartial {
-            results += ChallengeLimits.all.compactMap { limits in
-                verdict(on: limits).map { Fact(limits.name, $0) }
+            results += ChallengeLimits.all.map { limits in
+                Fact(
+                    limits.name,
+                    limits.rules.verdict(on: ChallengeEvidence(self)).text(under: limits))
             }
         }
         results += advice?.wrapped() ?? []
+        results += Fact(limitOfModelIn: [scenario])?.wrapped() ?? []
         results += [Fact("digest", digest.digestText), Fact("repeat", command), verdict]
         return (facts.map(\.line) + (groups?.lines ?? []) + results.map(\.line)).joined(
             separator: "\n")
@@ -153,31 +156,6 @@ extension RunReport {
         return Fact("INVALID", losses.joined(separator: "; "))
     }
 
-    /// Returns the result in one of the challenges, with the reasons if the run fails; nil if no
-    /// stable latency was measured.
-    private func verdict(on limits: ChallengeLimits) -> String? {
-        let outcome = RunOutcome(self)
-        guard outcome.isMeasured else { return nil }
-        if outcome.isWithin(limits) { return "passed" }
-        let reasons =
-            (isValid ? [] : ["the run is not valid"])
-            + limits.excesses(in: outcome).map(\.text)
-        return "not passed: " + reasons.joined(separator: "; ")
-    }
-}
-
-extension ChallengeLimits.Excess {
-    /// The metric with its limit, such as `median 450 ms, limit 400`.
-    var text: String {
-        let value = metric.cell(value)
-        let words =
-            switch metric {
-            case .messagesPerOperation: "\(value) msgs/op"
-            case .stable(1): "max \(value) ms"
-            default: "median \(value) ms"
-            }
-        return "\(words), limit \(limit.fixed(0))"
-    }
 }
 
 extension Quantiles {

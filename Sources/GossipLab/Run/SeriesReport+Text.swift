@@ -38,6 +38,7 @@ extension SeriesReport {
         lines += metrics.map { Self.row($0.shortHeading, outcomes.mean(of: $0), times: $0.scale) }
         lines += [Self.row("valid runs, %", validShare, times: 100), ""]
         lines += Fact("by kind", kindsOf: outcomes)?.lines() ?? []
+        lines += Fact(limitOfModelIn: [scenario])?.lines() ?? []
         if let fact = Fact(downNodesOf: outcomes) { lines.append(fact.line) }
         if scenario.network.latencyMap?.groups.count ?? 0 > 1 {
             lines.append(Fact("groups", "a run without --seeds has statistics per group").line)

@@ -6,10 +6,15 @@ import Harness
 
 /// The run with partitions that some challenges require.
 extension TestCommand {
-    /// Runs `plan`, whose partitions cut links, after a test that has passed without any.
+    /// Runs the test with partitions that cut links, after it was valid without any. `isJudged` is
+    /// false if its options are not those of the challenge.
     ///
     /// If it passes, it gets one line and `store/latest` stays. JSON output remains one document.
-    func runWithPartitions(_ plan: TestPlan) throws -> Round {
+    func runWithPartitions(isJudged: Bool) throws -> Round {
+        guard let plan = try plan.partitioned else {
+            StandardError.writeLine("Error: no partition cuts a link: raise '--time-limit'.")
+            return Round(status: Self.unknownStatus)
+        }
         let (line, pool) = (ProgressLine(), TestPool(storingIn: store, mustPass: true))
         let latest = FileIdentity.resolved("\(store)/latest")
         let outcomes = pool.run([plan]) { line.update { "the run with partitions" } }.outcomes
@@ -19,7 +24,7 @@ extension TestCommand {
             StandardError.writeLine("Error: \(pool.obstacle ?? "the run has no verdict").")
             return Round(status: 255)
         }
-        let result = outcome.failure.map { "not passed: \($0)" } ?? "passed"
+        let result = outcome.failure.map { "not passed: \($0)" } ?? (isJudged ? "passed" : "valid")
         let fact = Fact("partitions", "a second run, with seed \(outcome.seed): \(result)")
         if format == .text {
             try StandardOutput.writeLine(fact.line)

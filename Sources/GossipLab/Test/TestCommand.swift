@@ -31,6 +31,7 @@ struct TestCommand: ParsableCommand {
     /// Maelstrom's exit status for wrong options. Other commands use 2, which here means an unknown
     /// verdict.
     static let usageError = ExitCode(254)
+    static let unknownStatus: Int32 = 2
 
     @OptionGroup var options: TestOptions
 
@@ -56,9 +57,9 @@ struct TestCommand: ParsableCommand {
 
     @Flag(
         help: ArgumentHelp(
-            "Fail a valid run, with status 1, if it exceeds the limits of its challenge or has "
-                + "a proven mistake. If the challenge requires partitions and no link was cut, add "
-                + "a run with partitions."))
+            "Fail a valid run that misses a limit or has a proven mistake (status 1), or that is "
+                + "not the challenge's run (status 2). Add a run with partitions if the challenge "
+                + "requires them."))
     var mustPass = false
 
     @Flag(
@@ -100,8 +101,13 @@ struct TestCommand: ParsableCommand {
     struct Round {
         let status: Int32
         var failures: [TestPool.Outcome] = []
-        /// True if a link was cut in any run.
-        var hasCutLinks = false
+        /// All runs of the test, without an added run with partitions.
+        var outcomes: [TestPool.Outcome] = []
+
+        /// The reasons why the challenge is not judged, even with a run with partitions.
+        var gaps: [ChallengeVerdict.Gap] {
+            outcomes.map { $0.gaps.filter { $0 != .noPartitions } }.first { !$0.isEmpty } ?? []
+        }
     }
 
     /// True if several runs execute concurrently.
@@ -128,10 +134,13 @@ struct TestCommand: ParsableCommand {
             try plan.build?.run(for: plan.program, while: shouldContinue)
         }
         guard isBuilt else { throw ExitCode(255) }
+        var isJudged = true
         for _ in 0..<testCount {
-            let status = try runRound().status
-            if status != 0 { throw ExitCode(status) }
+            let round = try runRound()
+            if round.status != 0 { throw ExitCode(round.status) }
+            isJudged = isJudged && round.gaps.isEmpty
         }
+        if mustPass && !isJudged { throw ExitCode(Self.unknownStatus) }
     }
 
     /// Builds the program with `work`, which receives a cancellation check. If the build fails,
@@ -155,9 +164,16 @@ struct TestCommand: ParsableCommand {
     /// Runs the whole test.
     func runRound() throws -> Round {
         let round = isSeries ? try runMany() : try runOnce()
-        guard mustPass, round.status == 0, !round.hasCutLinks, let plan = try plan.partitioned
-        else { return round }
-        return try runWithPartitions(plan)
+        guard mustPass, round.status == 0 else { return round }
+        if round.outcomes.allSatisfy(\.lacksPartitions) {
+            let second = try runWithPartitions(isJudged: round.gaps.isEmpty)
+            if second.status != 0 { return second }
+        }
+        if !round.gaps.isEmpty {
+            let verdict = ChallengeVerdict.notJudged(round.gaps).text(under: nil)
+            StandardError.writeLine("'--must-pass' fails, because the challenge was \(verdict).")
+        }
+        return round
     }
 
     /// Runs the test with many seeds.
@@ -188,7 +204,7 @@ struct TestCommand: ParsableCommand {
         let worst = [255, 1, 2].first { status in outcomes.contains { $0.status == status } }
         return Round(
             status: ProgressLine.isInterrupted ? ExitCode.interrupted.rawValue : worst ?? 0,
-            failures: failures, hasCutLinks: outcomes.contains(where: \.hasCutLinks))
+            failures: failures, outcomes: outcomes)
     }
 
     private static let maxRuns = 100_000
@@ -265,7 +281,7 @@ struct TestCommand: ParsableCommand {
         let outcome = TestPool.Outcome(run, mustPass: mustPass)
         let failures = outcome.status == 0 ? [] : [outcome]
         return .ended(
-            Round(status: outcome.status, failures: failures, hasCutLinks: outcome.hasCutLinks))
+            Round(status: outcome.status, failures: failures, outcomes: [outcome]))
     }
 
     private func report(on run: TestRun) throws {

@@ -179,17 +179,9 @@ private struct ResultText {
     }
 
     private var challengeFacts: [Fact] {
-        judgement.costs.map { costs in
-            let reasons =
-                (judgement.isValid == true ? [] : ["the run is not valid"])
-                + (judgement.isValid == true && judgement.defect != nil
-                    ? ["the nodes have a defect"] : [])
-                + costs.excesses.map(\.text)
-            let isPartial =
-                judgement.lacksPartitions && costs.limits.shortName == run.plan.challenge
-            let passed = isPartial ? "passed without partitions" : "passed"
-            let text = reasons.isEmpty ? passed : "not passed: \(reasons.joined(separator: "; "))"
-            return Fact(costs.limits.name, text)
+        guard run.isJudged else { return [] }
+        return judgement.results.map {
+            Fact("challenge \($0.name)", $0.verdict.text(under: $0.limits))
         }
     }
 
@@ -238,7 +230,7 @@ private struct ResultText {
     private var untestedFaults: [String] {
         guard run.isJudged else { return [] }
         let (traffic, families) = (run.measurements.traffic, run.plan.scenario.nemesis.families)
-        if judgement.lacksPartitions && families.isEmpty {
+        if run.lacksPartitions && families.isEmpty {
             return [
                 "partitions, which challenge \(run.plan.challenge ?? "") also requires: "
                     + "--must-pass makes a second run, with --nemesis partition"

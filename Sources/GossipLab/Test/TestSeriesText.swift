@@ -161,7 +161,8 @@ struct TestSeriesText {
                 "exit-status": JSONValue(Int(outcome.status)),
                 "failure": outcome.failure.map { .string($0) } ?? .null,
                 "failures": .array(outcome.failures.map { .string($0) }),
-                "passed": .bool(outcome.failure == nil && outcome.objection == nil),
+                "passed": .bool(
+                    outcome.failure == nil && outcome.objection == nil && outcome.gaps.isEmpty),
                 "objection": Self.json(of: outcome.objection),
                 "store": .string(outcome.path),
             ]

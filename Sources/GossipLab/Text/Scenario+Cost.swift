@@ -18,11 +18,13 @@ extension Scenario {
             + "2000 nodes; '--no-probes' has none."
     }
 
-    /// Prints the warnings about the topologies of `runs`, for the first seed of each.
-    static func announceTopologies(of runs: some Sequence<Scenario>) {
+    /// Prints the warnings about the settings of `runs`, and their topologies with the first seed.
+    static func announceWarnings(of runs: some Sequence<Scenario>) {
         var seen: Set<String> = []
-        for run in runs where seen.insert("\(run.nodeCount) \(run.overlay.name)").inserted {
-            for warning in run.topologyWarnings where seen.insert(warning).inserted {
+        for run in runs {
+            let isNew = seen.insert("\(run.nodeCount) \(run.overlay.name)").inserted
+            for warning in isNew ? run.warnings : run.settingWarnings
+            where seen.insert(warning).inserted {
                 StandardError.writeLine("gossip-lab: \(warning)")
             }
         }
@@ -31,7 +33,7 @@ extension Scenario {
     /// Prints the warnings about topologies, and the cost warning for the largest of `runs` that
     /// needs it.
     static func announceCost(of runs: some Collection<Scenario>, with injected: [Fault] = []) {
-        announceTopologies(of: runs)
+        announceWarnings(of: runs)
         let costly = runs.lazy.filter { $0.costRemark(with: injected) != nil }
         if let remark = costly.max(by: { $0.nodeCount < $1.nodeCount })?.costRemark(with: injected)
         {

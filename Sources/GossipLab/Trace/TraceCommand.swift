@@ -59,7 +59,7 @@ struct TraceCommand: ParsableCommand {
 
     func run() throws {
         let scenario = try options.scenario()
-        Scenario.announceTopologies(of: [scenario])
+        Scenario.announceWarnings(of: [scenario])
         switch format {
         case .ndjson: try write(scenario, as: NDJSONTrace(scenario))
         case .shiviz: try write(scenario, as: ShiVizLog(scenario))

@@ -338,7 +338,7 @@ struct ClusterRun: Sendable {
     /// Returns the facts about real nodes; nil for a simulated cluster.
     func realNodes(for state: DashboardState) -> RealNodes? {
         nodes?.facts(
-            at: now, isLatest: history.isLive, scenario,
+            at: now, isLatest: history.isLive,
             node: state.shows(.node) ? state.selectedNode : nil,
             errorRows: state.isZoomed ? state.rows : nil)
     }

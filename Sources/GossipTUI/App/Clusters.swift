@@ -145,14 +145,9 @@ struct Clusters: Sendable {
 
 extension LiveCommand {
     /// Translates the command for a rival in a race, whose scenario is `other`; the
-    /// first cluster's is `own`. Settings that the command does not change keep their values, and a
-    /// partition in halves uses the rival's own halves.
+    /// first cluster's is `own`. Settings that the command does not change keep their values.
     func forRival(with other: Scenario, beside own: Scenario) -> LiveCommand {
-        switch self {
-        case .change(let change): .change(change.rebased(from: own, to: other))
-        case .strike(.cut(own.middleLinks)): .strike(.cut(other.middleLinks))
-        case .healLinks(own.middleLinks): .healLinks(other.middleLinks)
-        default: self
-        }
+        guard case .change(let change) = self else { return self }
+        return .change(change.rebased(from: own, to: other))
     }
 }

@@ -41,6 +41,12 @@ extension DashboardModel {
             shown.mistake = Self.words(for: error, in: shown.lesson.name)
         }
         begin(shown)
+        let record = state.preferences.catalog.progress[shown.chapter, of: shown.lesson]
+        if record.best != nil, let attempts = shown.attempts, attempts.best == nil {
+            let change =
+                shown.lesson.earlierRule(of: shown.chapter)?.change ?? "the rule has changed"
+            showNotice("\(change); your progress is kept", for: Self.longNoticeDuration)
+        }
         // Whoever sets the speed knows the text.
         if state.preferences.lessonSpeed == nil { readingEnd = clock.now + shown.readingPause }
     }

@@ -51,7 +51,7 @@ package protocol RealRun: Sendable {
     /// `node` is the selected node if its tab is open. `errorRows` is the screen's height if that
     /// tab fills the screen, and so has room for the node's standard error.
     func facts(
-        at now: Instant, isLatest: Bool, _ scenario: Scenario, node: NodeID?, errorRows: Int?
+        at now: Instant, isLatest: Bool, node: NodeID?, errorRows: Int?
     ) -> RealNodes
 }
 

@@ -86,7 +86,7 @@ struct GossipTUI: ParsableCommand {
         UnoptimizedBuild.handOver(ifLarge: [scenario])
         let defersAntiEntropy = opening.defersAntiEntropy(in: scenario, with: options)
         let run = ClusterRun(defersAntiEntropy ? scenario.withoutAntiEntropy : scenario)
-        let warnings = scenario.topologyWarnings
+        let warnings = scenario.warnings
         if output.print != nil {
             for warning in warnings { StandardError.writeLine("gossip-tui: \(warning)") }
         }

@@ -1,5 +1,6 @@
 import Drawing
 package import Engine
+import Formats
 import Text
 
 /// The result of a run in a few words, the largest on the screen: `3d NOT PASSED  77.6 of 30
@@ -17,11 +18,25 @@ package struct Outcome: Hashable, Sendable {
         self.status = status
     }
 
-    /// Creates the result for a challenge. `excess` is the first limit that the run exceeds.
-    package init(in challenge: String, isPassed: Bool, _ excess: ChallengeLimits.Excess? = nil) {
-        self.init(
-            "\(challenge) \(isPassed ? "PASSED" : "NOT PASSED")", excess?.text ?? "",
-            isPassed ? .kept : .broken)
+    /// Creates the result for a challenge, with the first reason.
+    package init(_ verdict: ChallengeVerdict, in challenge: String, limits: ChallengeLimits?) {
+        var reason = verdict.reasons.first ?? limits?.proviso ?? ""
+        if case .excess(let excess)? = verdict.failures.first { reason = excess.text }
+        let status: LimitStatus =
+            verdict == .passed ? .kept : verdict.gaps.isEmpty ? .broken : .unmeasured
+        self.init("\(challenge) \(verdict.word.uppercased())", reason, status)
+    }
+
+    /// Creates the result so far of a simulated run.
+    init(of snapshot: ClusterSnapshot, under limits: ChallengeLimits) {
+        let verdict = limits.rules.verdict(on: ChallengeEvidence(snapshot))
+        if !verdict.gaps.contains(.unfinished) || verdict.gaps.contains(.faults) {
+            self.init(verdict, in: limits.shortName, limits: limits)
+        } else if verdict.gaps.contains(.unmeasured) {
+            self.init(limits.shortName, "not measured yet", .unmeasured)
+        } else {
+            self.init("\(limits.shortName) OK SO FAR", "within the limits", .kept)
+        }
     }
 }
 

@@ -134,6 +134,11 @@ struct RaceCourse: Hashable {
     /// Returns the results of all heats so far.
     func outcomes(at now: Instant) -> [Outcome] { heats.compactMap { $0.outcome(at: now) } }
 
+    /// Returns the number of values before the newest that some node of a cluster lacks.
+    func incompleteCount(of side: Int) -> Int {
+        heats.dropLast().count { $0.runs[side].time == nil }
+    }
+
     /// Returns a cluster's slowest finished run; nil if no value has reached all its nodes.
     func slowestRun(of side: Int) -> Run? {
         heats.lazy.map { $0.runs[side] }.filter { $0.time != nil }

@@ -73,13 +73,7 @@ struct TopologyTable: Hashable {
         if path.last != self.path.last { (previousOverlay, isClosed) = (self.path.last, false) }
         (conditions, self.path) = (present, path)
         var scenarios: [Scenario] = []
-        // Whoever adds links to the grid has the heap to beat.
-        let hasRival =
-            scenario.overlay.base == .grid && scenario.overlay.baseNodeCount == nil
-            && scenario.overlay.edits.contains { if case .link = $0 { true } else { false } }
-            && (tried + path).contains(.grid)
-        let all: [Overlay] = tried + path.prefix(1) + (hasRival ? [.heap] : []) + path
-        for overlay in all {
+        for overlay in tried + path {
             var variant = scenario
             (variant.overlay, variant.nodeCount) = (
                 overlay, overlay.fixedNodeCount ?? present.nodeCount
@@ -139,6 +133,6 @@ extension DashboardState {
     /// True if the map has a comparison of topologies beside it.
     var comparesTopologies: Bool {
         topologies.isComparing && !snapshot.ignoresLinks && !snapshot.hasChosenLinks
-            && snapshot.answers == nil
+            && snapshot.answers == nil && !snapshot.ignoresTopology
     }
 }

@@ -10,9 +10,12 @@ import Text
 package final class WorkBudget: Sendable {
     /// The limit for a chapter, or for an attempt at a puzzle: seconds of an optimized build.
     package static let chapterLimit = 5_000_000
-    /// The number of such chapters that a whole lesson may have.
+    /// Reading a whole lesson may take as much work as running this many chapters.
     private static let chaptersPerLesson = 3
 
+    /// The factor by which a run's other work may exceed the limit on its events. It is generous, so
+    /// that only runs of minutes are refused for such work.
+    let allowance: Int
     private let limit: Int
     /// The budget of the lesson; nil if this is one.
     private let lesson: WorkBudget?
@@ -20,13 +23,15 @@ package final class WorkBudget: Sendable {
     private let isCancelled = Atomic(false)
 
     /// Creates the budget of a lesson.
-    package init(chapterLimit: Int = WorkBudget.chapterLimit) {
+    package init(chapterLimit: Int = WorkBudget.chapterLimit, allowance: Int = 20) {
+        self.allowance = allowance
         limit = chapterLimit * Self.chaptersPerLesson
         lesson = nil
     }
 
     private init(partOf lesson: WorkBudget) {
         limit = lesson.limit / Self.chaptersPerLesson
+        allowance = lesson.allowance
         self.lesson = lesson
     }
 

@@ -1,3 +1,5 @@
+import Lessons
+
 /// The heading of a column, or a label in a list, with the meaning of its words.
 ///
 /// A heading has a meaning only if all its words are known, so that "Name one weakness" and

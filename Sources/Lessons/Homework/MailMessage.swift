@@ -1,4 +1,5 @@
 import Files
+import Lessons
 import Text
 
 /// An e-mail as a mail program saves it, in an `.eml` file or in an mbox (RFC 5322 and MIME).

@@ -1,3 +1,4 @@
+import Lessons
 import Text
 
 /// The start of a message in a chat log, or of an e-mail.

@@ -1,3 +1,4 @@
+import Lessons
 import Text
 
 /// A scanner that finds solutions in text: the commands that the dashboard prints, and bare moves.
@@ -164,8 +165,6 @@ extension Puzzle.Change {
 }
 
 extension String {
-    /// Returns true if the text contains the bytes of `part`.
-    func has(_ part: String) -> Bool { utf8.firstRange(of: part.utf8) != nil }
 
     /// The text without the bullet or the number of an item: `-`, `•`, `1.`, `(2)` or `a)`.
     var withoutListMarker: String {

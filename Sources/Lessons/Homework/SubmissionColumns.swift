@@ -1,4 +1,5 @@
 import ArgumentParser
+import Lessons
 import Text
 
 /// The meaning of the columns of a table of solutions, by their headings and their cells.

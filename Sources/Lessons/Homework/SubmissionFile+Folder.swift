@@ -1,4 +1,5 @@
 import Files
+import Lessons
 import Text
 
 /// Reading a folder with a file or a folder for each student, as learning platforms export it.

@@ -2,6 +2,7 @@ import ArgumentParser
 import Files
 import Formats
 import JSON
+package import Lessons
 import Text
 
 /// The answers of a class: a table from a form or a spreadsheet, a list, a chat log or e-mails.
@@ -106,8 +107,6 @@ package struct SubmissionFile: Sendable {
 }
 
 extension String {
-    /// The start of the text in quotes, for a message.
-    var excerpt: String { "'\(onOneLine.clipped.visible.shortened(to: 40))'" }
 
     /// True for the contents of a binary file, a PDF or rich text.
     var isDocument: Bool {

@@ -1,4 +1,5 @@
 import Formats
+import Lessons
 import Text
 
 /// A reader of solutions in lines, each with a name before it, after it or above it.

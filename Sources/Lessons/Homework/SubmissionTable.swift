@@ -1,4 +1,5 @@
 import Formats
+import Lessons
 import Text
 
 /// A table of solutions, as a form, a learning platform or a spreadsheet exports it.

@@ -3,7 +3,7 @@ import Text
 extension StringProtocol {
     /// The text with ASCII in place of the quotes, dashes and spaces that word processors and mail
     /// programs put into a command.
-    var withoutTypography: String {
+    package var withoutTypography: String {
         var result = String.UnicodeScalarView()
         for scalar in unicodeScalars {
             switch scalar {
@@ -21,7 +21,7 @@ extension StringProtocol {
     }
 
     /// The lines of the text, with any kind of line break, and without a byte-order mark.
-    var lines: [String] {
+    package var lines: [String] {
         let text = String(self)
         return text.dropFirst(text.first == "\u{FEFF}" ? 1 : 0)
             .split(
@@ -33,8 +33,14 @@ extension StringProtocol {
 }
 
 extension String {
+    /// Returns true if the text contains the bytes of `part`.
+    package func has(_ part: String) -> Bool { utf8.firstRange(of: part.utf8) != nil }
+
+    /// The start of the text in quotes, for a message.
+    package var excerpt: String { "'\(onOneLine.clipped.visible.shortened(to: 40))'" }
+
     /// The start of the text if it is longer than any screen can show.
-    var clipped: String {
+    package var clipped: String {
         utf8.count <= 4_000 ? self : String(String.UnicodeScalarView(unicodeScalars.prefix(4_000)))
     }
 

@@ -6,11 +6,12 @@ import Text
 extension Chapter {
     /// Returns the claims that `result` contradicts, and the texts that do not fit 80x24.
     package func mistakes(in result: ChapterResult) -> [LessonError] {
-        let all =
-            placeholderMistakes(in: result) + failures(of: checks, in: result.readings)
-            + questionMistakes(in: result) + puzzleMistakes(in: result) + overflows(in: result)
-            + [lateStart(in: result)].compactMap(\.self)
-        return all.sorted { $0.line < $1.line }
+        let all: [[LessonError]] = [
+            placeholderMistakes(in: result), failures(of: checks, in: result.readings),
+            questionMistakes(in: result), puzzleMistakes(in: result), overflows(in: result),
+            [lateStart(in: result)].compactMap(\.self),
+        ]
+        return all.joined().sorted { $0.line < $1.line }
     }
 
     /// Returns the readings for `text`. A puzzle's explanation describes the sample solution.

@@ -13,10 +13,7 @@ package struct ChapterResult: Hashable, Sendable {
     @Indirect package private(set) var start: Grade?
 
     /// Runs all scenes of `chapter`; for a puzzle, the untouched cluster and the sample solution.
-    ///
-    /// Refuses to begin if earlier chapters have exhausted `budget`, which is that of the lesson.
     package init(_ chapter: Chapter, within budget: WorkBudget = WorkBudget()) throws(LessonError) {
-        try LessonError.at(chapter.line) { try budget.spend(0) }
         let conditions = chapter.checks + (chapter.question?.choices.flatMap(\.conditions) ?? [])
         let quantities = chapter.texts.flatMap(\.quantities) + conditions.flatMap(\.quantities)
         if let puzzle = chapter.puzzle {

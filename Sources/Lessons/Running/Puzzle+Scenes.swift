@@ -48,7 +48,8 @@ extension Puzzle {
         }
         guard !scenes.isEmpty else { throw ValidationError("leave a node to get the value") }
         if scenes.count > 1 {
-            try budget.expect(scenes.count * attempt.scenario.overlay.work(nodeCount: nodes.count))
+            let work = attempt.scenario.overlay.work(nodeCount: nodes.count)
+            try budget.expect(scenes.count * work / budget.allowance)
         }
         return scenes
     }

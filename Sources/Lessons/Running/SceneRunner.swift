@@ -49,6 +49,7 @@ struct SceneRunner {
         run = MeteredRun(
             scene.scenario, measuring: quantities.map(\.metric),
             firstCommand: scene.cues.first?.instant ?? .zero, recordsMessages: namesMessages)
+        run.allowance = budget.allowance
         (self.budget, cues) = (budget, scene.cues[...])
     }
 

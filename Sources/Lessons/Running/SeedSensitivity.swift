@@ -45,13 +45,12 @@ package struct SeedSensitivity: Sendable {
         claim: Claim, judge: @Sendable (ChapterResult) -> (holds: Bool, readings: Readings)
     )
 
-    /// Runs `chapter` once for each of `budgets`, on all cores. Each budget is that of the whole
-    /// lesson with one seed. `own` is the result with the chapter's own seed.
-    package init(_ chapter: Chapter, own: ChapterResult, within budgets: [WorkBudget]) {
+    /// Runs `chapter` with `seedCount` seeds, on all cores.
+    package init(_ chapter: Chapter, own: ChapterResult, seedCount: Int) {
         let probes = Self.probes(of: chapter, own: own)
-        let results = Array(budgets.indices).concurrentMap(chunkSize: 1) { offset in
+        let results = Array(0..<seedCount).concurrentMap(chunkSize: 1) { offset in
             Result { () throws(LessonError) in
-                try ChapterResult(chapter.shiftingSeed(by: UInt64(offset)), within: budgets[offset])
+                try ChapterResult(chapter.shiftingSeed(by: UInt64(offset)))
             }
         }
         var claims = probes.map(\.claim)
@@ -69,11 +68,11 @@ package struct SeedSensitivity: Sendable {
         if let error = errors.first {
             let claim = Claim(
                 kind: .run, line: error.line, text: error.message,
-                holdCount: budgets.count - errors.count, quantity: nil,
+                holdCount: seedCount - errors.count, quantity: nil,
                 isQualified: Self.qualifies(chapter.texts))
             claims.insert(claim, at: 0)
         }
-        (seedCount, self.claims) = (budgets.count, claims.sorted { $0.line < $1.line })
+        (self.seedCount, self.claims) = (seedCount, claims.sorted { $0.line < $1.line })
     }
 
     /// Returns true if `claim` holds with too few seeds to stand without a qualifier.

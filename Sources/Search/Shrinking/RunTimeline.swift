@@ -149,7 +149,10 @@ package struct RunTimeline: Sendable {
                 + more(shown.count - end - 1)
         }
         let half = Self.maxLines / 2
-        return shown.prefix(half) + more(shown.count - 2 * half) + shown.suffix(half) + end
+        let parts: [[TimelineEntry]] = [
+            Array(shown.prefix(half)), more(shown.count - 2 * half), shown.suffix(half), Array(end),
+        ]
+        return Array(parts.joined())
     }
 
     /// True if `briefLines` is the full timeline.

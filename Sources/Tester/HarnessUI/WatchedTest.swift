@@ -190,15 +190,13 @@ struct WatchedTest: RealRun {
     // MARK: Words
 
     func facts(
-        at now: Instant, isLatest: Bool, _ scenario: Scenario, node: NodeID?, errorRows: Int?
+        at now: Instant, isLatest: Bool, node: NodeID?, errorRows: Int?
     ) -> RealNodes {
         let program = plan.command.first?.split(separator: "/").last.map { String($0) } ?? ""
         let title =
             [plan.challenge.map { "challenge \($0)" } ?? plan.workload.name, program]
-            + (recording.hasTopology ? [scenario.overlay.name] : [])
         var facts = RealNodes(
-            words: title + scenario.clientPhrases(isBrief: false),
-            briefPhrases: title + scenario.clientPhrases(isBrief: true), isRecording: live == nil)
+            title: title, hasTopology: recording.hasTopology, isRecording: live == nil)
         facts.names = plan.names
         // The screen has room for only one mistake, so the cause comes first.
         let cause = isLatest ? news.judgement?.cause : nil

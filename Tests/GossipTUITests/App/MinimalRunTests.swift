@@ -15,7 +15,7 @@ import Testing
         snapshot.phase = .finished
         var state = DashboardState(snapshot: snapshot, columns: 120, rows: 40)
         state.playground.realNodes = RealNodes(
-            words: ["broadcast", "node.py"], briefPhrases: ["broadcast"], isRecording: false)
+            title: ["broadcast", "node.py"], isRecording: false)
         state.playground.realNodes?.hasFailed = hasFailed
         state.playground.realNodes?.verdict = Outcome(
             hasFailed ? "INVALID" : "VALID", "lost values.", hasFailed ? .broken : .kept)

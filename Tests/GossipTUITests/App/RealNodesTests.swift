@@ -17,7 +17,7 @@ struct RealNodesTests {
         var state = DashboardState(
             snapshot: .example(.grid, nodeCount: 5), columns: 120, rows: 40)
         var nodes = RealNodes(
-            words: ["challenge 3c", "node.py"], briefPhrases: ["3c"], isRecording: isRecording)
+            title: ["challenge 3c", "node.py"], isRecording: isRecording)
         nodes.names = ["n0", "n1", "n2", "n3", "n4"]
         change(&nodes)
         state.playground.realNodes = nodes
@@ -114,7 +114,9 @@ struct RealNodesTests {
         let excesses = limits.excesses { $0 == .messagesPerOperation ? 77.6 : nil }
         let verdict = Judgement(
             word: "VALID", reason: "every value is there", isValid: true,
-            costs: [Judgement.Costs(limits: limits, excesses: excesses)])
+            results: [
+                .init(name: "3d", limits: limits, verdict: .notPassed(excesses.map { .excess($0) }))
+            ])
         var state = state { ($0.verdict, $0.challenges) = (verdict.outcome, verdict.challenges) }
         #expect(render(state).text.contains("VALID every value is there."))
         for (view, rows) in [(ViewKind.statistics, 40), (.log, 40), (.map, 24)] {

@@ -34,18 +34,21 @@ import Testing
     /// 1,000 ms and 2,000 ms.
     @Test func `Each challenge is passed or not, with the metric and its limit`() {
         #expect(words(Scene.quiet()) == ["3d  not measured yet", "3e  not measured yet"])
-        #expect(words(run(399, messages: 1_999)) == ["3d PASSED  so far", "3e PASSED  so far"])
+        #expect(
+            words(run(399, messages: 1_999)) == [
+                "3d OK SO FAR  within the limits", "3e OK SO FAR  within the limits",
+            ])
         #expect(
             words(run(399, messages: 2_999))
-                == ["3d PASSED  so far", "3e NOT PASSED  30.0 of 20 messages"])
+                == ["3d OK SO FAR  within the limits", "3e NOT PASSED  30.0 of 20 messages"])
         #expect(
             words(run(400, messages: 1_999))
-                == ["3d NOT PASSED  median 400 of 400 ms", "3e PASSED  so far"])
+                == ["3d NOT PASSED  median 400 of 400 ms", "3e OK SO FAR  within the limits"])
         var over = run(399, messages: 7_760)
         over.phase = .finished
         #expect(words(over)[0] == "3d NOT PASSED  77.6 of 30 messages")
         over.statistics.traffic.serverSendCount = 1_000
-        #expect(words(over) == ["3d PASSED", "3e PASSED"])
+        #expect(words(over) == ["3d PASSED  without partitions", "3e PASSED"])
     }
 
     @Test func `Each failure has its cause, and a common one is there once`() {

@@ -45,7 +45,7 @@ extension Scene {
         snapshot.now = .zero + .milliseconds(230)
         var state = state(snapshot, columns: columns, rows: rows)
         state.playground.realNodes = RealNodes(
-            words: ["g-counter", "counter.py"], briefPhrases: ["g-counter"], isRecording: true)
+            title: ["g-counter", "counter.py"], isRecording: true)
         state.show(.example, nodeCount: 2)
         state.notice = nil
         return state

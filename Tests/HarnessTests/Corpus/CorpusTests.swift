@@ -2,13 +2,15 @@ import Checkers
 import Engine
 import Foundation
 import Maelstrom
+import TestSupport
 import Testing
 import Workloads
 
 @testable import Harness
 
 /// Small nodes, right ones and ones with a typical mistake, and the verdict of Maelstrom on each.
-@Suite struct CorpusTests {
+@Suite(.enabled(if: LongTests.areWanted))
+struct CorpusTests {
     static var programs: [String: ScriptedMachine.Program] {
         [
             EchoNodes.all, UniqueIDsNodes.all, BroadcastNodes.all, SetNodes.all, CounterNodes.all,

@@ -45,9 +45,9 @@ import Workloads
         #expect(plan.partitioned == nil)
         plan.challenge = "4"
         let first = try ScriptedRun(plan, CounterNodes.comparesAndSets).record
-        #expect(!first.hasCutLinks && first.judgement.lacksPartitions)
+        #expect(!first.hasCutLinks && first.lacksPartitions)
         let second = try ScriptedRun(try #require(plan.partitioned), CounterNodes.comparesAndSets)
-        #expect(second.record.hasCutLinks && !second.record.judgement.lacksPartitions)
+        #expect(second.record.hasCutLinks && !second.record.lacksPartitions)
     }
 
     @Test func theChallengesThatRequirePartitionsAreThoseOfThePages() {

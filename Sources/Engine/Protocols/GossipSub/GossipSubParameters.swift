@@ -66,7 +66,8 @@ extension DisseminationRule {
             silentNodes: { rule, nodeCount in
                 NodeSet((0..<nodeCount).map(NodeID.init).filter(GossipSubParameters(rule).isSilent))
             },
-            contradiction: contradiction(in:),
+            contradiction: contradiction(in:), adjustment: adjustment(in:),
+            limitOfModel: limitOfModel(valueSize:),
             adoptDefaults: { $0.antiEntropy = nil }, strategyType: { _ in GossipSubNode.self },
             monitor: GossipSubMonitor())
         let settings = [
@@ -92,6 +93,20 @@ extension DisseminationRule {
             self[count: "d-low"] = (3 * degree + 3) / 4
             self[count: "d-high"] = degree == 0 ? 0 : max(12, (3 * degree + 1) / 2)
         }
+    }
+
+    @Sendable private static func adjustment(in rule: DisseminationRule) -> String? {
+        let used = GossipSubParameters(rule).outboundDegree
+        guard let given = rule[count: "d-out"], given != used, given != gossipSub()[count: "d-out"]
+        else { return nil }
+        return "'--d-out \(given)' runs as \(used): it is at most D/2, and below '--d-low'"
+    }
+
+    @Sendable private static func limitOfModel(valueSize: Int) -> String? {
+        guard valueSize >= 200_000 else { return nil }
+        return "with values of 200 kB or more, our model of an uplink is too optimistic: in a "
+            + "study of nim-libp2p over TCP, duplicates rose with the size, and the last node took "
+            + "up to six times as long. See docs/guides/gossipsub.md"
     }
 
     @Sendable private static func contradiction(in rule: DisseminationRule) -> String? {

@@ -295,8 +295,8 @@ struct HubNode: DisseminationStrategy {
             else { continue }
             isReceived = true
             // Cap the sample: the batch may have waited while this node was paused.
-            let time = min(
-                host.now - latestReport - .microseconds(Int64(wait)), Self.maxRoundTrip)
+            let elapsed: TimeSpan = host.now - latestReport
+            let time = min(elapsed - .microseconds(Int64(wait)), Self.maxRoundTrip)
             // A late report waits a whole interval, so raise the estimate fast and lower it slowly.
             roundTrip = time > roundTrip ? time : (roundTrip * 3 + time) / 4
         }

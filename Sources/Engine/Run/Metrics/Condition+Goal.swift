@@ -62,7 +62,7 @@ extension Quantity {
     /// the mean. It is
     /// empty unless every run has a value, and has no mean if that would be infinite.
     package func estimate(in outcomes: [RunOutcome]) -> MeanEstimate {
-        let values = outcomes.compactMap { $0.value(of: self) }
+        let values = outcomes.compactMap { run in value { run.value(of: run.judged($0)) } }
         guard values.count == outcomes.count else { return MeanEstimate(of: []) }
         guard metric != .detection else { return MeanEstimate(detectionTimes: values) }
         return metric.isTime ? MeanEstimate(medianOf: values) : values.estimate

@@ -133,7 +133,7 @@ extension Metric {
 
     // MARK: Reach
 
-    private static let ofReach: [Metric] = [
+    static let ofReach: [Metric] = [
         Metric(
             "values", .count, "values", "The values that nodes have accepted from clients.",
             .sample { Double($0.holders.count) }),

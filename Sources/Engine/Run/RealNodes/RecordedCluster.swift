@@ -27,6 +27,8 @@ struct RecordedCluster: WatchedCluster {
     private var transfers: [Int: Copies] = [:]
     private var arrivals = RecentArrivals()
     private var links: UsedLinks
+    /// True if the nodes did not follow the first topology that they were given.
+    private var hasIgnoredTopology = false
     /// The nodes that have shown each value to a client.
     private var witnesses = ValueTable<NodeSet>()
     private var answers: NodeAnswers
@@ -130,6 +132,7 @@ struct RecordedCluster: WatchedCluster {
                 statistics: statistics))
         change.apply(to: &current)
         if change.overlay != nil {
+            if previousStretches.count == 1 { hasIgnoredTopology = !links.areTold }
             links = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
         }
     }
@@ -184,6 +187,7 @@ struct RecordedCluster: WatchedCluster {
         snapshot.faults = isLatest ? recording.faults : impairments
         snapshot.isHealable = isLatest && recording.isHealable
         (snapshot.neighbors, snapshot.observedOverlay) = links.shown(at: now)
+        snapshot.ignoresTopology = recording.hasTopology && (hasIgnoredTopology || !links.areTold)
         snapshot.names = recording.names
         snapshot.names.groups = current.network.latencyMap?.division
         snapshot.arrivedMessages = Array(arrivals.messages)

@@ -9,7 +9,8 @@ struct UsedLinks: Sendable {
     private let told: [[NodeID]]
     /// The nodes to which each node is linked, in either direction.
     private var used: [NodeSet]
-    private var areTold = true
+    /// True while all messages have followed the suggested topology.
+    private(set) var areTold = true
     private var latest = Instant.zero
 
     /// Creates the links of a cluster of `nodeCount` nodes. `overlay` is the suggested topology;

@@ -130,7 +130,7 @@ struct AdjacencyMatrix {
             areLabelsConclusive = !corner.looksLikeNumber
             return order
         }
-        guard EdgeListColumns.namedColumns(in: header) == nil else { return nil }
+        guard header.linkColumns == nil else { return nil }
         // pandas numbers the rows or the columns that have no names.
         if aboveLabels && Self.areIndices(headings) { return Array(0..<size) }
         guard Self.areIndices(names),

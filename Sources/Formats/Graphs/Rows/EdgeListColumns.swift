@@ -10,23 +10,11 @@ struct EdgeListColumns {
     /// The index of the first row with a link.
     private(set) var start = 0
 
-    private static let sourceWords: Set = [
-        "source", "src", "from", "origin", "start", "sender", "parent", "tail", "von", "quelle",
-        "origen", "origem", "origine",
-    ]
-    private static let targetWords: Set = [
-        "target", "tgt", "dst", "dest", "destination", "to", "end", "receiver", "recipient",
-        "child", "head", "sink", "neighbor", "neighbour", "nach", "ziel", "destino", "cible",
-    ]
-    private static let nodeWords: Set = [
-        "node", "id", "name", "vertex", "host", "site", "city", "router", "station", "airport",
-    ]
-
     init(of rows: [TableRow]) {
         let hasSeparator = rows.first?.separator != nil
         let table = Table(rows) { _, below in Self.isNamedHeader(at: below.startIndex - 1, in: rows)
         }
-        if let table, let columns = Self.namedColumns(in: table.header) {
+        if let table, let columns = table.header.linkColumns {
             (source, target) = columns
             (header, start) = (table.header, table.body.startIndex)
             type = table.header.fields.firstIndex {
@@ -100,11 +88,12 @@ struct EdgeListColumns {
     /// Unless it `isExpected`, a header far down must have a plain heading, such as `source`.
     static func headerIndex(in rows: [TableRow], isExpected: Bool) -> Int? {
         let isPlain = { (text: String) in
-            text.utf8.count < 10 && !text.looksLikeNumber && sourceWords.contains(text.lowercased())
+            text.utf8.count < 10 && !text.looksLikeNumber
+                && TableRow.sourceWords.contains(text.lowercased())
         }
         let candidates = rows.indices.lazy.filter { index in
             (isExpected || index < Table.headerDepth || rows[index].fields.contains(where: isPlain))
-                && namedColumns(in: rows[index]) != nil
+                && rows[index].linkColumns != nil
         }
         var count = 0
         for index in candidates {
@@ -117,7 +106,7 @@ struct EdgeListColumns {
 
     private static func isNamedHeader(at index: Int, in rows: [TableRow]) -> Bool {
         let row = rows[index]
-        guard let (source, target) = namedColumns(in: row) else { return false }
+        guard let (source, target) = row.linkColumns else { return false }
         let names = [row[source], row[target]]
         let areAbove = names.allSatisfy { name in
             rows[..<index].contains { $0.fields.contains(name) }
@@ -129,34 +118,7 @@ struct EdgeListColumns {
 
     /// Returns true for a heading such as `id` or `Name`.
     static func isNodeHeading(_ text: String) -> Bool {
-        text.utf8.count < 10 && nodeWords.contains(text.lowercased())
-    }
-
-    /// Returns the columns whose headings name the two ends of a link; nil if there are none.
-    static func namedColumns(in row: TableRow) -> (source: Int, target: Int)? {
-        guard let source = column(for: sourceWords, in: row),
-            let target = column(for: targetWords, in: row), source != target
-        else { return nil }
-        return (source, target)
-    }
-
-    /// Returns the column with a heading such as `Source`, `from_node` or `FromNodeId`.
-    private static func column(for words: Set<String>, in row: TableRow) -> Int? {
-        let headings = row.fields.prefix(100).map { field in
-            String(decoding: field.utf8.prefix(40), as: UTF8.self).lowercased().filter {
-                $0.isLetter || $0.isNumber
-            }
-        }
-        return headings.firstIndex(where: words.contains)
-            ?? headings.firstIndex { heading in
-                words.contains { word in
-                    guard heading.hasPrefix(word) || heading.hasSuffix(word) else { return false }
-                    let rest =
-                        heading.hasPrefix(word)
-                        ? heading.dropFirst(word.count) : heading.dropLast(word.count)
-                    return nodeWords.contains(String(rest)) || rest == "nodeid" || rest == "ip"
-                }
-            }
+        text.utf8.count < 10 && TableRow.nodeWords.contains(text.lowercased())
     }
 
     /// Returns true if one of `names` occurs in a row without the other: it is a node then, and not

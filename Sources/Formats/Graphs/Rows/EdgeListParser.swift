@@ -331,7 +331,7 @@ struct EdgeListParser {
     /// Warns of rows such as `0 localhost 5000`, which describe one node each.
     private mutating func warnAboutNodeTable(_ columns: EdgeListColumns) {
         let sample = rows.prefix(1_000)
-        guard sample.count > 1, columns.header.flatMap(EdgeListColumns.namedColumns) == nil,
+        guard sample.count > 1, columns.header?.linkColumns == nil,
             sample.allSatisfy({
                 ($0[columns.source].wholeNumber == nil) != ($0[columns.target].wholeNumber == nil)
             }),

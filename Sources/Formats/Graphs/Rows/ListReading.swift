@@ -183,7 +183,7 @@ struct ListReading {
     private static func isHeader(_ row: TableRow) -> Bool {
         row.fields.count > 1
             && row.fields.dropFirst(row.separator == nil ? 1 : 0).contains(where: isListHeading)
-            && EdgeListColumns.namedColumns(in: row).map { isListHeading(row[$0.target]) } != false
+            && row.linkColumns.map { isListHeading(row[$0.target]) } != false
     }
 
     private static func isListHeading(_ text: String) -> Bool {

@@ -89,6 +89,15 @@ struct NodeSection {
         row.fields.count == 1 && words.contains(row[0].prefix(20).lowercased().filter(\.isLetter))
     }
 
+    /// Returns true if `row` is a title such as `Links: ( 2 )` below a row of numbers.
+    static func beginsTable(_ row: TableRow, after previous: TableRow) -> Bool {
+        guard !row[0].looksLikeNumber, row.fields.count > 1, previous.fields.count > 1,
+            previous[0].looksLikeNumber, row.fields.joined().contains(where: ":(=".contains)
+        else { return false }
+        return ["links", "edges", "arcs", "nodes", "vertices"].contains(
+            row[0].prefix(20).lowercased().filter(\.isLetter))
+    }
+
     /// Returns the number of first rows that are single names, or are numbered consecutively.
     private static func lengthOfList(in rows: ArraySlice<TableRow>) -> Int {
         let singles = rows.prefix { $0.fields.count == 1 }

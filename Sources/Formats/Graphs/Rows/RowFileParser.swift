@@ -78,6 +78,16 @@ struct RowFileParser {
             rows = section.rest
             lists = listReading(of: rows)
         }
+        if given == nil,
+            let title = rows.indices.dropFirst(2).first(where: {
+                NodeSection.beginsTable(rows[$0], after: rows[$0 - 1])
+            })
+        {
+            throw GraphFileError(
+                "a second table begins here: keep only the links, with two nodes at the start of "
+                    + "each line, or below a header such as 'id source target'",
+                line: rows[title].line)
+        }
         return try read(rows, or: lists, .byEvidence)
     }
 
@@ -125,7 +135,7 @@ struct RowFileParser {
         // A header that the lists have no use for says that the columns differ.
         if let header = columns.header,
             reading.evidence < .conclusive
-                || EdgeListColumns.namedColumns(in: header) != nil
+                || header.linkColumns != nil
                     && reading.titles.contains(header)
         {
             reading.evidence = .none

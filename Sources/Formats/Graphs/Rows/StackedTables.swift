@@ -135,7 +135,7 @@ struct StackedTables {
     private static func isNodeHeader(_ row: TableRow) -> Bool {
         (row.fields.prefix(2).contains(where: EdgeListColumns.isNodeHeading) || describesNodes(row))
             && !row.fields.contains(where: \.looksLikeNumber)
-            && EdgeListColumns.namedColumns(in: row) == nil
+            && row.linkColumns == nil
     }
 
     /// Returns true if `row` has the headings of a label or of a position, beside another.

@@ -17,7 +17,7 @@ extension TableReader {
     private var separatorBelowNames: Unicode.Scalar? {
         [",", ";"].first { (mark: Unicode.Scalar) in
             let first = rows(separatedBy: mark, atMost: 1_000).first { $0.fields.count > 1 }
-            return first.flatMap(EdgeListColumns.namedColumns) != nil
+            return first?.linkColumns != nil
                 && rows(separatedBy: nil, atMost: 1).first?.fields.count == 1
         }
     }

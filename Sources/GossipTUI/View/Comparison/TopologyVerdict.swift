@@ -13,7 +13,7 @@ struct TopologyVerdict: Equatable {
 
     init(comparison: TopologyComparison, snapshot: ClusterSnapshot) {
         (self.comparison, scenario, names) = (comparison, snapshot.scenario, snapshot.names)
-        ignoresLinks = snapshot.ignoresLinks
+        ignoresLinks = snapshot.ignoresLinks || snapshot.ignoresTopology
         hasFaults =
             scenario.network.loss > 0 || !snapshot.faults.isEmpty || !snapshot.blockedLinks.isEmpty
             || snapshot.liveCount < scenario.nodeCount

@@ -94,6 +94,11 @@ struct RaceCommentary {
 
     /// Returns the clusters' worst times and the reason for the lead; nil before any result.
     private func summary(hasTimes: Bool) -> [String]? {
+        let counts = clusters.indices.map(course.incompleteCount)
+        if counts.contains(where: { $0 > 0 }) {
+            let list = zip(names, counts).map { "\($0) \($1)" }.joined(separator: ", ")
+            return ["Earlier values that some nodes still lack: \(list)."]
+        }
         guard let runs = slowest, let best = ranking.first, let last = ranking.last else {
             return nil
         }

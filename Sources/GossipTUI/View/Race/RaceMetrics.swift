@@ -52,9 +52,14 @@ struct RaceMetrics {
     private func title(within columns: Int) -> String {
         let count = race.trials.map(\.valueCount).max() ?? 0
         let rate = race.scenarios.first?.workload.rate.grouped ?? "0"
+        // The load test has only the faults of the scenario.
+        let lacksFaults =
+            state.snapshot.disturbances.hasFaults && race.scenarios.first?.hasFaults == false
+            && race.scenarios.first?.network.loss == 0
+        let name = lacksFaults ? "another run, without your faults" : "statistics"
         let titles = [
-            "statistics ── \(count.grouped) values, from \(rate) requests a second; less is better",
-            "statistics ── \(count.grouped) values, less is better", "statistics",
+            "\(name) ── \(count.grouped) values, from \(rate) requests a second; less is better",
+            "\(name) ── \(count.grouped) values, less is better", name,
         ]
         return titles.first { $0.columns <= columns } ?? titles[2]
     }

@@ -109,15 +109,20 @@ struct RaceTable {
     // MARK: Metrics
 
     private var rows: [Row] {
-        // Latencies cover only complete values, so they mislead if other values are missing.
-        let isJudged = complete.count == names.count
-        let latencies: [Metric] = [.latency(0.5), .latency(1), .stable(0.5), .stable(1)]
-        var rows = latencies.map(row) + [.missing, .messagesPerOperation].map(row)
-        for index in latencies.indices { rows[index].isJudged = isJudged }
+        let metrics: [Metric] = [
+            .latency(0.5), .latency(1), .stable(0.5), .stable(1), .missing, .messagesPerOperation,
+        ]
         let perValue = Row(
             title: Metric.messagesPerValue.heading,
             values: snapshots.map(\.settledMessagesPerValue), hasDecimals: true)
-        return rows + [perValue, row(.redundantShare)]
+        var rows: [Row] = metrics.map(row) + [perValue, row(.redundantShare)]
+        // A cluster looks fast and cheap if its values reach few nodes.
+        if complete.count < names.count {
+            for index in rows.indices {
+                rows[index].isJudged = index == metrics.firstIndex(of: .missing)
+            }
+        }
+        return rows
     }
 
     private func row(_ metric: Metric) -> Row {

@@ -23,7 +23,8 @@ struct Header {
         let width = canvas.columns
         let clock = StyledText.metric(state.mode.traits.headerClock ?? state.now.fineClock)
         let title = StyledText("GossipTUI", .title)
-        let parts = state.realNodes?.words ?? parts(in: \.words)
+        let parts =
+            state.realNodes?.phrases(in: state.snapshot, isBrief: false) ?? parts(in: \.words)
         let essential = StyledText.label(parts.first { $0 == bandwidth } ?? parts.first ?? "")
         let gap = StyledText.label("  ")
         let fits = { (line: StyledText) in line.columns + 2 <= width }
@@ -36,7 +37,9 @@ struct Header {
                 right = ending + gap + right
             }
         }
-        let brief = state.realNodes?.briefPhrases ?? self.parts(in: \.briefPhrases)
+        let brief =
+            state.realNodes?.phrases(in: state.snapshot, isBrief: true)
+            ?? self.parts(in: \.briefPhrases)
         let scenarios = [parts] + abridgements(of: brief)
         let choices = (scenarios.compactMap(explained) + scenarios).filter { !$0.isEmpty }
             .map { title + gap + .label($0.joined(separator: " · ")) }

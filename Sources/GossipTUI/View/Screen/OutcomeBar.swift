@@ -86,22 +86,7 @@ extension DashboardState {
         guard hasOutcome else { return [] }
         if let realNodes { return realNodes.outcomes }
         if let failure = fileStatus.failure { return [Outcome("ERROR", failure.place, .broken)] }
-        return ChallengeLimits.all.map { ChallengeVerdict(limits: $0, snapshot: snapshot).outcome }
-    }
-}
-
-extension ChallengeVerdict {
-    /// The result in a few words.
-    var outcome: Outcome {
-        let name = limits.shortName
-        return switch status {
-        case .unmeasured: Outcome(name, "not measured yet", .unmeasured)
-        case .kept where snapshot.phase == .finished: Outcome(in: name, isPassed: true)
-        case .kept: Outcome("\(name) PASSED", "so far", .kept)
-        case .broken where isMissingValues:
-            Outcome("\(name) NOT PASSED", "values are missing", .broken)
-        case .broken: Outcome(in: name, isPassed: false, excesses.first)
-        }
+        return ChallengeLimits.all.map { Outcome(of: snapshot, under: $0) }
     }
 }
 

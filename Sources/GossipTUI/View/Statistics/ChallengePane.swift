@@ -38,22 +38,29 @@ struct ChallengePane: Pane {
                     ? ". Anti-entropy will deliver the values later."
                     : ", and nothing repairs that: try :gossip-mode push.")
         }
-        let verdicts = ChallengeLimits.all.map { ChallengeVerdict(limits: $0, snapshot: snapshot) }
-        if verdicts.contains(where: \.isMissingValues) {
+        let verdicts = ChallengeLimits.all.map { $0.rules.verdict(on: ChallengeEvidence(snapshot)) }
+        if verdicts.contains(where: { $0.failures.contains(.missingValues) }) {
             return "Some values are still spreading, and have already taken too long."
         }
         let cost = snapshot.settledMessagesPerValue
-        let causes: [(challenge: String, text: String)] = verdicts.compactMap { verdict in
-            guard let excess = verdict.excesses.first else { return nil }
-            // Nothing is known of the paths and the timers of a protocol file.
-            let cause =
-                snapshot.runsProtocolFile && excess.metric != .messagesPerOperation
-                ? "Values take too many hops, or wait too long at each."
-                : excess.cause(in: snapshot.scenario, messagesPerBroadcast: cost)
-            return (verdict.limits.shortName, cause)
-        }
+        let causes: [(challenge: String, text: String)] = zip(ChallengeLimits.all, verdicts)
+            .compactMap { limits, verdict in
+                guard let excess = verdict.excesses.first else { return nil }
+                // Nothing is known of the paths and the timers of a protocol file.
+                let cause =
+                    snapshot.runsProtocolFile && excess.metric != .messagesPerOperation
+                    ? "Values take too many hops, or wait too long at each."
+                    : excess.cause(in: snapshot.scenario, messagesPerBroadcast: cost)
+                return (limits.shortName, cause)
+            }
         guard let first = causes.first else {
-            return verdicts.contains { $0.status == .unmeasured }
+            if verdicts[0].gaps.contains(.faults) {
+                return "The limits are for runs without faults."
+            }
+            if snapshot.phase == .finished, let reason = verdicts[0].reasons.first {
+                return "The run is not judged: \(reason)."
+            }
+            return verdicts[0].gaps.contains(.unmeasured)
                 ? "Client reads will show how fast values spread."
                 : "Everything is below the limits of both challenges."
         }

@@ -229,3 +229,16 @@ extension LatencyPane {
         if state.comparesTopologies { earlierRun = nil }
     }
 }
+
+extension ClusterSnapshot {
+    /// The stable latencies, as Maelstrom would measure them; nil until a read has missed a value,
+    /// because they are all zero before that.
+    var stableLatencies: LatencyHistogram? {
+        statistics.stable.maximum.map { $0 > .zero } ?? false ? statistics.stable : nil
+    }
+}
+
+extension RunFigures {
+    /// The suffix of a title if the statistics were reset by a change: `, since 1:12`.
+    var sinceNote: String { since > .zero ? ", since \(since.briefClock)" : "" }
+}

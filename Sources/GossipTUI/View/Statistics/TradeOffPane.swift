@@ -58,7 +58,7 @@ struct TradeOffPane: Pane {
     func summary(within columns: Int) -> StyledText {
         guard let place else { return .faint("nothing measured yet") }
         let verdicts = (isChallenge ? ChallengeLimits.all : []).map { limits in
-            let status = ChallengeVerdict(limits: limits, snapshot: snapshot).status
+            let status = Outcome(of: snapshot, under: limits).status
             return .label("\(limits.name) ") + StyledText(status.glyph, status.style)
         }
         let long = StyledText.joining(Self.statistics(of: place, " per operation") + verdicts)

@@ -15,6 +15,9 @@ package struct ConsistencyModel: Hashable, Sendable {
         self = model
     }
 
+    /// Returns true if this model forbids every anomaly that `other` forbids.
+    package func implies(_ other: ConsistencyModel) -> Bool { types.isSuperset(of: other.types) }
+
     private init(
         _ name: String, _ forms: Set<Cycle.Form> = [], _ time: Cycle.Time = .none,
         _ types: Set<String> = []

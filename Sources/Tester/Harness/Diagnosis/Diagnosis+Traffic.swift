@@ -100,25 +100,10 @@ extension Diagnosis {
     /// Returns the redundancy, the batch size, the hops and the waits of values, as a clause.
     private func spread(in flow: ValueFlow) -> String {
         let arrived = flow.carriers.filter { $0.message.arrival != nil }
-            .sorted { $0.message.arrival ?? 0 < $1.message.arrival ?? 0 }
-        var known: [String: ValueSet] = [:]
-        var firstArrivals: [String: [ValueID: (hops: Int, at: Instant)]] = [:]
-        for (value, request) in flow.additions {
-            _ = known[request.destination, default: ValueSet()].insert(value)
-            firstArrivals[request.destination, default: [:]][value] = (0, request.sentAt)
-        }
-        var (waits, maxHops, copyCount) = ([TimeSpan](), 0, 0)
-        for carrier in arrived {
-            let (message, receiver) = (carrier.message, carrier.message.destination)
-            copyCount += carrier.values.count
-            for value in carrier.values.subtracting(known[receiver] ?? ValueSet()) {
-                guard let source = firstArrivals[message.sender]?[value] else { continue }
-                _ = known[receiver, default: ValueSet()].insert(value)
-                firstArrivals[receiver, default: [:]][value] = (source.hops + 1, message.time)
-                waits.append(message.sentAt - source.at)
-                maxHops = max(maxHops, source.hops + 1)
-            }
-        }
+        let copyCount = arrived.reduce(0) { $0 + $1.values.count }
+        let deliveries = flow.deliveries
+        let waits = deliveries.map(\.lastWait)
+        let maxHops = deliveries.map(\.path.hopCount).max() ?? 0
         let ratio = { (count: Int) in (Double(copyCount) / Double(max(1, count))).fixed(1) }
         return "a message with values has \(ratio(arrived.count)) of them, and each node gets a "
             + "value \(ratio(waits.count)) times; a value takes up to \(maxHops.of("hop")), and "

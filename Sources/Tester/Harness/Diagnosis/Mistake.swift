@@ -94,8 +94,10 @@ package struct Mistake: Hashable, Sendable {
         /// Nodes that forward a value each time it arrives.
         case forwardingLoop = "forwarding-loop"
         case flood
-        /// Values cost more messages or time than a challenge allows.
+        /// Values cost more messages than a challenge allows.
         case tooCostly = "too-costly"
+        /// Values take longer than a challenge allows.
+        case tooSlow = "too-slow"
         /// The node prints too much to standard error.
         case errorFlood = "error-flood"
     }
@@ -166,7 +168,7 @@ extension Mistake.Kind {
         miscount, overwriting, okAfterFailure, doubleChange, staleRead, divergentReplicas,
         mixedSteps, staleCopy,
         repeatedIdentifier, changedValue, ignoredComparison, missingKey, wrongPoll, wrongOffset,
-        endlessRetransmission, forwardingLoop, tooCostly,
+        endlessRetransmission, forwardingLoop, tooCostly, tooSlow,
     ]
 
     /// The kinds that may be a mere consequence of a decisive mistake.

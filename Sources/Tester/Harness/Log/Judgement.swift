@@ -5,10 +5,11 @@ import Workloads
 
 /// The verdict on a run of real nodes in words.
 package struct Judgement: Hashable, Sendable {
-    /// The limits of a challenge, and the limits that a run exceeds.
-    package struct Costs: Hashable, Sendable {
-        package let limits: ChallengeLimits
-        package let excesses: [ChallengeLimits.Excess]
+    /// The verdict in one challenge.
+    package struct ChallengeResult: Hashable, Sendable {
+        package let name: String
+        package let limits: ChallengeLimits?
+        package let verdict: ChallengeVerdict
     }
 
     /// The verdict in capitals, such as `VALID`.
@@ -24,11 +25,10 @@ package struct Judgement: Hashable, Sendable {
     package internal(set) var defect: String?
     /// The name of the run's own challenge; nil for none.
     package internal(set) var challenge: String?
-    /// True if that challenge requires partitions, and no link was cut.
-    package internal(set) var lacksPartitions = false
-    /// The costs under each challenge whose limits apply. An invalid run fails these challenges
-    /// too.
-    package internal(set) var costs: [Costs] = []
+    /// The verdicts in that challenge, and in the others whose limits are meant for the run.
+    package internal(set) var results: [ChallengeResult] = []
+    /// A mistake that Maelstrom accepts in a valid run, as a clause; nil if there is none.
+    package internal(set) var remark: String?
     /// The counterexample of the first anomaly; nil if there is none, or if a mistake explains
     /// more.
     package internal(set) var counterexample: Counterexample?
@@ -39,15 +39,21 @@ package struct Judgement: Hashable, Sendable {
     /// Maelstrom's stable latencies.
     package internal(set) var stableLatencies = LatencyHistogram(ofMilliseconds: [])
 
-    /// The costs in the run's own challenge or, if that has no limits, in all.
-    package var decisiveCosts: [Costs] {
-        let own = costs.filter { $0.limits.shortName == challenge }
-        return own.isEmpty ? costs : own
+    /// The verdict in the run's own challenge. If it has none, it may pass any of the `results`.
+    package var decisiveResults: [ChallengeResult] {
+        results.filter { challenge == nil || $0.name == challenge }
     }
 
-    /// False if the run exceeds limits in each of `decisiveCosts`.
-    package var isWithinLimits: Bool {
-        costs.isEmpty || decisiveCosts.contains(where: \.excesses.isEmpty)
+    /// The missed limits that keep the run from passing; empty if it may still pass a challenge.
+    package var excesses: [ChallengeLimits.Excess] {
+        let all = decisiveResults.map(\.verdict.excesses)
+        return all.contains([]) ? [] : all.flatMap(\.self)
+    }
+
+    /// The reasons why the run is not judged; empty if it has passed or failed.
+    package var gaps: [ChallengeVerdict.Gap] {
+        let verdicts = decisiveResults.map(\.verdict)
+        return verdicts.contains(.passed) ? [] : verdicts.map(\.gaps).first { !$0.isEmpty } ?? []
     }
 
     /// Returns the judgement on a run that could not start.
@@ -66,23 +72,29 @@ extension TestRecord {
             judgement.isValid = verdict.validity == .valid
         }
         (judgement.cause, judgement.mistakes, judgement.defect) = (cause, causes, defect)
-        (judgement.challenge, judgement.costs) = (plan.challenge, costs(findings.stableLatencies))
-        judgement.lacksPartitions = plan.requiresPartitions && !hasCutLinks
+        judgement.challenge = plan.challenge
+        judgement.results = challengeResults(isValid: judgement.isValid, findings)
         judgement.stableLatencies = LatencyHistogram(ofMilliseconds: findings.stableLatencies)
         if cause?.kind.isDecisive != true {
             judgement.counterexample = findings.firstAnomaly.map { Counterexample($0, in: plan) }
         }
-        if judgement.isValid == true && !judgement.isWithinLimits {
-            let names = judgement.decisiveCosts.map(\.limits.shortName).joined(separator: " or ")
-            judgement.reason += ", but too costly or slow for \(names)"
-            judgement.cause = costMistake
-            judgement.mistakes += [costMistake].compactMap(\.self)
+        // A defect may be the reason for the missed limits, so it stays the only cause.
+        if judgement.isValid == true, judgement.defect == nil, !judgement.excesses.isEmpty {
+            let causes = self.causes(of: judgement.excesses)
+            let faults = causes.map { $0.kind == .tooSlow ? "too slow" : "too costly" }
+            let names = judgement.decisiveResults.map(\.name).joined(separator: " or ")
+            judgement.reason += judgement.remark == nil ? ", but " : "; also "
+            judgement.reason += "\(faults.joined(separator: " and ")) for \(names)"
+            judgement.cause = causes.first
+            judgement.mistakes += causes
         }
         return judgement
     }
 
-    /// True if the run is valid, within the limits of its challenge, and without a `defect`.
-    package var isPassed: Bool { exitStatus == 0 && judgement.isWithinLimits && defect == nil }
+    /// True if the run is valid and has no `defect`, and has passed its challenge if it has one.
+    package var isPassed: Bool {
+        exitStatus == 0 && defect == nil && judgement.excesses.isEmpty && judgement.gaps.isEmpty
+    }
 
     /// The proof that the nodes are broken, whatever Maelstrom's verdict is, as a clause; nil if
     /// there is none.
@@ -113,35 +125,7 @@ extension TestRecord {
         guard let reason = remark.map({ "as in Maelstrom, but \($0)" }) ?? reason else {
             return Judgement(word: word, reason: verdict.reason)
         }
-        return Judgement(word: word, reason: reason, result: verdict.reason)
-    }
-
-    /// Returns the costs under the challenges whose limits apply to this run.
-    private func costs(_ latencies: [Int]) -> [Judgement.Costs] {
-        guard isJudged, !isChanged, !plan.isStressed, ChallengeLimits.areMeant(for: plan.scenario),
-            plan.scenario.faults.isEmpty, plan.scenario.nemesis.families.isEmpty
-        else { return [] }
-        let meant = ChallengeLimits.all.filter {
-            Challenge.named($0.shortName)?.workload.name == plan.workload.name
-        }
-        return meant.map { limits in
-            let excesses = limits.excesses(in: measurements.traffic, stableLatencies: latencies)
-            return Judgement.Costs(limits: limits, excesses: excesses)
-        }
-    }
-
-    /// The cost per value, compared with a star, which is the cheapest topology without batching.
-    private var costMistake: Mistake? {
-        guard let count = measurements.traffic.messagesPerBroadcast else { return nil }
-        let others = plan.names.count - 1
-        let latency = Int(plan.scenario.network.latency.meanMilliseconds)
-        return Mistake(
-            .tooCostly, of: Mistake.allNodes, at: end,
-            "sent \(Int(count.rounded())) messages per value",
-            advice:
-                "For comparison, a value needs \(others) messages and 2 hops of \(latency) ms over a "
-                + "star, where one node forwards everything. Batches save messages, and add up to "
-                + "their interval to each hop.")
+        return Judgement(word: word, reason: reason, result: verdict.reason, remark: remark)
     }
 
     /// A mistake that Maelstrom accepts in a valid run, or the number of requests without a reply;

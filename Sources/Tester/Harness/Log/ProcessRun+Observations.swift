@@ -24,7 +24,7 @@ extension ProcessRun {
         if record.isJudged || monitor.isStorm {
             found += [diagnosis.observationOfRetransmission()].compactMap(\.self)
         }
-        if monitor.isStorm || record.exitStatus == 0 && !record.judgement.isWithinLimits {
+        if monitor.isStorm || (record.exitStatus == 0 && !record.judgement.excesses.isEmpty) {
             found += [diagnosis.observationOfCosts()].compactMap(\.self)
         }
         return Observation.Kind.allCases.flatMap { kind in found.filter { $0.kind == kind } }

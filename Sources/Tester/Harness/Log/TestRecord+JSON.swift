@@ -167,7 +167,13 @@ extension TestRecord {
             "skipped-us": JSONValue(skippedTime.microseconds),
             "real-time": virtualTimeObstacle.map { .string($0) } ?? .null,
             "observations": .array(observations.map(\.json)),
+            "slowest-path": slowestPathJSON,
         ]
+    }
+
+    private var slowestPathJSON: JSONValue {
+        guard let path = slowestPath else { return .null }
+        return ["hops": JSONValue(path.hopCount), "wait-us": JSONValue(path.wait.microseconds)]
     }
 
     /// Reads the run's outcome from the last line of its log.
@@ -178,6 +184,10 @@ extension TestRecord {
         skippedTime = .microseconds(Int64(line.value(at: "skipped-us")?.integer ?? 0))
         ends = line.value(at: "ends")?.list.compactMap(\.string) ?? []
         observations = line.value(at: "observations")?.list.compactMap { Observation($0) } ?? []
+        let path = ["hops", "wait-us"].compactMap { line.value(at: "slowest-path", $0)?.integer }
+        if path.count == 2, path.allSatisfy((0..<1 << 40).contains) {
+            slowestPath = DeliveryPath(hopCount: path[0], wait: .microseconds(Int64(path[1])))
+        }
     }
 
     /// The results with Maelstrom's names.

@@ -33,10 +33,8 @@ package struct TestRecord: Sendable {
     package private(set) var forwardCount = 0
     /// The counts of injected kills and pauses for each node.
     package private(set) var outageCounts: [NodeChange: [NodeID: Int]] = [:]
-    /// True if a link has been cut. A random partition may leave all nodes on one side.
-    package private(set) var hasCutLinks = false
-    /// True if the user changed options during the run, so that a challenge's limits do not apply.
-    private(set) var isChanged = false
+    /// The path of the slowest delivery; nil unless the run is too slow and its messages show it.
+    var slowestPath: DeliveryPath?
 
     /// True while a log is being read, until its last line, which alone says whether nodes exited.
     var lacksEnd = false
@@ -56,8 +54,6 @@ package struct TestRecord: Sendable {
         end = entry.instant
         switch entry.event {
         case .entered(let phase): self.phase = phase
-        case .changed: isChanged = true
-        case .cut(let links) where !links.isEmpty: hasCutLinks = true
         case .nodes(let nodes, let change) where change == .killed || change == .paused:
             for node in nodes { outageCounts[change, default: [:]][node, default: 0] += 1 }
         default: break
@@ -122,6 +118,13 @@ package struct TestRecord: Sendable {
         isJudged
             && (measurements.traffic.timeOutCount == 0
                 || verdict.findings.anomalies.contains { $0.isForbidden && $0.isCertain })
+    }
+
+    package var hasCutLinks: Bool { measurements.disturbances.hasCutLinks }
+
+    /// True if the run's challenge requires partitions, and the run has not had them.
+    package var lacksPartitions: Bool {
+        plan.requiresPartitions && !measurements.disturbances.hasRandomPartitions(in: plan.scenario)
     }
 
     /// True if the run was ended early, or its log is cut off.

@@ -200,6 +200,9 @@ package final class TestRun {
                 .map { note(.mistake($0)) }
         }
         record.observations = nodes.observe(diagnosis, in: record)
+        if record.judgement.cause?.kind == .tooSlow {
+            record.slowestPath = diagnosis.valueFlow?.slowestPath
+        }
         return news
     }
 

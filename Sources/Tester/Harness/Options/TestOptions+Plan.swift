@@ -70,13 +70,23 @@ extension TestOptions {
         let meaningless = history.given.filter { !known.contains($0) }
         let dashes: Set<Character> = ["‐", "‑", "‒", "–", "—", "―", "−"]
         let mistyped = arguments.filter { $0.first.map(dashes.contains) ?? false }
-        return idle.notes + [linkNote].compactMap(\.self)
+        let remarks: [String] = idle.notes + [linkNote, countNote].compactMap(\.self)
+        return remarks
             + meaningless.map { "'--\($0.rawValue)' has no meaning for this workload." }
             + mistyped.map { word in
                 let name = word.drop { dashes.contains($0) || $0 == "-" }
                 return "'\(word)' begins with a typographic dash, so it goes to the nodes as an "
                     + "argument, as in Maelstrom. If you mean the option, type '--\(name)'."
             }
+    }
+
+    /// A warning if the only name of a node is a number, which was probably meant as their count.
+    private var countNote: String? {
+        guard let names = try? nodeNames(count: nil), names.count == 1, Int(names[0]) != nil else {
+            return nil
+        }
+        return "the cluster is one node called '\(names[0])', as in Maelstrom. For that many "
+            + "nodes, give '--node-count \(names[0])'."
     }
 
     /// A warning if the program is a virtual environment's link to Python; nil otherwise.

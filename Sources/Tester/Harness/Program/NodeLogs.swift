@@ -1,4 +1,5 @@
 import Files
+import Platform
 import SystemPackage
 
 /// The files that hold the nodes' standard error.
@@ -16,11 +17,9 @@ package enum NodeLogs {
     /// it did. The node's later output is appended.
     static func cut(_ path: String, limit: Int64 = limit) -> Bool {
         // This runs for each node many times a second, and making a `FilePath` is slow.
-        guard
-            let file = try? unsafe path.withCString({
-                try unsafe FileDescriptor.open($0, .readWrite, options: .append)
-            })
-        else { return false }
+        let descriptor = unsafe Platform.open(path, O_RDWR | O_APPEND | O_CLOEXEC)
+        guard descriptor >= 0 else { return false }
+        let file = FileDescriptor(rawValue: descriptor)
         defer { try? file.close() }
         guard let length = try? file.seek(offset: 0, from: .end), length > limit,
             (try? file.resize(to: limit / 2)) != nil

@@ -74,10 +74,9 @@ package struct TestPlan: Sendable {
 
     var clientCount: Int { scenario.workload.clientCount ?? names.count }
 
-    /// True if the run's challenge requires partitions, and the user has chosen no other faults.
+    /// True if the run's challenge requires partitions.
     package var requiresPartitions: Bool {
         challenge.flatMap(Challenge.named)?.requiresPartitions == true && names.count > 1
-            && scenario.faults.isEmpty && scenario.nemesis.families.allSatisfy { $0 == .partition }
     }
 
     /// A new judge for the run.

@@ -5,10 +5,13 @@ extension TestPlan {
     /// The number of seeds among which one with a partition is sought.
     private static let seedCount: UInt64 = 50
 
-    /// The same test with a seed whose partitions cut a link; nil unless `requiresPartitions`.
+    /// The same test with partitions as its only faults, and a seed with which they cut a link; nil
+    /// unless `requiresPartitions`.
     package var partitioned: TestPlan? {
         guard requiresPartitions else { return nil }
         var plan = self
+        plan.scenario.faults = []
+        plan.scenario.nemesis = Nemesis()
         plan.scenario.nemesis.families = [.partition]
         // Faults do not depend on requests, so a few requests suffice.
         var probe = plan

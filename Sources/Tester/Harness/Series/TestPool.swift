@@ -46,8 +46,10 @@ package final class TestPool: Sendable {
         package var objection: Objection?
         /// The families of random faults that the run had.
         package var faultFamilies: [Nemesis.Family] = []
-        /// True if a link was cut.
-        package var hasCutLinks = false
+        /// True if the challenge requires partitions, and the run has not had them.
+        package var lacksPartitions = false
+        /// The reasons why the run is not judged in its challenge.
+        package var gaps: [ChallengeVerdict.Gap] = []
         /// True if the replies prove the nodes wrong, whatever size of test they are meant for.
         var isProof = false
 
@@ -217,7 +219,8 @@ extension TestPool.Outcome {
             virtualTimeObstacle: record.virtualTimeObstacle,
             isStressedInRealTime: record.isStressedInRealTime,
             errorLine: errors.first ?? record.failure, objection: objection,
-            faultFamilies: record.plan.scenario.nemesis.families, hasCutLinks: record.hasCutLinks,
+            faultFamilies: record.plan.scenario.nemesis.families,
+            lacksPartitions: record.lacksPartitions, gaps: record.judgement.gaps,
             isProof: record.isProof)
     }
 }

@@ -41,8 +41,8 @@ extension TestRecord {
                 ?? observations.first { $0.text == defect }?.kind.rawValue
             return .init(kind: kind?.replacing("-", with: " ") ?? "proven mistake", text: defect)
         }
-        guard exitStatus == 0, !isPassed else { return nil }
-        let names = judgement.decisiveCosts.map(\.limits.shortName).joined(separator: " and ")
+        guard exitStatus == 0, !judgement.excesses.isEmpty else { return nil }
+        let names = judgement.decisiveResults.map(\.name).joined(separator: " and ")
         return .init(kind: TestPool.Objection.excess, text: "the run exceeds limits of \(names)")
     }
 

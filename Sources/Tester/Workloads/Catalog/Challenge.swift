@@ -14,8 +14,8 @@ package struct Challenge: Sendable {
     var latency = 0
     /// True if the nemesis partitions the network.
     var hasPartitions = false
-    /// True if a second run, with partitions, must be valid too. Limits apply only to the first.
-    var hasSecondRun = false
+    /// The limits on messages and latency; nil if there are none.
+    package var limits: ChallengeLimits?
     /// True if every operation must succeed.
     package var isAvailable = false
     /// The number of clients for each node.
@@ -34,8 +34,10 @@ package struct Challenge: Sendable {
         Challenge(name: "3c", workload: broadcast, nodeCount: 5, rate: 10, hasPartitions: true),
         Challenge(
             name: "3d", workload: broadcast, nodeCount: 25, rate: 100, latency: 100,
-            hasSecondRun: true),
-        Challenge(name: "3e", workload: broadcast, nodeCount: 25, rate: 100, latency: 100),
+            limits: .challenge3d),
+        Challenge(
+            name: "3e", workload: broadcast, nodeCount: 25, rate: 100, latency: 100,
+            limits: .challenge3e),
         Challenge(
             name: "4", workload: CounterWorkload.growOnly, nodeCount: 3, rate: 100,
             hasPartitions: true),
@@ -63,7 +65,13 @@ package struct Challenge: Sendable {
     package static func named(_ name: String) -> Challenge? { all.first { $0.name == name } }
 
     /// True if nodes must pass a run with partitions.
-    package var requiresPartitions: Bool { hasPartitions || hasSecondRun }
+    package var requiresPartitions: Bool { hasPartitions || limits?.needsSecondRun == true }
+
+    package var rules: ChallengeRules {
+        var required = scenario
+        required.workload.clientCount = clientsPerNode * nodeCount
+        return ChallengeRules(required, limits: limits)
+    }
 
     /// The scenario of the challenge.
     package var scenario: Scenario {

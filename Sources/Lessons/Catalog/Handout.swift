@@ -32,11 +32,10 @@ package struct Handout {
         do throws(LessonError) {
             let document = try MarkdownDocument(source)
             removeComments(of: document)
-            let budget = WorkBudget()
             let ends = lesson.chapters.dropFirst().map(\.line) + [lines.count]
             var rest = document.blocks[...]
             for (chapter, end) in zip(lesson.chapters, ends) {
-                let result = try ChapterResult(chapter, within: budget)
+                let result = try ChapterResult(chapter)
                 if let mistake = chapter.mistakes(in: result).first { throw mistake }
                 rest = rest.drop { $0.line <= chapter.line }
                 try hide(chapter, Array(rest.prefix { $0.line < end }), end: end, result.readings)
@@ -162,8 +161,10 @@ package struct Handout {
     private mutating func warnOfAnswerKeys() {
         let nouns: Set = ["answer", "answers", "solution", "solutions"]
         for (number, line) in lines.enumerated() {
-            guard let line, !line.has("\n"), let label = line.labelAndText?.label else { continue }
-            let words = ColumnHeading(label).words
+            guard let line, !line.has("\n"), line.has(":") else { continue }
+            let words = line.prefix(200).prefix { $0 != ":" && $0 != "(" }.lowercased().split {
+                !$0.isLetter && !$0.isNumber
+            }.map { String($0) }
             guard words.count <= 2, words.contains(where: nouns.contains) else { continue }
             warnings.append("Line \(number) stays, and may give an answer away: \(line.excerpt).")
         }

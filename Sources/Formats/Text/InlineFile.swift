@@ -1,0 +1,29 @@
+import Files
+
+/// The contents of a file as one word, `inline:NAME:CONTENTS`, for a command that repeats a run
+/// without that file. Both parts are percent-encoded.
+struct InlineFile {
+    private static let prefix = "inline:"
+
+    let name: String
+    let contents: String
+
+    var word: String {
+        "\(Self.prefix)\(name.percentEncoded(keeping: "-/")):"
+            + contents.percentEncoded(keeping: "-/:=,")
+    }
+
+    /// Returns true if the file at `path` cannot be read again.
+    static func isNeeded(for path: String) -> Bool {
+        !LineFile.exists(at: path) || TextFile.mayBlock(path: path)
+    }
+}
+
+extension InlineFile {
+    /// Parses `word`; nil if it is anything else, such as a path.
+    init?(word: String) {
+        let parts = word.split(separator: ":", maxSplits: 2)
+        guard word.hasPrefix(Self.prefix), parts.count == 3 else { return nil }
+        self.init(name: parts[1].percentDecoded, contents: parts[2].percentDecoded)
+    }
+}

@@ -1,0 +1,11 @@
+/// The built-in puzzles whose rules have changed since a release.
+extension Lesson {
+    /// Returns the chapter as version 0.7.0 had it, and the change in words; nil if its rules are
+    /// the same.
+    package func earlierRule(of chapter: Chapter) -> (chapter: Chapter, change: String)? {
+        guard path == nil, name == "puzzles", chapter.name == "challenge-3e" else { return nil }
+        var earlier = chapter
+        earlier.puzzle?.seedCount = 1
+        return (earlier, "the rule has changed from one seed in 0.7.0 to ten")
+    }
+}

@@ -1,0 +1,84 @@
+import Checkers
+import Engine
+import Formats
+import Text
+import Workloads
+
+/// The verdicts in challenges, and the causes of missed limits.
+extension TestRecord {
+    /// Returns the verdicts in the run's own challenge, and in those whose limits are meant for it.
+    func challengeResults(isValid: Bool?, _ findings: Findings) -> [Judgement.ChallengeResult] {
+        let areLimitsMeant =
+            ChallengeLimits.areMeant(for: plan.scenario) && !plan.scenario.hasFaults
+            && !plan.isStressed
+        let challenges = Challenge.all.filter {
+            $0.name == plan.challenge
+                || (areLimitsMeant && $0.limits != nil && $0.workload.name == plan.workload.name)
+        }
+        // After a change, the metrics of the whole run mix two settings.
+        let isMeasured = isJudged && !measurements.disturbances.hasChanges
+        var values: [Metric: Double] = [:]
+        values[.messagesPerOperation] = measurements.traffic.messagesPerOperation
+        for entry in Quantiles(sorted: findings.stableLatencies).entries {
+            values[.stable(entry.share)] = Double(entry.value)
+        }
+        return challenges.map { challenge in
+            var evidence = ChallengeEvidence(
+                plan.scenario, measurements.disturbances, isValid: isValid
+            ) { [values] in isMeasured ? values[$0] : nil }
+            if isValid == true && defect != nil { evidence.failures.append(.defect) }
+            evidence.gaps += plan.options(differingFrom: challenge).map { .option($0) }
+            return Judgement.ChallengeResult(
+                name: challenge.name, limits: challenge.limits,
+                verdict: challenge.rules.verdict(on: evidence))
+        }
+    }
+
+    /// Returns a cause for each kind of limit among `excesses`, that of the latency first.
+    func causes(of excesses: [ChallengeLimits.Excess]) -> [Mistake] {
+        var causes: [Mistake] = []
+        let hop = plan.scenario.network.latency.mean
+        if excesses.contains(where: \.metric.isTime) {
+            let finding =
+                slowestPath.map { "the slowest value took \($0.text(withHopsOf: hop))" }
+                ?? "values take too many hops of \(hop.spaced), or wait too long for batches"
+            causes.append(
+                Mistake(
+                    .tooSlow, of: Mistake.allNodes, at: end, "are too slow: \(finding)",
+                    advice:
+                        "Over a star, where one node forwards everything, a value needs 2 hops. "
+                        + "A batch adds up to its interval to each hop."))
+        }
+        if excesses.contains(where: { !$0.metric.isTime }),
+            let count = measurements.traffic.messagesPerBroadcast
+        {
+            causes.append(
+                Mistake(
+                    .tooCostly, of: Mistake.allNodes, at: end,
+                    "sent \(Int(count.rounded())) messages per value",
+                    advice:
+                        "Over a tree or a star, a value needs \(plan.names.count - 1) messages. "
+                        + "Batches need fewer, because values share a message."))
+        }
+        return causes
+    }
+}
+
+extension TestPlan {
+    /// Returns the names of the tester's own options that make the run another or an easier test
+    /// than `challenge`.
+    fileprivate func options(differingFrom challenge: Challenge) -> [String] {
+        let model = challenge.consistencyModel.flatMap(ConsistencyModel.init(named:))
+        let hasModel = model.map { model in options.consistencyModels.contains { $0.implies(model) }
+        }
+        let differences: [(name: String, isDifferent: Bool)] = [
+            ("workload", workload.name != challenge.workload.name),
+            ("availability", challenge.isAvailable && availability != 1),
+            ("consistency-models", hasModel == false),
+            ("stress", isStressed && challenge.limits != nil), ("seq-kv", isSequential),
+        ]
+        let numbers: [String] = options.nonDefaultNumbers.map { "\($0.0)" }
+        return differences.filter(\.isDifferent).map(\.name)
+            + numbers.filter { name in workload.options.contains { $0.rawValue == name } }
+    }
+}

@@ -1,0 +1,54 @@
+"""A challenge is passed only if all its conditions were checked."""
+
+import random
+
+import pytest
+
+from judge import run
+from programs import LABORATORY, NODE
+
+SILENT = ["--dissemination", "none"]
+SLOW = ["--topology", "star", "--batch-interval", "3s", "--gossip-mode", "push"]
+OPTIONS = [
+    "--nodes 25", "--node-count 1", "--rate 1", "--rate 20", "--time-limit 0.1", "--latency 0",
+    "--nemesis duplicate", "--nemesis partition", "--stress", "--concurrency 1", "--recovery 30",
+    "--topology total", "--runs 2", "--format json"]
+
+
+def must_pass(challenge, options, node):
+    return run(
+        LABORATORY, "test", "--challenge", challenge, "--must-pass", "--seed", "1", *options,
+        "--bin", NODE, "--", *node)
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_a_slow_and_a_silent_node_never_pass(seed):
+    draw = random.Random(seed)
+    node, challenges = (SLOW, ["3d", "3e"]) if seed % 2 else (SILENT, ["3b", "3c", "3d", "3e"])
+    options = " ".join(draw.sample(OPTIONS, 3)).split()
+    assert must_pass(draw.choice(challenges), options, node).returncode in (1, 2)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("challenge", ["3a", "3b", "3c", "3d", "3e"])
+def test_our_node_passes(challenge):
+    ended = must_pass(challenge, [], [])
+    assert ended.returncode == 0, ended.stdout
+
+
+def test_a_number_as_the_name_of_a_node_is_no_cluster():
+    ended = must_pass("3e", ["--nodes", "25"], SILENT)
+    assert ended.returncode == 2
+    assert "not judged: it needs --node-count 25" in ended.stdout
+
+
+def test_another_fault_does_not_replace_the_partitions():
+    ended = must_pass("3c", ["--nemesis", "duplicate"], ["--dissemination", "flood"])
+    assert ended.returncode == 1 and "a second run" in ended.stdout
+
+
+def test_the_cause_belongs_to_the_limit_that_was_missed():
+    text = must_pass("3e", [], ["--topology", "heap"]).stdout
+    assert "too costly for 3e" in text and "messages per value" in text
+    text = must_pass("3d", [], ["--preset", "frontier-3e"]).stdout
+    assert "2 hops of 100 ms, and waited" in text and "messages per value" not in text
