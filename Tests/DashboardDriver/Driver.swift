@@ -20,6 +20,7 @@ import Synchronization
 /// | `wait MILLISECONDS` | a frame after that time |
 /// | `busy` | until the next `wait`, the model takes no turn and lays out no graph |
 /// | `search KEY` | a key that starts a background search, which then runs to its end |
+/// | `audit` | replays the session without a screen, and fails if its numbers differ |
 /// | `intro`, `replay FOLDER` | the start of the program, without arguments or with `--replay` |
 struct Driver {
     /// A clock that advances by a millisecond whenever it is read, so that time budgets run out.
@@ -88,6 +89,7 @@ struct Driver {
             (isBusy, input.elapsed) = (false, .milliseconds(numbers[0]))
             clock.advance(by: input.elapsed)
         case "busy": isBusy = true
+        case "audit": audit()
         case "intro":
             self = Driver()
             model.begin(with: .run(.intro), speed: .real)
@@ -100,6 +102,33 @@ struct Driver {
         if !isBusy { takeTurn(finishingSearch: verb == "search") }
         let canvas = ClusterLayout.$avoidsWaiting.withValue(isBusy) { render(shown) }
         precondition(canvas.columns == shown.columns && canvas.rows == shown.rows)
+    }
+
+    /// Compares the figures that the panes were given with those of the replayed session.
+    private func audit() {
+        guard !isBusy, shown.realNodes == nil else { return }
+        let history = model.clusters.first.history
+        guard history.isLive else { return }
+        let replay = model.clusters.first.session.history.run
+        let (seen, expected) = (shown.snapshot, replay.snapshot(newest: 0))
+        precondition(seen.statistics == expected.statistics, "the statistics differ")
+        precondition(seen.valueStates == expected.valueStates, "the states of values differ")
+        let (periods, report) = (replay.stretches.map(\.statistics), replay.report)
+        precondition(
+            periods.map(\.deliveries.count).reduce(0, +) == report.deliveries.count,
+            "a delivery is in no period, or in two")
+        precondition(
+            periods.compactMap(\.deliveries.maximum).max() == report.deliveries.maximum,
+            "the slowest delivery differs")
+        if periods.count == 1, seen.statistics.since == .zero {
+            precondition(seen.statistics.traffic == report.traffic, "the messages differ")
+        }
+        guard report.traffic.downCount == 0, !seen.nodeStates.contains(.down),
+            let slowest = report.propagation.latencies[1]
+        else { return }
+        precondition(
+            periods.contains { $0.propagation.maximum ?? .zero >= slowest },
+            "the slowest value is in no period")
     }
 
     private mutating func press(_ keys: [Key]) {

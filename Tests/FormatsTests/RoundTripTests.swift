@@ -13,6 +13,7 @@ import Testing
         "--gossip-mode push --batch-interval 20ms --nemesis loss", "--preset memberlist-lan",
         "--dissemination gossipsub --flood-publish", "--dissemination plumtree",
         "--dissemination rumor", "--preset epidemic", "--dissemination infect-and-die",
+        "--dissemination acked-flood",
     ]
     /// The settings that name files have the same test in `Tests/Lab/test_repeat.py`.
     private static let ofFiles = [

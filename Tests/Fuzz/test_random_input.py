@@ -1,4 +1,5 @@
-"""Random keys, drags, commands and resizes against the dashboard's model, which must not crash.
+"""Random keys, drags, commands and resizes against the dashboard's model, which must not crash,
+and whose numbers must be those of the same session without a screen.
 
 `DashboardDriver` plays them without a terminal or a clock, so a seed always gives the same screens.
 A failure is shrunk to the shortest sequence of its lines that still fails.
@@ -133,6 +134,8 @@ def session(name, seed):
     lines = list(opening)
     for count in range(1, 151):
         lines += random_input(chance, commands)
+        if count % 25 == 0:
+            lines += ["wait 30", "audit"]
         # Random keys soon leave a mode. Most changes also discard the minimal run.
         if count % 25 == 0 and mode == "minimal-run":
             lines += ["intro", "key Esc", *opening]
@@ -167,3 +170,10 @@ def test_a_failure_is_shrunk_to_the_lines_that_cause_it():
     assert shrink(list(range(100)), lambda rest: {7, 8, 93} <= set(rest)) == [7, 8, 93]
     with pytest.raises(pytest.fail.Exception, match="<<'END'\nnonsense 0 0\nEND"):
         situations(["key t", "nonsense 0 0", "key p"])
+
+
+@pytest.mark.smoke
+def test_a_value_that_a_partition_delays_is_counted():
+    lines = ["command gossip-mode none", "command speed 1", "key b", "wait 100",
+             "command gossip-mode push", "key p", *["wait 100"] * 15, "key p", *["wait 100"] * 60]
+    assert situations([*lines, "audit"])[-1][0] == "playground"

@@ -52,3 +52,8 @@ def test_the_cause_belongs_to_the_limit_that_was_missed():
     assert "too costly for 3e" in text and "messages per value" in text
     text = must_pass("3d", [], ["--preset", "frontier-3e"]).stdout
     assert "2 hops of 100 ms, and waited" in text and "messages per value" not in text
+
+
+def test_an_acknowledged_flood_survives_partitions_without_anti_entropy():
+    ended = must_pass("3c", [], ["--dissemination", "acked-flood", "--gossip-mode", "none"])
+    assert ended.returncode == 0, ended.stdout

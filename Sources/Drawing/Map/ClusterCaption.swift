@@ -81,6 +81,11 @@ package struct ClusterCaption {
                 + .metric("\(focus.value)")
                 + .label(time.map { " after \($0.wholeMilliseconds) ms." } ?? ".")
         }
+        if case let state = snapshot.valueStates.state(of: focus.value), state.isStranded {
+            return .label("Value ") + .metric("\(focus.value)") + .label(" \(state.predicate()): ")
+                + .metric("\(focus.holderCount.grouped) of \(live.grouped)")
+                + .label(hasAge ? " have it." : ".")
+        }
         let audience = snapshot.blockedLinks.isEmpty ? live : snapshot.audience(of: focus).count
         if audience < live && focus.holderCount > 0 {
             let share = StyledText.metric("\(audience.grouped) of \(live.grouped)")
@@ -109,7 +114,7 @@ package struct ClusterCaption {
             let words = snapshot.declaredDeadCount.grouped("live node is", plural: "live nodes are")
             return StyledText("\(words) declared dead.", .fail)
         }
-        let others = snapshot.recentValues.filter { $0.value != focus?.value }
+        let others = snapshot.valueStates.incomplete.filter { $0.value != focus?.value }
         // The first sentence already covers nodes that lack only the value in focus.
         let count = snapshot.outdatedNodes.count { node in
             focus?.holders.contains(node) ?? true

@@ -184,8 +184,8 @@ package struct ClusterPane {
     /// lacks it, and those that did so in the last few hops' time, so that they can be noticed.
     var repairPaths: [(source: NodeID, destination: NodeID)] {
         let spreading = snapshot.scenario.broadcastProtocol
-        // A lazy repair follows the links, like any other message.
-        guard let focus, spreading.repairsLosses || spreading.traits.lazyRepair == nil else {
+        // The repair of a protocol follows the links, like any other message.
+        guard let focus, spreading.repair?.scope ?? .allValues == .allValues else {
             return []
         }
         let hop = snapshot.scenario.network.meanLatencies.upperBound

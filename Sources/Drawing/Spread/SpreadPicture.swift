@@ -250,7 +250,7 @@ package struct SpreadPicture {
             return .faint(texts.first { $0.columns <= columns } ?? "")
         }
         let spreading = map.snapshot.scenario.broadcastProtocol
-        let exchange = spreading.antiEntropy == nil ? spreading.traits.lazyRepair : nil
+        let exchange = spreading.repair?.name
         var notes: [StyledText] = []
         func explain(_ glyph: Unicode.Scalar, _ style: Style, _ words: String, if isShown: Bool) {
             if isShown { notes.append(.sign(glyph, style) + .faint(" \(words)")) }

@@ -14,8 +14,8 @@ public struct ClusterSnapshot: Hashable, Sendable {
     public var sides: [Int]
     /// Entry i is the state of node i: running, paused or down.
     public var nodeStates: [NodeState]
-    /// The live nodes that lack an old value which has stopped spreading. With more than
-    /// a thousand incomplete values, only the newest of them count.
+    /// The live nodes that lack a value which has stopped spreading, is blocked by a fault, or
+    /// waits for a repair.
     public var outdatedNodes: NodeSet
     /// The active faults, in the order in which they began, with the nodes drawn for them.
     public var faults: [Fault]
@@ -32,6 +32,7 @@ public struct ClusterSnapshot: Hashable, Sendable {
     public var omittedMessageCount: Int
     /// The statistics since topology, protocol, network or rate last changed.
     package var statistics: RunFigures
+    package private(set) var valueStates = ValueStates()
     package var disturbances = Disturbances()
     /// The names of the nodes.
     public var names = NodeNames()
@@ -186,14 +187,9 @@ struct Transfer {
 }
 
 extension ClusterSnapshot {
-    /// Adds the messages in flight. Marks a node as outdated if it lacks a value that is older than
-    /// `gracePeriod` and no longer spreading. `isPending` returns true for a value that nodes are
-    /// about to send.
-    mutating func add(
-        _ transfers: [Transfer], _ ledger: SpreadLedger, gracePeriod: TimeSpan,
-        isPending: (ValueID) -> Bool = { _ in false }
-    ) {
-        let incomplete = ledger.newestIncomplete(atMost: 1_000)
+    /// Adds the messages in flight.
+    mutating func add(_ transfers: [Transfer], _ ledger: SpreadLedger) {
+        let incomplete = valueStates.incomplete.suffix(1_000)
         // Keys are cheaper to sort than messages.
         var keys = transfers.enumerated().map {
             (due: $1.due, number: $1.message.number, index: $0)
@@ -205,8 +201,6 @@ extension ClusterSnapshot {
                 transfer.message, role: role(of: transfer.message, incomplete, in: ledger),
                 arrivesAt: transfer.due, fate: fate(of: transfer))
         }
-        let old = incomplete.filter { $0.acceptedAt + gracePeriod <= now && !isPending($0.value) }
-        outdatedNodes = nodes(lacking: old, in: ledger)
     }
 
     private func fate(of transfer: Transfer) -> InFlightMessage.Fate {
@@ -225,7 +219,7 @@ extension ClusterSnapshot {
 
     /// Returns the role of `message`; `incomplete` are the values that some live node lacks.
     private func role(
-        of message: Message, _ incomplete: [ValueSpread], in ledger: SpreadLedger
+        of message: Message, _ incomplete: ArraySlice<ValueStates.Entry>, in ledger: SpreadLedger
     ) -> InFlightMessage.Role {
         let isNew: Bool
         if case .one(let value) = message.content.payload {
@@ -240,20 +234,15 @@ extension ClusterSnapshot {
         return purpose == .repair ? .repair : .useful
     }
 
-    /// Returns the live nodes that lack one of the `old` values, unless it is still spreading.
-    private func nodes(lacking old: [ValueSpread], in ledger: SpreadLedger) -> NodeSet {
-        guard !old.isEmpty else { return NodeSet() }
-        var spreading = ValueSet()
-        for message in messages where message.role == .useful && message.fate == .arrives {
-            for value in message.content.values
-            where !ledger.holders(of: value).contains(message.destination) {
-                _ = spreading.insert(value)
-            }
-        }
+    /// Sets the states of values, and the `outdatedNodes` that follow from them.
+    package mutating func use(_ states: ValueStates) {
+        valueStates = states
+        outdatedNodes = NodeSet()
+        let missing = states.incomplete.filter { $0.state.isStranded || phase == .finished }
+        guard !missing.isEmpty else { return }
         let live = NodeSet(
-            nodeStates.indices.lazy.filter { nodeStates[$0] != .down }.map(NodeID.init))
-        let informed = old.lazy.filter { !spreading.contains($0.value) }
-            .reduce(live) { $0.intersection($1.holders) }
-        return live.intersection(informed.complement(nodeCount: scenario.nodeCount))
+            nodeStates.indices.filter { nodeStates[$0] != .down }.map(NodeID.init))
+let informed = missing.reduce(live) { $0.intersection($1.holders) }
+        outdatedNodes = live.intersection(informed.complement(nodeCount: scenario.nodeCount))
     }
 }

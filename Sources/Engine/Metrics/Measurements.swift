@@ -7,6 +7,9 @@ public struct Measurements: Sendable {
 
     package private(set) var disturbances = Disturbances()
 
+    private(set) var faults = FaultLog()
+    var periods = PeriodRule()
+
     /// The payload size of a value in bytes, in addition to its number.
     private let valueSize: Int
     private(set) var deliveries = DeliveryLatencies()
@@ -16,7 +19,7 @@ public struct Measurements: Sendable {
     private var trafficBefore = TrafficCounts()
     /// The counts since then of messages that only disseminate older values.
     private var olderTraffic = TrafficCounts()
-    /// The redundant copies since then, up to the newest broadcast.
+    /// The redundant copies of the whole run, up to the newest broadcast.
     private var earlierRedundantCount = 0
     private var since = Instant.zero
     private var valueCountBefore = 0
@@ -63,14 +66,38 @@ public struct Measurements: Sendable {
             propagation: propagation, stable: stable,
             oldestIncompleteAge: oldestAge,
             sentPerQuarterSecond: sendRate.wholeQuarters(at: now))
-        (statistics.deliveries, statistics.nodeCount) = (deliveries.sinceChange, ledger.nodeCount)
-        statistics.earlierRedundantCount = earlierRedundantCount
+        (statistics.deliveries, statistics.nodeCount) = (deliveries.sinceChange, participantCount)
         statistics.incompleteCount =
             oldest == nil ? 0 : ledger.incompleteCount(from: firstOpenValue)
         statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(from: valueCountBefore)
         statistics.slowestValue =
             oldestAge ?? .zero > propagation.maximum ?? .zero ? oldest?.value : slowestComplete
         return statistics
+    }
+
+    /// The redundant copies since the newest broadcast.
+    var newestRedundantCount: Int { traffic.redundantCopies - earlierRedundantCount }
+
+    /// The number of nodes, without those that have been down since before the first value.
+    var participantCount: Int {
+        guard ledger.liveCount < ledger.nodeCount, ledger.valueCount > 0 else {
+            return ledger.nodeCount
+        }
+        let start = ledger.spread(of: ValueID(0)).acceptedAt
+        return ledger.nodeCount
+            - faults.crashes.count { $0.start <= start && $0.end == .distantFuture }
+    }
+
+    /// The fraction of the deliveries that took place, among the nodes that were up when a value
+    /// was accepted; nil if none was due.
+    var deliveredShare: Double? {
+        var dueCount = ledger.acceptedCount * (ledger.nodeCount - 1)
+        if crashCount > 0, case let times = ledger.acceptanceTimes {
+            for crash in faults.crashes {
+                dueCount -= times.count { crash.start <= $0 && $0 < crash.end }
+            }
+        }
+        return dueCount > 0 ? min(1, Double(deliveries.dueCount) / Double(dueCount)) : nil
     }
 
     /// Returns the number of values whose records are not shared with `previous`, an earlier state.
@@ -117,7 +144,7 @@ public struct Measurements: Sendable {
     @inline(__always)
     mutating func noteLearning(of value: ValueID, at node: NodeID, instant: Instant) {
         checker.learn(value, at: node)
-        if crashCount > 0 { deliveries.learn(value, at: node, instant: instant) }
+        if crashCount > 0 { deliveries.learn(value, at: node, instant: instant, faults) }
     }
 
     mutating func countSent(
@@ -143,6 +170,13 @@ public struct Measurements: Sendable {
     private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
         disturbances.record(event)
         switch event {
+        // `crash` records it, since the simulation also calls that directly.
+        case .nodes(_, .killed), .invoked, .completed: break
+        default:
+            if case .dropped = event { faults.cover(valueCount: ledger.valueCount) }
+            faults.record(event, at: instant)
+        }
+        switch event {
         case .sent, .delivered, .learned: preconditionFailure("`fold` must handle \(event)")
         case .dropped(let message, .cut):
             traffic.cutCount += 1
@@ -167,10 +201,8 @@ public struct Measurements: Sendable {
         case .failed:
             traffic.replyCount += 1
             checker.skip()
-        case .changed(.nemesis):
-            break
-        case .changed:
-            resetStatistics(at: instant)
+        case .changed(let change):
+            if periods.begins(with: change) { resetStatistics(at: instant) }
         case .nodes(let nodes, .killed):
             crash(nodes, at: instant)
         case .nodes(let nodes, .restarted):
@@ -199,8 +231,7 @@ public struct Measurements: Sendable {
         case .broadcast:
             traffic.broadcastCount += 1
             earlierRedundantCount =
-                traffic.redundantCopies - trafficBefore.redundantCopies
-                - olderTraffic.redundantCopies
+                traffic.redundantCopies
         case .read: traffic.readCount += 1
         case .call: traffic.callCount += 1
         }
@@ -215,7 +246,7 @@ public struct Measurements: Sendable {
             if value.index < valueCountBefore { olderTraffic.usefulCopies += 1 }
         }
         checker.learn(value, at: node)
-        deliveries.learn(value, at: node, instant: instant)
+        deliveries.learn(value, at: node, instant: instant, faults)
         if let latency = ledger.learn(value, at: node, instant: instant) {
             complete(value, after: latency)
         }
@@ -226,6 +257,7 @@ public struct Measurements: Sendable {
     /// `holdings` supplies the holders if the ledger only counts.
     mutating func crash(_ nodes: NodeSet, at instant: Instant, _ holdings: Holdings? = nil) {
         crashCount += 1
+        faults.record(.nodes(nodes, .killed), at: instant)
         disturbances.hasFaults = true
         for node in nodes {
             deliveries.crash(node, holding: holdings?.values(at: node) ?? ledger.values(at: node))
@@ -240,7 +272,6 @@ public struct Measurements: Sendable {
         while firstOpenValue < ledger.valueCount, ledger.isComplete(ValueID(firstOpenValue)) {
             firstOpenValue += 1
         }
-        guard value.index >= valueCountBefore else { return }
         if slowestComplete == nil || latency > propagation.maximum ?? .zero {
             slowestComplete = value
         }
@@ -249,8 +280,8 @@ public struct Measurements: Sendable {
         stable.record(.milliseconds(checker.stableLatency(ofComplete: value).microseconds / 1_000))
     }
 
-    /// Resets the statistics after a change. Values accepted earlier are excluded, because they
-    /// would measure a mix of the old and new settings.
+    /// Resets the statistics after a change. The messages of earlier values are excluded, but
+    /// a latency counts in the period in which it ends.
     private mutating func resetStatistics(at instant: Instant) {
         trafficBefore = traffic
         deliveries.reset()
@@ -272,14 +303,12 @@ public struct RunFigures: Hashable, Sendable {
     /// older values.
     public var traffic = TrafficCounts()
     /// The times from accepting a value until every live node held it for the first time, for each
-    /// value accepted since then that got that far.
+    /// value that has got that far since then.
     public var propagation = LatencyHistogram()
     /// The times from accepting a value until each other node had it.
     package var deliveries = LatencyHistogram()
-    /// The number of nodes in the cluster.
+    /// The number of nodes, without those that never ran.
     var nodeCount = 0
-    /// The redundant copies before the newest broadcast.
-    var earlierRedundantCount = 0
     /// Maelstrom's stable latencies of the values in `propagation`. Reads sample them, so a
     /// value's stable latency never exceeds its propagation latency.
     ///

@@ -33,6 +33,8 @@ public struct SpreadLedger: Sendable {
     /// The number of the first value that a live node may lack; every live node holds all earlier
     /// ones.
     private(set) var firstOpen = 0
+    /// The number of values that a node has accepted.
+    private(set) var acceptedCount = 0
 
     init(nodeCount: Int, keepsHolders: Bool = true) {
         self.nodeCount = nodeCount
@@ -48,8 +50,10 @@ public struct SpreadLedger: Sendable {
     mutating func learn(_ value: ValueID, at node: NodeID, instant: Instant) -> TimeSpan? {
         while value.index >= entries.count { entries.append(Entry()) }
         let keepsHolders = keepsHolders
+        var isFirst = false
         let holderCount = entries.update(value.index) { entry in
             if entry.origin == nil {
+                isFirst = true
                 entry.origin = node
                 entry.acceptedAt = instant
             }
@@ -57,6 +61,7 @@ public struct SpreadLedger: Sendable {
             entry.holderCount += 1
             return entry.holderCount
         }
+        if isFirst { acceptedCount += 1 }
         return holderCount >= nearlyAllCount ? advance(value, to: holderCount, instant) : nil
     }
 
@@ -236,10 +241,20 @@ extension SpreadLedger {
             .map { (ValueID($0), entries[$0].acceptedAt) }
     }
 
-    /// Returns the newest accepted values that some live node lacks, newest first, at most `count`.
-    func newestIncomplete(atMost count: Int) -> [ValueSpread] {
-        (firstOpen..<max(firstOpen, entries.count)).reversed().lazy.filter(isIncomplete)
-            .prefix(count).map { spread(of: ValueID($0)) }
+    /// Returns the accepted values that some live node lacks, ascending. `holdings` supplies the
+    /// holders if the ledger only counts.
+    func incompleteSpreads(_ holdings: Holdings? = nil) -> [ValueSpread] {
+        (firstOpen..<max(firstOpen, entries.count)).filter(isIncomplete).map { index in
+            var spread = spread(of: ValueID(index))
+            if let holdings { spread.holders = holdings.holders(of: spread.value) }
+            spread.holderCount = entries[index].holderCount
+            return spread
+        }
+    }
+
+    /// The times at which values were accepted.
+    var acceptanceTimes: [Instant] {
+        entries.indices.filter { isAccepted(ValueID($0)) }.map { entries[$0].acceptedAt }
     }
 
     private func isIncomplete(_ index: Int) -> Bool {

@@ -4,9 +4,9 @@ package struct ValueCost: Hashable, Sendable {
     package var messageCount: Double
     /// The number of useful messages per value: messages that brought their receiver a new value.
     package var usefulCount: Double
-    /// The part of `messageCount` that nodes sent while idle: after the clients had stopped and
-    /// the last value had arrived. It depends on the length of the recovery, not on the values.
-    package var idleCount = 0.0
+    /// The redundant copies per value, without the newest value; nil unless values are being sent
+    /// one at a time.
+    var redundantCount: Double?
 
     /// Creates a cost.
     package init(messageCount: Double, usefulCount: Double) {
@@ -36,17 +36,12 @@ struct CostLog: Sendable {
     /// The number of values that nodes have accepted, in all and before the last change.
     private var acceptedCount = 0
     private var acceptedCountBefore = 0
-    /// True once clients have stopped.
-    var isRecovering = false
-    /// The messages since then, and since the latest arrival, that disseminate no value.
-    private var idleCount = 0
 
     /// Counts a message that was sent.
     @inline(__always)
     mutating func countSent(_ content: Message.Content) {
         let first = content.kind == .dissemination ? content.firstValue : nil
         update(first) { $0.sentCount += 1 }
-        if first == nil && isRecovering { idleCount += 1 }
         switch content.payload {
         case .one(let value): update(value) { $0.copyCount += 1 }
         case .batch(let values), .difference(let values, _):
@@ -61,7 +56,6 @@ struct CostLog: Sendable {
     /// Counts a message that brought `value` and maybe others.
     mutating func countUseful(_ value: ValueID) {
         update(value) { $0.usefulCount += 1 }
-        idleCount = 0
     }
 
     /// Makes room for a new value.
@@ -76,7 +70,7 @@ struct CostLog: Sendable {
     }
 
     /// Notes a change of topology, protocol, network or rate.
-    mutating func noteChange() { (acceptedCountBefore, idleCount) = (acceptedCount, 0) }
+    mutating func noteChange() { acceptedCountBefore = acceptedCount }
 
     private mutating func update(_ value: ValueID?, _ body: (inout Entry) -> Void) {
         let index = value?.index ?? entries.endIndex - 1
@@ -119,14 +113,9 @@ struct CostLog: Sendable {
             }
         }
         guard spreadCount > 0, valueCount > 0 else { return nil }
-        var cost = ValueCost(
+        return ValueCost(
             messageCount: Double(max(0, messageCount)) / Double(valueCount),
             usefulCount: Double(usefulCount) / Double(spreadCount))
-        // Idle messages count towards the newest value, and so are left out while it spreads.
-        if hasSpread(ValueID(entries.endIndex - 1)) != false {
-            cost.idleCount = min(cost.messageCount, Double(idleCount) / Double(valueCount))
-        }
-        return cost
     }
 }
 

@@ -98,8 +98,8 @@ public struct Carrier: Hashable, Sendable {
         package var ahead = QueueAhead()
         /// The time for which nodes then checked a value before they forwarded it.
         package var validationTime = TimeSpan.zero
-        /// The name of the protocol's own exchange to which the message belongs: its `lazyRepair`,
-        /// or the verb of a protocol file. Nil for dissemination and anti-entropy.
+        /// The name of the protocol's own exchange to which the message belongs: its
+        /// `partialRepair`, or the verb of a protocol file. Nil for dissemination and anti-entropy.
         package var ownExchange: String?
     }
 

@@ -32,6 +32,10 @@ public struct ValueJourney: Sendable {
     /// value was broadcast.
     public private(set) var outages: OutageLog
 
+    package private(set) var faults = FaultLog()
+    /// The state at the end; unknown unless the run was simulated for the journey.
+    package var state = ValueState.unknown
+
     /// Maelstrom's checker, which sees only this value.
     private var checker: SetFullChecker
     private var nodes: [NodeRecord]
@@ -79,6 +83,8 @@ public struct ValueJourney: Sendable {
 
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
         now = instant
+        if case .dropped = event, broadcast != nil { faults.cover(valueCount: value.index + 1) }
+        faults.record(event, at: instant)
         switch event {
         case .sent(let message):
             send(message)
@@ -149,7 +155,7 @@ public struct ValueJourney: Sendable {
         if spreading.traits.file != nil {
             departure.ownExchange = "'\(control.verb)' messages"
         } else if spreading.traits.verbs.contains(where: { $0.name == control.verb }) {
-            departure.ownExchange = spreading.traits.lazyRepair
+            departure.ownExchange = spreading.partialRepair?.name
         }
         return departure
     }

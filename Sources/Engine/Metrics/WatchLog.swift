@@ -10,8 +10,7 @@ struct WatchLog: Sendable {
     /// The messages that it took to spread each value.
     private(set) var costs = CostLog()
     private(set) var redundancy: RedundancyLog
-    /// The latest restarts and ends of pauses, oldest first.
-    private(set) var recoveries: [OutageChange] = []
+    var periods = PeriodRule()
     /// The latest suspicions.
     private(set) var alarms: SuspicionLog
     /// The latest message delivered, which brought the values learned next.
@@ -55,15 +54,9 @@ struct WatchLog: Sendable {
         case .believed(let node, let status, let other):
             alarms.add(StatusChange(at: instant, by: node, status: status, node: other))
         case .nodes(let nodes, let change):
-            let outage = OutageChange(at: instant, nodes: nodes, change: change)
-            alarms.add(outage)
-            if change == .restarted || change == .resumed {
-                recoveries = recoveries.suffix(63) + [outage]
-            }
-        case .entered(let phase): costs.isRecovering = phase != .operating
-        case .changed(.nemesis):
-            break
-        case .changed:
+            alarms.add(OutageChange(at: instant, nodes: nodes, change: change))
+        case .changed(let change):
+            guard periods.begins(with: change) else { break }
             loads = Array(repeating: NodeLoad(), count: loads.count)
             costs.noteChange()
         default: break

@@ -9,7 +9,8 @@ struct BandwidthLimiter: Sendable {
     private var nodeEnds: [Int] = []
     private var linkEnds: [Link: Int] = [:]
 
-    /// Three years in nanoseconds. No run lasts that long, and the limit keeps sums from overflowing.
+    /// Three years in nanoseconds. No run lasts that long, and the limit keeps sums from
+    /// overflowing.
     private static let longestDelay = 100_000_000_000_000_000
 
     private struct Link: Hashable, Sendable {

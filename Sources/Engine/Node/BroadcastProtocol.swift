@@ -47,14 +47,6 @@ extension BroadcastProtocol {
         rule.roundInterval ?? (rule.sendsNothing ? antiEntropy?.interval : nil)
     }
 
-    /// True if nodes detect and recover missing values.
-    package var repairsLosses: Bool { antiEntropy != nil || traits.ownRepair != nil }
-
-    /// The name of the rule's lazy repair; nil if it has none, or if its settings switch it off.
-    package var lazyRepair: String? {
-        traits.omitsLazyRepair?(rule) == true ? nil : traits.lazyRepair
-    }
-
     /// The time for which a node checks a value from another node before it forwards it.
     package var validationTime: TimeSpan { traits.validationTime?(rule) ?? .zero }
 

@@ -14,19 +14,10 @@ package struct DisseminationRule: Hashable, Sendable {
         case all
     }
 
-    /// A setting that only one rule has: a count, a flag, a time in microseconds, or a share in
-    /// millionths.
+    /// The value of a `SettingKey`.
     struct OwnSetting: Hashable, Sendable {
         let name: String
         var value: Int
-
-        init(_ name: String, count: Int) { (self.name, value) = (name, count) }
-
-        init(_ name: String, span: TimeSpan) { self.init(name, count: Int(span.microseconds)) }
-
-        init(_ name: String, flag: Bool) { self.init(name, count: flag ? 1 : 0) }
-
-        init(_ name: String, share: Double) { self.init(name, count: Int((share * 1e6).rounded())) }
     }
 
     /// A round that leaves time for a message and its reply at the default latency.
@@ -36,7 +27,7 @@ package struct DisseminationRule: Hashable, Sendable {
     @RuleSetting package var fanout: Int?
     /// The length of a round, in which a node contacts one random peer.
     @RuleSetting package var roundInterval: TimeSpan?
-    /// The settings that only this rule has. Its file declares a property for each.
+    /// The settings that only this rule has. Its file declares a `SettingKey` for each.
     var settings: [OwnSetting] = []
     var receivers = Receivers.nobody
     /// The traits, in a one-element array, so that the rule's copies in a million nodes share
@@ -59,35 +50,6 @@ package struct DisseminationRule: Hashable, Sendable {
 
     /// True if values spread by anti-entropy alone.
     package var sendsNothing: Bool { receivers == .nobody && traits.strategyType == nil }
-}
-
-/// The values of a rule's own settings by name. A setting that the rule lacks is nil, and
-/// assignments to it are ignored.
-extension DisseminationRule {
-    package subscript(count name: String) -> Int? {
-        get { settings.first { $0.name == name }?.value }
-        set {
-            guard let newValue, let index = settings.firstIndex(where: { $0.name == name }) else {
-                return
-            }
-            settings[index].value = newValue
-        }
-    }
-
-    package subscript(span name: String) -> TimeSpan? {
-        get { self[count: name].map { .microseconds(Int64($0)) } }
-        set { self[count: name] = newValue.map { Int($0.microseconds) } }
-    }
-
-    package subscript(share name: String) -> Double? {
-        get { self[count: name].map { Double($0) / 1e6 } }
-        set { self[count: name] = newValue.map { OwnSetting(name, share: $0).value } }
-    }
-
-    package subscript(flag name: String) -> Bool? {
-        get { self[count: name].map { $0 != 0 } }
-        set { self[count: name] = newValue.map { $0 ? 1 : 0 } }
-    }
 }
 
 /// A setting that several rules have. In all other rules it is nil, and assignments are ignored.

@@ -7,6 +7,9 @@ protocol DisseminationStrategy: Sendable {
     /// True if the strategy schedules its own batches.
     static var schedulesBatches: Bool { get }
 
+    /// True if `change` must also be called for new batching or anti-entropy.
+    static var dependsOnBatching: Bool { get }
+
     /// True if nodes compare version vectors. The vectors do not cover values from before a switch
     /// to this strategy.
     static var usesVectors: Bool { get }
@@ -31,6 +34,10 @@ protocol DisseminationStrategy: Sendable {
     /// The values that the node has yet to send, or to send again. After a protocol change, the new
     /// protocol sends them.
     var unsent: [ValueID] { get }
+
+    /// Returns everything that the node's timers will do for single values. `event` is the
+    /// protocol's batch or round. A value that no plan and no message has is reported as stopped.
+    func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend]
 
     /// True if a timer may yet send any value, although `unsent` does not list it.
     var maySendLater: Bool { get }
@@ -90,11 +97,17 @@ let unpausedTimer = firstStrategyTimer + 4
 extension DisseminationStrategy {
     static var schedulesBatches: Bool { false }
 
+    static var dependsOnBatching: Bool { schedulesBatches }
+
     static var usesVectors: Bool { false }
 
     static func exchangeScale(nodeCount: Int) -> Int { 1 }
 
     var unsent: [ValueID] { [] }
+
+    func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
+        [PlannedSend(unsent, awaiting: event)]
+    }
 
     var maySendLater: Bool { false }
 

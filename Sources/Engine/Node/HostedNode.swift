@@ -1,7 +1,9 @@
 /// A broadcast node as a deterministic state machine without I/O.
 ///
 /// Its host supplies messages, requests and the time, stores its values, and performs its effects.
-/// The same initial state and the same calls have the same effects on any host.
+/// The same initial state and the same calls have the same effects on any host. The article's
+/// algorithm is in `Flood.swift`, `Batching.swift` and `AntiEntropy.swift`; a strategy replaces the
+/// first two.
 package struct HostedNode: Sendable {
     /// The node's index in the cluster.
     package let id: NodeID
@@ -11,21 +13,15 @@ package struct HostedNode: Sendable {
     package private(set) var protocolInUse: BroadcastProtocol
 
     /// The values that wait for the next batch.
-    private var pending: [PendingValue] = []
+    var pending: [PendingValue] = []
     /// The node's strategy, if any. An array keeps the node small: there may be a million nodes,
     /// and most rules need no strategy.
-    private var strategy: [any DisseminationStrategy] = []
+    var strategy: [any DisseminationStrategy] = []
     private var batchTicker: Ticker?
     private var antiEntropyTicker: Ticker?
     /// The values that the node held at its latest exchange; kept only for strict rounds.
-    private var valuesAtRoundStart = ValueSet()
+    var valuesAtRoundStart = ValueSet()
     private var random: RandomStream
-
-    /// A value that waits for the next batch, and its sender; nil for a client.
-    private struct PendingValue: Hashable, Sendable {
-        let value: ValueID
-        let source: NodeID?
-    }
 
     /// Creates node `id` of `nodeCount`. `random` must be a stream that no other node uses.
     package init(
@@ -42,6 +38,14 @@ package struct HostedNode: Sendable {
 
     /// The values that the node's strategy has yet to send, or to send again.
     var unsent: [ValueID] { strategy.first?.unsent ?? [] }
+
+    /// Everything that the node's timers will do for single values, apart from anti-entropy.
+    var plannedSends: [PlannedSend] {
+        let event: AwaitedEvent = protocolInUse.rule.roundInterval == nil ? .batch : .round
+        return strategy.first?.plannedSends(awaiting: event) ?? [
+            PlannedSend(pending.map(\.value), awaiting: event)
+        ]
+    }
 
     /// True if a timer may yet send values that are not `unsent`.
     var maySendLater: Bool { strategy.first?.maySendLater ?? false }
@@ -145,15 +149,6 @@ package struct HostedNode: Sendable {
         }
     }
 
-    @inline(__always)
-    private mutating func learn(
-        _ value: ValueID, from source: NodeID?, relays: Bool, on host: inout some NodeHost
-    ) {
-        if host.learn(value, from: source) {
-            if relays { forward(value, from: source, on: &host) }
-        }
-    }
-
     /// Passes on a value that the node has just learned from another node or, if `source` is nil,
     /// from a client.
     mutating func forward(
@@ -164,45 +159,13 @@ package struct HostedNode: Sendable {
             if protocolInUse.flushesAtOnce { strategy[0].flush(on: &host) }
             return
         }
-        guard source == nil || protocolInUse.rule.receivers != .all else { return }
-        switch protocolInUse.batching {
-        case .eager: disseminate(value, from: source, on: &host)
-        case .every: pending.append(PendingValue(value: value, source: source))
-        }
+        flood(value, from: source, on: &host)
     }
 
     // MARK: Sending
 
-    @inline(__always)
-    private mutating func disseminate(
-        _ value: ValueID, from source: NodeID?, on host: inout some NodeHost
-    ) {
-        // Only flooding skips the sender of the value.
-        if protocolInUse.rule.floods { return host.relay(value, excluding: source) }
-        for receiver in nextReceivers(among: host.neighbors) {
-            host.send(.disseminating(value), to: receiver)
-        }
-    }
-
-    private mutating func sendBatches(on host: inout some NodeHost) {
-        if !strategy.isEmpty { strategy[0].flush(on: &host) }
-        guard case .every(_, let sendsEmpty) = protocolInUse.batching else { return }
-        let excludesSource = protocolInUse.rule.floods
-        for receiver in nextReceivers(among: host.neighbors) {
-            var values: [ValueID] = []
-            values.reserveCapacity(pending.count)
-            for next in pending where !(excludesSource && next.source == receiver) {
-                values.append(next.value)
-            }
-            if values.isEmpty && !sendsEmpty { continue }
-            let content = Message.Content(kind: .dissemination, payload: .batch(values))
-            host.send(content, to: receiver)
-        }
-        pending.removeAll(keepingCapacity: true)
-    }
-
     /// Returns the nodes that get the next value or batch.
-    private mutating func nextReceivers(
+    mutating func nextReceivers(
         among neighbors: ArraySlice<NodeID>
     ) -> ArraySlice<NodeID> {
         switch protocolInUse.rule.receivers {
@@ -214,7 +177,7 @@ package struct HostedNode: Sendable {
     }
 
     /// Returns `count` different peers, drawn uniformly, or all of them if there are fewer.
-    private mutating func randomPeers(count: Int, among neighbors: ArraySlice<NodeID>) -> [NodeID] {
+    mutating func randomPeers(count: Int, among neighbors: ArraySlice<NodeID>) -> [NodeID] {
         protocolInUse.gossipsWithNeighbors
             ? random.peers(count: count, of: id, among: neighbors)
             : random.peers(count: count, of: id, nodeCount: nodeCount)
@@ -226,6 +189,7 @@ package struct HostedNode: Sendable {
     package mutating func fire(_ timer: Int, at now: Instant, on host: inout some NodeHost) {
         switch NodeTimer(rawValue: timer) {
         case .batch:
+            if !strategy.isEmpty { strategy[0].flush(on: &host) }
             sendBatches(on: &host)
             Self.rearm(.batch, &batchTicker, at: now, &random, on: &host)
         case .antiEntropy:
@@ -283,7 +247,7 @@ package struct HostedNode: Sendable {
         switch (previous.strategyType, newProtocol.strategyType) {
         case (nil, nil): break
         case (_?, let strategyType?)
-        where !isNewRule && !(strategyType.schedulesBatches && isNewTime): break
+        where !isNewRule && !(strategyType.dependsOnBatching && isNewTime): break
         default: changeStrategy(on: &host)
         }
         if previous.batchTick != newProtocol.batchTick {
@@ -312,59 +276,5 @@ extension HostedNode {
             host.send(held, to: NodeID(0))
         }
         for value in unsent { forward(value, from: nil, on: &host) }
-    }
-}
-
-/// Both sides of an anti-entropy exchange.
-extension HostedNode {
-    /// Starts an exchange with random nodes.
-    mutating func exchange(on host: inout some NodeHost) {
-        guard let antiEntropy = protocolInUse.antiEntropy else { return }
-        if antiEntropy.hasStrictRounds {
-            valuesAtRoundStart = host.values
-            if antiEntropy.mode == .push && valuesAtRoundStart.isEmpty { return }
-        }
-        let peers = randomPeers(count: antiEntropy.fanout, among: host.neighbors)
-        if !strategy.isEmpty, strategy[0].exchange(with: peers, on: &host) { return }
-        let message =
-            switch antiEntropy.mode {
-            case .push: Message.Content(kind: .repair, payload: .all(host.values))
-            case .pull: Message.Content(kind: .request, payload: .batch([]))
-            case .pushPull: Message.Content(kind: .request, payload: .all(host.values))
-            case .pushPullDigest: Message.Content(kind: .request, payload: .digest(host.values))
-            }
-        for peer in peers where strategy.first?.mayExchange(with: peer) ?? true {
-            host.send(message, to: peer)
-        }
-    }
-
-    /// Replies to a request that carries `payload`. Call this before storing the values in
-    /// `payload`, which the peer already has.
-    func answer(
-        _ payload: Message.Payload, to peer: NodeID, on host: inout some NodeHost
-    ) {
-        let isStrict = protocolInUse.antiEntropy?.hasStrictRounds == true
-        let values = isStrict ? valuesAtRoundStart : host.values
-        switch payload {
-        case .one, .batch, .all:
-            let answer = Message.Content(kind: .repair, payload: .all(values))
-            host.send(answer, to: peer)
-        case .digest(let held):
-            let wanted = held.subtracting(values)
-            let missing = Array(values.subtracting(held))
-            if !wanted.isEmpty {
-                let difference = Message.Payload.difference(missing, wanted: wanted)
-                host.send(Message.Content(kind: .request, payload: difference), to: peer)
-            } else if !missing.isEmpty {
-                let answer = Message.Content(kind: .repair, payload: .batch(missing))
-                host.send(answer, to: peer)
-            }
-        case .difference(_, let wanted):
-            // After a restart the node may hold less than its digest said.
-            let found = wanted.filter(host.values.contains)
-            guard !found.isEmpty else { return }
-            let answer = Message.Content(kind: .repair, payload: .batch(found))
-            host.send(answer, to: peer)
-        }
     }
 }

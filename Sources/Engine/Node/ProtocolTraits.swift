@@ -34,13 +34,12 @@ package struct ProtocolTraits: Hashable, Sendable {
     package let routing: Routing
     /// A description of the rule's built-in loss recovery; nil if it relies on anti-entropy.
     package var ownRepair: String?
-    /// The name of the exchange by which nodes fetch recent values that they have missed; nil if
-    /// there is none. It ends for each value, so that long faults still need anti-entropy.
-    package var lazyRepair: String?
-    /// Returns true if the rule's own settings switch that exchange off.
-    var omitsLazyRepair: (@Sendable (DisseminationRule) -> Bool)?
+    /// Returns the rule's repair of some values, to which anti-entropy can be added.
+    package var partialRepair: (@Sendable (DisseminationRule) -> Repair?)?
     /// True if each node pushes values to a mesh: some of its neighbours, its `NodeReport.links`.
     package var hasMesh = false
+    /// The reason why a node with a value may never send it to a neighbour, as a predicate.
+    package var omission: String?
     /// True if the nodes decide when to send, so that batching has no effect.
     package var decidesWhenToSend = false
     /// True if messages carry the origin of each value, so that anti-entropy can compare version

@@ -34,6 +34,10 @@ struct DirectNode: DisseminationStrategy {
         self.nodeCount = nodeCount
     }
 
+    func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
+        [PlannedSend(pending.map(\.value), awaiting: event)]
+    }
+
     var estimatedBytes: Int {
         previousVectors.reduce(log.estimatedBytes) { $0 + $1.estimatedBytes }
     }

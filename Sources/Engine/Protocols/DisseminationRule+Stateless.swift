@@ -1,8 +1,5 @@
 /// The rules that need no strategy, because a node only passes new values on.
 extension DisseminationRule {
-    package static let flood = DisseminationRule(
-        receivers: .neighbors,
-        shared: [ProtocolTraits(name: "flood", summary: "to all neighbours", routing: .given)])
 
     /// Returns the simplest form of rumour mongering.
     package static func infectAndDie(fanout: Int = 5) -> DisseminationRule {

@@ -9,10 +9,6 @@ package struct ChallengeRules: Sendable {
     private let required: Scenario
     private let limits: ChallengeLimits?
 
-    /// The largest difference between true and stable latency: about the time between two reads of
-    /// a node.
-    private static let latencyTolerance = TimeSpan.seconds(1)
-
     package init(_ scenario: Scenario, limits: ChallengeLimits?) {
         required = scenario
         self.limits = limits
@@ -26,11 +22,6 @@ package struct ChallengeRules: Sendable {
         if run.disturbances.hasChanges { gaps.append(.changed) }
         gaps += gapsInTime
         if let limits, areLimitsMeant {
-            if failures.isEmpty, let age = run.oldestIncompleteAge,
-                age >= limits.maximum + Self.latencyTolerance
-            {
-                failures.append(.missingValues)
-            }
             // Periodic messages in the recovery period weigh more in a shorter run.
             let isCostComparable = gapsInTime.isEmpty || run.gaps.contains(.unfinished)
             failures += limits.excesses(measuring: run.measure)

@@ -11,7 +11,7 @@ package enum ChallengeVerdict: Hashable, Sendable {
         case invalid
         /// The nodes have a proven mistake, although the run is valid.
         case defect
-        /// A node has lacked a value for longer than the challenge allows.
+        /// Some node will never get a value.
         case missingValues
         case excess(ChallengeLimits.Excess)
     }
@@ -54,8 +54,6 @@ package struct ChallengeEvidence {
     /// The failures and gaps that do not follow from the scenario or the metrics.
     package var failures: [ChallengeVerdict.Failure] = []
     package var gaps: [ChallengeVerdict.Gap] = []
-    /// The age of the oldest value that a live node lacks; nil if there is none.
-    var oldestIncompleteAge: TimeSpan?
 
     /// Creates the evidence. `isValid` is nil unless the run has ended with a verdict.
     package init(
@@ -89,11 +87,7 @@ package struct ChallengeEvidence {
         self.init(snapshot.scenario, snapshot.disturbances, isValid: isFinished ? true : nil) {
             statistics.stable.count > 0 ? $0.value(in: statistics) ?? 0 : nil
         }
-        oldestIncompleteAge = statistics.oldestIncompleteAge
-        let isOutdated =
-            !snapshot.outdatedNodes.isEmpty
-            && snapshot.scenario.broadcastProtocol.traits.file == nil
-        if isOutdated || (isFinished && statistics.incompleteCount > 0) {
+        if snapshot.missingValues.contains(where: { isFinished || $0.state.hasStopped }) {
             failures = [.missingValues]
         }
     }

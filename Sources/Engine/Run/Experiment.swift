@@ -28,7 +28,8 @@ public struct Experiment: Sendable {
         let report = RunReport(
             on: groups.measurements, of: scenario, digest: cluster.digest, at: cluster.now,
             in: cluster.phase)
-        return (report.addingConvergence(of: cluster), groups.report)
+        let states = cluster.valueStates(inFlight: nil, groups.measurements)
+        return (report.addingConvergence(of: cluster, states), groups.report)
     }
 
     /// Repeats the same run and returns the journey of one value through it.
@@ -38,7 +39,15 @@ public struct Experiment: Sendable {
         of value: ValueID, while isWanted: (RunProgress) -> Bool = { _ in true }
     ) -> ValueJourney {
         var journey = ValueJourney(of: value, in: scenario)
-        _ = run(while: isWanted) { journey.fold($0, at: $1) }
+        let cluster = run(while: isWanted) { journey.fold($0, at: $1) }
+        guard let first = journey.learnings.first else { return journey }
+        let spread = ValueSpread(
+            value: value, origin: first.node, acceptedAt: first.at,
+            holders: cluster.simulation.holdings.holders(of: value))
+        let isComplete = spread.holderCount + journey.outages.downNodes.count == scenario.nodeCount
+        journey.state = ValueSurvey.states(
+            of: isComplete ? [] : [spread], among: 1, in: cluster, faults: journey.faults
+        ).state(of: value)
         return journey
     }
 

@@ -123,8 +123,8 @@ public struct RaceReport: Sendable {
         return a < b ? .a : .b
     }
 
-    /// Returns the side that is significantly better in `metric`. A side that reaches fewer nodes is
-    /// never better, because that alone saves time and messages.
+    /// Returns the side that is significantly better in `metric`. A side that reaches fewer nodes
+    /// is never better, because that alone saves time and messages.
     package func better(in metric: Metric) -> Side? {
         guard metric != .reachedShare else { return lessReaching?.other }
         return comparison(by: metric).lower.flatMap { $0 == lessReaching ? nil : $0 }

@@ -31,6 +31,10 @@ public struct RunReport: Sendable {
     /// The number of deliveries that never happened, among the nodes by which the run is judged.
     let missedDeliveryCount: Int
     let disturbances: Disturbances
+    let nodeCount: Int
+    package let deliveredShare: Double?
+    /// The values that a live node lacks, by their states; empty for real nodes.
+    package private(set) var missingValues: [ValueStates.Group] = []
     /// The number of values that a live node lacks.
     let missingCount: Int
     /// The cost of the values that have spread; nil unless the run is watched.
@@ -94,6 +98,8 @@ public struct RunReport: Sendable {
             waits: Quantiles(sorted: ledger.waits(forNearlyAll: false, never: .never)),
             nearlyAllLatencies: Quantiles(sorted: ledger.waits(forNearlyAll: true, never: .never)))
         disturbances = measurements.disturbances
+        nodeCount = measurements.participantCount
+        deliveredShare = measurements.deliveredShare
         let dueCount =
             (propagation.completeCount + propagation.incomplete.count) * (judgedCount - 1)
         missedDeliveryCount =
@@ -114,8 +120,9 @@ public struct RunReport: Sendable {
     }
 
     /// Returns the report with the results that only the simulation of `cluster` knows.
-    func addingConvergence(of cluster: SimulatedCluster) -> RunReport {
+    func addingConvergence(of cluster: SimulatedCluster, _ states: ValueStates) -> RunReport {
         var report = self
+        report.missingValues = states.groups
         let simulation = cluster.simulation
         if let monitor = simulation.convergence.monitor {
             var monitored = simulation.monitored(cluster.nodes)
@@ -129,7 +136,8 @@ public struct RunReport: Sendable {
             report.epidemic.rounds = progress.rounds.map(Double.init)
         }
         if scenario.endsAtConvergence && !isPartial {
-            report.epidemic.ending = simulation.convergence.ending ?? endingAtLimit(of: cluster)
+            report.epidemic.ending =
+                simulation.convergence.ending ?? report.endingAtLimit(of: cluster)
             // All live nodes may have had the value before one of them restarted.
             if scenario.judgesLiveNodes, !propagation.incomplete.isEmpty {
                 report.epidemic.rounds = nil
@@ -144,16 +152,8 @@ public struct RunReport: Sendable {
         let spreading = cluster.simulation.current.broadcastProtocol
         guard scenario.judgesLiveNodes, spreading.traits.goal == nil else { return .limit }
         if propagation.completeCount > 0 && propagation.incomplete.isEmpty { return .converged }
-        let isSpreading =
-            spreading.repairsLosses
-            || zip(cluster.nodes.all, cluster.simulation.outages.states).contains {
-                ($0.waitingCount > 0 || spreading.traits.lazyRepair != nil && $0.maySendLater)
-                    && $1 != .down
-            }
-            || cluster.simulation.messagesInFlight().messages.contains {
-                $0.message.content.carries(ValueID(0))
-            }
-        return isSpreading ? .limit : .diedOut
+        return !spreading.repairsLosses && missingValues.allSatisfy(\.state.hasStopped)
+            ? .diedOut : .limit
     }
 }
 
@@ -165,12 +165,15 @@ extension TimeSpan {
 extension SimulatedCluster {
     /// The report on the run so far, if it is measured.
     var report: RunReport {
+        let states = valueStates
         var report = RunReport(
             on: simulation.measurements,
             workload: simulation.measurements.workload(in: simulation.holdings),
             of: simulation.scenario, digest: simulation.digest.value, at: now, in: phase
-        ).addingConvergence(of: self)
-        if simulation.isObserved { report.valueCost = valueCost(of: report.traffic, since: .zero) }
+        ).addingConvergence(of: self, states)
+        if simulation.isObserved {
+            report.valueCost = valueCost(of: report.traffic, since: .zero, states)
+        }
         return report
     }
 }

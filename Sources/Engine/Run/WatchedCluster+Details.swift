@@ -1,22 +1,33 @@
 /// The data of the dashboard's statistics and value sets.
 extension WatchedCluster {
     /// The statistics since the last change, with those that only the dashboard collects.
-    var statistics: RunFigures {
+    var statistics: RunFigures { statistics(valueStates) }
+
+    func statistics(_ states: ValueStates) -> RunFigures {
         var statistics = measurements.statistics(at: now, in: phase)
-        statistics.valueCost = valueCost(of: statistics.traffic, since: statistics.since)
+        statistics.valueCost = valueCost(of: statistics.traffic, since: statistics.since, states)
         return statistics
     }
 
     /// Returns the cost per value of `traffic`, the messages and broadcasts since `start`.
-    func valueCost(of traffic: TrafficCounts, since start: Instant) -> ValueCost? {
+    func valueCost(of traffic: TrafficCounts, since start: Instant, _ states: ValueStates)
+        -> ValueCost?
+    {
         let ledger = measurements.ledger
         // The last nodes to learn a value forward it with their next batch.
         let end = now - (current.broadcastProtocol.batching.interval ?? .zero)
-        return watchLog.costs.mean(
+        var cost = watchLog.costs.mean(
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished
-        ) {
-            ledger.hasArrived($0, from: start, by: end)
+        ) { value in
+            ledger.hasArrived(value, from: start, by: end).map {
+                $0 || states.state(of: value).hasStopped
+            }
         }
+        if phase == .operating, !current.workload.isConcurrent, traffic.broadcastCount > 1 {
+            let count = max(0, traffic.redundantCopies - measurements.newestRedundantCount)
+            cost?.redundantCount = Double(count) / Double(traffic.broadcastCount - 1)
+        }
+        return cost
     }
 
     /// Returns the accepted values as ranges, ascending. Values that every live node is known to

@@ -18,6 +18,7 @@ protocol WatchedCluster: Sendable {
     var watchLog: WatchLog { get }
     /// Entry i holds the nodes that node i sends to.
     var neighbors: [[NodeID]] { get }
+    var valueStates: ValueStates { get }
     /// The recorded stretches before the latest change, oldest first.
     var previousStretches: [WatchedRun.Stretch] { get }
 
@@ -43,6 +44,7 @@ extension SimulatedCluster: WatchedCluster {
     var watchLog: WatchLog { simulation.watchLog }
     var neighbors: [[NodeID]] { simulation.neighborLists }
     var previousStretches: [WatchedRun.Stretch] { [] }
+    var valueStates: ValueStates { valueStates(inFlight: nil) }
 
     func spread(of value: ValueID) -> ValueSpread {
         simulation.measurements.ledger.spread(of: value)
@@ -54,19 +56,10 @@ extension SimulatedCluster: WatchedCluster {
     func snapshot(newest: Int) -> ClusterSnapshot {
         let inFlight = simulation.messagesInFlight(atMost: ClusterSnapshot.mostMessages)
         var snapshot = ClusterSnapshot(
-            of: self, nodeStates: simulation.outages.states,
+            of: self, valueStates(inFlight: inFlight), nodeStates: simulation.outages.states,
             blockedLinks: simulation.network.blockedLinks,
             newest: newest)
-        let batch = current.broadcastProtocol.batching.interval ?? .zero
-        // A sample of the messages may lack the few that still spread a value.
-        var wait = batch * 2 + (inFlight.omittedCount > 0 ? .seconds(1) : .zero)
-        // Nodes may be validating the value, or about to announce it.
-        wait = wait + current.broadcastProtocol.validationTime
-        if current.broadcastProtocol.lazyRepair != nil { wait = wait + .seconds(2) }
-        lazy var isResent = resentValues()
-        snapshot.add(inFlight.messages, measurements.ledger, gracePeriod: .seconds(1) + batch) {
-            watchLog.arrivals[$0]?.arrivals.last.map { now < $0.at + wait } == true || isResent($0)
-        }
+        snapshot.add(inFlight.messages, measurements.ledger)
         if case let uplinks = simulation.watchLog.uplinks, !uplinks.isEmpty {
             for index in snapshot.messages.indices {
                 let transmission = uplinks.transmission(of: snapshot.messages[index].number)
@@ -84,28 +77,11 @@ extension SimulatedCluster: WatchedCluster {
         return snapshot
     }
 
-    /// Returns a test for the values that nodes send again in later rounds, unless a fault stands
-    /// in their way. O(nodes).
-    private func resentValues() -> (ValueID) -> Bool {
-        let (spreading, states) = (current.broadcastProtocol, simulation.outages.states)
-        guard spreading.roundInterval != nil || spreading.traits.missesNodes,
-            simulation.network.blockedLinks.isEmpty, !states.contains(.paused)
-        else { return { _ in false } }
-        // These protocols send all values in every round.
-        if spreading.rule.sendsNothing || spreading.traits.goal != nil { return { _ in true } }
-        var values = ValueSet()
-        for (node, state) in zip(nodes.all, states) where state == .running {
-            for value in node.unsent { _ = values.insert(value) }
-        }
-        return { values.contains($0) }
-    }
-
     private func addProtocolState(to snapshot: inout ClusterSnapshot) {
         guard let monitor = simulation.convergence.monitor else { return }
         var cluster = simulation.monitored(nodes)
         cluster.recentValues = snapshot.recentValues
-        cluster.isOnItsWay = { [messages = snapshot.messages] value in
-            messages.contains { $0.brings(value) }
+        cluster.isOnItsWay = { [states = snapshot.valueStates] in states.state(of: $0) == .inFlight
         }
         let (ledger, since) = (measurements.ledger, snapshot.statistics.since)
         cluster.values = AnySequence(
@@ -136,7 +112,8 @@ extension ClusterSnapshot {
     ///
     /// The nodes' values are known from the trace, so the nodes are not read.
     init(
-        of cluster: some WatchedCluster, nodeStates: [NodeState], blockedLinks: BlockedLinks,
+        of cluster: some WatchedCluster, _ states: ValueStates, nodeStates: [NodeState],
+        blockedLinks: BlockedLinks,
         newest: Int
     ) {
         let (scenario, ledger) = (cluster.current, cluster.measurements.ledger)
@@ -147,8 +124,9 @@ extension ClusterSnapshot {
             blockedLinks: blockedLinks, sides: blockedLinks.sides(nodeCount: scenario.nodeCount),
             valueCount: ledger.valueCount,
             recentValues: recent.filter(ledger.isAccepted).map(cluster.spread),
-            figures: cluster.statistics,
+            figures: cluster.statistics(states),
             nodeStates: nodeStates)
+        use(states)
         disturbances = cluster.measurements.disturbances
         names = scenario.overlay.nodeNames
         names.groups = scenario.network.latencyMap?.division

@@ -48,14 +48,7 @@ extension WatchedRun {
         return record.sentAt - arrival.at
     }
 
-    /// Returns the latest restart of `node` or end of its pause within `times`; nil if there was
-    /// none, or if it is too old.
-    package func recovery(
-        of node: NodeID, in times: ClosedRange<Instant>
-    ) -> (at: Instant, change: NodeChange)? {
-        cluster.watchLog.recoveries.last { times.contains($0.at) && $0.nodes.contains(node) }
-            .map { ($0.at, $0.change) }
-    }
+    package var faultLog: FaultLog { cluster.measurements.faults }
 
     /// Returns the present or the latest busy period of a node's uplink.
     package func uplink(of node: NodeID) -> Uplink {

@@ -178,8 +178,10 @@ public struct WatchedRun: Sendable {
         // A run that a protocol file has broken off is partial.
         let phase = failure == nil ? phase : .operating
         var report = RunReport(on: measurements, of: scenario, digest: digest, at: now, in: phase)
-        report.valueCost = cluster.valueCost(of: report.traffic, since: .zero)
-        return (cluster as? SimulatedCluster).map(report.addingConvergence) ?? report
+        let states = cluster.valueStates
+        report.valueCost = cluster.valueCost(of: report.traffic, since: .zero, states)
+        return (cluster as? SimulatedCluster).map { report.addingConvergence(of: $0, states) }
+            ?? report
     }
 
     /// Returns the visible state of the cluster, with the spread of the `newest` values.
@@ -289,9 +291,10 @@ public struct WatchedRun: Sendable {
 }
 
 extension [WatchedRun.Stretch] {
-    /// Adds `stretch`, which `change` ends. A change of the nemesis does not end a stretch.
+    /// Adds `stretch`, if `change` ends it.
     mutating func end(with change: LiveChange, _ stretch: WatchedRun.Stretch) {
-        if case .nemesis = change { return }
+        var periods = PeriodRule(broadcastProtocol: stretch.scenario.broadcastProtocol)
+        guard periods.begins(with: change) else { return }
         // Several changes may come at the same time.
         if stretch.end > stretch.statistics.since { append(stretch) }
     }

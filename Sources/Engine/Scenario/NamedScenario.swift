@@ -104,9 +104,9 @@ package struct NamedScenario: Hashable, Sendable {
         "GossipSub among 1,000 nodes with 20 peers, 50 ms, 50 Mbit/s, five values of 128 kB"
     ) {
         var rule = DisseminationRule.gossipSub()
-        (rule.meshDegree, rule[count: "mcache-len"]) = (8, 6)
-        rule[span: "heartbeat-interval"] = .milliseconds(700)
-        rule[span: "validation"] = .milliseconds(1)
+        (rule.meshDegree, rule[GossipSubKeys.mcacheLen]) = (8, 6)
+        rule[GossipSubKeys.heartbeatInterval] = .milliseconds(700)
+        rule[GossipSubKeys.validation] = .milliseconds(1)
         $0.broadcastProtocol = BroadcastProtocol(rule)
         ($0.nodeCount, $0.overlay) = (1_000, GraphGenerator.randomRegular.overlay([20]))
         ($0.network.latency.meanMilliseconds, $0.network.delivery) = (50, .ideal)

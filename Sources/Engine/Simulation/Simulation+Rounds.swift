@@ -92,8 +92,13 @@ extension Simulation {
         {
             // Lazy repair ends by itself, and its messages belong to the cost of the value. The
             // timers of a file may never end.
-            let endsLater = spreading.traits.lazyRepair != nil && spreading.traits.file == nil
+            let endsLater = spreading.traits.file == nil
             return isComplete && !endsLater ? .converged : nil
+        }
+        if spreading.repair?.scope == .lostMessages, !isComplete,
+            live.contains(where: { nodes.all[$0].unsent.contains(value) })
+        {
+            return nil
         }
         // The cost of a value includes the messages after the last node has learned it. Between
         // two rounds, none of those is in flight yet.

@@ -152,6 +152,8 @@ struct Simulation: Sendable {
         pacer = isLive ? nil : ValuePacer(scenario)
         faultRandom = RandomStream(seed: scenario.seed, purpose: .faults)
         timelines = NemesisTimeline.timelines(of: scenario.nemesis)
+        measurements.periods.broadcastProtocol = scenario.broadcastProtocol
+        watchLog.periods = measurements.periods
         buildLinks()
     }
 

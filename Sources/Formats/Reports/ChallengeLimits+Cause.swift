@@ -31,7 +31,7 @@ extension ChallengeLimits.Excess {
     private static func causeOfLatency(in scenario: Scenario) -> String {
         let hop = scenario.network.latencyPhrase
         guard scenario.broadcastProtocol.rule.floods else {
-            return "Values wait too long for their next message."
+            return "Values take too many hops, or wait too long at each."
         }
         guard let hops = scenario.overlay.diameter(nodeCount: scenario.nodeCount) else {
             return "Some nodes cannot reach each other over the links."

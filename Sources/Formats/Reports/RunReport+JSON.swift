@@ -24,6 +24,7 @@ extension RunReport {
             .with(
                 "down-count", epidemic.downCount > 0 ? .some(JSONValue(epidemic.downCount)) : .none
             )
+            .with("delivered-share", JSONValue(deliveredShare))
             .with("delivery-latencies", deliveriesJSON)
             .with("duplicates-per-node", JSONValue(Metric.duplicatesPerNode.value(in: self)))
     }

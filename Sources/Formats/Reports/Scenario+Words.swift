@@ -3,17 +3,16 @@ import Text
 
 /// Descriptions of a scenario, with a phrase for each of its parts.
 extension Scenario {
-    /// The phrases for a running cluster, without its size: `grid`, `flood`, `no anti-entropy`,
-    /// `links 100 ms` ….
-    package var words: [String] { [links] + phrases(faults: faultPhrases) }
+    /// Returns the phrases for a running cluster, without its size: `grid`, `flood`, `links 100 ms`
+    /// …. If `isBrief`, they have only the number of faults.
+    package func phrases(isBrief: Bool) -> [ScenarioPhrase] {
+        [ScenarioPhrase(hasOwnPeers ? .other : .topology, links)]
+            + phrases(faults: isBrief ? faultCounts : faultPhrases)
+    }
 
-    /// The same phrases, but with only the number of faults.
-    package var briefPhrases: [String] { [links] + phrases(faults: faultCounts) }
-
-    /// The phrases that do not depend on how nodes spread values, with only the number of faults if
-    /// `isBrief`.
+    /// Returns the phrases that do not depend on how nodes spread values.
     package func clientPhrases(isBrief: Bool) -> [String] {
-        Array(phrases(faults: isBrief ? faultCounts : faultPhrases).dropFirst(2))
+        phrases(isBrief: isBrief).dropFirst(3).map(\.text)
     }
 
     /// The whole scenario in one line:
@@ -23,7 +22,7 @@ extension Scenario {
     /// The same line without the seed, for scenarios that differ only in their seeds.
     package var summaryWithoutSeed: String {
         let limit = workload.timeLimit.map { endsAtConvergence ? "" : " for \($0.spaced)" } ?? ""
-        let phrases = phrases(faults: faultPhrases, beforeNetwork: false).dropLast()
+        let phrases = phrases(faults: faultPhrases, beforeNetwork: false).dropLast().map(\.text)
         var cluster = "\(overlay.title) of \(nodeCount)"
         let isPhrase = overlay.title.contains(" ") || overlay.givenGraph != nil
         if links != overlay.title || isPhrase { cluster = "\(nodeCount) nodes, \(links)" }
@@ -49,27 +48,32 @@ extension Scenario {
 
     /// The name of the topology, or of the protocol if it picks random peers regardless of the
     /// topology.
-    private var links: String {
-        let traits = broadcastProtocol.traits
-        return traits.routing == .random && traits.knowsAllNodes ? traits.name : overlay.title
+    private var links: String { hasOwnPeers ? broadcastProtocol.traits.name : overlay.title }
+
+    private var hasOwnPeers: Bool {
+        broadcastProtocol.traits.routing == .random && broadcastProtocol.traits.knowsAllNodes
     }
 
     /// Returns the phrases after the topology. Faults come early in a header, because its end may
     /// be truncated.
-    private func phrases(faults: [String], beforeNetwork isEarly: Bool = true) -> [String] {
+    private func phrases(faults: [String], beforeNetwork isEarly: Bool = true) -> [ScenarioPhrase] {
         let distribution =
             network.latency.distribution == .constant ? "" : " \(network.latency.distribution)"
         let delivery = network.delivery == .ideal ? ", ideal" : ""
-        var phrases: [String] = [disseminationPhrase, antiEntropyPhrase]
-        if isEarly { phrases += faults }
-        phrases.append(
-            "\(isEarly ? "links " : "")\(network.latencyPhrase)\(distribution)\(delivery)")
-        if let bandwidth = isEarly ? bandwidthPhrase : longBandwidthPhrase {
-            phrases.append(bandwidth)
+        var phrases = [ScenarioPhrase(.dissemination, disseminationPhrase), repairPhrase]
+        func add(_ topic: ScenarioPhrase.Topic, _ text: String?) {
+            if let text { phrases.append(ScenarioPhrase(topic, text)) }
         }
-        if network.loss > 0 { phrases.append("loss \(network.loss.plain)") }
-        if !isEarly { phrases += faults }
-        return phrases + [requestPhrase(isBrief: !isEarly), "seed \(seed)"]
+        for fault in faults where isEarly { add(.other, fault) }
+        add(
+            .latency, "\(isEarly ? "links " : "")\(network.latencyPhrase)\(distribution)\(delivery)"
+        )
+        add(.bandwidth, isEarly ? bandwidthPhrase : longBandwidthPhrase)
+        add(.other, network.loss > 0 ? "loss \(network.loss.plain)" : nil)
+        for fault in faults where !isEarly { add(.other, fault) }
+        add(.load, requestPhrase(isBrief: !isEarly))
+        add(.seed, "seed \(seed)")
+        return phrases
     }
 
     /// The size of values with the bandwidth, `128 kB at 50 Mbit/s`; nil without a limit.
@@ -110,14 +114,17 @@ extension Scenario {
         return rule.floods ? batches : "\(way), \(batches)"
     }
 
-    /// The protocol's lazy repair, `repair by IHAVE and IWANT`; nil if it has none.
-    package var lazyRepairPhrase: String? { broadcastProtocol.lazyRepair.map { "repair by \($0)" } }
-
-    private var antiEntropyPhrase: String {
-        if let repair = broadcastProtocol.traits.ownRepair { return repair }
-        guard let antiEntropy = broadcastProtocol.antiEntropy else {
-            return lazyRepairPhrase ?? "no anti-entropy"
+    private var repairPhrase: ScenarioPhrase {
+        if let text = broadcastProtocol.traits.ownRepair
+            ?? broadcastProtocol.antiEntropy.map(phrase)
+        {
+            return ScenarioPhrase(.antiEntropy, text)
         }
+        return broadcastProtocol.repair.map { ScenarioPhrase(.ownRepair, "repair by \($0.name)") }
+            ?? .noRepair
+    }
+
+    private func phrase(for antiEntropy: AntiEntropy) -> String {
         let peers = antiEntropy.fanout.of(
             broadcastProtocol.gossipsWithNeighbors ? "neighbour" : "peer")
         if antiEntropy.usesVectors {

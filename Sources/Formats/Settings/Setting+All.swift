@@ -5,7 +5,7 @@ extension Setting {
     package static let all: [Setting] = [
         [preset], cluster, clients, [untilConverged], network, [roundTrip], bandwidth, faults,
         spreading, rounds, repair, peers, run, [tcp], membership, [legacyConvergence], schedule,
-        gossipSub,
+        gossipSub, [retryInterval],
     ].flatMap { (settings: [Setting]) in settings }
 
     static let preset = Setting(
@@ -204,6 +204,16 @@ extension Setting {
                         ?? "needs batches: add '--batch-interval 50ms'.")
             }),
     ]
+
+    private static let retryInterval = Setting(
+        "retry-interval", .spreading,
+        "The time after which acked-flood resends a value. (default: 1s)",
+        .interval, example: "1s", steps: ["100ms", "200ms", "500ms", "1s", "2s", "5s"],
+        get: { $0.broadcastProtocol.rule[DisseminationRule.retryInterval] },
+        set: { $0.broadcastProtocol.rule[DisseminationRule.retryInterval] = $1 },
+        ifAbsent: Inactivity(
+            reason: "no acknowledgements",
+            advice: "needs acknowledgements: add '--dissemination acked-flood'."))
 
     private static let rules = DisseminationRule.all
 

@@ -14,63 +14,74 @@ extension Setting {
             .wholeNumber(0...1_000), example: "8", steps: degrees,
             get: { $0.broadcastProtocol.rule.meshDegree },
             set: { $0.broadcastProtocol.rule.meshDegree = $1 }, ifAbsent: notGossipSub),
-        count("d-low", "With fewer peers in its mesh, a node grafts up to D. (default: 5)")
-            .following("d"),
-        count("d-high", "With this many peers in its mesh, a node prunes to D. (default: 12)")
-            .following("d"),
         count(
-            "d-out",
+            GossipSubKeys.dLow, "With fewer peers in its mesh, a node grafts up to D. (default: 5)"
+        )
+        .following("d"),
+        count(
+            GossipSubKeys.dHigh,
+            "With this many peers in its mesh, a node prunes to D. (default: 12)"
+        )
+        .following("d"),
+        count(
+            GossipSubKeys.dOut,
             "The mesh peers that a node has dialled itself: at most D/2, and below --d-low. "
                 + "(default: 2)"),
         own(
-            "heartbeat-interval", "The time between mesh repairs and IHAVEs. (default: 1s)",
-            .interval, example: "700ms", steps: ["100ms", "200ms", "500ms", "700ms", "1s", "2s"],
-            \.[span: "heartbeat-interval"]),
+            GossipSubKeys.heartbeatInterval,
+            "The time between mesh repairs and IHAVEs. (default: 1s)",
+            .interval, example: "700ms", steps: ["100ms", "200ms", "500ms", "700ms", "1s", "2s"]),
         own(
-            "prune-backoff", "The time until a pruned peer may be grafted again. (default: 60s)",
-            .duration(in: .seconds), example: "60s", steps: ["1s", "10s", "60s"],
-            \.[span: "prune-backoff"]),
+            GossipSubKeys.pruneBackoff,
+            "The time until a pruned peer may be grafted again. (default: 60s)",
+            .duration(in: .seconds), example: "60s", steps: ["1s", "10s", "60s"]),
     ]
 
     private static let lazyGossip = [
         count(
-            "d-lazy", "The peers outside the mesh that get an IHAVE at a heartbeat. (default: 6)"),
+            GossipSubKeys.dLazy,
+            "The peers outside the mesh that get an IHAVE at a heartbeat. (default: 6)"),
         share(
-            "gossip-factor",
+            GossipSubKeys.gossipFactor,
             "The share of those peers that get an IHAVE, if that is more. (default: 0.25)"),
-        count("mcache-len", "The heartbeats for which a node serves a value. (default: 5)"),
-        count("mcache-gossip", "The heartbeats in which it announces a value. (default: 3)"),
+        count(
+            GossipSubKeys.mcacheLen, "The heartbeats for which a node serves a value. (default: 5)"),
+        count(
+            GossipSubKeys.mcacheGossip, "The heartbeats in which it announces a value. (default: 3)"
+        ),
     ]
 
     private static let forwarding = [
         own(
-            "idontwant",
+            GossipSubKeys.idontwant,
             "On a first copy, ask the mesh not to send the value (GossipSub 1.2). (default: on)",
-            .flag, \.[flag: "idontwant"]),
+            .flag),
         own(
-            "idontwant-threshold", "The smallest --value-size with IDONTWANT. (default: 1024)",
+            GossipSubKeys.idontwantThreshold,
+            "The smallest --value-size with IDONTWANT. (default: 1024)",
             .bytes(upTo: 100_000_000), example: "1024, bytes",
-            steps: ["0", "1024", "10000", "100000", "1000000"], \.[count: "idontwant-threshold"]),
+            steps: ["0", "1024", "10000", "100000", "1000000"]),
         own(
-            "validation",
+            GossipSubKeys.validation,
             "The time that a node checks a value before it forwards it. (default: 0ms)",
             .duration(in: .milliseconds), example: "50ms",
-            steps: ["0ms", "1ms", "10ms", "20ms", "50ms", "100ms", "200ms"], \.[span: "validation"]),
+            steps: ["0ms", "1ms", "10ms", "20ms", "50ms", "100ms", "200ms"]),
         own(
-            "flood-publish",
-            "A value's origin sends it to all its peers, the mesh first. (default: off)", .flag,
-            \.[flag: "flood-publish"]),
+            GossipSubKeys.floodPublish,
+            "A value's origin sends it to all its peers, the mesh first. (default: off)", .flag),
         own(
-            "flood-publish-limit",
+            GossipSubKeys.floodPublishLimit,
             "The bytes per value after which flood publishing stops; 0 for no limit. (default: 0)",
             .bytes(upTo: 1_000_000_000), example: "12.5MB",
-            steps: ["0", "100000", "1000000", "12500000"], \.[count: "flood-publish-limit"],
+            steps: ["0", "100000", "1000000", "12500000"],
             inactivity: {
-                guard $0.broadcastProtocol.rule[flag: "flood-publish"] == false else { return nil }
+                guard $0.broadcastProtocol.rule[GossipSubKeys.floodPublish] == false else {
+                    return nil
+                }
                 return Inactivity(reason: "no flood publishing", advice: nil)
             }),
         share(
-            "silent-nodes",
+            GossipSubKeys.silentNodes,
             "The share of nodes, evenly spaced by number, that stay in the mesh but pass on no "
                 + "values. (default: 0)"),
     ]
@@ -80,25 +91,26 @@ extension Setting {
     private static let notGossipSub = Inactivity(
         reason: "not gossipsub", advice: "needs GossipSub: add '--dissemination gossipsub'.")
 
-    private static func count(_ name: String, _ help: String) -> Setting {
-        own(name, help, .wholeNumber(0...2_000), example: "6", steps: degrees, \.[count: name])
+    private static func count(_ key: SettingKey<Int>, _ help: String) -> Setting {
+        own(key, help, .wholeNumber(0...2_000), example: "6", steps: degrees)
     }
 
-    private static func share(_ name: String, _ help: String) -> Setting {
+    private static func share(_ key: SettingKey<Double>, _ help: String) -> Setting {
         own(
-            name, help, .share, example: "0.25, or 25%",
-            steps: ["0", "0.05", "0.1", "0.25", "0.5", "0.75", "1"], \.[share: name])
+            key, help, .share, example: "0.25, or 25%",
+            steps: ["0", "0.05", "0.1", "0.25", "0.5", "0.75", "1"])
     }
 
-    private static func own<Value: Equatable>(
-        _ name: String, _ help: String, _ format: SettingFormat<Value>, example: String = "",
-        steps: [String]? = nil, _ path: any WritableKeyPath<DisseminationRule, Value?> & Sendable,
+    private static func own<Value>(
+        _ key: SettingKey<Value>, _ help: String, _ format: SettingFormat<Value>,
+        example: String = "",
+        steps: [String]? = nil,
         inactivity: @escaping @Sendable (Scenario) -> Inactivity? = { _ in nil }
     ) -> Setting {
         Setting(
-            name, .spreading, help, format, example: example, steps: steps,
-            get: { $0.broadcastProtocol.rule[keyPath: path] },
-            set: { $0.broadcastProtocol.rule[keyPath: path] = $1 }, ifAbsent: notGossipSub,
+            key.name, .spreading, help, format, example: example, steps: steps,
+            get: { $0.broadcastProtocol.rule[key] },
+            set: { $0.broadcastProtocol.rule[key] = $1 }, ifAbsent: notGossipSub,
             inactivity: inactivity)
     }
 }

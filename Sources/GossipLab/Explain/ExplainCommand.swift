@@ -90,6 +90,10 @@ struct ExplainCommand: ParsableCommand {
         do {
             if file.origin.engine.hasSameEvents(as: .current), file.scenario.protocolFile == nil {
                 _ = try file.verify(while: { progress in line.update { progress.text } }, take)
+                // A trace does not have the plans of the nodes.
+                if journey.phase == .finished, !journey.absences.isEmpty {
+                    journey.state = Experiment(file.scenario).journey(of: value).state
+                }
             } else {
                 // A new run could differ from what the file says, or would need its code.
                 try file.read(while: { number in line.update { "line \(number)" } }, take)

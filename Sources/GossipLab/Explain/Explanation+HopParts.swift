@@ -72,7 +72,7 @@ extension Explanation {
     }
 
     /// The event for which a node keeps a new value; nil if it has no schedule.
-    private var awaited: String? {
+    var awaited: String? {
         let spreading = scenario.broadcastProtocol
         if spreading.rule.roundInterval != nil { return "round" }
         return spreading.batching == .eager ? nil : "batch"

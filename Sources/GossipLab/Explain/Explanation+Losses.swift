@@ -59,7 +59,9 @@ extension Explanation {
     /// The nodes that dissemination missed, for each exchange that brought them the value.
     private var repairFacts: [Fact] {
         let rule = scenario.broadcastProtocol.rule
-        guard rule.repairsOnlyByGossip || rule.traits.lazyRepair != nil else { return [] }
+        guard rule.repairsOnlyByGossip || scenario.broadcastProtocol.partialRepair != nil else {
+            return []
+        }
         let groups = journey.learnings.grouped { $0.carrier.flatMap(exchangeName(of:)) ?? "" }
         return groups.compactMap { exchange, repaired in
             guard !exchange.isEmpty, let first = repaired.first, let source = first.carrier?.source
@@ -134,10 +136,15 @@ extension Explanation {
             }
         let when = isPartial ? "so far" : "in the end"
         let verb = absences.count == 1 ? "lacks" : "lack"
-        let spreading = scenario.broadcastProtocol
-        let repair =
-            spreading.repairsLosses
-            ? "" : spreading.repairLimit.map { "; \($0)" } ?? ", and nothing repairs"
+        var repair =
+            [.unknown, .complete].contains(journey.state) ? "" : ": it \(journey.state.predicate())"
+        if journey.state.hasStopped, case let spreading = scenario.broadcastProtocol,
+            !spreading.repairsLosses
+        {
+            repair += spreading.repairLimit.map { "; \($0)" } ?? ", and nothing repairs"
+        } else if journey.state == .inFlight, scenario.network.hasBandwidthLimit {
+            repair += ", because the uplinks had not sent all copies"
+        }
         return [Fact("missing", "\(nodes) \(verb) it \(when)\(repair)")]
             + reasonFacts(for: absences)
     }
@@ -194,15 +201,19 @@ private struct AbsenceCauses {
     private var linkSources: [[NodeID]] = []
     private let learningsOfNode: [NodeID: [ValueJourney.Learning]]
     private let floods: Bool
+    private let journey: ValueJourney
+    private let omission: String?
     private let silentNodes: NodeSet
 
     init(scenario: Scenario, journey: ValueJourney) {
         learningsOfNode = Dictionary(grouping: journey.learnings, by: \.node)
         let spreading = scenario.broadcastProtocol
         floods = spreading.rule.floods
+        self.journey = journey
+        omission = spreading.traits.omission
         silentNodes = spreading.silentNodes(among: scenario.nodeCount)
         // If no node has the value, none could send it.
-        guard floods || spreading.traits.lazyRepair != nil, journey.heldCount > 0 else { return }
+        guard floods || spreading.traits.partialRepair != nil, journey.heldCount > 0 else { return }
         let nodeCount = scenario.nodeCount
         linkSources = Array(repeating: [], count: nodeCount)
         for (index, neighbors) in scenario.overlay.neighbors(nodeCount: nodeCount).enumerated() {
@@ -216,6 +227,13 @@ private struct AbsenceCauses {
     func cause(of absence: ValueJourney.Absence) -> String? {
         guard !linkSources.isEmpty else { return nil }
         if absence.forgottenAt != nil { return floods ? "a flood passes only once" : nil }
+        if let first = journey.learnings.first, let last = journey.learnings.last,
+            let fault = journey.faults.obstacle(
+                from: first.node, to: absence.node, during: first.at...last.at + .microseconds(1)),
+            fault.node == absence.node, !floods
+        {
+            return fault.period.text
+        }
         let sources = linkSources[absence.node.index]
         let learnings = sources.flatMap { learningsOfNode[$0] ?? [] }
         if learnings.isEmpty {
@@ -227,7 +245,20 @@ private struct AbsenceCauses {
         if silentCount == learnings.count { return "only silent neighbours had it" }
         if 2 * silentCount > learnings.count { return "most neighbours that had it are silent" }
         let crashed = learnings.filter { $0.sentCount == 0 && $0.forgottenAt != nil }
-        guard crashed.count == learnings.count, let first = crashed.first else { return nil }
+        guard crashed.count == learnings.count, let first = crashed.first else {
+            guard journey.state == .diedOut(isCutOff: false) else { return nil }
+            let holders =
+                learnings.count == 1 ? "\(learnings[0].node)" : "each neighbour with the value"
+            return omission.map { "\(holders) \($0)" }
+        }
         return "\(first.node) crashed before it had sent it to anyone"
+    }
+}
+
+extension FaultLog.Period {
+    /// The fault as a predicate: `cut off from 4.000 s to 6.000 s`.
+    var text: String {
+        "\(obstacle.adjective) from \(start.text) "
+            + (end == .distantFuture ? "on" : "to \(end.text)")
     }
 }

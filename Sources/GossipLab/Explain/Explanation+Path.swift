@@ -145,8 +145,9 @@ extension Explanation {
             return "\(exchange) from \(source) to \(destination), \(hop.wait.brief) after "
                 + "\(source) had it, then \(hop.journey.brief)"
         }
+        let event = awaited.map { "'s next \($0)" } ?? " sent it"
         return hop.wait > .zero
-            ? "\(hop.wait.brief) until \(source)'s next batch, then \(hop.journey.brief)"
+            ? "\(hop.wait.brief) until \(source)\(event), then \(hop.journey.brief)"
             : hop.journey.brief
     }
 
@@ -157,8 +158,12 @@ extension Explanation {
             hop.wait > .zero
             ? outagesText(of: source, from: hop.knownAt, to: hop.carrier.sentAt) : nil
         let delay = journey.delay(of: hop.carrier)
+        let fault = journey.faults.obstacle(
+            from: source, to: destination,
+            during: min(hop.knownAt, hop.carrier.sentAt)...hop.carrier.sentAt)
         return [
             outages,
+            fault.flatMap { $0.period.obstacle == .cut ? "\($0.node) was \($0.period.text)" : nil },
             delay > .zero ? "the link was clogged by \(delay.brief)" : nil,
             endOfPause(of: destination, at: hop.end.at) ?? queueText(of: hop, delay: delay),
             journey.duplicates.contains(hop.carrier.number) ? "one of its two copies" : nil,

@@ -157,9 +157,12 @@ extension RaceReport {
 
     /// A sentence that notes that only one contender repairs losses; otherwise empty.
     private var repairText: String {
-        let repairing = Side.allCases.filter { self[$0].scenario.broadcastProtocol.repairsLosses }
+        let repairing = Side.allCases.filter {
+            self[$0].scenario.broadcastProtocol.survivesPartitions == true
+        }
         // A protocol with a goal is not judged by its values.
         guard repairing.count == 1, let side = repairing.first,
+            self[side.other].scenario.broadcastProtocol.survivesPartitions == false,
             self[side].scenario.broadcastProtocol.traits.goal == nil
         else { return "" }
         if let limit = self[side.other].scenario.broadcastProtocol.repairLimit {

@@ -205,6 +205,17 @@ struct SweepTable {
                         ?? "-"
                 })
         }
+        // A restarted node has forgotten its values, so the reach in the end says little.
+        let hasForgotten = rows.contains {
+            let delivered = $0.outcomes.mean(of: .deliveredShare).mean ?? 0
+            return delivered > $0.outcomes.mean(of: .reachedShare).mean ?? 1
+        }
+        if hasForgotten {
+            columns.append(
+                Column(("delivered,", "%"), of: rows) {
+                    $0.outcomes.mean(of: .deliveredShare).mean.map { ($0 * 100).fixed(2) } ?? "-"
+                })
+        }
         return columns
     }
 

@@ -32,6 +32,9 @@ extension RunReport {
                     limits.rules.verdict(on: ChallengeEvidence(self)).text(under: limits))
             }
         }
+        if !missingValues.isEmpty, protocolReport.progress == nil {
+            results += Fact("missing", missingValues.map(\.text).joined(separator: "; ")).wrapped()
+        }
         results += advice?.wrapped() ?? []
         results += Fact(limitOfModelIn: [scenario])?.wrapped() ?? []
         results += [Fact("digest", digest.digestText), Fact("repeat", command), verdict]
@@ -126,7 +129,8 @@ extension RunReport {
                 "the uplinks had not sent all copies when the run ended: raise '--recovery' or "
                     + "'--bandwidth'")
         }
-        guard let limit = spreading.repairLimit else { return nil }
+        guard missingValues.contains(where: \.state.hasStopped), let limit = spreading.repairLimit
+        else { return nil }
         let count = spreading.silentNodes(among: scenario.nodeCount).count
         let silence =
             count == 0 ? "" : "\(count.grouped("node is", plural: "nodes are")) silent, and "

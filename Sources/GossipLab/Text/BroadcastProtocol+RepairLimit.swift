@@ -3,6 +3,11 @@ import Engine
 extension BroadcastProtocol {
     /// A clause about the values that the protocol cannot recover; nil if it recovers all or none.
     var repairLimit: String? {
-        repairsLosses ? nil : lazyRepair.map { "\($0) recover only recent values" }
+        guard let repair else { return nil }
+        return switch repair.scope {
+        case .recentValues: "\(repair.name) recover only recent values"
+        case .lostMessages: "\(repair.name) do not recover what a crash erases"
+        case .allValues: nil
+        }
     }
 }

@@ -17,24 +17,19 @@ extension Clusters {
             snapshot.scenario.workload, snapshot.scenario.broadcastProtocol
         )
         guard !spreading.repairsLosses, spreading.traits.goal == nil, !snapshot.ignoresLinks,
-            snapshot.hasIncompleteValue
+            !snapshot.valueStates.incomplete.isEmpty
         else { return ([], false) }
         guard snapshot.scenario.nodeCount <= Self.drainLimit.nodeCount else {
-            return snapshot.isUseful() || spreading.batching != .eager ? nil : ([], false)
+            return snapshot.isSpreading ? nil : ([], false)
         }
         // Clients that send one value at a time wait anyway, and a rate would end an interval.
         let stopsClients = !workload.isPaced && workload.rate > 0
         let isFork = stopsClients && apply(.change(.rate(0)))
         let step = max(.milliseconds(1), min(.milliseconds(50), workload.rest ?? .seconds(1)))
-        var lastUse = now
         for _ in 0..<Self.drainLimit.stepCount where !isOver {
             advance(to: now + step)
             snapshot = first.snapshot(columns: 0)
-            if snapshot.isUseful() { lastUse = now }
-            // A value that no message carries may be waiting for a batch or its validation.
-            let wait = (spreading.batching.interval ?? .zero) + spreading.validationTime
-            let isStuck = now - lastUse > wait
-            guard !snapshot.hasIncompleteValue && lastUse < now || isStuck else { continue }
+            if snapshot.isSpreading { continue }
             if isOver || snapshot.waitsForPausedNode { break }
             return (stopsClients ? [.change(.rate(workload.rate))] : [], isFork)
         }
@@ -43,8 +38,8 @@ extension Clusters {
 }
 
 extension ClusterSnapshot {
-    fileprivate var hasIncompleteValue: Bool {
-        recentValues.contains { $0.holderCount < liveCount }
+    fileprivate var isSpreading: Bool {
+        valueStates.incomplete.contains { $0.state.isUnderWay && !$0.state.isStranded }
     }
 
     /// True if a running node lacks a value that a paused node may still pass on.

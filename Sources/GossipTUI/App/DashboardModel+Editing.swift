@@ -12,7 +12,7 @@ extension DashboardModel {
         guard new.edits != old.edits || new.unseeded != old.unseeded else { return }
         updateState()
         guard new.base.unseeded == old.base.unseeded else {
-            if state.demonstrates(in: clusters) { state.demonstrateComparison(in: &clusters) }
+            if demonstratesCommands { demonstrateComparison() }
             return
         }
         let origin = previous.snapshot.spread(of: previous.shownValue)?.origin
@@ -24,7 +24,7 @@ extension DashboardModel {
         // The clients' first value goes first, so that the two do not overlap.
         clusters.advance(to: clusters.now + .milliseconds(50))
         if scenario.workload.isPaced { _ = clusters.drain() }
-        state.change(&clusters, by: [.broadcast(at: node)])
+        apply([.broadcast(at: node)])
     }
 
     /// Writes the topology to `path`, or to a new file if it is nil.

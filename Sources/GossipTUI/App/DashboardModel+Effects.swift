@@ -65,7 +65,7 @@ extension DashboardModel {
             // Skip the part that has already been simulated.
             clusters.seek(to: .distantFuture)
             head(for: waypoint)
-        case .commands(let commands): state.change(&clusters, by: commands)
+        case .commands(let commands): apply(commands)
         case .message(let effect): execute(effect, from: previous)
         case .hideEarlierRun: clusters.first.hideEarlierRun()
         case .restart(let scenario): restart(as: scenario, after: previous)
@@ -155,7 +155,7 @@ extension DashboardModel {
 
     /// Shows and copies `given`, or the command that repeats the run if it is nil.
     mutating func share(_ given: String?) {
-        if given == nil { state.reachRoundTime(of: &clusters) }
+        if given == nil { clusters.reachRoundTime(of: state) }
         do {
             let command = try given ?? clusters.first.command()
             copiedText = command

@@ -48,7 +48,7 @@ extension DashboardModel {
         guard state.mode.traits.isUserRun, run.store == nil, !run.hasRunningNodes else { return [] }
         let isChanged = run.hasUserCommands
         guard isChanged || run.session.scenario != firstScenario else { return [] }
-        state.reachRoundTime(of: &clusters)
+        clusters.reachRoundTime(of: state)
         updateState()
         // A run without user commands is not worth a session file.
         guard let command = isChanged ? try clusters.first.command() : clusters.first.shortCommand

@@ -76,7 +76,7 @@ extension DashboardModel {
             return
         }
         var changed = clusters
-        state.reachRoundTime(of: &changed)
+        changed.reachRoundTime(of: state)
         let now = changed.now
         guard changed.first.alter(command) else {
             state.notice = "this message took no time, at the very start: use some latency"

@@ -131,7 +131,7 @@ extension DashboardModel {
         let stop = state.mode.behavior.nextStop(in: state)
         let limit = [stop?.instant, state.sessionEnd].compactMap(\.self).reduce(start + span, min)
         _ = advance(to: Waypoint(limit: limit), within: Self.budget.usual)
-        state.startHeat(in: &clusters)
+        if let origin = state.beginHeat(in: clusters) { clusters.startValue(at: origin) }
         if let end = state.sessionEnd, clusters.now >= end {
             (state.sessionEnd, state.playback) = (nil, .paused)
             showNotice(

@@ -19,34 +19,12 @@ extension DashboardState {
         return snapshot.scenario.withAntiEntropy
     }
 
-    /// Switches deferred anti-entropy on if `commands` need it, with a recorded command, and says
-    /// so. Returns true if that command replaced the rest of the run.
-    mutating func startAntiEntropy(for commands: inout [LiveCommand], in clusters: inout Clusters)
-        -> Bool
-    {
-        guard awaitsAntiEntropy else { return false }
-        var changed = clusters.first.scenario
-        for case .change(let change) in commands { change.apply(to: &changed) }
-        guard changed.withAntiEntropy != changed, changed.acceptsDeferredAntiEntropy,
-            changed.needsAntiEntropy || commands.contains(where: \.losesValues)
-        else { return false }
-        let reason = changed.broadcastProtocol.rule.sendsNothing ? "spread values" : "repair losses"
-        let start = notice?.split(separator: ", ").first.map { "\($0); " } ?? ""
-        notice = "\(start)anti-entropy is now on, to \(reason)"
-        let command = LiveCommand.change(
-            .broadcastProtocol(changed.withAntiEntropy.broadcastProtocol))
-        guard changed.broadcastProtocol != clusters.first.scenario.broadcastProtocol else {
-            return clusters.apply(command)
-        }
-        commands = commands.map { if case .change(.broadcastProtocol) = $0 { command } else { $0 } }
-        return false
-    }
 }
 
 extension Scenario {
     /// False if the protocol may repair losses in its own way, which anti-entropy would hide.
     var acceptsDeferredAntiEntropy: Bool {
-        protocolFile == nil && broadcastProtocol.traits.lazyRepair == nil
+        protocolFile == nil && broadcastProtocol.traits.partialRepair == nil
     }
 }
 
@@ -63,7 +41,7 @@ extension Setting {
 
 extension LiveCommand {
     /// True if the command makes nodes miss or forget values.
-    fileprivate var losesValues: Bool {
+    var losesValues: Bool {
         switch self {
         case .partition, .strike(.cut), .strike(.partition), .strike(.loss), .strike(.kill): true
         default: false

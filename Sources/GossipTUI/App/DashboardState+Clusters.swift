@@ -2,54 +2,11 @@ import Drawing
 import Engine
 
 extension DashboardState {
-    /// Advances running clusters to a round time, which keeps the times in shared commands short.
-    func reachRoundTime(of clusters: inout Clusters) {
-        guard playback == .playing && realNodes == nil else { return }
-        _ = clusters.advance(to: Waypoint(limit: speed.commandTime(at: clusters.now))) { true }
-    }
-
-    /// Applies `commands` to the clusters, and picks a value that shows their effect.
-    mutating func change(_ clusters: inout Clusters, by commands: [LiveCommand]) {
-        mode.behavior.noteCommand(in: &self)
-        reachRoundTime(of: &clusters)
-        var commands = commands
-        var isFork = startAntiEntropy(for: &commands, in: &clusters)
-        // A paused picture stays where it is for a link that is only added.
-        if commands.changeTopology, isSingleSimulation,
-            playback != .paused || !onlyAddLinks(commands)
-        {
-            var drained = clusters
-            if let result = drained.drain() {
-                (clusters, isFork) = (drained, isFork || result.isFork)
-                commands += result.resumption
-            }
-        }
-        let previous = clusters.first.snapshot(columns: columns)
-        for command in commands {
-            if clusters.apply(command) { isFork = true }
-        }
-        giveFeedback(on: commands, after: previous, in: &clusters)
-        guard isFork else { return }
-        sessionEnd = nil
-        let outcome =
-            clusters.rivals.isEmpty
-            ? "the earlier run stays in the charts" : "later events are gone"
-        notice = notice.map { "\($0); \(outcome)" }
-    }
-
-    /// Returns true if the topology of `commands` has all links of the present topology.
-    private func onlyAddLinks(_ commands: [LiveCommand]) -> Bool {
-        commands.compactMap(\.overlay).allSatisfy { overlay in
-            zip(snapshot.neighbors, overlay.neighbors(nodeCount: snapshot.neighbors.count))
-                .allSatisfy { $0.allSatisfy($1.contains) }
-        }
-    }
-
     /// Takes the latest snapshot and details from the clusters.
     mutating func updateState(from clusters: Clusters) {
         let (previous, columns) = (snapshot.now, columns)
-        // Under load, the value of a comparison stays in the picture while many newer ones begin.
-        let held = feedback.flatMap { $0.isComparison && $0.value == focus ? $0.value : nil }
+        // Under load, the value of a command stays in the picture while many newer ones begin.
+        let held = feedback.flatMap { $0.value == focus ? $0.value : nil }
         let depth = held.map { min(snapshot.valueCount - $0.index + 32, 512) } ?? 0
         snapshot = clusters.first.snapshot(columns: max(columns, depth))
         updateMode(from: clusters)
@@ -114,15 +71,14 @@ extension DashboardState {
         }
     }
 
-    /// Starts the next value of a race if it is time.
-    mutating func startHeat(in clusters: inout Clusters) {
+    /// Returns the node at which the next value of a race must start now; nil if it is not time.
+    mutating func beginHeat(in clusters: Clusters) -> NodeID? {
         guard case .race(var racing) = mode, let next = racing.nextStart(in: self),
-            clusters.failure == nil,
-            clusters.now >= next
-        else { return }
+            clusters.failure == nil, clusters.now >= next
+        else { return nil }
         racing.race.latestStart = clusters.now
         mode = .race(racing)
-        clusters.startValue(at: racing.race.course.nextOrigin(in: snapshot))
+        return racing.race.course.nextOrigin(in: snapshot)
     }
 
     /// Moves the focus to the value that shows the latest command's effect, and then from value to

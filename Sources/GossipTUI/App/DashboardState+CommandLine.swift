@@ -87,7 +87,9 @@ extension DashboardState {
         }
         let line = parameter.line(setting: value)
         let effect = run(line)
-        if notice == line { notice = "\(parameter.label): \(parameter.phrase(for: value))" }
+        if case .commands? = effect {
+            notice = "\(parameter.label): \(parameter.phrase(for: value))"
+        }
         return effect
     }
 

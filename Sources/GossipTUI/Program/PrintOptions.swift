@@ -200,7 +200,7 @@ extension DashboardState {
             let elapsed = frame * 1_000_000 / rate
             let now = min(end, .zero + speed.clusterTime(of: .microseconds(elapsed)))
             clusters.advance(to: now)
-            state.startHeat(in: &clusters)
+            if let origin = state.beginHeat(in: clusters) { clusters.startValue(at: origin) }
             state.updateState(from: clusters)
             body(state, Double(elapsed) / 1e6)
             if now == end || state.fileStatus.failure != nil { break }

@@ -35,10 +35,7 @@ extension DashboardState {
     }
 
     private var isValueSpreading: Bool {
-        guard let newest = snapshot.recentValues.last, newest.holderCount < snapshot.liveCount
-        else { return false }
-        let latest = max(newest.acceptedAt, details.arrivals?.arrivals.last?.at ?? .zero)
-        return now - latest <= snapshot.scenario.broadcastProtocol.validationTime + Self.margin
-            || snapshot.isUseful(of: newest.value)
+        guard let newest = snapshot.recentValues.last else { return false }
+        return snapshot.valueStates.state(of: newest.value).isMoving
     }
 }

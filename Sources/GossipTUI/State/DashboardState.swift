@@ -188,7 +188,8 @@ struct DashboardState: Hashable {
     /// True in slow motion while no useful message is in flight. Ten frames per second are enough
     /// then.
     var isIdle: Bool {
-        !speed.isReal && realNodes == nil && !snapshots.contains { $0.isUseful() }
+        !speed.isReal && realNodes == nil
+            && !snapshots.contains { $0.valueStates.incomplete.contains(where: \.state.isMoving) }
     }
 
     /// True if the clusters change without a key.

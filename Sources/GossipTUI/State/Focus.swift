@@ -3,16 +3,12 @@ import Engine
 
 /// The rule that chooses which value the cluster's picture follows.
 ///
-/// A value stays in focus until every live node has had it for a while, or until it is stuck. The
+/// A value stays in focus until every live node has had it for a while, or it has stopped. The
 /// focus then moves to a newer value at once, so that the picture never shows an old value while a
 /// new one is spreading.
 struct Focus {
-    /// The time-out for a value that no message carries any more.
-    private static let timeout = TimeSpan.seconds(3)
-    /// The time-out when clients send one value at a time.
-    private static let clientTimeout = TimeSpan.milliseconds(1_500)
-    /// The time-out when anti-entropy may still repair the loss.
-    private static let repairTimeout = TimeSpan.seconds(20)
+    /// The time for which the picture of a value that is not moving stays.
+    private static let dwellTime = TimeSpan.milliseconds(1_500)
 
     let snapshot: ClusterSnapshot
     /// The time of the value's latest arrival at a node; nil if unknown.
@@ -30,11 +26,10 @@ struct Focus {
         let isDone = spread.holderCount >= snapshot.liveCount
         let lastActivity = max(lastArrival ?? spread.acceptedAt, asked ?? .zero)
         let workload = snapshot.scenario.workload
-        let mayBeRepaired = snapshot.scenario.broadcastProtocol.repairsLosses
-        let timeout =
-            workload.isPaced
-            ? Self.clientTimeout : mayBeRepaired ? Self.repairTimeout : Self.timeout
-        let isStuck = snapshot.now - lastActivity >= timeout && !snapshot.isUseful(of: value)
+        let state = snapshot.valueStates.state(of: value)
+        // The picture waits for a repair only if the user has asked for the value.
+        let isFollowed = state.isUnderWay && (!state.isStranded || asked != nil)
+        let isStuck = !isFollowed && snapshot.now - lastActivity >= Self.dwellTime
         guard isDone || isStuck else { return value }
         // The next value starts after the pause that follows this value, and is followed from its
         // start.
@@ -101,15 +96,5 @@ extension DashboardState {
         return ValueSpread(
             value: ValueID(snapshot.valueCount), origin: feedback.node ?? selectedNode,
             acceptedAt: snapshot.now, holders: NodeSet())
-    }
-}
-
-extension ClusterSnapshot {
-    /// Returns true if a useful message with `value` is in flight; with any value if `value` is
-    /// nil.
-    func isUseful(of value: ValueID? = nil) -> Bool {
-        messages.contains {
-            $0.role != .redundant && $0.fate == .arrives && value.map($0.content.carries) ?? true
-        }
     }
 }

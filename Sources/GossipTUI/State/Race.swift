@@ -34,7 +34,7 @@ struct Race: Hashable {
     static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
         // A lazy repair is part of its protocol, and would only lengthen the names.
         var parts = scenarios.map { scenario in
-            scenario.briefPhrases.map { $0 == scenario.lazyRepairPhrase ? "no anti-entropy" : $0 }
+            scenario.phrases(isBrief: true).map { ($0.topic == .ownRepair ? .noRepair : $0).text }
         }
         // Some settings have no phrase.
         if Set(parts).count < parts.count {
@@ -77,22 +77,6 @@ extension [ClusterSnapshot] {
             return isSynchronous ? spreading.roundInterval : nil
         }
         return intervals.allSatisfy { $0 == intervals[0] } ? intervals[0] : nil
-    }
-}
-
-extension ClusterSnapshot {
-    /// The time without an arrival after which a value counts as stuck.
-    var stallTimeout: TimeSpan {
-        let spreading = scenario.broadcastProtocol
-        let batch = (spreading.batching.interval ?? .zero) * 2
-        // Anti-entropy cannot cross a partition until it heals.
-        let isCut = sides.contains { $0 > 0 }
-        // With gossip alone, the last node may be missed for many rounds.
-        let roundCount: Int64 = spreading.rule.sendsNothing && !isCut ? 30 : isCut ? 0 : 3
-        // A protocol file may have batches and retries of its own, and a lazy repair has timers.
-        let hasTimers = runsProtocolFile || spreading.lazyRepair != nil && !isCut
-        let timers = (hasTimers ? TimeSpan.seconds(2) : .zero) + spreading.validationTime
-        return batch + timers + (spreading.antiEntropy?.interval ?? .zero) * roundCount
     }
 }
 

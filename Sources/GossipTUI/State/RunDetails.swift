@@ -111,9 +111,7 @@ extension DashboardState {
                 ArrivalMap(
                     $0, nodeCount: cluster.neighbors.count, usual: usual, rivals: rivals,
                     hasRepairs: !rule.sendsNothing && rule.traits.goal == nil,
-                    repairName: rule.traits.lazyRepair.map {
-                        spreading.repairsLosses ? "repair" : $0
-                    })
+                    repairName: spreading.repair?.name)
             }
         }
     }

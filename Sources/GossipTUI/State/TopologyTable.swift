@@ -125,6 +125,13 @@ struct TopologyTable: Hashable {
 }
 
 extension LiveCommand {
+    var cutsLinks: Bool {
+        switch self {
+        case .partition, .strike(.cut), .strike(.partition): true
+        default: false
+        }
+    }
+
     /// The topology that the command sets; nil if it does something else.
     var overlay: Overlay? { if case .change(let change) = self { change.overlay } else { nil } }
 }

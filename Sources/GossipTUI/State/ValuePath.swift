@@ -11,10 +11,11 @@ struct ValuePath: Hashable {
         let isPushed: Bool
         /// The number of copies of the same message that were before it in the sender's uplink.
         let earlierCopyCount: Int
-        /// The time at which the receiver restarted while the value was spreading; nil if it did
-        /// not.
-        var restart: Instant?
-        /// True if the receiver had held the value before that restart.
+        /// The fault that explains the wait before the hop, and the node that it struck; nil if
+        /// none does.
+        var fault: FaultLog.Period?
+        var faultyNode: NodeID?
+        /// True if the receiver had held the value before a crash.
         var isRecovery = false
     }
 
@@ -39,13 +40,21 @@ struct ValuePath: Hashable {
                 source: source, destination: arrival.node, times: times,
                 isPushed: arrival.kind == .dissemination,
                 earlierCopyCount: arrival.transmission.earlierCopyCount)
-            let recovery = run.recovery(of: arrival.node, in: arrivals.acceptedAt...arrival.at)
-            if recovery?.change == .restarted {
-                hop.restart = recovery?.at
-                hop.isRecovery = arrivals.arrivals.contains {
-                    $0.node == arrival.node && $0.at < arrival.at
-                }
-            } else if recovery?.at == arrival.at {
+            let sentAt = arrival.sentAt ?? arrival.at
+            let fault = run.faultLog.obstacle(
+                from: source, to: arrival.node,
+                during: sentAt - max(.zero, times[.waiting])...sentAt)
+            let outage = run.faultLog.outages(of: arrival.node).last {
+                (arrivals.acceptedAt...arrival.at).contains($0.end)
+            }
+            // However short a crash is, it erases what the node had, and what was on its way.
+            hop.fault =
+                fault?.period ?? (outage?.obstacle == .crash && !hop.isPushed ? outage : nil)
+            hop.faultyNode = fault?.node ?? arrival.node
+            hop.isRecovery =
+                hop.fault?.obstacle == .crash
+                && arrivals.arrivals.contains { $0.node == arrival.node && $0.at < arrival.at }
+            if outage?.obstacle == .pause, outage?.end == arrival.at {
                 let link = scenario.network.latency(from: source, to: arrival.node)
                 hop.times.countPause(beyond: link.mean)
             }
@@ -82,7 +91,7 @@ extension DashboardState {
         let scenario = snapshot.scenario
         guard realNodes == nil, !ChallengeLimits.areMeant(for: scenario) else { return false }
         return showsHopTimes || scenario.workload.valueInterval != nil
-            || scenario.broadcastProtocol.traits.lazyRepair != nil
+            || scenario.broadcastProtocol.partialRepair?.scope == .recentValues
     }
 
     /// The value whose last node is explained, which is that of the headline; nil while the first
@@ -92,7 +101,9 @@ extension DashboardState {
         if followsValues, let finishedValue { return finishedValue }
         let statistics = snapshot.statistics
         let isFirst = statistics.propagation.count == 0
-        return isFirst && snapshot.isUseful(of: statistics.slowestValue)
+        return isFirst
+            && statistics.slowestValue.map { snapshot.valueStates.state(of: $0).isUnderWay }
+                != false
             ? nil : statistics.slowestValue
     }
 }

@@ -44,8 +44,8 @@ struct GossipSubAcceptanceTests {
         scenario.workload.valueSize = run.size
         scenario.network.nodeBandwidth = run.megabits * 1_000_000
         scenario.broadcastProtocol.rule.meshDegree = run.degree
-        scenario.broadcastProtocol.rule[span: "validation"] = .milliseconds(run.validation)
-        scenario.broadcastProtocol.rule[flag: "idontwant"] = run.sendsIDontWant
+        scenario.broadcastProtocol.rule[GossipSubKeys.validation] = .milliseconds(run.validation)
+        scenario.broadcastProtocol.rule[GossipSubKeys.idontwant] = run.sendsIDontWant
         let report = Experiment(scenario).run()
         #expect(report.isValid && report.traffic.broadcastCount == 5)
         let references: [(Metric, Double)] = [
@@ -71,9 +71,11 @@ struct GossipSubAcceptanceTests {
         run: (size: Int, mean: Double, p95: Double), seed: UInt64
     ) {
         var rule = DisseminationRule.gossipSub()
-        (rule[count: "d-low"], rule[share: "gossip-factor"]) = (4, 0.05)
-        (rule[flag: "flood-publish"], rule[count: "flood-publish-limit"]) = (true, 12_500_000)
-        rule[span: "validation"] = .milliseconds(12)
+        (rule[GossipSubKeys.dLow], rule[GossipSubKeys.gossipFactor]) = (4, 0.05)
+        (rule[GossipSubKeys.floodPublish], rule[GossipSubKeys.floodPublishLimit]) = (
+            true, 12_500_000
+        )
+        rule[GossipSubKeys.validation] = .milliseconds(12)
         var scenario = NamedScenario.ethereum.scenario.seeded(seed)
         scenario.broadcastProtocol.rule = rule
         scenario.overlay = GraphGenerator.randomRegular.overlay([100])

@@ -100,6 +100,6 @@ struct DeliveryMetricsTests {
         let settled = run.snapshot(newest: 0)[.duplicatesPerNode]
         run.apply(LiveCommand.broadcast(at: NodeID(0)))
         #expect(run.snapshot(newest: 0)[.duplicatesPerNode] != settled)
-        #expect(run.snapshot(newest: 0).settledDuplicatesPerNode == settled)
+        #expect(run.snapshot(newest: 0)[.settledDuplicates] == settled)
     }
 }

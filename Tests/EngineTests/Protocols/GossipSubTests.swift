@@ -186,7 +186,7 @@ struct GossipSubTests {
         var run = cluster()
         var smaller = run.currentScenario.broadcastProtocol
         smaller.rule.meshDegree = 3
-        smaller.rule[count: "d-high"] = 5
+        smaller.rule[GossipSubKeys.dHigh] = 5
         run.apply(LiveCommand.change(.broadcastProtocol(smaller)))
         run.run(until: run.now + .seconds(5))
         #expect(try (2..<5).contains(metric("mesh-degree", in: run)))
@@ -217,7 +217,9 @@ struct GossipSubTests {
     }
 
     @Test func `a node validates each value but its own`() throws {
-        var run = cluster { $0.broadcastProtocol.rule[span: "validation"] = .milliseconds(30) }
+        var run = cluster {
+            $0.broadcastProtocol.rule[GossipSubKeys.validation] = .milliseconds(30)
+        }
         broadcast(at: 0, in: &run)
         let arrivals = try #require(run.arrivals(of: ValueID(0)))
         let validationTime = run.currentScenario.broadcastProtocol.validationTime
@@ -234,9 +236,9 @@ struct GossipSubTests {
     func `flood publishing sends to all peers, up to its limit`(limit: Int, count: Int) {
         var run = cluster {
             $0.broadcastProtocol.rule.meshDegree = 4
-            $0.broadcastProtocol.rule[count: "d-high"] = 8
-            $0.broadcastProtocol.rule[flag: "flood-publish"] = true
-            $0.broadcastProtocol.rule[count: "flood-publish-limit"] = limit
+            $0.broadcastProtocol.rule[GossipSubKeys.dHigh] = 8
+            $0.broadcastProtocol.rule[GossipSubKeys.floodPublish] = true
+            $0.broadcastProtocol.rule[GossipSubKeys.floodPublishLimit] = limit
         }
         run.apply(LiveCommand.broadcast(at: NodeID(0)))
         let (receivers, mesh) = (
@@ -246,7 +248,7 @@ struct GossipSubTests {
     }
 
     @Test func `silent nodes get values, and pass none on`() throws {
-        var run = cluster { $0.broadcastProtocol.rule[share: "silent-nodes"] = 0.25 }
+        var run = cluster { $0.broadcastProtocol.rule[GossipSubKeys.silentNodes] = 0.25 }
         let marking = try #require(run.snapshot(newest: 0).protocolState.markings.first)
         let silent = marking.groups[0].nodes
         let arrivals = broadcast(at: 0, in: &run)

@@ -77,9 +77,9 @@ struct HeadlineTests {
         scenario.workload.timeLimit = .seconds(4)
         var run = WatchedRun(scenario)
         run.run(until: .zero + .seconds(6))
-        let early = try #require(run.snapshot(newest: 0).settledMessagesPerValue)
+        let early = try #require(run.snapshot(newest: 0).settled(.messagesPerValue))
         run.run(until: .distantFuture)
-        let final = try #require(run.snapshot(newest: 0).settledMessagesPerValue)
+        let final = try #require(run.snapshot(newest: 0).settled(.messagesPerValue))
         #expect(abs(final - early) < 0.01)
         #expect(try #require(run.report.traffic.messagesPerBroadcast) > 2 * final)
     }

@@ -130,7 +130,7 @@ import Text
     }
 
     @Test func aRunThatIsNotValidPassesNoChallenge() {
-        var scenario = Self.short(.maelstromGrid)
+        var scenario = Preset.maelstromGrid.scenario
         scenario.topology = .tree4
         #expect(Experiment(scenario).run().text.contains("challenge 3e passed"))
         scenario.faults = [
@@ -187,7 +187,7 @@ import Text
             name: "my dc's.map", groups: ["all"], groupOfNode: Array(repeating: 0, count: 25),
             means: [[7]])
         let text = Experiment(scenario).run().text
-        #expect(text.contains(#"run --latency-map 'my dc'\''s.map' --seed 42"#))
+        #expect(text.contains(#"run --latency-map 'inline:my dc'\''s.map:"#))
         #expect(text.contains(", 7 ms one way by my dc's.map, "))
         #expect(!text.contains("challenge 3d"))
     }

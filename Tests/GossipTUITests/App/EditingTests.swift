@@ -43,15 +43,15 @@ struct EditingTests {
         #expect(player.state.snapshot.overlay == .grid && player.state.snapshot.faults.count == 1)
     }
 
-    @Test func `The table compares an edited grid with the heap`() {
+    @Test func `The table compares an edited grid with the grid`() {
         var player = self.player()
         drag(0, 24, &player)
-        #expect(render(player.state).text.contains("heap beats grid + 1 link"))
+        #expect(render(player.state).text.contains("grid + 1 link"))
         let longest = player.state.topologies.rows.last?.profile.hops?.longest
         #expect(longest?.origin == NodeID(4) && longest?.farthest == NodeID(20))
         drag(4, 20, &player)
-        #expect(render(player.state).text.contains("grid + 2 links beats heap"))
-        #expect(player.state.topologies.rows.map(\.profile.diameter) == [8, 5, 8, 4])
+        #expect(render(player.state).text.contains("grid + 2 links beats grid"))
+        #expect(player.state.topologies.rows.map(\.profile.diameter) == [8, 8, 4])
     }
 
     @Test func `The value after an edit shows its benefit, and rewinding ends the comparison`() {

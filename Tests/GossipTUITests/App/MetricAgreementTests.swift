@@ -86,7 +86,8 @@ struct MetricAgreementTests {
         for metric in Self.shown {
             #expect(snapshot[metric] == lesson[metric], "\(metric.name) with \(options)")
         }
-        guard snapshot.settledMessagesPerValue != nil, let cost = lesson[.messagesPerValue] else {
+        guard snapshot.settled(.messagesPerValue) != nil, let cost = lesson[.messagesPerValue]
+        else {
             return
         }
         var canvas = Canvas(columns: 80, rows: 14)

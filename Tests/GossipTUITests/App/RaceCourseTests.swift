@@ -29,7 +29,9 @@ struct RaceCourseTests {
                     player.now + .milliseconds(10),
                     state.mode.behavior.nextStop(in: state)?.instant ?? .distantFuture)
                 _ = player.model.clusters.advance(to: Waypoint(limit: end)) { true }
-                player.model.state.startHeat(in: &player.model.clusters)
+                if let origin = player.model.state.beginHeat(in: player.clusters) {
+                    player.clusters.startValue(at: origin)
+                }
                 player.model.updateState()
             }
             Issue.record("the race takes too long")

@@ -22,7 +22,7 @@ struct RaceOfFourTests {
 
     @Test func `Contenders with the same phrases are named by their options`() {
         var scenarios = [NamedScenario.ethereum.scenario, NamedScenario.ethereum.scenario]
-        scenarios[1].broadcastProtocol.rule[flag: "idontwant"] = false
+        scenarios[1].broadcastProtocol.rule[GossipSubKeys.idontwant] = false
         #expect(Race.names(of: scenarios, given: [nil, nil]) == ["idontwant", "no-idontwant"])
     }
 

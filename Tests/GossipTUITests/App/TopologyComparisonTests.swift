@@ -144,7 +144,7 @@ struct TopologyComparisonTests {
         var own = WatchedRun(scenario)
         own.run(until: .zero + .seconds(60))
         #expect(player.clusters.first.history.run.digest == own.digest)
-        #expect(player.state.outcomes.first?.word == "3d OK SO FAR")
+        #expect(player.state.outcomes.first?.word == "3d PASSED")
     }
 
     @Test(arguments: [

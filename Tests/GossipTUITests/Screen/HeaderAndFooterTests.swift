@@ -212,3 +212,8 @@ import Text
         #expect(notice.last?.hasSuffix("q quit") == true)
     }
 }
+
+extension Scenario {
+    fileprivate var words: [String] { phrases(isBrief: false).map(\.text) }
+    fileprivate var briefPhrases: [String] { phrases(isBrief: true).map(\.text) }
+}

@@ -203,7 +203,10 @@ extension DisseminationRule {
         let validationSeconds = min(max(0, file.number("validation") ?? 0), 1e9)
         let traits = ProtocolTraits(
             name: file.name, summary: file.declarations?.summary ?? "", routing: .given,
-            lazyRepair: file.declarations?.repairVerbs.isEmpty == false ? "requests" : nil,
+            partialRepair: { _ in
+                file.declarations?.repairVerbs.isEmpty == false
+                    ? Repair(name: "requests", scope: .recentValues) : nil
+            },
             decidesWhenToSend: true, file: file,
             settingsPhrase: { _ in
                 file.settings.isEmpty ? "" : " with " + file.assignments.joined(separator: " ")

@@ -69,6 +69,13 @@ struct GossipSubNode: DisseminationStrategy {
 
     var maySendLater: Bool { !validations.isEmpty || cache.last.map(isGossiped) == true }
 
+    func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
+        [
+            PlannedSend(unsent, awaiting: .validation),
+            PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat")),
+        ]
+    }
+
     var backlog: Int { cache.count + refusals.count + validations.count + mesh.listedCount }
 
     var estimatedBytes: Int {
@@ -79,7 +86,7 @@ struct GossipSubNode: DisseminationStrategy {
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
         let peers = mesh.peers.sorted()
         let fields = [
-            ProtocolField("mesh", .nodes(peers)), ProtocolField("validating", .values(unsent)),
+            ProtocolField("validating", .values(unsent)),
             ProtocolField("gossips", .values(gossipedValues)),
             ProtocolField("back-off", .nodes(mesh.backedOffPeers.sorted())),
         ]

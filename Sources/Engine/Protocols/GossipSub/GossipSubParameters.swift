@@ -1,4 +1,4 @@
-/// The parameters of GossipSub. The specification's name of each is that of its `OwnSetting`.
+/// The parameters of GossipSub.
 struct GossipSubParameters: Sendable {
     /// The desired number of peers in the mesh, D, and the bounds at which a heartbeat restores it.
     let degree: Int
@@ -23,22 +23,22 @@ struct GossipSubParameters: Sendable {
     let silentShare: Double
 
     init(_ rule: DisseminationRule) {
-        degree = rule[count: "d"] ?? 0
-        lowDegree = rule[count: "d-low"] ?? 0
-        highDegree = rule[count: "d-high"] ?? 0
-        outboundDegree = min(rule[count: "d-out"] ?? 0, degree / 2, max(0, lowDegree - 1))
-        lazyDegree = rule[count: "d-lazy"] ?? 0
-        gossipFactor = rule[share: "gossip-factor"] ?? 0
-        heartbeatInterval = rule[span: "heartbeat-interval"] ?? .seconds(1)
-        cacheLength = rule[count: "mcache-len"] ?? 0
-        gossipLength = rule[count: "mcache-gossip"] ?? 0
-        pruneBackoff = rule[span: "prune-backoff"] ?? .zero
+        degree = rule.value(GossipSubKeys.d)
+        lowDegree = rule.value(GossipSubKeys.dLow)
+        highDegree = rule.value(GossipSubKeys.dHigh)
+        outboundDegree = min(rule.value(GossipSubKeys.dOut), degree / 2, max(0, lowDegree - 1))
+        lazyDegree = rule.value(GossipSubKeys.dLazy)
+        gossipFactor = rule.value(GossipSubKeys.gossipFactor)
+        heartbeatInterval = rule.value(GossipSubKeys.heartbeatInterval)
+        cacheLength = rule.value(GossipSubKeys.mcacheLen)
+        gossipLength = rule.value(GossipSubKeys.mcacheGossip)
+        pruneBackoff = rule.value(GossipSubKeys.pruneBackoff)
         idontwantThreshold =
-            rule[flag: "idontwant"] == true ? rule[count: "idontwant-threshold"] : nil
-        validationTime = rule[span: "validation"] ?? .zero
-        let limit = rule[count: "flood-publish-limit"] ?? 0
-        floodPublishBytes = rule[flag: "flood-publish"] != true ? 0 : limit == 0 ? .max : limit
-        silentShare = rule[share: "silent-nodes"] ?? 0
+            rule[GossipSubKeys.idontwant] == true ? rule[GossipSubKeys.idontwantThreshold] : nil
+        validationTime = rule.value(GossipSubKeys.validation)
+        let limit = rule.value(GossipSubKeys.floodPublishLimit)
+        floodPublishBytes = rule[GossipSubKeys.floodPublish] != true ? 0 : limit == 0 ? .max : limit
+        silentShare = rule.value(GossipSubKeys.silentNodes)
     }
 
     /// True if heartbeats send IHAVE.
@@ -56,13 +56,16 @@ extension DisseminationRule {
     package static func gossipSub() -> DisseminationRule {
         let traits = ProtocolTraits(
             name: "gossipsub", summary: "to a mesh of D neighbours, and announced to others",
-            routing: .given, lazyRepair: "IHAVE and IWANT",
-            omitsLazyRepair: { !GossipSubParameters($0).gossips }, hasMesh: true,
+            routing: .given,
+            partialRepair: {
+                GossipSubParameters($0).gossips
+                    ? Repair(name: "IHAVE and IWANT", scope: .recentValues) : nil
+            }, hasMesh: true, omission: "did not have it in its mesh, and sent it no IHAVE",
             decidesWhenToSend: true,
             metrics: [GossipSubMonitor.meshDegree], verbs: GossipSubNode.Verb.all,
             announcement: GossipSubNode.Verb.ihave,
-            settingsPhrase: { " with D = \($0[count: "d"] ?? 0)" },
-            validationTime: { $0[span: "validation"] ?? .zero },
+            settingsPhrase: { " with D = \($0.value(GossipSubKeys.d))" },
+            validationTime: { $0.value(GossipSubKeys.validation) },
             silentNodes: { rule, nodeCount in
                 NodeSet((0..<nodeCount).map(NodeID.init).filter(GossipSubParameters(rule).isSilent))
             },
@@ -70,34 +73,25 @@ extension DisseminationRule {
             limitOfModel: limitOfModel(valueSize:),
             adoptDefaults: { $0.antiEntropy = nil }, strategyType: { _ in GossipSubNode.self },
             monitor: GossipSubMonitor())
-        let settings = [
-            OwnSetting("d", count: 6), OwnSetting("d-low", count: 5),
-            OwnSetting("d-high", count: 12), OwnSetting("d-out", count: 2),
-            OwnSetting("d-lazy", count: 6), OwnSetting("gossip-factor", share: 0.25),
-            OwnSetting("heartbeat-interval", span: .seconds(1)), OwnSetting("mcache-len", count: 5),
-            OwnSetting("mcache-gossip", count: 3), OwnSetting("prune-backoff", span: .seconds(60)),
-            OwnSetting("idontwant", flag: true), OwnSetting("idontwant-threshold", count: 1_024),
-            OwnSetting("validation", span: .zero), OwnSetting("flood-publish", flag: false),
-            OwnSetting("flood-publish-limit", count: 0), OwnSetting("silent-nodes", share: 0),
-        ]
-        return DisseminationRule(settings: settings, shared: [traits])
+        return DisseminationRule(settings: GossipSubKeys.defaults, shared: [traits])
     }
 
     /// GossipSub's D. A new D also sets D_low and D_high, by a rule that gives both the library's
     /// bounds for 6 and Ethereum's for 8.
     package var meshDegree: Int? {
-        get { self[count: "d"] }
+        get { self[GossipSubKeys.d] }
         set {
             guard let degree = newValue, degree != meshDegree else { return }
-            self[count: "d"] = degree
-            self[count: "d-low"] = (3 * degree + 3) / 4
-            self[count: "d-high"] = degree == 0 ? 0 : max(12, (3 * degree + 1) / 2)
+            self[GossipSubKeys.d] = degree
+            self[GossipSubKeys.dLow] = (3 * degree + 3) / 4
+            self[GossipSubKeys.dHigh] = degree == 0 ? 0 : max(12, (3 * degree + 1) / 2)
         }
     }
 
     @Sendable private static func adjustment(in rule: DisseminationRule) -> String? {
         let used = GossipSubParameters(rule).outboundDegree
-        guard let given = rule[count: "d-out"], given != used, given != gossipSub()[count: "d-out"]
+        guard let given = rule[GossipSubKeys.dOut], given != used,
+            given != GossipSubKeys.dOut.standard
         else { return nil }
         return "'--d-out \(given)' runs as \(used): it is at most D/2, and below '--d-low'"
     }
@@ -110,9 +104,12 @@ extension DisseminationRule {
     }
 
     @Sendable private static func contradiction(in rule: DisseminationRule) -> String? {
-        for (lower, upper) in [("d-low", "d"), ("d", "d-high"), ("mcache-gossip", "mcache-len")] {
-            if let low = rule[count: lower], let high = rule[count: upper], low > high {
-                return "'--\(lower) \(low)' must not be more than '--\(upper) \(high)'."
+        typealias Keys = GossipSubKeys
+        for (lower, upper) in [
+            (Keys.dLow, Keys.d), (Keys.d, Keys.dHigh), (Keys.mcacheGossip, Keys.mcacheLen),
+        ] {
+            if let low = rule[lower], let high = rule[upper], low > high {
+                return "'--\(lower.name) \(low)' must not be more than '--\(upper.name) \(high)'."
             }
         }
         return nil

@@ -1,4 +1,8 @@
 extension DisseminationRule {
+    private static let retransmitMultKey = SettingKey("retransmit-mult", default: 4)
+    private static let probesKey = SettingKey("probes", default: true)
+    private static let legacyKey = SettingKey("legacy", default: false)
+
     /// Returns the rule of `SWIMNode` or, without `probes`, of `MemberlistNode`.
     package static func memberlist(fanout: Int = 3, multiplier: Int = 4, probes: Bool = true)
         -> DisseminationRule
@@ -31,8 +35,8 @@ extension DisseminationRule {
             strategyType: { $0.rule.probes == true ? SWIMNode.self : MemberlistNode.self },
             monitor: MemberlistMonitor())
         let settings = [
-            OwnSetting("retransmit-mult", count: multiplier), OwnSetting("probes", flag: probes),
-            OwnSetting("legacy", flag: false),
+            retransmitMultKey.setting(multiplier), probesKey.setting(probes),
+            legacyKey.setting(false),
         ]
         return DisseminationRule(fanout: fanout, settings: settings, shared: [traits])
     }
@@ -40,22 +44,22 @@ extension DisseminationRule {
     /// The retransmit multiplier: a node sends each value this many times per decimal digit of the
     /// node count.
     package var multiplier: Int? {
-        get { self[count: "retransmit-mult"] }
-        set { self[count: "retransmit-mult"] = newValue }
+        get { self[Self.retransmitMultKey] }
+        set { self[Self.retransmitMultKey] = newValue }
     }
 
     /// True if nodes probe each other to detect failures; nil if they keep no member lists.
     package var probes: Bool? {
-        get { self[flag: "probes"] }
-        set { self[flag: "probes"] = newValue }
+        get { self[Self.probesKey] }
+        set { self[Self.probesKey] = newValue }
     }
 
     /// True if probing nodes behave as in engine 3, so that its runs can be replayed. Values then
     /// have a separate exchange with any node, dead nodes get gossip for one exchange interval, and
     /// loss affects the messages of a stream but not its handshake. False without probes.
     package var isLegacy: Bool? {
-        get { self[flag: "legacy"] }
-        set { self[flag: "legacy"] = newValue }
+        get { self[Self.legacyKey] }
+        set { self[Self.legacyKey] = newValue }
     }
 }
 

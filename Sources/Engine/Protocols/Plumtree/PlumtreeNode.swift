@@ -64,6 +64,14 @@ struct PlumtreeNode: DisseminationStrategy {
         graftTimeout = broadcastProtocol.rule.graftTimeout ?? .zero
     }
 
+    func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
+        let graft = AwaitedEvent(noun: "a graft", isRepair: true)
+        return [
+            PlannedSend(pending.map(\.value), awaiting: event),
+            PlannedSend(announcements.map(\.value), to: id, awaiting: graft),
+        ]
+    }
+
     var estimatedBytes: Int {
         32 * lazyPeers.capacity + 12 * (parents.capacity + latestSenders.capacity)
             + pending.bufferBytes
@@ -202,18 +210,20 @@ struct PlumtreeNode: DisseminationStrategy {
 }
 
 extension DisseminationRule {
+    private static let graftTimeoutKey = SettingKey("graft-timeout", default: TimeSpan.seconds(1))
+
     /// Returns the rule of `PlumtreeNode`.
     package static func plumtree(graftTimeout: TimeSpan = .seconds(1)) -> DisseminationRule {
         let traits = ProtocolTraits(
             name: "plumtree", summary: "along a tree, and announced on all other links",
             routing: .given, strategyType: { _ in PlumtreeNode.self }, monitor: PlumtreeMonitor())
         return DisseminationRule(
-            settings: [OwnSetting("graft-timeout", span: graftTimeout)], shared: [traits])
+            settings: [graftTimeoutKey.setting(graftTimeout)], shared: [traits])
     }
 
     /// The time after which a node asks for a value that was only announced to it.
     package var graftTimeout: TimeSpan? {
-        get { self[span: "graft-timeout"] }
-        set { self[span: "graft-timeout"] = newValue }
+        get { self[Self.graftTimeoutKey] }
+        set { self[Self.graftTimeoutKey] = newValue }
     }
 }

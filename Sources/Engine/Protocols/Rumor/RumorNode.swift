@@ -92,6 +92,8 @@ struct RumorNode: DisseminationStrategy {
 }
 
 extension DisseminationRule {
+    private static let rumorCounterKey = SettingKey("rumor-counter", default: 2)
+
     /// Returns the rule of `RumorNode`.
     package static func rumor(
         counter: Int = 2, roundInterval: TimeSpan = standardRoundInterval
@@ -104,13 +106,13 @@ extension DisseminationRule {
             settingsPhrase: { " with k = \($0.rumorCounter ?? 0)" },
             strategyType: { _ in RumorNode.self }, monitor: RumorMonitor())
         return DisseminationRule(
-            roundInterval: roundInterval, settings: [OwnSetting("rumor-counter", count: counter)],
+            roundInterval: roundInterval, settings: [rumorCounterKey.setting(counter)],
             shared: [traits])
     }
 
     /// The number of consecutive peers that knew a rumour, after which a node stops spreading it.
     package var rumorCounter: Int? {
-        get { self[count: "rumor-counter"] }
-        set { self[count: "rumor-counter"] = newValue }
+        get { self[Self.rumorCounterKey] }
+        set { self[Self.rumorCounterKey] = newValue }
     }
 }

@@ -83,7 +83,7 @@ extension Metric {
             "redundant", .count, "redundant copies",
             "The copies of values that their receivers had already.",
             .statistics { Double($0.traffic.redundantCopies) }),
-        redundantShare, duplicatesPerNode,
+        redundantShare, duplicatesPerNode, settledDuplicates,
         Metric(
             "operations", .count, "operations", "The broadcasts and reads of clients.",
             .statistics { Double($0.traffic.operationCount) }),
@@ -148,7 +148,7 @@ extension Metric {
                 return Double(
                     sample.run.liveNodes.count { id in holders.contains { !$0.contains(id) } })
             }),
-        missing, incomplete, lost, reachedShare, residue, down,
+        missing, incomplete, lost, reachedShare, residue, deliveredShare, down,
     ]
 
     package static let missing = Metric(
@@ -176,6 +176,11 @@ extension Metric {
         "residue", .share, "residue",
         "The mean share of the same nodes that a value has not reached.",
         .report { $0.epidemic.reachedShare.map { 1 - $0 } })
+
+    package static let deliveredShare = Metric(
+        "delivered-share", .share, "deliveries made", path: ["propagation", "delivered-share"],
+        "The share of the nodes that got a value, among those that were up when it was accepted. A later "
+            + "crash does not undo a delivery.", .report { $0.deliveredShare })
 
     package static let down = Metric(
         "down", .count, "nodes down", path: ["propagation", "down-count"],

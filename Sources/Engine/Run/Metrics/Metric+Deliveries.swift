@@ -22,10 +22,21 @@ extension Metric {
 
     package static let duplicatesPerNode = Metric(
         "duplicates-per-node", .decimal, "duplicates per node",
-        path: ["propagation", "duplicates-per-node"], "The redundant copies per node and value.",
+        path: ["propagation", "duplicates-per-node"],
+        "The redundant copies per node and value, without nodes that never ran.",
         .statistics {
             let pairCount = $0.nodeCount * $0.traffic.broadcastCount
             return pairCount == 0 ? nil : Double($0.traffic.redundantCopies) / Double(pairCount)
+        })
+
+    package static let settledDuplicates = Metric(
+        "settled-duplicates", .decimal, "duplicates per node", of: .valueCosts,
+        "The same without the newest value, while clients send one value at a time.",
+        .statistics { run in
+            let count =
+                run.valueCost?.redundantCount ?? Double(run.traffic.redundantCopies)
+                / Double(run.traffic.broadcastCount)
+            return count.isFinite && run.nodeCount > 0 ? count / Double(run.nodeCount) : nil
         })
 
     /// The member of a report under which each kind of message has its counts.
@@ -56,21 +67,5 @@ extension Metric {
 extension TrafficCounts {
     fileprivate func counts(of kind: String) -> KindCounts.Entry? {
         byKind.first { $0.kind == kind }
-    }
-}
-
-extension ClusterSnapshot {
-    /// The duplicates per node as every screen shows them: without the newest of several single
-    /// values while copies of it are in flight, because it would lower the mean. O(messages).
-    package var settledDuplicatesPerNode: Double? {
-        let (earlierCount, newest) = (
-            statistics.traffic.broadcastCount - 1, ValueID(valueCount - 1)
-        )
-        guard earlierCount > 0, valueCount > 0, !scenario.workload.isConcurrent,
-            messages.contains(where: {
-                $0.content.kind == .dissemination && $0.content.carries(newest)
-            })
-        else { return self[.duplicatesPerNode] }
-        return Double(statistics.earlierRedundantCount) / Double(earlierCount * scenario.nodeCount)
     }
 }

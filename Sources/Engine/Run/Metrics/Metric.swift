@@ -103,9 +103,14 @@ extension ClusterSnapshot {
     /// The value of `metric` since the last change of the run; nil if it is not known.
     package subscript(metric: Metric) -> Double? { metric.value(in: statistics) }
 
-    /// The messages per value as every screen shows them, without the idle end of a run; nil while
-    /// the first value is still spreading.
-    package var settledMessagesPerValue: Double? {
-        statistics.valueCost.map { $0.messageCount - $0.idleCount }
+    /// Returns the value of a cost per value; nil while the first value is still spreading.
+    package func settled(_ metric: Metric) -> Double? {
+        statistics.valueCost == nil ? nil : self[metric]
+    }
+
+    /// Returns a quantile of the latencies as the screen shows it. After a fault, it may be the
+    /// time of a repair, which is no whole number of hops.
+    package func nominalTime(_ quantile: TimeSpan) -> TimeSpan {
+        disturbances.hasFaults ? quantile : scenario.nominalTime(quantile)
     }
 }

@@ -3,6 +3,7 @@
 /// A report covers the whole run, and the dashboard's `RunFigures` the part since the last change.
 protocol RunStatistics {
     var traffic: TrafficCounts { get }
+    /// The number of nodes, without those that never ran.
     var nodeCount: Int { get }
     /// The times from accepting a value until each other node had it.
     var deliveries: LatencyHistogram { get }
@@ -20,7 +21,6 @@ protocol RunStatistics {
 }
 
 extension RunReport: RunStatistics {
-    var nodeCount: Int { scenario.nodeCount }
     var incompleteAtAnyNodeCount: Int { propagation.incomplete.count }
 
     func latency(at share: Double) -> Double? { propagation.latencies[share]?.inMilliseconds }

@@ -8,10 +8,6 @@ struct RecordedCluster: WatchedCluster {
         var copyCount = 1
     }
 
-    /// The age at which a missing value counts as late. The batch interval of real nodes is
-    /// unknown, but challenge 3e allows 2 s.
-    private static let gracePeriod = TimeSpan.seconds(3)
-
     var recording: Recording
     private(set) var current: Scenario
     private(set) var now = Instant.zero
@@ -166,6 +162,14 @@ struct RecordedCluster: WatchedCluster {
 
     // MARK: Queries
 
+    /// The plans of real nodes cannot be seen, so the state of every incomplete value is unknown.
+    var valueStates: ValueStates {
+        let ledger = measurements.ledger
+        return ValueStates(
+            ledger.incompleteSpreads().map { ValueStates.Entry($0.value, holders: $0.holders) },
+            acceptedCount: ledger.acceptedCount)
+    }
+
     func spread(of value: ValueID) -> ValueSpread {
         var spread = measurements.ledger.spread(of: value)
         let witnesses = value.index < witnesses.count ? witnesses[value.index] : NodeSet()
@@ -180,9 +184,10 @@ struct RecordedCluster: WatchedCluster {
         let shown = transfers.values.sorted { $0.message.number < $1.message.number }
             .prefix(ClusterSnapshot.mostMessages)
         var snapshot = ClusterSnapshot(
-            of: self, nodeStates: nodeStates, blockedLinks: blockedLinks, newest: newest)
+            of: self, valueStates, nodeStates: nodeStates, blockedLinks: blockedLinks,
+            newest: newest)
         snapshot.add(
-            shown.map { expected($0.message) }, measurements.ledger, gracePeriod: Self.gracePeriod)
+            shown.map { expected($0.message) }, measurements.ledger)
         snapshot.omittedMessageCount = transfers.count - shown.count
         snapshot.faults = isLatest ? recording.faults : impairments
         snapshot.isHealable = isLatest && recording.isHealable

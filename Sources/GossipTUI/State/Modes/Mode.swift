@@ -1,4 +1,5 @@
 import Engine
+import Formats
 
 /// The activity of the dashboard. Each case has the state that exists only in that mode.
 ///
@@ -68,10 +69,8 @@ protocol ModeBehavior {
     func footer(in state: DashboardState) -> FooterKeys
     /// Returns the header's phrases, given those of the first cluster and the function that made
     /// them.
-    func headerPhrases(
-        _ first: [String], from words: (Scenario) -> [String], in state: DashboardState
-    )
-        -> [String]
+    func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in state: DashboardState)
+        -> [ScenarioPhrase]
     /// Returns the value that the map follows unless the user has selected one.
     func focus(in state: DashboardState) -> ValueID?
     /// Returns true while the mode stops the clock.
@@ -111,10 +110,8 @@ extension ModeBehavior {
 
     func footer(in state: DashboardState) -> FooterKeys { state.usualFooter }
 
-    func headerPhrases(
-        _ first: [String], from words: (Scenario) -> [String], in state: DashboardState
-    )
-        -> [String]
+    func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in state: DashboardState)
+        -> [ScenarioPhrase]
     {
         first
     }

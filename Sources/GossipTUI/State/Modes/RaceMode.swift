@@ -139,19 +139,21 @@ struct RaceMode: ModeBehavior, Hashable {
     }
 
     /// The header has only the phrases that all clusters share.
-    func headerPhrases(
-        _ first: [String], from words: (Scenario) -> [String], in state: DashboardState
-    )
-        -> [String]
+    func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in state: DashboardState)
+        -> [ScenarioPhrase]
     {
-        let others = race.rivals.map { words($0.scenario) }
-        var shared = first.filter { part in others.allSatisfy { $0.contains(part) } }
-        if let round = state.snapshots.commonRound, let index = shared.firstIndex(of: "gossip only")
-        {
-            shared[index] = "\(round.spaced) rounds"
+        let others = race.rivals.map { $0.scenario.phrases(isBrief: isBrief) }
+        var shared = first.filter { part in
+            part.topic != .load && others.allSatisfy { $0.contains(part) }
         }
-        return ["race", "the same value in \(race.everyone)"]
-            + shared.filter { !$0.hasSuffix("requests/s") }
+        if let round = state.snapshots.commonRound,
+            state.snapshot.scenario.broadcastProtocol.rule.sendsNothing,
+            let index = shared.firstIndex(where: { $0.topic == .dissemination })
+        {
+            shared[index].text = "\(round.spaced) rounds"
+        }
+        return ["race", "the same value in \(race.everyone)"].map { ScenarioPhrase(.other, $0) }
+            + shared
     }
 
     func focus(in state: DashboardState) -> ValueID? { race.course.heats.last?.value }
@@ -190,15 +192,11 @@ struct RaceMode: ModeBehavior, Hashable {
             ? min(speed.clusterTime(of: .seconds(8)), .seconds(60))
             : min(speed.clusterTime(of: .seconds(4)), .seconds(1))
         if heat.isOver { return speed.commandTime(at: heat.latest + rest) }
-        let isUnderWay = snapshots.contains { cluster in
-            cluster.messages.contains {
-                $0.role != .redundant && $0.fate != .cut && $0.fate != .lost
-                    && $0.content.carries(heat.value)
-            }
-        }
-        return isUnderWay
-            ? nil
-            : speed.commandTime(at: heat.latest + snapshots.map(\.stallTimeout).reduce(rest, max))
+        let states = snapshots.map { $0.valueStates.state(of: heat.value) }
+        guard !states.contains(where: \.isUnderWay) else { return nil }
+        // A value whose state is unknown keeps the screen longer. The score follows it in any case.
+        return speed.commandTime(
+            at: heat.latest + rest + (states.contains(.unknown) ? .seconds(2) : .zero))
     }
 }
 

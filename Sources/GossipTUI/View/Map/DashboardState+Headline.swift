@@ -66,9 +66,7 @@ extension DashboardState {
         guard let previous = comparedCluster, previous.origin == path.origin else { return nil }
         // With batches, the time also depends on the moment at which a value begins.
         let isEager = snapshot.scenario.broadcastProtocol.batching == .eager
-        // A lazy repair is part of the protocol, and so of the usual time.
-        let spreading = snapshot.scenario.broadcastProtocol
-        guard spreading.repairsLosses || spreading.traits.lazyRepair == nil,
+        guard snapshot.scenario.broadcastProtocol.repair?.scope == .allValues,
             let usual = previous.times[0], time * 20 < usual * (isEager ? 19 : 16),
             path.arrivals.contains(where: { $0.kind.map { $0 != .dissemination } ?? false })
         else { return previousTime }
@@ -79,7 +77,7 @@ extension DashboardState {
     /// apply, which count the jitter too.
     private var longestTime: TimeSpan? {
         snapshot.statistics.propagation.maximum.map {
-            hasOutcome ? $0 : snapshot.scenario.nominalTime($0)
+            hasOutcome ? $0 : snapshot.nominalTime($0)
         }
     }
 
@@ -87,7 +85,8 @@ extension DashboardState {
         let (heading, statistics) = ("time to the last node", snapshot.statistics)
         // Some values will never reach every node, as the verdict says.
         if realNodes?.verdict != nil && statistics.incompleteCount > 0 {
-            return ProtocolState.Headline(heading, notes: ["Some values were lost."])
+            return ProtocolState.Headline(
+                heading, notes: ["Some values have not reached all nodes."])
         }
         guard let time = longestTime?.reading else {
             let notes = ["Shown once a value has reached every node.", previousTime]
@@ -95,7 +94,7 @@ extension DashboardState {
         }
         let values = statistics.propagation.count.grouped("value")
         let note =
-            OverdueValues(snapshot) == nil
+            snapshot.missingValues.isEmpty
             ? "the slowest of \(values)" : "of the \(values) that reached all"
         return ProtocolState.Headline(
             "max \(heading)", time.number, time.unit,

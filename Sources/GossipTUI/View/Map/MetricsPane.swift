@@ -72,12 +72,13 @@ struct MetricsPane: Pane {
     }
 
     private var duplicateCost: (total: StyledText, parts: [String]) {
-        let messages = snapshot.settledMessagesPerValue.map { "\($0.whole) messages per value" }
+        let messages = snapshot.settled(.messagesPerValue).map { "\($0.whole) messages per value" }
         return (snapshot.duplicatesText, [messages].compactMap(\.self))
     }
 
     private var valueCost: (total: StyledText, parts: [String]) {
-        guard let cost = snapshot.statistics.valueCost, let mean = snapshot.settledMessagesPerValue
+        guard let cost = snapshot.statistics.valueCost,
+            let mean = snapshot.settled(.messagesPerValue)
         else { return (.label("messages per value: –"), []) }
         let (useful, count) = (Int(cost.usefulCount.rounded()), Int(mean.rounded()))
         let total =

@@ -51,7 +51,6 @@ struct NodePane: Pane {
         for field in report?.fields ?? [] {
             // The line of the neighbours already lists them.
             if snapshot.hasChosenLinks, case .nodes = field.value { continue }
-            if snapshot.hasMesh, field.name == "mesh" { continue }
             let name = StyledText.label("\(field.name) ")
             let room = max(0, columns - name.columns)
             let text = name + .metric(field.text(names: snapshot.names).shortened(to: room))
@@ -116,19 +115,15 @@ struct NodePane: Pane {
         if let answers = snapshot.answers {
             return .label(answers.counts[node.index].grouped("reply", plural: "replies"))
         }
-        let recent = snapshot.recentValues
-        guard !recent.isEmpty else { return .faint("no values yet") }
-        let lacked = recent.filter { !$0.holders.contains(node) }.map(\.value)
-        let known = lacked.isEmpty ? "all" : "\(recent.count - lacked.count)"
-        var wholes = [" of the newest \(recent.count)", " of newest \(recent.count)"]
-        if recent.count == snapshot.valueCount {
-            let values = recent.count.grouped("value")
-            wholes = [
-                !lacked.isEmpty ? " of \(values)" : recent.count > 1 ? " \(values)" : " values"
-            ]
-        }
-        let starts: [StyledText] = wholes.map { .label("knows ") + .metric(known) + .label($0) }
-        let start = starts.first { $0.columns <= columns } ?? starts[starts.count - 1]
+        guard snapshot.valueCount > 0 else { return .faint("no values yet") }
+        let count = snapshot.valueStates.acceptedCount
+        let isDown = snapshot.nodeStates[node.index] == .down
+        let lacked = isDown ? [] : snapshot.valueStates.values(missingAt: node)
+        let known = isDown ? 0 : count - lacked.count
+        let values = count.grouped("value")
+        let start: StyledText =
+            .label("knows ") + .metric(known == count ? "all" : known.grouped)
+            + .label(known < count ? " of \(values)" : count > 1 ? " \(values)" : " values")
         let room = columns - start.columns - 8
         guard !lacked.isEmpty, room >= 5 else { return start }
         // Values that are still on their way are no fault.

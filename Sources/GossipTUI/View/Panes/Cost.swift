@@ -43,7 +43,7 @@ extension ClusterSnapshot {
     /// The redundant copies per node and value: `4.87 duplicates per node`.
     var duplicatesText: StyledText {
         let metric = Metric.duplicatesPerNode
-        guard let count = settledDuplicatesPerNode else { return .label("\(metric.title): –") }
+        guard let count = self[.settledDuplicates] else { return .label("\(metric.title): –") }
         return .metric(count.withTwoDecimals) + .label(" \(metric.title)")
     }
 }

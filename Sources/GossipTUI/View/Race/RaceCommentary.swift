@@ -176,21 +176,17 @@ struct RaceCommentary {
             .contains(node)
     }
 
-    /// Returns the reason why a value has stalled; nil if it has reached every node or still can.
+    /// Returns the reason why a value is stranded; nil if it has reached every node or still can.
     private func stop(of heat: RaceCourse.Heat) -> String? {
         let stopped = clusters.indices.filter { heat.runs[$0].time == nil }
-        let isOnItsWay = stopped.contains {
-            clusters[$0].messages.contains { $0.brings(heat.value) }
-        }
-        guard !stopped.isEmpty, !isOnItsWay,
-            now > heat.latest + clusters.map(\.stallTimeout).reduce(.zero, max)
-        else { return nil }
-        let isCut = clusters.contains { $0.sides.contains { $0 > 0 } }
+        let states = stopped.map { clusters[$0].valueStates.state(of: heat.value) }
+        guard let state = states.first, states.allSatisfy(\.isStranded) else { return nil }
         let counts = stopped.map { side in
             "\(heat.runs[side].holderCount) of \(heat.runs[side].nodeCount) nodes know it in "
                 + names[side]
         }
-        return (isCut ? "The cut stops the value: " : "The value has stalled: ")
+        let predicate = (states.allSatisfy { $0 == state } ? state : .unknown).predicate()
+        return "The value \(predicate): "
             + counts.joined(separator: ", ") + "."
     }
 }

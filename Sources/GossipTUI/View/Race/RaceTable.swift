@@ -114,7 +114,7 @@ struct RaceTable {
         ]
         let perValue = Row(
             title: Metric.messagesPerValue.heading,
-            values: snapshots.map(\.settledMessagesPerValue), hasDecimals: true)
+            values: snapshots.map { $0.settled(.messagesPerValue) }, hasDecimals: true)
         var rows: [Row] = metrics.map(row) + [perValue, row(.redundantShare)]
         // A cluster looks fast and cheap if its values reach few nodes.
         if complete.count < names.count {
@@ -138,19 +138,15 @@ struct RaceTable {
             guard let value = snapshot[metric] else { return nil }
             guard metric.isTime else { return value * metric.scale }
             let measured = TimeSpan.microseconds(Int64((value * 1_000).rounded()))
-            let nominal = snapshot.scenario.nominalTime(measured).inMilliseconds
+            let nominal = snapshot.nominalTime(measured).inMilliseconds
             // Reads come at any time, so a stable latency has only the jitter that exceeds a hop.
             return [.stable(0.5), .stable(1)].contains(metric) ? min(value, nominal) : nominal
         }
     }
 
-    /// The clusters that have no overdue values.
+    /// The clusters that have no missing values.
     private var complete: [Int] {
-        snapshots.indices.filter { side in
-            let snapshot = snapshots[side]
-            return OverdueValues(snapshot) == nil
-                && !(snapshot.phase == .finished && snapshot.statistics.incompleteCount > 0)
-        }
+        snapshots.indices.filter { snapshots[$0].missingValues.isEmpty }
     }
 
     /// Returns the current winner and the reasons, judged by messages and maximum latency.
@@ -201,14 +197,8 @@ struct RaceTable {
 
     /// Returns a remark if only one of the clusters repairs losses; otherwise empty.
     private func repair(_ names: [String]) -> String {
-        // A protocol file or a lazy repair may make up for a short partition.
-        let mayRepair = { (cluster: ClusterSnapshot) in
-            cluster.runsProtocolFile || cluster.scenario.broadcastProtocol.lazyRepair != nil
-        }
-        guard !snapshots.contains(where: mayRepair) else { return "" }
-        let repairing = zip(names, snapshots).filter {
-            $0.1.scenario.broadcastProtocol.repairsLosses
-        }
-        return repairing.count == 1 ? "; only \(repairing[0].0) recovers from a partition" : ""
+        let survives = snapshots.map(\.scenario.broadcastProtocol.survivesPartitions)
+        guard survives.contains(false), let side = survives.firstIndex(of: true) else { return "" }
+        return "; only \(names[side]) recovers from a partition"
     }
 }

@@ -138,11 +138,8 @@ struct ClusterLegend {
             add(.sign(signs.control, .label), "a control message, without values", if: hasMessages)
         }
         let repair = StyledText.sign(signs.repair, .repair)
-        if let name = spreading.traits.lazyRepair {
-            let names = name + (repairs ? ", or by anti-entropy" : "")
-            add(repair, "a value fetched by \(names)", if: repairs || spreading.lazyRepair != nil)
-        } else {
-            add(repair, "anti-entropy, or a node that it reached", if: repairs)
+        if let name = spreading.repair?.name {
+            add(repair, "a value that came by \(name)", if: state.realNodes == nil)
         }
         if state.snapshot.hasChosenLinks {
             add(

@@ -23,9 +23,9 @@ struct Header {
         let width = canvas.columns
         let clock = StyledText.metric(state.mode.traits.headerClock ?? state.now.fineClock)
         let title = StyledText("GossipTUI", .title)
-        let parts =
-            state.realNodes?.phrases(in: state.snapshot, isBrief: false) ?? parts(in: \.words)
-        let essential = StyledText.label(parts.first { $0 == bandwidth } ?? parts.first ?? "")
+        let parts = phrases(isBrief: false)
+        let essential = StyledText.label(
+            (parts.first { $0.topic == .bandwidth } ?? parts.first)?.text ?? "")
         let gap = StyledText.label("  ")
         let fits = { (line: StyledText) in line.columns + 2 <= width }
 
@@ -37,72 +37,74 @@ struct Header {
                 right = ending + gap + right
             }
         }
-        let brief =
-            state.realNodes?.phrases(in: state.snapshot, isBrief: true)
-            ?? self.parts(in: \.briefPhrases)
-        let scenarios = [parts] + abridgements(of: brief)
+        let scenarios = [parts] + abridgements(of: phrases(isBrief: true))
         let choices = (scenarios.compactMap(explained) + scenarios).filter { !$0.isEmpty }
-            .map { title + gap + .label($0.joined(separator: " · ")) }
+            .map { title + gap + .label($0.map(\.text).joined(separator: " · ")) }
         let left = (choices + [essential]).first { fits($0 + gap + right) } ?? .empty
         let margin = width > right.columns ? 1 : 0
         canvas.write(left, column: margin, row: 0, width: left.columns)
         canvas.write(right, column: max(0, width - right.columns - margin), row: 0, width: width)
     }
 
-    private var bandwidth: String? { state.snapshot.scenario.bandwidthPhrase }
-
     /// Returns ever shorter selections of `phrases`. Each has the bandwidth, if there is one.
-    private func abridgements(of phrases: [String]) -> [[String]] {
-        let scenario = state.snapshot.scenario
-        let rule = scenario.broadcastProtocol.rule
-        let phrases = phrases.filter { $0 != scenario.lazyRepairPhrase }
-        var selections: [[String]] = []
+    private func abridgements(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
+        let rule = state.snapshot.scenario.broadcastProtocol.rule
+        let name = ScenarioPhrase(.dissemination, rule.name)
+        let phrases = phrases.filter { $0.topic != .ownRepair }
+        let bandwidth = phrases.first { $0.topic == .bandwidth }
+        var selections: [[ScenarioPhrase]] = []
         for index in phrases.indices.reversed() {
             selections.append(Array(phrases[...index]))
-            guard phrases[index].hasPrefix(rule.name) else { continue }
-            if let bandwidth, phrases.contains(bandwidth) {
-                selections += [[phrases[index]], [rule.name]]
+            guard phrases[index].topic == .dissemination, !rule.sendsNothing else { continue }
+            if bandwidth != nil {
+                selections += [[phrases[index]], [name]]
                 break
             }
             // The phrase of a protocol in rounds is long, but its name may still fit.
-            if rule.roundInterval != nil {
-                selections.append(Array(phrases[..<index]) + [rule.name])
-            }
+            if rule.roundInterval != nil { selections.append(Array(phrases[..<index]) + [name]) }
         }
-        guard let bandwidth, phrases.contains(bandwidth) else { return selections }
+        guard let bandwidth else { return selections }
         return (selections + [[]]).map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] }
     }
 
-    /// Returns the phrases that describe the scenario, omitting a topology whose links are unused.
-    private func parts(in words: (Scenario) -> [String]) -> [String] {
-        let snapshot = state.snapshot
-        var parts = words(snapshot.scenario)
-        if snapshot.ignoresLinks && parts.first == snapshot.scenario.overlay.title {
-            parts.removeFirst()
+    /// Returns the phrases that describe the scenario. Unused links, a feature that is off and the
+    /// default seed would only raise questions.
+    private func phrases(isBrief: Bool) -> [ScenarioPhrase] {
+        let scenario = state.snapshot.scenario
+        if let real = state.realNodes {
+            return real.phrases(in: state.snapshot, isBrief: isBrief).map {
+                ScenarioPhrase(.other, $0)
+            }
         }
-        let scenario = snapshot.scenario
-        let (latency, varies) = (
-            scenario.network.latencyPhrase, scenario.network.linkLatencies != nil
-        )
-        // A feature that is off and the default seed would only raise questions.
-        let omitted = ["no anti-entropy", "seed \(Self.defaultSeed)"]
-        let phrases = state.mode.behavior.headerPhrases(parts, from: words, in: state)
-        return ([scenario.legacyPhrase].compactMap(\.self) + phrases)
-            .filter { !omitted.contains($0) }
-            .map { $0 == "links \(latency)" && !varies ? "\(latency) per link" : $0 }
+        var omitted: [ScenarioPhrase.Topic] = [.noRepair]
+        if state.snapshot.ignoresLinks { omitted.append(.topology) }
+        if scenario.seed == Self.defaultSeed { omitted.append(.seed) }
+        let own = scenario.phrases(isBrief: isBrief).filter { !omitted.contains($0.topic) }
+        var phrases = state.mode.behavior.headerPhrases(own, isBrief: isBrief, in: state)
+        let network = scenario.network
+        if network.linkLatencies == nil, network.latency.distribution == .constant,
+            network.delivery == .maelstrom,
+            let index = phrases.firstIndex(where: { $0.topic == .latency })
+        {
+            phrases[index].text = "\(network.latencyPhrase) per link"
+        }
+        return (scenario.legacyPhrase.map { [ScenarioPhrase(.other, $0)] } ?? []) + phrases
     }
 
     /// Returns the phrases with an explanation of flooding; nil unless the cluster is as simple as
     /// the first, since any other has more to say.
-    private func explained(_ phrases: [String]) -> [String]? {
+    private func explained(_ phrases: [ScenarioPhrase]) -> [ScenarioPhrase]? {
         let scenario = state.snapshot.scenario
         let rule = scenario.broadcastProtocol.rule
-        guard rule.floods, phrases.count > 1, phrases[1] == rule.name,
-            scenario.workload.rest != nil, bandwidth == nil,
+        guard rule.floods, phrases.count > 1, phrases[1].topic == .dissemination,
+            scenario.broadcastProtocol.batching == .eager,
+            scenario.workload.rest != nil, !scenario.network.hasBandwidthLimit,
             scenario.broadcastProtocol.antiEntropy == nil, scenario.faults.isEmpty,
             scenario.nemesis.families.isEmpty, scenario.seed == Self.defaultSeed
         else { return nil }
-        return [phrases[0], "\(rule.name): forward to all neighbours"] + phrases.dropFirst(2)
+        return [
+            phrases[0], ScenarioPhrase(.dissemination, "\(rule.name): forward to all neighbours"),
+        ] + phrases.dropFirst(2)
     }
 
     /// Returns the playback state, with the speed unless the run is over.

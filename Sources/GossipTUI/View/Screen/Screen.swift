@@ -192,7 +192,7 @@ struct Screen {
                 hasTime: hasHeadline || (isFinished && !state.hasTimeAsHeadline(of: focus?.value))
             )
             if let next = state.details.nextValueTime, !state.mode.traits.isNarrated,
-                isFinished || !state.snapshot.isUseful(of: focus?.value)
+                focus.map({ state.snapshot.valueStates.state(of: $0.value).isMoving }) != true
             {
                 caption.nextValueTime = next
             }

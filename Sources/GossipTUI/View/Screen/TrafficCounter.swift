@@ -19,7 +19,8 @@ struct TrafficCounter {
         let count = StyledText.metric(messageCount.grouped)
         let noun = messageCount == 1 ? "message" : "messages"
         var choices = [count + .label(" \(noun) in flight"), count + .label(" in flight")]
-        if showsCost, snapshot.answers == nil, let cost = snapshot.settledMessagesPerValue?.whole {
+        if showsCost, snapshot.answers == nil, let cost = snapshot.settled(.messagesPerValue)?.whole
+        {
             let long = count + .label(" in flight · ") + .metric(cost)
             let short = .label("messages: ") + count + .label(" now, ") + .metric(cost)
             choices =

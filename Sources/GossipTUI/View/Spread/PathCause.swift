@@ -107,18 +107,15 @@ struct PathCause {
 
     private func wait(before hop: ValuePath.Hop) -> String {
         let (source, destination) = (name(hop.source), name(hop.destination))
-        if let restart = hop.restart {
+        if let fault = hop.fault, fault.end != .distantFuture {
+            let state = "was \(fault.obstacle.adjective) until \(fault.end.timestamp) s"
+            guard hop.faultyNode == hop.destination else { return "\(source) \(state)" }
             let loss = hop.isRecovery ? " lost the value in a crash," : ""
-            return "\(destination)\(loss) was down until \(restart.timestamp) s, and then got it "
-                + "from \(source)"
+            return "\(destination)\(loss) \(state), and then got it from \(source)"
         }
         if !hop.isPushed, !spreading.rule.sendsNothing {
-            guard spreading.antiEntropy == nil, let exchange = spreading.traits.lazyRepair else {
-                return "\(destination) got no push in time, and a repair brought the value from "
-                    + source
-            }
-            return "\(destination) got no push in time, and asked \(source) for the value "
-                + "(\(exchange))"
+            return
+                "\(destination) got no push in time, and \(source) supplied the value (\(spreading.repair?.name ?? "repair"))"
         }
         let wait = "\(source) kept the value for \(number(hop.times[.waiting])) ms"
         if spreading.roundInterval != nil || spreading.rule.sendsNothing {

@@ -20,40 +20,23 @@ struct ChallengePane: Pane {
     }
 
     private var text: String {
-        if let file = snapshot.scenario.protocolFile, isMissingValues {
-            let traffic = snapshot.statistics.traffic
-            return "Some nodes lack old values. "
-                + (traffic.cutCount + traffic.lostCount + traffic.downCount > 0
-                    ? "Messages were lost, and \(file.name) has not repaired that so far."
-                    : "No message was lost: \(file.name) has not sent them there so far.")
-        }
-        let spreading = snapshot.scenario.broadcastProtocol
-        if isMissingValues, !spreading.repairsLosses, let repair = spreading.lazyRepair {
-            return "Some nodes lack old values. \(repair) repair only recent ones: try "
-                + ":gossip-mode push."
-        }
-        if isMissingValues {
-            return "Some nodes lack old values. Messages were lost"
-                + (spreading.repairsLosses
-                    ? ". Anti-entropy will deliver the values later."
-                    : ", and nothing repairs that: try :gossip-mode push.")
+        if case let groups = snapshot.missingValues, !groups.isEmpty {
+            let advice = snapshot.repairAdvice.map { " \($0)" } ?? ""
+            return groups.map { "\($0.text)." }.joined(separator: " ") + advice
         }
         let verdicts = ChallengeLimits.all.map { $0.rules.verdict(on: ChallengeEvidence(snapshot)) }
-        if verdicts.contains(where: { $0.failures.contains(.missingValues) }) {
-            return "Some values are still spreading, and have already taken too long."
-        }
-        let cost = snapshot.settledMessagesPerValue
+        let cost = snapshot.settled(.messagesPerValue)
         let causes: [(challenge: String, text: String)] = zip(ChallengeLimits.all, verdicts)
             .compactMap { limits, verdict in
                 guard let excess = verdict.excesses.first else { return nil }
-                // Nothing is known of the paths and the timers of a protocol file.
-                let cause =
-                    snapshot.runsProtocolFile && excess.metric != .messagesPerOperation
-                    ? "Values take too many hops, or wait too long at each."
-                    : excess.cause(in: snapshot.scenario, messagesPerBroadcast: cost)
+                let cause = excess.cause(in: snapshot.scenario, messagesPerBroadcast: cost)
                 return (limits.shortName, cause)
             }
         guard let first = causes.first else {
+            if verdicts[0].gaps.contains(.unmeasured), let most = snapshot.valueStates.groups.first
+            {
+                return "No value has reached every node yet; \(most.text)."
+            }
             if verdicts[0].gaps.contains(.faults) {
                 return "The limits are for runs without faults."
             }
@@ -68,8 +51,16 @@ struct ChallengePane: Pane {
             ? first.text : causes.map { "\($0.challenge): \($0.text)" }.joined(separator: " ")
     }
 
-    /// True if nodes lack old values, which fails both challenges regardless of other metrics.
-    private var isMissingValues: Bool {
-        !snapshot.outdatedNodes.isEmpty || OverdueValues(snapshot) != nil
+}
+
+extension ClusterSnapshot {
+    /// A sentence that says what would deliver the values that have stopped; nil if there are none,
+    /// or if nothing would.
+    var repairAdvice: String? {
+        let isRepairable = valueStates.incomplete.contains {
+            $0.state.hasStopped && !$0.holders.isEmpty
+        }
+        return isRepairable && !scenario.broadcastProtocol.repairsLosses
+            ? "Nothing repairs that: try :gossip-mode push." : nil
     }
 }

@@ -164,18 +164,19 @@ struct LatencyPane: Pane {
         StyledText("╭╮ ", .comparison) + .label("\(name) ")
     }
 
-    /// Returns a warning about values that should have reached every node by now; nil if there are
+    /// Returns a warning about values that the latencies leave out; nil if there are
     /// none.
     private func warning(within width: Int) -> StyledText? {
-        guard let values = OverdueValues(snapshot) else { return nil }
-        // At the end of a run without changes, stable latencies cover all values.
-        let isFinal =
-            snapshot.phase == .finished && snapshot.statistics.since == .zero
-            && snapshot.stableLatencies != nil
+        let groups = snapshot.missingValues
+        guard let first = groups.first else { return nil }
         // The verdict counts only values that no read returned. A second count would confuse.
-        let text =
-            isJudged ? "lost values are only in stable" : isFinal ? values.finalText : values.text
-        return StyledText(text.columns <= width || isJudged ? text : values.briefText, values.style)
+        if isJudged { return StyledText("lost values are only in stable", .fail) }
+        let count = groups.reduce(0) { $0 + $1.count }
+        let whole = groups.map(\.text).joined(separator: ", ")
+        let brief = "\(count.grouped("value is", plural: "values are")) missing"
+        return StyledText(
+            whole.columns <= width ? whole : brief,
+            first.state == .diedOut(isCutOff: false) ? .warning : .fail)
     }
 
     /// Returns as many quantiles as fit after `start`.
@@ -209,7 +210,7 @@ struct LatencyPane: Pane {
         let parts = (percents + [100]).map { percent -> StyledText in
             let name = percent == 50 ? "median" : percent == 100 ? "max" : "p\(percent)"
             let latency = latencies.quantile(Double(percent) / 100).map {
-                isNominal ? snapshot.scenario.nominalTime($0) : $0
+                isNominal ? snapshot.nominalTime($0) : $0
             }
             return .label("\(name) ") + .metric(latency?.wholeMilliseconds ?? "—")
         }

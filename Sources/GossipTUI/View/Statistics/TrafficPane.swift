@@ -101,7 +101,7 @@ struct TrafficPane: Pane {
         var parts: [StyledText] = []
         if let split = cost?.parts {
             parts.append(.label(split))
-        } else if let perValue = snapshot.settledMessagesPerValue {
+        } else if let perValue = snapshot.settled(.messagesPerValue) {
             parts.append(.metric(perValue.withOneDecimal) + .label(" per value"))
         }
         if let share = traffic.usefulShare {

@@ -169,7 +169,7 @@ struct ValuePane: Pane {
     ) -> StyledText {
         guard let sentAt = arrival.sentAt, let kind = arrival.kind else { return .empty }
         let spreading = snapshot.scenario.broadcastProtocol
-        let isRequested = spreading.traits.lazyRepair != nil && spreading.antiEntropy == nil
+        let isRequested = spreading.repair?.scope ?? .allValues != .allValues
         let verb = kind == .dissemination ? "forwarded" : isRequested ? "served" : "gossiped"
         let wait = times[.validation] + times[.waiting] + times[.queue]
         let start = StyledText.label("\(verb) at ") + .metric((sentAt + times[.queue]).fineClock)

@@ -9,7 +9,7 @@ import Formats
 /// the same origin, and after an edit of links, one from the node that it affects most. After a
 /// change of topology, it starts at the worst origin of the slower topology. If no suitable value
 /// exists, one is broadcast.
-extension DashboardState {
+extension DashboardModel {
     /// A value that shows the effect of commands, or the node at which to broadcast it.
     private enum FeedbackValue {
         /// A value that clients have sent already.
@@ -21,112 +21,107 @@ extension DashboardState {
     /// Picks or broadcasts a value that shows the effect of `commands`, which have just changed the
     /// first cluster. `previous` is that cluster's snapshot before the commands.
     mutating func giveFeedback(
-        on commands: [LiveCommand], after previous: ClusterSnapshot, in clusters: inout Clusters
+        on commands: [LiveCommand], after previous: ClusterSnapshot
     ) {
-        guard demonstrates(in: clusters) else { return }
-        let present = clusters.first.snapshot(columns: columns)
+        guard demonstratesCommands else { return }
+        let present = clusters.first.snapshot(columns: state.columns)
         if let words = present.scenario.words(forPrevious: previous.scenario) {
-            previousCluster = PreviousCluster(
+            state.previousCluster = PreviousCluster(
                 words: words, scenario: previous.scenario, end: present.now,
                 nextOverlay: present.scenario.overlay)
         }
-        if present.overlay.base != previous.overlay.base, demonstrateComparison(in: &clusters) {
+        if present.overlay.base != previous.overlay.base, demonstrateComparison() {
+            if !state.hasOutcome, let comparison = state.topologies.comparison,
+                comparison.isFromWorstOrigin, let origin = comparison.origin,
+                present.names == previous.names
+            {
+                state.notice =
+                    "topology \(present.overlay.title): a value starts at \(present.names[origin]), "
+                    + comparison.worstOriginPhrase
+            }
             return
         }
         var feedback = Feedback(start: present.now, previousCount: present.valueCount)
         if case .broadcast(let node)? = commands.last {
             feedback = Feedback(start: present.now, previousCount: previous.valueCount, node: node)
         } else {
-            switch feedbackValue(after: commands, from: previous, to: present, clusters) {
+            switch feedbackValue(after: commands, from: previous, to: present) {
             case nil: return
             case .known(let value)?: feedback.value = value
             // A checked run must not get extra requests, and real nodes have their own clients.
-            case .wanted? where hasOutcome: break
+            case .wanted? where state.hasOutcome: break
             case .wanted(let node)?:
                 _ = clusters.apply(.broadcast(at: node))
                 feedback.node = node
             }
         }
-        follow(feedback, in: &clusters)
+        follow(feedback)
     }
 
-    /// Returns true if the picture shows the effect of commands on `clusters`.
-    func demonstrates(in clusters: Clusters) -> Bool {
-        mode.traits.demonstratesCommands && speed.isWatchable && snapshot.answers == nil
+    /// True if the picture shows the effect of commands.
+    var demonstratesCommands: Bool {
+        state.mode.traits.demonstratesCommands && state.speed.isWatchable
+            && state.snapshot.answers == nil
             && !clusters.isOver
     }
 
     /// Follows a value from the worst origin of the slower of the last two topologies. Returns
     /// false if there is no such origin.
     @discardableResult
-    mutating func demonstrateComparison(in clusters: inout Clusters) -> Bool {
-        topologies.update(from: clusters.first.history)
-        let present = clusters.first.snapshot(columns: columns)
-        let origins = topologies.comparison?.worstOrigins { node in
+    mutating func demonstrateComparison() -> Bool {
+        state.topologies.update(from: clusters.first.history)
+        let present = clusters.first.snapshot(columns: state.columns)
+        let origins = state.topologies.comparison?.worstOrigins { node in
             node.index < present.nodeStates.count && present.nodeStates[node.index] == .running
         }
         guard let origins, var origin = origins.first, !present.ignoresLinks,
             !present.hasChosenLinks
         else { return false }
         var known: ValueID?
-        if !hasOutcome {
+        if !state.hasOutcome {
             _ = clusters.apply(.broadcast(at: origin))
-        } else if realNodes == nil {
+        } else if state.realNodes == nil {
             // A checked run must not get extra requests, so it skips to a client's value.
             if let value = clusters.skipToValue(from: origins) {
                 (origin, known) = (value.origin, value.value)
             }
         }
-        topologies.compare(from: origin, in: present.scenario)
+        state.topologies.compare(from: origin, in: present.scenario)
         follow(
             Feedback(
                 start: present.now, previousCount: present.valueCount, node: origin, value: known,
-                isComparison: true),
-            in: &clusters)
-        if !hasOutcome, let comparison = topologies.comparison, comparison.isFromWorstOrigin,
-            notice == "topology \(present.overlay.title)"
-        {
-            notice? +=
-                ": a value starts at \(present.names[origin]), \(comparison.worstOriginPhrase)"
-        }
+                isComparison: true))
         return true
     }
 
-    private mutating func follow(_ feedback: Feedback, in clusters: inout Clusters) {
+    private mutating func follow(_ feedback: Feedback) {
         clusters.settle()
-        self.feedback = feedback
-        focus = feedback.value
+        state.feedback = feedback
+        state.focus = feedback.value
         // Unpin any value that the user selected earlier.
-        if isValuePinned { (selectedValue, isValuePinned) = (nil, false) }
-        valuesBrowser.end = nil
+        if state.isValuePinned { (state.selectedValue, state.isValuePinned) = (nil, false) }
+        state.valuesBrowser.end = nil
     }
 
     /// Returns the value that shows the effect of `commands`; nil if no value could.
     private func feedbackValue(
         after commands: [LiveCommand], from previous: ClusterSnapshot,
-        to present: ClusterSnapshot,
-        _ clusters: Clusters
+        to present: ClusterSnapshot
     ) -> FeedbackValue? {
         if present.blockedLinks != previous.blockedLinks {
-            let isCut = commands.contains {
-                switch $0 {
-                case .partition, .strike(.cut), .strike(.partition): true
-                default: false
-                }
-            }
-            return isCut
-                ? stoppedValue(in: present) : releasedValue(from: previous, to: present, clusters)
+            return commands.contains(where: \.cutsLinks)
+                ? stoppedValue(in: present) : releasedValue(from: previous, to: present)
         }
         guard present.scenario.words(forPrevious: previous.scenario) != nil else { return nil }
         let origin =
             present.nodeMostAffected(byEditOf: previous)
-            ?? previous.spread(of: shownValue)?.origin ?? selectedNode
+            ?? previous.spread(of: state.shownValue)?.origin ?? state.selectedNode
         return present.running(origin).map(FeedbackValue.wanted)
     }
 
     /// Returns the value in focus, followed by the recent values, newest first.
     private func candidates(in snapshot: ClusterSnapshot) -> [ValueSpread] {
-        [snapshot.spread(of: focus)].compactMap(\.self) + snapshot.recentValues.reversed()
+        [snapshot.spread(of: state.focus)].compactMap(\.self) + snapshot.recentValues.reversed()
     }
 
     /// Returns a spreading value that the partition will stop, or else asks for a new value next to
@@ -146,19 +141,18 @@ extension DashboardState {
         return snapshot.nodeBesideCut.map(FeedbackValue.wanted)
     }
 
-    /// Returns a value that a repair delivers to another node within a second of playback, or
-    /// else asks for a new value next to the healed partition.
-    private func releasedValue(
-        from previous: ClusterSnapshot, to present: ClusterSnapshot, _ clusters: Clusters
-    ) -> FeedbackValue? {
-        let waiting = candidates(in: present).first { $0.holderCount < present.liveCount }
-        let spreading = present.scenario.broadcastProtocol
-        if let waiting, spreading.repairsLosses || spreading.lazyRepair != nil {
-            var future = clusters
-            let end = present.now + speed.clusterTime(of: .seconds(1))
-            _ = future.advance(to: Waypoint(limit: end)) { true }
-            let spread = future.first.snapshot(columns: columns).spread(of: waiting.value)
-            if spread?.holderCount ?? 0 > waiting.holderCount { return .known(waiting.value) }
+    /// Returns a value that the partition has kept from some nodes, or else asks for a new value
+    /// next to the healed partition.
+    private func releasedValue(from previous: ClusterSnapshot, to present: ClusterSnapshot)
+        -> FeedbackValue?
+    {
+        let stranded = present.recentValues.first {
+            previous.valueStates.state(of: $0.value).isStranded
+        }
+        if let value = stranded
+            ?? candidates(in: present).first(where: { $0.holderCount < present.liveCount })
+        {
+            return .known(value.value)
         }
         return previous.nodeBesideCut.flatMap(present.running).map(FeedbackValue.wanted)
     }

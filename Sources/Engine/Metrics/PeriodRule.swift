@@ -1,0 +1,22 @@
+/// Decides which changes start the dashboard's statistics again.
+///
+/// Adding anti-entropy to a protocol does not: a partition switches it on, and the cost of that
+/// partition belongs beside the latencies before it.
+struct PeriodRule: Sendable {
+    /// The protocol in force; nil if it is not known.
+    var broadcastProtocol: BroadcastProtocol?
+
+    /// Records `change`, and returns true if a new period begins with it.
+    mutating func begins(with change: LiveChange) -> Bool {
+        switch change {
+        case .nemesis: return false
+        case .overlay, .network, .rate: return true
+        case .broadcastProtocol(let new):
+            var unrepaired = new
+            unrepaired.antiEntropy = nil
+            defer { broadcastProtocol = new }
+            return unrepaired != broadcastProtocol || new.antiEntropy == nil
+                || new.rule.sendsNothing
+        }
+    }
+}

@@ -1,0 +1,66 @@
+/// The reason why some live node lacks a value, or that none does.
+package enum ValueState: Hashable, Sendable {
+    case complete
+    /// A message is bringing it to a node that lacks it, or is offering or requesting it.
+    case inFlight
+    /// A node will send it later.
+    case waiting(for: AwaitedEvent)
+    /// It would spread further, but for an active fault.
+    case blocked(by: Obstacle)
+    /// No node will send it again, although nothing was lost. Nodes that notice a cut do not even
+    /// try to cross it.
+    case diedOut(isCutOff: Bool)
+    /// No node will send it again, after a message was dropped or a node crashed.
+    case lost(DropReason)
+    /// The nodes' plans cannot be seen: they are real programs, or a protocol file with timers.
+    case unknown
+
+    package enum Obstacle: Hashable, Sendable {
+        case cut
+        case pause
+        case crash
+    }
+
+    /// True if it reaches no further node without a new command or fault.
+    package var hasStopped: Bool {
+        switch self {
+        case .diedOut, .lost: true
+        case .complete, .inFlight, .waiting, .blocked, .unknown: false
+        }
+    }
+
+    /// True if it is in flight or waiting.
+    package var isUnderWay: Bool { if case .waiting = self { true } else { self == .inFlight } }
+
+    /// True if it is in flight, or is sent on as soon as a node has validated it.
+    package var isMoving: Bool { self == .inFlight || self == .waiting(for: .validation) }
+
+    /// True if dissemination has failed to deliver it: it has stopped, is blocked, or waits for a
+    /// repair.
+    package var isStranded: Bool {
+        switch self {
+        case .waiting(let event): event.isRepair
+        case .blocked, .diedOut, .lost: true
+        case .complete, .inFlight, .unknown: false
+        }
+    }
+
+    /// Returns the predicate of a sentence about `count` values: `wait for a batch`.
+    package func predicate(count: Int = 1) -> String {
+        let (are, were, wait, have) =
+            count == 1 ? ("is", "was", "waits", "has") : ("are", "were", "wait", "have")
+        return switch self {
+        case .complete: "\(have) reached all nodes"
+        case .inFlight: "\(are) in flight"
+        case .waiting(let event): "\(wait) for \(event.noun)"
+        case .blocked(.cut): "\(are) blocked by the cut"
+        case .blocked(.pause): "\(are) blocked by a paused node"
+        case .blocked(.crash): "\(are) blocked by a crashed node"
+        case .diedOut(let isCutOff): isCutOff ? "died out during a cut" : "died out"
+        case .lost(.cut): "\(were) lost at a cut"
+        case .lost(.lost): "\(were) lost with a message"
+        case .lost(.down): "\(were) lost in a crash"
+        case .unknown: "\(have) not reached all nodes"
+        }
+    }
+}

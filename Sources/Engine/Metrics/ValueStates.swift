@@ -1,0 +1,92 @@
+import Text
+
+/// The states of all accepted values at one instant.
+package struct ValueStates: Hashable, Sendable {
+    /// A value that some live node lacks.
+    package struct Entry: Hashable, Sendable {
+        package let value: ValueID
+        package let holders: NodeSet
+        package var state: ValueState
+        /// The nodes to which a message is bringing it.
+        var receivers = NodeSet()
+
+        package init(_ value: ValueID, holders: NodeSet, state: ValueState = .unknown) {
+            self.value = value
+            self.holders = holders
+            self.state = state
+        }
+    }
+
+    /// The values that have one state.
+    package struct Group: Hashable, Sendable {
+        package let state: ValueState
+        package var count: Int
+
+        /// The group as a clause: `3 values wait for a retry`.
+        package var text: String { "\(count.grouped("value")) \(state.predicate(count: count))" }
+    }
+
+    /// The values that some live node lacks, ascending.
+    package let incomplete: [Entry]
+    /// The number of accepted values.
+    package let acceptedCount: Int
+    /// The groups of live nodes that faults keep apart, each with the kind of fault.
+    var parts: [NodeSet] = []
+    var obstacles: [ValueState.Obstacle] = []
+
+    package init(_ incomplete: [Entry] = [], acceptedCount: Int = 0) {
+        self.incomplete = incomplete
+        self.acceptedCount = acceptedCount
+    }
+
+    /// Returns the state of an accepted value: in the whole cluster, or at one live `node`.
+    package func state(of value: ValueID, at node: NodeID? = nil) -> ValueState {
+        guard let index = incomplete.index(of: value) else { return .complete }
+        let entry = incomplete[index]
+        guard let node else { return entry.state }
+        if entry.holders.contains(node) { return .complete }
+        guard entry.state.isUnderWay, !entry.receivers.contains(node),
+            let part = parts.firstIndex(where: { $0.contains(node) }),
+            parts[part].intersection(entry.holders.union(entry.receivers)).isEmpty
+        else { return entry.state }
+        return .blocked(by: obstacles[part])
+    }
+
+    /// Returns the values that a live node lacks, ascending.
+    package func values(missingAt node: NodeID) -> [ValueID] {
+        incomplete.filter { !$0.holders.contains(node) }.map(\.value)
+    }
+
+    /// The incomplete values by state, the largest group first.
+    package var groups: [Group] {
+        var groups: [Group] = []
+        for entry in incomplete {
+            if let index = groups.firstIndex(where: { $0.state == entry.state }) {
+                groups[index].count += 1
+            } else {
+                groups.append(Group(state: entry.state, count: 1))
+            }
+        }
+        return groups.sorted { $0.count > $1.count }
+    }
+}
+
+extension [ValueStates.Entry] {
+    /// Returns the index of `value` among ascending entries. O(log count).
+    func index(of value: ValueID) -> Int? {
+        var (low, high) = (0, count)
+        while low < high {
+            let middle = (low + high) / 2
+            if self[middle].value < value { low = middle + 1 } else { high = middle }
+        }
+        return low < count && self[low].value == value ? low : nil
+    }
+}
+
+extension ClusterSnapshot {
+    /// The stranded values or, at the end of the run, all incomplete values; the largest group
+    /// first.
+    package var missingValues: [ValueStates.Group] {
+        valueStates.groups.filter { $0.state.isStranded || phase == .finished }
+    }
+}

@@ -1,0 +1,26 @@
+/// An event for which a node keeps a value before it sends it.
+package struct AwaitedEvent: Hashable, Sendable {
+    /// The event after "waits for": `a batch`.
+    package let noun: String
+    /// True if only a value that dissemination has failed to deliver waits for it.
+    package var isRepair = false
+
+    package static let batch = AwaitedEvent(noun: "a batch")
+    package static let round = AwaitedEvent(noun: "the next round")
+    package static let validation = AwaitedEvent(noun: "validation")
+    package static let antiEntropy = AwaitedEvent(noun: "anti-entropy", isRepair: true)
+}
+
+/// Values that a node will send, offer or request on a timer, without any further message.
+struct PlannedSend: Sendable {
+    let values: [ValueID]
+    /// The only node that can learn them this way; nil if there are several.
+    let receiver: NodeID?
+    let event: AwaitedEvent
+
+    init(_ values: [ValueID], to receiver: NodeID? = nil, awaiting event: AwaitedEvent) {
+        self.values = values
+        self.receiver = receiver
+        self.event = event
+    }
+}

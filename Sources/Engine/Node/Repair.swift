@@ -1,0 +1,36 @@
+/// The way in which nodes make up for missed values.
+package struct Repair: Hashable, Sendable {
+    /// The values that it recovers.
+    package enum Scope: Hashable, Sendable {
+        /// Those of the last few seconds. It is part of every run, and ends for each value, so that
+        /// long faults still need anti-entropy.
+        case recentValues
+        /// Those of lost messages, but not those that a node forgets in a crash.
+        case lostMessages
+        case allValues
+    }
+
+    /// The name of the exchange: `IHAVE and IWANT`.
+    package let name: String
+    package let scope: Scope
+}
+
+extension BroadcastProtocol {
+    /// The rule's own repair of some values; nil if it has none with these settings.
+    package var partialRepair: Repair? { traits.partialRepair?(rule) }
+
+    /// The widest repair; nil if there is none. With two, its name stands for both.
+    package var repair: Repair? {
+        guard repairsLosses else { return partialRepair }
+        return Repair(name: partialRepair == nil ? "anti-entropy" : "repair", scope: .allValues)
+    }
+
+    /// True if nodes detect and recover all missing values.
+    package var repairsLosses: Bool { antiEntropy != nil || traits.ownRepair != nil }
+
+    /// True if values cross a partition of any length once it has healed; nil if that is not known.
+    package var survivesPartitions: Bool? {
+        if let scope = repair?.scope, scope != .recentValues { return true }
+        return traits.file == nil ? false : nil
+    }
+}

@@ -1,0 +1,59 @@
+/// A setting that only one dissemination rule has, with its type and its default.
+package struct SettingKey<Value: RuleValue>: Sendable {
+    package let name: String
+    let standard: Value
+
+    init(_ name: String, default standard: Value) {
+        self.name = name
+        self.standard = standard
+    }
+
+    /// Returns the entry of a rule, with the default if `value` is nil.
+    func setting(_ value: Value? = nil) -> DisseminationRule.OwnSetting {
+        DisseminationRule.OwnSetting(name: name, value: (value ?? standard).storedValue)
+    }
+}
+
+extension DisseminationRule {
+    /// The value of a setting; nil if the rule lacks it, and assignments are then ignored.
+    package subscript<Value>(key: SettingKey<Value>) -> Value? {
+        get { settings.first { $0.name == key.name }.map { Value.restored(from: $0.value) } }
+        set {
+            guard let newValue, let index = settings.firstIndex(where: { $0.name == key.name })
+            else { return }
+            settings[index].value = newValue.storedValue
+        }
+    }
+
+    /// Returns the value of a setting, or its default if the rule lacks it.
+    func value<Value>(_ key: SettingKey<Value>) -> Value { self[key] ?? key.standard }
+}
+
+/// A value that a rule stores as an integer, so that rules are cheap to copy and compare.
+package protocol RuleValue: Equatable, Sendable {
+    static func restored(from storedValue: Int) -> Self
+    var storedValue: Int { get }
+}
+
+extension Int: RuleValue {
+    package static func restored(from storedValue: Int) -> Self { storedValue }
+    package var storedValue: Int { self }
+}
+
+extension Bool: RuleValue {
+    package static func restored(from storedValue: Int) -> Self { storedValue != 0 }
+    package var storedValue: Int { self ? 1 : 0 }
+}
+
+/// A fraction, in millionths.
+extension Double: RuleValue {
+    package static func restored(from storedValue: Int) -> Self { Double(storedValue) / 1e6 }
+    package var storedValue: Int { Int((self * 1e6).rounded()) }
+}
+
+extension TimeSpan: RuleValue {
+    package static func restored(from storedValue: Int) -> Self {
+        Self(microseconds: Int64(storedValue))
+    }
+    package var storedValue: Int { Int(microseconds) }
+}

@@ -1,0 +1,161 @@
+/// A flood in which every message is acknowledged, and unacknowledged values are sent again.
+///
+/// It is the usual solution of the broadcast challenge. It survives partitions and loss without
+/// anti-entropy, for twice the messages of a flood. A node that crashes does not get back the
+/// values that it had acknowledged.
+struct AckedFloodNode: DisseminationStrategy {
+    fileprivate enum Verb {
+        /// Carries new values. In a batch, values to retry ride along.
+        static let forward = MessageVerb("forward", .dissemination)
+        static let retry = MessageVerb("retry", .repair)
+        /// Names the values of one message.
+        static let ack = MessageVerb("ack", .control)
+    }
+
+    /// The values that one neighbour has not acknowledged.
+    private struct Outbox: Sendable {
+        let peer: NodeID
+        /// The values that were never sent.
+        var fresh: [ValueID] = []
+        /// The others, each with the time at which it was last sent; oldest first.
+        var sent: [(value: ValueID, at: Instant)] = []
+    }
+
+    private static let retryTimer = firstStrategyTimer
+
+    private var retryInterval: TimeSpan
+    private var batching: Batching
+    /// An outbox for each node that has ever been a neighbour.
+    private var outboxes: [Outbox] = []
+    private var outboxIndices: [NodeID: Int] = [:]
+    private var hasFreshValues = false
+    private var isTimerSet = false
+
+    init(
+        id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
+        random: inout RandomStream
+    ) {
+        retryInterval = broadcastProtocol.rule.value(DisseminationRule.retryInterval)
+        batching = broadcastProtocol.batching
+    }
+
+    static let dependsOnBatching = true
+
+    var unsent: [ValueID] { Array(ValueSet(outboxes.flatMap { $0.fresh + $0.sent.map(\.value) })) }
+
+    var estimatedBytes: Int { outboxes.reduce(0) { $0 + 64 + $1.sent.bufferBytes } }
+
+    func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
+        let retry = AwaitedEvent(noun: "a retry", isRepair: true)
+        return outboxes.flatMap {
+            [
+                PlannedSend($0.fresh, to: $0.peer, awaiting: event),
+                PlannedSend($0.sent.map(\.value), to: $0.peer, awaiting: retry),
+            ]
+        }
+    }
+
+    func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
+        NodeReport(fields: [ProtocolField("unacknowledged", .values(unsent))])
+    }
+
+    mutating func change(to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost)
+        -> Bool
+    {
+        guard let interval = broadcastProtocol.rule[DisseminationRule.retryInterval] else {
+            return false
+        }
+        retryInterval = interval
+        batching = broadcastProtocol.batching
+        fire(Self.retryTimer, on: &host)
+        return true
+    }
+
+    mutating func take(_ value: ValueID, on host: inout some NodeHost) {
+        take(value, from: nil, on: &host)
+    }
+
+    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
+        for peer in host.neighbors where peer != source {
+            outboxes[outboxIndex(of: peer)].fresh.append(value)
+        }
+        hasFreshValues = true
+    }
+
+    private mutating func outboxIndex(of peer: NodeID) -> Int {
+        if let index = outboxIndices[peer] { return index }
+        outboxIndices[peer] = outboxes.count
+        outboxes.append(Outbox(peer: peer))
+        return outboxes.count - 1
+    }
+
+    mutating func receive(
+        _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
+        on host: inout some NodeHost
+    ) {
+        for value in values where host.learn(value, from: source) {
+            take(value, from: source, on: &host)
+        }
+        if controlMessage.verb != Verb.ack.name {
+            host.send(Message.Content(Verb.ack, naming: values), to: source)
+        } else if let index = outboxIndices[source] {
+            let acknowledged = ValueSet(controlMessage.named)
+            outboxes[index].sent.removeAll { acknowledged.contains($0.value) }
+        }
+    }
+
+    mutating func flush(on host: inout some NodeHost) {
+        if hasFreshValues || batching != .eager { sendDueValues(on: &host) }
+    }
+
+    /// Only nodes without batches need the timer. The others retry in their next batch.
+    mutating func fire(_ timer: Int, on host: inout some NodeHost) {
+        isTimerSet = false
+        if batching == .eager { sendDueValues(on: &host) }
+    }
+
+    private mutating func sendDueValues(on host: inout some NodeHost) {
+        let now = host.now
+        let alwaysServed = batching.sendsEmpty ? host.neighbors.map { outboxIndex(of: $0) } : []
+        // The timers of a real node fire a little late, by varying amounts.
+        let slack = batching.interval.map { min($0 / 10, host.headStart) } ?? .zero
+        for index in outboxes.indices {
+            let (peer, fresh) = (outboxes[index].peer, outboxes[index].fresh)
+            let overdue = outboxes[index].sent.prefix { $0.at + retryInterval <= now + slack }.map(
+                \.value)
+            let values = overdue + fresh
+            guard !values.isEmpty || alwaysServed.contains(index) else { continue }
+            outboxes[index].fresh = []
+            outboxes[index].sent.removeFirst(overdue.count)
+            outboxes[index].sent += values.map { ($0, now) }
+            for batch in batching == .eager ? values.map({ [$0] }) : [values] {
+                let verb = batch.last.map(fresh.contains) == false ? Verb.retry : Verb.forward
+                host.send(Message.Content(verb, payload: .batch(batch)), to: peer)
+            }
+        }
+        hasFreshValues = false
+        guard batching == .eager, !isTimerSet,
+            let oldest = outboxes.compactMap(\.sent.first?.at).min()
+        else { return }
+        host.set(Self.retryTimer, at: oldest + retryInterval)
+        isTimerSet = true
+    }
+}
+
+extension DisseminationRule {
+    /// The time after which an unacknowledged value is sent again.
+    package static let retryInterval = SettingKey("retry-interval", default: TimeSpan.seconds(1))
+
+    package static let ackedFlood = DisseminationRule(
+        settings: [retryInterval.setting()],
+        shared: [
+            ProtocolTraits(
+                name: "acked-flood", summary: "to all neighbours, until they acknowledge it",
+                routing: .given,
+                partialRepair: { _ in Repair(name: "retries", scope: .lostMessages) },
+                verbs: [
+                    AckedFloodNode.Verb.forward, AckedFloodNode.Verb.retry, AckedFloodNode.Verb.ack,
+                ],
+                strategyType: { _ in AckedFloodNode.self })
+        ])
+}

@@ -1,0 +1,195 @@
+/// Decides the state of values from the messages in flight, the nodes' plans and the faults. It is
+/// the only place that does, and it uses no time-outs.
+struct ValueSurvey {
+    private let simulation: Simulation
+    private let nodes: [HostedNode]
+    private let spreading: BroadcastProtocol
+    /// The entries stay `unknown` until there is evidence.
+    private var entries: [ValueStates.Entry]
+    /// True if something that cannot be looked into may still send any value.
+    private var isOpaque: Bool
+    /// The groups of live nodes between which no message passes.
+    private lazy var parts: [NodeSet] = simulation.liveParts().map { NodeSet($0) }
+
+    /// Returns the states of the `incomplete` values, which are ascending. `inFlight` may be a
+    /// sample.
+    static func states(
+        of incomplete: [ValueSpread], among acceptedCount: Int, in cluster: SimulatedCluster,
+        faults: FaultLog, inFlight: (messages: [Transfer], omittedCount: Int)? = nil
+    ) -> ValueStates {
+        guard !incomplete.isEmpty else { return ValueStates(acceptedCount: acceptedCount) }
+        var survey = ValueSurvey(incomplete, in: cluster)
+        let (transfers, omittedCount) = inFlight ?? cluster.simulation.messagesInFlight()
+        for transfer in transfers { survey.add(transfer) }
+        if omittedCount == 0, survey.entries.contains(where: { $0.state != .inFlight }) {
+            survey.addPlans()
+            for (index, spread) in incomplete.enumerated() {
+                survey.entries[index].state = survey.conclusion(
+                    on: spread, survey.entries[index].state, faults)
+            }
+        }
+        var states = ValueStates(survey.entries, acceptedCount: acceptedCount)
+        if !cluster.simulation.faults.isEmpty, survey.activeObstacle != nil {
+            states.parts = survey.parts
+            states.obstacles = states.parts.compactMap(survey.obstacle(before:))
+        }
+        return states
+    }
+
+    private init(_ incomplete: [ValueSpread], in cluster: SimulatedCluster) {
+        simulation = cluster.simulation
+        nodes = cluster.nodes.all
+        spreading = simulation.current.broadcastProtocol
+        entries = incomplete.map { ValueStates.Entry($0.value, holders: $0.holders) }
+        // A paused node may still run an earlier protocol, and a restarted node has yet to start.
+        let startsWithWork = !simulation.stores.isEmpty || spreading.traits.file != nil
+        isOpaque =
+            !simulation.outdatedNodes.isEmpty
+            || (startsWithWork && !simulation.dormantNodes.isEmpty)
+    }
+
+    // MARK: Evidence
+
+    /// Gives a value a state, unless it has one that promises more.
+    private mutating func raise(_ index: Int, to state: ValueState) {
+        func rank(_ state: ValueState) -> Int {
+            switch state {
+            case .inFlight: 4
+            case .waiting(let event): event.isRepair ? 2 : 3
+            case .blocked: 1
+            case .complete, .diedOut, .lost, .unknown: 0
+            }
+        }
+        if rank(state) > rank(entries[index].state) { entries[index].state = state }
+    }
+
+    private mutating func add(_ transfer: Transfer) {
+        let (source, receiver) = (transfer.message.source, transfer.message.destination)
+        let content = transfer.message.content
+        let obstacle = obstacle(from: transfer.canBeCut ? source : receiver, to: receiver)
+        let state: ValueState = obstacle.map { .blocked(by: $0) } ?? .inFlight
+        // A protocol file may react to any message, also to a redundant one.
+        let isFile = spreading.traits.file != nil
+        func add(carried index: Int?) {
+            guard let index, isFile || !entries[index].holders.contains(receiver) else { return }
+            raise(index, to: state)
+            if obstacle == nil { entries[index].receivers.insert(receiver) }
+        }
+        switch content.payload {
+        case .one(let value): return add(carried: entries.index(of: value))
+        case .batch(let values), .difference(let values, _):
+            for value in values { add(carried: entries.index(of: value)) }
+        case .all(let values):
+            for index in entries.indices where values.contains(entries[index].value) {
+                add(carried: index)
+            }
+        case .digest: break
+        }
+        let named = content.controlMessage?.named ?? []
+        for index in named.compactMap(entries.index(of:)) {
+            let holders = entries[index].holders
+            if isFile || holders.contains(source) != holders.contains(receiver) {
+                raise(index, to: state)
+            }
+        }
+        // The reply may bring any value, even if anti-entropy has been switched off since.
+        let isOpen =
+            content.kind == .request || (isFile && named.isEmpty && content.valueCount == 0)
+        if isOpen && !spreading.repairsLosses { isOpaque = true }
+    }
+
+    private mutating func addPlans() {
+        guard spreading.strategyType != nil || spreading.batching != .eager else { return }
+        let isFile = spreading.traits.file != nil
+        for (node, nodeState) in zip(nodes, simulation.outages.states) where nodeState != .down {
+            if isFile && node.maySendLater { isOpaque = true }
+            for plan in node.plannedSends {
+                let obstacle =
+                    nodeState == .paused
+                    ? .pause : obstacle(from: node.id, to: plan.receiver ?? node.id)
+                for index in plan.values.compactMap(entries.index(of:))
+                where plan.receiver.map(entries[index].holders.contains) != true {
+                    raise(index, to: obstacle.map { .blocked(by: $0) } ?? .waiting(for: plan.event))
+                }
+            }
+        }
+    }
+
+    // MARK: Conclusions
+
+    /// Returns the state of a value, given the `evidence` of messages and plans.
+    private mutating func conclusion(
+        on spread: ValueSpread, _ evidence: ValueState, _ faults: FaultLog
+    ) -> ValueState {
+        if evidence == .inFlight { return evidence }
+        let others = spread.holders.complement(nodeCount: nodes.count)
+        if evidence.isUnderWay || (spreading.repairsLosses && !spread.holders.isEmpty) {
+            let isReachable = parts.contains {
+                !$0.intersection(spread.holders).isEmpty && !$0.intersection(others).isEmpty
+            }
+            if !isReachable, let obstacle = obstacle(before: others) {
+                return .blocked(by: obstacle)
+            }
+            if evidence.isUnderWay { return evidence }
+            if isOpaque { return .unknown }
+            if isReachable { return .waiting(for: spreadsByExchanges ? .round : .antiEntropy) }
+        }
+        guard evidence == .unknown, !isOpaque else { return evidence }
+        if !simulation.stores.isEmpty, spread.holders.isEmpty,
+            simulation.outages.states[spread.origin.index] == .down
+        {
+            return .blocked(by: .crash)
+        }
+        let state = faults.stoppedState(
+            of: spread.value, acceptedAt: spread.acceptedAt, missingAt: others)
+        // Without a loss, a protocol file may be keeping the value to send it with later ones.
+        if case .diedOut = state, spreading.traits.file != nil, simulation.phase == .operating,
+            simulation.current.workload.rate > 0
+        {
+            return .unknown
+        }
+        return state
+    }
+
+    /// True if the periodic exchanges are the protocol itself, and not its repair.
+    private var spreadsByExchanges: Bool {
+        spreading.rule.sendsNothing || spreading.traits.goal != nil
+    }
+
+    // MARK: Faults
+
+    private func obstacle(from source: NodeID, to receiver: NodeID) -> ValueState.Obstacle? {
+        if source != receiver, simulation.network.isCut(from: source, to: receiver) { return .cut }
+        return switch simulation.outages.states[receiver.index] {
+        case .running: nil
+        case .paused: .pause
+        case .down: .crash
+        }
+    }
+
+    /// The kind of fault that separates nodes; nil if none is active.
+    private var activeObstacle: ValueState.Obstacle? {
+        guard simulation.network.blockedLinks.isEmpty else { return .cut }
+        guard simulation.outages.areAnyStopped else { return nil }
+        return simulation.outages.states.contains(.paused) ? .pause : .crash
+    }
+
+    /// Returns the kind of fault that keeps values from `group`, which has a live node.
+    private func obstacle(before group: NodeSet) -> ValueState.Obstacle? {
+        group.allSatisfy(simulation.outages.isStopped) ? .pause : activeObstacle
+    }
+}
+
+extension SimulatedCluster {
+    /// Returns the states of all values. A run that does not measure itself needs `measurements`.
+    func valueStates(
+        inFlight: (messages: [Transfer], omittedCount: Int)?, _ measurements: Measurements? = nil
+    ) -> ValueStates {
+        let measurements = measurements ?? simulation.measurements
+        return ValueSurvey.states(
+            of: measurements.ledger.incompleteSpreads(
+                simulation.isObserved ? nil : simulation.holdings),
+            among: measurements.ledger.acceptedCount, in: self, faults: measurements.faults,
+            inFlight: inFlight)
+    }
+}

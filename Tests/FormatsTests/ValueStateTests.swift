@@ -1,0 +1,130 @@
+import ArgumentParser
+import Engine
+import Testing
+
+@testable import Formats
+
+/// What the engine says about a missing value stays true.
+@Suite struct ValueStateTests {
+    private static let examples =
+        "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/")
+        + "/docs/examples/protocols/"
+    private static let files = [
+        "cyclon", "fanout", "flood", "gossipsub", "gossipsub_silent", "gossipsub_v2", "heap",
+        "retry", "tree",
+    ]
+    private static let protocols: [[String]] =
+        DisseminationRule.all.map { ["--dissemination", $0.name] }
+        + files.map { ["--protocol", "\(examples)\($0).py"] }
+    private static let variants = [
+        "", "--batch-interval 150ms", "--gossip-mode push-pull", "--loss 0.3", "--topology line",
+        "--rate 2",
+    ]
+
+    private static func scenario(_ options: String, _ more: [String] = []) throws -> Scenario {
+        try ScenarioOptions.parse(reading: more + options.split(separator: " ").map { String($0) })
+            .scenario()
+    }
+
+    private static func run(_ options: String, _ commands: String..., for milliseconds: Int64)
+        throws -> WatchedRun
+    {
+        var run = WatchedRun(try scenario("--rate 0 --time-limit 60 \(options)"))
+        for line in commands { run.apply(try LiveCommand(line: line, over: run.currentScenario)) }
+        run.run(until: .zero + .milliseconds(milliseconds))
+        return run
+    }
+
+    private static func state(in run: WatchedRun) -> ValueState {
+        run.snapshot(newest: 1).valueStates.state(of: ValueID(0))
+    }
+
+    @Test(arguments: protocols)
+    func `A state keeps its promise under random faults`(options: [String]) throws {
+        var checkedCount = 0
+        for (seed, variant) in Self.variants.enumerated() {
+            let base = "--node-count 9 --rate 0 --time-limit 60 --seed \(seed) \(variant)"
+            guard let scenario = try? Self.scenario(base, options) else { continue }
+            var run = WatchedRun(scenario)
+            var random = RandomStream(seed: UInt64(seed), purpose: .workload)
+            var hasCrashed = false
+            for _ in 0..<6 {
+                let nodes = (0..<2).map { _ in "n\(random.integer(below: 9))" }
+                let faults = [
+                    "heal", "heal", "cut n0-n3|n4-n8", "cut \(nodes[0])|*", "kill \(nodes[0])",
+                    "pause \(nodes[0])",
+                ]
+                run.apply(try LiveCommand(line: "broadcast \(nodes[1])", over: scenario))
+                run.run(until: run.now + .milliseconds(Int64(random.integer(below: 250))))
+                let fault = faults[random.integer(below: faults.count)]
+                hasCrashed = hasCrashed || fault.hasPrefix("kill")
+                run.apply(try LiveCommand(line: fault, over: scenario))
+                checkedCount += check(&run, hasCrashed: hasCrashed, "\(base), after \(fault)")
+            }
+        }
+        #expect(checkedCount > 0)
+    }
+
+    /// Runs for three seconds without commands, and returns the number of states that it saw.
+    private func check(_ run: inout WatchedRun, hasCrashed: Bool, _ comment: Comment) -> Int {
+        var stopped: [ValueID: Int] = [:]
+        var count = 0
+        for _ in 0..<40 {
+            let snapshot = run.snapshot(newest: 100)
+            let traffic = snapshot.statistics.traffic
+            for spread in snapshot.recentValues {
+                let state = snapshot.valueStates.state(of: spread.value)
+                #expect(spread.holderCount <= stopped[spread.value] ?? .max, comment)
+                if state.hasStopped || stopped[spread.value] != nil {
+                    stopped[spread.value] = spread.holderCount
+                }
+                if case .blocked = state { #expect(!snapshot.faults.isEmpty, comment) }
+                if case .lost = state {
+                    #expect(hasCrashed || traffic.cutCount + traffic.lostCount > 0, comment)
+                }
+                count += 1
+            }
+            run.run(until: run.now + .milliseconds(75))
+        }
+        return count
+    }
+
+    @Test(arguments: ["--latency 2000", "--batch-interval 1500ms"])
+    func `A healthy flood strands nothing, however slow`(options: String) throws {
+        var run = try Self.run("--topology line \(options)", "broadcast n0", for: 0)
+        for _ in 1...100 {
+            run.run(until: run.now + .milliseconds(230))
+            #expect(run.snapshot(newest: 1).missingValues.isEmpty, "at \(run.now)")
+        }
+    }
+
+    @Test(arguments: [
+        ("--loss 0.9", "was lost with a message"),
+        ("--node-count 400 --dissemination rumor", "died out"),
+    ])
+    func `A value that has stopped has one cause`(options: String, cause: String) throws {
+        #expect(
+            Self.state(in: try Self.run(options, "broadcast n0", for: 20_000)).predicate() == cause)
+    }
+
+    @Test func `An acknowledged flood retries after a partition`() throws {
+        var run = try Self.run(
+            "--dissemination acked-flood", "cut n0-n9|*", "broadcast n0", for: 2_900)
+        #expect(Self.state(in: run) == .blocked(by: .cut))
+        run.apply(LiveCommand.heal)
+        #expect(Self.state(in: run).predicate() == "waits for a retry")
+        run.run(until: .zero + .seconds(5))
+        #expect(Self.state(in: run) == .complete)
+    }
+
+    @Test(arguments: [
+        ("--topology star", 24),
+        ("--topology tree4 --batch-interval 100ms --retry-interval 100ms", 8.1),
+    ])
+    func `An acknowledged flood costs what was published`(options: String, published: Double) throws
+    {
+        let report = Experiment(try Self.scenario("--dissemination acked-flood \(options)")).run()
+        let measured = try #require(report.traffic.messagesPerOperation)
+        #expect(report.isValid && abs(measured / published - 1) < 0.1, "\(measured)")
+    }
+}
