@@ -1,6 +1,6 @@
 /// The colours and attributes of all styles.
 package enum Theme: String, CaseIterable, Hashable, Sendable {
-    /// The terminal's own colours, which its user chose.
+    /// Colours on the terminal's own background.
     case terminal
     /// The terminal's colours without dim text.
     case highContrast = "high-contrast"
@@ -126,6 +126,16 @@ package struct Appearance: Hashable {
         case yellow = 3
         case magenta = 5
         case cyan = 6
+
+        /// The number among 256 colours. The basic yellow, green and cyan are often too light on white.
+        package var extendedNumber: Int16 {
+            switch self {
+            case .yellow: 136
+            case .green: 34
+            case .cyan: 31
+            case .red, .magenta: rawValue
+            }
+        }
     }
 
     package struct Attributes: OptionSet, Hashable {

@@ -14,6 +14,8 @@ package struct ClusterGlyphs {
     package var paused: Unicode.Scalar { pick("‖", "║", "\"") }
     /// A value that a node lacks.
     package var missingValue: Unicode.Scalar { pick("·", "·", ".") }
+    /// The sign before the number of values that a node lacks.
+    package var minus: Unicode.Scalar { pick("−", "-", "-") }
     /// A real node that made a mistake.
     package var mistake: Unicode.Scalar { pick("!", "?", "?") }
     /// The symbols for messages with one new value and with several.
@@ -70,8 +72,10 @@ package struct ClusterGlyphs {
         glyphs == .braille ? braille : glyphs == .blocks ? blocks : ascii
     }
 
-    /// Returns the digit for a number of values, from 1; more than nine have a plus sign.
-    static func count(_ count: Int) -> Unicode.Scalar { GlyphSet.digits[min(count, 10)] }
+    /// Returns the notation for a batch of `size` values, in a node or on a link.
+    package static func batch(of size: Int) -> String {
+        size < 1_000 ? "[\(size)]" : "[\(size / 1_000)k]"
+    }
 }
 
 extension NodeState {

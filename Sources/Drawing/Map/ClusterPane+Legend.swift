@@ -74,6 +74,12 @@ extension ClusterPane {
         let new = StyledText.sign(signs.head(.right), .value(number))
         let copy = StyledText.sign(signs.hollowHead(.right), .value(number))
         let redundant = copy + .faint(" redundant")
+        if snapshot.scenario.broadcastProtocol.batching != .eager {
+            let batch =
+                StyledText(ClusterGlyphs.batch(of: 3), .value(number)) + .faint(" batch of 3")
+            let busy = StyledText(glyphs == .braille ? "━" : "═", .link) + .faint(" busy")
+            return [[batch, busy, redundant], [batch, busy], [batch]].map { .joining($0, by: " ") }
+        }
         guard followed == nil else {
             let path = StyledText("──", .tree) + .faint(" its path")
             let long = StyledText("──", .tree) + .faint(" the value's path")

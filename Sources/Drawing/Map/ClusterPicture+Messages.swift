@@ -5,7 +5,7 @@ import Engine
 ///
 /// ```
 /// ──·7▶───   the value in focus       ──·8•───   another value
-/// ──·[5]▶─   a batch of five          ━•━◦━■5▶   a link under load
+/// ──·[5]▶─   a batch of five          ━•━◦━━━━   a link under load
 /// ```
 extension ClusterPicture {
     /// The place of a message on its way.
@@ -30,9 +30,6 @@ extension ClusterPicture {
     /// True if there are so many messages that those without the value in focus must take little
     /// room.
     var isBusy: Bool { messages.count > Self.maxProminentMessages }
-
-    /// True if the picture is so small and busy that most messages must leave the lines visible.
-    private var isCramped: Bool { isBusy && layout.showsNumbers }
 
     private var omitsTails: Bool { layout.size == .dot && snapshot.hasMesh }
 
@@ -72,6 +69,10 @@ extension ClusterPicture {
         // Among nodes without the `n`, a size without brackets would look like a node.
         let isAmongNumbers = layout.showsNumbers
         var sizesLeft = isAmongNumbers ? Self.maxSizesAmongNumbers : Int.max
+        // Under load, a link shows one batch with the value in focus. Its weight stands for the
+        // others.
+        let isSparse = isBusy && snapshot.scenario.broadcastProtocol.batching != .eager
+        var markedLinks = Set<Int>()
         for rank in Rank.allCases {
             for index in ranks.indices where ranks[index] == rank {
                 let message = messages[index]
@@ -81,29 +82,32 @@ extension ClusterPicture {
                     lightLabel(for: index, heads: heads, isQuiet: isBusy && !isProminent)
                     continue
                 }
+                if isSparse, let link = plan.link(from: message.source, to: message.destination),
+                    !isProminent || !markedLinks.insert(link).inserted
+                {
+                    continue
+                }
                 guard var place = place(of: message, isProminent: isProminent) else { continue }
                 var look = look(of: message, rank, heading: place.heading)
                 if copied.contains(message.number) { look.glyph = glyphs.duplication }
                 // Values that only ride along are no batch.
                 let isBatch = message.content.purpose(under: rule) != .computation
                 let size = isBatch ? message.content.valueCount : 1
-                let isCompact = isBusy && !isProminent
-                let showsSize = size > 1 && sizesLeft > 0
-                if isCramped && !isProminent {
+                let showsSize = size > 1 && sizesLeft > 0 && !(isSparse && rank == .carryingFocus)
+                if isBusy && !isProminent {
                     if leavesLineVisible(place.head) { put(look, at: place.head, for: index) }
-                } else if showsSize && drawBatch(index, at: &place, look, isCompact: isCompact) {
+                } else if showsSize && drawBatch(index, at: &place, look) {
                     sizesLeft -= 1
                     tails.append((index, place, look.style, rank))
                 } else if isVacant(place.head) {
-                    // So many squares would bury the small nodes.
-                    let isPlain = isAmongNumbers && !showsSize
-                    if size > 1 && message.role == .useful && !isPlain { look.glyph = glyphs.batch }
                     put(look, at: place.head, for: index)
                     tails.append((index, place, look.style, rank))
                 }
             }
         }
-        for tail in tails { drawTail(of: tail.index, tail.rank, at: tail.place, style: tail.style) }
+        for tail in tails where !isSparse {
+            drawTail(of: tail.index, tail.rank, at: tail.place, style: tail.style)
+        }
     }
 
     /// Draws the tail of a message and, unless it is redundant or one of many, its value's number.
@@ -226,20 +230,18 @@ extension ClusterPicture {
     }
 
     /// Draws a batch as its size and a head: on its line or, if that is taken, beside it. Returns
-    /// false if there is no room. A compact batch has a square for its brackets and no tail, and
-    /// stays on its line.
+    /// false if there is no room.
     private mutating func drawBatch(
-        _ index: Int, at place: inout MessagePlace, _ look: Cell, isCompact: Bool
+        _ index: Int, at place: inout MessagePlace, _ look: Cell
     ) -> Bool {
         let size = messages[index].content.valueCount
-        let number = size < 1_000 ? "\(size)" : "\(size / 1_000)k"
-        let text = Array((isCompact ? "\(glyphs.batch)\(number)" : "[\(number)]").unicodeScalars)
+        let text = Array(ClusterGlyphs.batch(of: size).unicodeScalars)
         let (heading, start) = (place.heading, place.head)
         // The size follows the head. Upward and downward batches prefer different sides of their
         // line.
         let prefersLeft = heading == .right || heading == .up
         let sign = prefersLeft ? 1 : -1
-        for attempt in 0..<(heading.isHorizontal ? (isCompact ? 1 : 2) * (text.count + 1) : 2) {
+        for attempt in 0..<(heading.isHorizontal ? 2 * (text.count + 1) : 2) {
             let (lane, shift) = attempt.quotientAndRemainder(dividingBy: text.count + 1)
             let isLeft = heading.isHorizontal || attempt == 0 ? prefersLeft : !prefersLeft
             let head =
@@ -247,9 +249,7 @@ extension ClusterPicture {
                 ? Point(column: start.column + sign * shift, row: start.row + sign * lane) : start
             let first = isLeft ? head.column - text.count : head.column + 1
             let end = Point(column: isLeft ? first - 1 : first + text.count, row: head.row)
-            // A size beside another size, or beside a node's name, would read as one number.
-            let isApart = !isCompact || !(isCovered(end) || ("0"..."9").contains(canvas[end].glyph))
-            guard isApart, isVacant(head),
+            guard isVacant(head),
                 text.indices.allSatisfy({ isVacant(Point(column: first + $0, row: head.row)) })
             else { continue }
             let isHollow = messages[index].role == .redundant
@@ -261,7 +261,7 @@ extension ClusterPicture {
                     Cell(glyph: glyph, style: look.style),
                     at: Point(column: first + offset, row: head.row), for: index)
             }
-            place.tail = (isCompact ? nil : heading.isHorizontal ? end : place.tail.0, nil)
+            place.tail = (heading.isHorizontal ? end : place.tail.0, nil)
             return true
         }
         return false

@@ -3,7 +3,7 @@ import Text
 
 /// The nodes. A node that holds the value in focus is filled with the colour of its arrival time.
 /// If it shows its value set, only the row of its name is filled, so that the values keep their own
-/// colours. A node that lacks other values shows their count after its name.
+/// colours.
 ///
 /// ```
 /// ██ n10 ██   ╭─ n11 ─╮   ███████   ╭─────╮
@@ -11,10 +11,15 @@ import Text
 /// ╰───────╯   ╰───────╯   ███████   ╰─────╯
 /// ```
 extension ClusterPicture {
+    private var showsValueSets: Bool {
+        layout.size.hasValueSet
+            || layout.size.rows > 2 && layout.widths.isEmpty && snapshot.answers == nil
+    }
+
     mutating func drawNodes() {
         guard !layout.isTerritory else { return drawShares() }
         let sets =
-            layout.size.hasValueSet
+            showsValueSets
             ? ValueSetLine(snapshot, heldRanges: pane.heldRanges, focus: pane.focus, glyphs: glyphs)
             : nil
         for index in layout.positions.indices {
@@ -42,9 +47,11 @@ extension ClusterPicture {
         let style = appearance.lineStyle == .informed ? .frame : appearance.lineStyle
         canvas.drawBox(area, style: style)
         // Without a lower edge, the values may take the place of the corners.
-        let row = area.line(1).inset(columns: area.rows > 2 ? 1 : 0)
-        let cells = sets.cells(of: NodeID(index), within: row.columns)
-        guard !cells.isEmpty else { return }
+        var row = area.line(1).inset(columns: area.rows > 2 ? 1 : 0)
+        // In the narrowest box, they may take the place of the sides.
+        let cells = sets.cells(of: NodeID(index), within: max(5, row.columns))
+        guard !cells.isEmpty, snapshot.nodeStates[index] != .down else { return }
+        if cells.count > row.columns { row = area.line(1) }
         canvas.fill(row, with: .blank)
         let start = row.column + (row.columns - cells.count) / 2
         for (offset, cell) in cells.enumerated() { canvas[start + offset, row.row] = cell }
@@ -52,7 +59,7 @@ extension ClusterPicture {
 
     private mutating func drawBody(of index: Int, _ appearance: NodeAppearance) {
         let area = layout.area(of: index)
-        let body = layout.size.hasValueSet ? area.highest(1) : area
+        let body = showsValueSets ? area.highest(1) : area
         let middle = body.middle.row
         if appearance.isPresumed {
             let style = appearance.age == nil ? appearance.lineStyle : appearance.fillStyle
@@ -86,7 +93,7 @@ extension ClusterPicture {
         {
             canvas[max(area.column, start - 1), middle] = Cell(glyph: sign, style: textStyle)
         }
-        let mark = missingCountGlyph(at: index) ?? hop(of: index)
+        let mark = hop(of: index)
         if let digit = appearance.digit, appearance.isFilled {
             let end = start + name.columns + (mark != nil && body != area ? 1 : 0)
             draw(digit, in: area, afterName: end, style: textStyle)
@@ -105,28 +112,25 @@ extension ClusterPicture {
             : snapshot.names[node].shortened(to: columns)
     }
 
-    /// Draws the number of values queued for the node's next batch, in its edge or, if the node is
-    /// small, beside it.
+    /// Draws the batch that the node is collecting: in its lower edge or, if the node is small,
+    /// at a corner.
     private mutating func drawWaiting(at index: Int, in area: Rect) {
         guard snapshot.waitingCounts.indices.contains(index), snapshot.waitingCounts[index] > 0
         else { return }
-        // A small node has no room after its name.
-        let isInside = area.rows > 2 || area.rows == 2 && area.columns > 7
-        let column =
-            area.endColumn - (!isInside ? 0 : layout.size.hasValueSet && area.rows > 2 ? 3 : 2)
-        let row = area.rows == 2 ? area.row : area.endRow - 1
-        let hasRoom = (0...2).allSatisfy { offset in
-            let cell = Point(column: column + offset, row: row)
-            return cell.column < canvas.columns && !isCovered(cell) && messageAt[cell] < 0
+        let text = ClusterGlyphs.batch(of: snapshot.waitingCounts[index])
+        if area.rows > 2, text.count < area.columns {
+            return canvas.write(
+                text, column: area.endColumn - 1 - text.count, row: area.endRow - 1, style: .label)
         }
-        // On a busy link, the number would look like a batch, and among numbers like a node.
-        guard isInside || hasRoom && !isBusy && !layout.showsNumbers else { return }
-        // Within a filled node, the number keeps the node's colour.
-        let style =
-            isInside && canvas[column, row].glyph == " " ? canvas[column, row].style : .label
-        canvas[column, row] = Cell(glyph: glyphs.batch, style: style)
-        canvas[column + 1, row] = Cell(
-            glyph: ClusterGlyphs.count(snapshot.waitingCounts[index]), style: style)
+        // Among busy links, it would look like a batch in flight.
+        guard !isBusy, !layout.showsNumbers else { return }
+        let column = area.middle.column + 1
+        let row = [area.endRow, area.row - 1].first { row in
+            (0..<text.count).map { Point(column: column + $0, row: row) }.allSatisfy {
+                canvas.bounds.contains($0) && canvas[$0] == .blank && !isCovered($0)
+            }
+        }
+        if let row { canvas.write(text, column: column, row: row, style: .label) }
     }
 
     /// Draws the digit for the arrival time where it cannot be mistaken for part of the name: in
@@ -137,7 +141,7 @@ extension ClusterPicture {
         // Beside a number, the digit would look like a part of it.
         guard area.columns > 2 else { return }
         let last = area.endColumn - 1
-        if layout.size.hasValueSet {
+        if showsValueSets {
             // The name is in the same row. If they would touch, the digit takes the lower corner.
             let row = end < last ? area.row : area.endRow - 1
             if row != area.row + 1 || !("0"..."9").contains(canvas[last, row].glyph) {
@@ -149,7 +153,9 @@ extension ClusterPicture {
             let after = Point(column: end < last ? last : last + 1, row: area.row)
             let isApart = end < last || !isCovered(after) && !isCovered(after.moved(.right))
             if area.columns > 3, end <= last, isApart, after.column < canvas.columns {
-                if messageAt[after] < 0 { canvas[after] = Cell(glyph: digit, style: .label) }
+                if messageAt[after] < 0, messageAt[after.moved(.right)] < 0 {
+                    canvas[after] = Cell(glyph: digit, style: .label)
+                }
                 return
             }
             // A name that fills its node gets a tab with the node's background.
@@ -162,20 +168,6 @@ extension ClusterPicture {
             }
             if let tab { canvas[tab] = Cell(glyph: digit, style: style) }
         }
-    }
-
-    /// The number of other values that the node lacks, as a character after its name; nil if it
-    /// lacks none.
-    private func missingCountGlyph(at index: Int) -> Unicode.Scalar? {
-        let node = NodeID(index)
-        guard snapshot.outdatedNodes.contains(node) else { return nil }
-        let count = snapshot.recentValues.count {
-            $0.value != pane.focus?.value && !$0.holders.contains(node)
-        }
-        guard count > 0 || pane.focus?.holders.contains(node) ?? true else { return nil }
-        // The plus sign stands for more than nine, and for values that are no longer listed.
-        let signs = Array((pane.glyphs == .braille ? "₁₂₃₄₅₆₇₈₉₊" : "123456789+").unicodeScalars)
-        return signs[(1..<signs.count).contains(count) ? count - 1 : signs.count - 1]
     }
 
     /// Returns the hop at which the node got the followed value, as a superscript digit; nil if no

@@ -1,11 +1,11 @@
-import Engine
+package import Engine
 
 /// The value set of a node in the few cells that its box has.
 ///
 /// ```
 /// 0-2 3 ·     has 0 to 3, and lacks 4
-/// … 12        has 12, and older values for which there is no room
-/// 0-230 …     under load: has all values up to 230, and some newer values
+/// 0-15        has 0 to 15
+/// −8          lacks 8 values, if the ranges do not fit
 /// ```
 ///
 /// The value in focus and the newest incomplete values stand alone, each in its colour. A dot
@@ -26,12 +26,10 @@ struct ValueSetLine {
     /// The indices in `ranges` of the values that stand alone.
     private var singles: Set<Int> = []
     private let focus: ValueSpread?
-    /// True if the holders of the oldest values are unknown.
+    /// True if the holders of some values are unknown.
     private let isPartial: Bool
-    /// True if values come too quickly to be read one by one. A line then starts with the oldest
-    /// values, which change least, and the part with the value in focus has its colour.
-    private let isUnderLoad: Bool
-    private let missingSign: Unicode.Scalar
+    private let glyphs: ClusterGlyphs
+    private let states: ValueStates
 
     /// The highest rate of requests, per second, at which single values can be read.
     private static let maxReadableRate = 5.0
@@ -42,10 +40,10 @@ struct ValueSetLine {
         glyphs: ClusterGlyphs
     ) {
         let (workload, recent) = (snapshot.scenario.workload, snapshot.recentValues)
-        (self.focus, missingSign) = (focus, glyphs.missingValue)
-        isPartial = heldRanges == nil && recent.count < snapshot.valueCount
-        isUnderLoad = !workload.isPaced && workload.rate > Self.maxReadableRate && !isPartial
+        (self.focus, self.glyphs, states) = (focus, glyphs, snapshot.valueStates)
         let known = heldRanges ?? recent.reduce(into: [HeldRange]()) { $0.add($1) }
+        isPartial = known.reduce(0) { $0 + $1.values.count } < states.acceptedCount
+        let isUnderLoad = !workload.isPaced && workload.rate > Self.maxReadableRate
         guard !isUnderLoad else {
             ranges = known
             return
@@ -60,41 +58,25 @@ struct ValueSetLine {
 
     /// Returns the set of `node` in at most `columns` cells.
     func cells(of node: NodeID, within columns: Int) -> [Cell] {
-        var words = words(of: node, atMost: columns / 2 + 2)
-        var isCut = isPartial
-        // The ellipsis gives up its space before the last word gives way.
-        while let last = words.last,
-            width(of: words) + (!isCut ? 0 : words.count > 1 ? 2 : 1) > columns
-        {
-            words.removeLast()
-            isCut = true
-            if words.isEmpty, last.values.count > 1 {
-                // Of a range, the newest value may still fit.
-                let newest = last.values.upperBound
-                let word = Word(values: newest...newest, style: last.style)
-                guard width(of: [word]) < columns else { break }
-                return [Cell(glyph: "…", style: .label)] + cells(of: word)
+        for hasSingles in isPartial ? [] : singles.isEmpty ? [false] : [true, false] {
+            let words = words(of: node, atMost: columns / 2 + 2, hasSingles: hasSingles)
+            if width(of: words) <= columns {
+                return Array(words.map(cells).joined(separator: [.blank]))
             }
         }
-        var line: [Cell] = []
-        line.reserveCapacity(columns + 1)
-        let gap = width(of: words) + 2 <= columns && !words.isEmpty ? [Cell.blank] : []
-        if isCut && !isUnderLoad { line += [ellipsis(of: node, beside: words)] + gap }
-        for index in words.indices {
-            if index > 0 { line.append(.blank) }
-            line += cells(of: words[isUnderLoad ? index : words.count - 1 - index])
-        }
-        if isCut && isUnderLoad { line += gap + [ellipsis(of: node, beside: words)] }
-        return line
+        let count = states.incomplete.count { !$0.holders.contains(node) }
+        guard count > 0 else { return "all".unicodeScalars.map { Cell(glyph: $0, style: .label) } }
+        var line = [Cell(glyph: glyphs.minus, style: .label)]
+        let fits = count.digitCount < columns
+        line.append(digitsOf: fits ? count : count / 1_000, style: .label)
+        return fits ? line : line + [Cell(glyph: "k", style: .label)]
     }
 
-    /// Returns the first words of a set: from its oldest values under load, or else from its
-    /// newest.
-    private func words(of node: NodeID, atMost count: Int) -> [Word] {
+    /// Returns the first words of a set.
+    private func words(of node: NodeID, atMost count: Int, hasSingles: Bool) -> [Word] {
         var words: [Word] = []
-        for step in ranges.indices {
-            let index = isUnderLoad ? step : ranges.count - 1 - step
-            let isSingle = !singles.isEmpty && singles.contains(index)
+        for index in ranges.indices {
+            let isSingle = hasSingles && singles.contains(index)
             let isHeld = ranges[index].holders.contains(node)
             let values = ranges[index].values
             guard isHeld || isSingle && values.lowerBound == focus?.value.index else { continue }
@@ -116,16 +98,8 @@ struct ValueSetLine {
         return words
     }
 
-    /// Returns the sign for the values that do not fit beside `words`.
-    private func ellipsis(of node: NodeID, beside words: [Word]) -> Cell {
-        guard let focus, focus.holders.contains(node),
-            !words.contains(where: { $0.values.contains(focus.value.index) })
-        else { return Cell(glyph: "…", style: .label) }
-        return Cell(glyph: "…", style: .value(focus.value.index))
-    }
-
     private func cells(of word: Word) -> [Cell] {
-        guard !word.isMissing else { return [Cell(glyph: missingSign, style: word.style)] }
+        guard !word.isMissing else { return [Cell(glyph: glyphs.missingValue, style: word.style)] }
         var style = word.style
         if style == .label, let number = focus?.value.index, word.values.contains(number) {
             style = .value(number)
@@ -149,6 +123,21 @@ struct ValueSetLine {
 }
 
 extension [HeldRange] {
+    /// Returns the `count` values that any of `nodes` holds, such as `0-1 3`; nil if they do not fit
+    /// or are not all listed.
+    package func text(heldBy nodes: NodeSet, count: Int, within columns: Int) -> String? {
+        var held: [ClosedRange<Int>] = []
+        for range in self where held.count < columns && !range.holders.intersection(nodes).isEmpty {
+            if let joined = held.last?.joined(with: range.values) {
+                held[held.count - 1] = joined
+            } else {
+                held.append(range.values)
+            }
+        }
+        let text = held.isEmpty ? "none" : held.map(ValueSets.text).joined(separator: " ")
+        return text.count <= columns && held.map(\.count).reduce(0, +) == count ? text : nil
+    }
+
     /// Returns the same ranges, split so that each of the values with these numbers has its own.
     func separating(_ numbers: [Int]) -> [HeldRange] {
         var ranges = self
@@ -173,11 +162,10 @@ extension [HeldRange] {
 }
 
 extension ClosedRange<Int> {
-    /// Returns the union with a range that ends right before or starts right after this range; nil
+    /// Returns the union with a range that starts right after this range; nil
     /// for any other range.
     fileprivate func joined(with other: Self) -> Self? {
-        if upperBound + 1 == other.lowerBound { return lowerBound...other.upperBound }
-        return other.upperBound + 1 == lowerBound ? other.lowerBound...upperBound : nil
+        upperBound + 1 == other.lowerBound ? lowerBound...other.upperBound : nil
     }
 }
 

@@ -182,7 +182,7 @@ package struct SpreadPicture {
         }
         let counts = arrivals.redundantCounts
         let count = counts.isEmpty ? 0 : counts[node.index]
-        marks += [glyphs.redundant, count > 2 ? ClusterGlyphs.count(count) : glyphs.redundant]
+        marks += [glyphs.redundant, count > 2 ? GlyphSet.digits[min(count, 10)] : glyphs.redundant]
             .prefix(count).map { Cell(glyph: $0, style: .redundant) }
         var cell = Point(column: place.area.endColumn, row: place.area.row)
         let isFree = { (cell: Cell) in cell == .blank || cell.glyph == "─" }

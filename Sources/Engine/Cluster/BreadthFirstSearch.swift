@@ -18,7 +18,7 @@ package struct BreadthFirstSearch {
     private let targets: [Int32]
     /// The first `reachedCount` entries are the nodes of the latest search, in order.
     private var queue: [Int32]
-    private var reachedCount = 0
+    package private(set) var reachedCount = 0
     /// Entry i is the node from which the latest search reached node i, or -1. The origin is its
     /// own parent.
     private var parents: [Int32]

@@ -8,6 +8,7 @@ public struct Measurements: Sendable {
     package private(set) var disturbances = Disturbances()
 
     private(set) var faults = FaultLog()
+    private(set) var recovery: PartitionRecovery?
     var periods = PeriodRule()
 
     /// The payload size of a value in bytes, in addition to its number.
@@ -169,6 +170,13 @@ public struct Measurements: Sendable {
 
     private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
         disturbances.record(event)
+        if case .cut(let links) = event {
+            let isPartitioned = recovery != nil && recovery?.valueCount == nil
+            if isPartitioned && links.isEmpty { recovery?.valueCount = ledger.valueCount }
+            if !isPartitioned && !links.isEmpty {
+                recovery = PartitionRecovery(usualLatency: propagation.quantile(0.5))
+            }
+        }
         switch event {
         // `crash` records it, since the simulation also calls that directly.
         case .nodes(_, .killed), .invoked, .completed: break
@@ -271,6 +279,9 @@ public struct Measurements: Sendable {
     private mutating func complete(_ value: ValueID, after latency: TimeSpan) {
         while firstOpenValue < ledger.valueCount, ledger.isComplete(ValueID(firstOpenValue)) {
             firstOpenValue += 1
+        }
+        if recovery != nil, case let start = ledger.spread(of: value).acceptedAt {
+            recovery?.complete(value, acceptedAt: start, after: latency)
         }
         if slowestComplete == nil || latency > propagation.maximum ?? .zero {
             slowestComplete = value

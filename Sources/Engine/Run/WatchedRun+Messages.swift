@@ -50,6 +50,9 @@ extension WatchedRun {
 
     package var faultLog: FaultLog { cluster.measurements.faults }
 
+    /// Nil if no link was ever cut.
+    package var recovery: PartitionRecovery? { cluster.measurements.recovery }
+
     /// Returns the present or the latest busy period of a node's uplink.
     package func uplink(of node: NodeID) -> Uplink {
         Uplink(cluster.watchLog.uplinks[node], ledger: cluster.measurements.ledger)

@@ -4,7 +4,7 @@ struct ValuePacer: Sendable {
     /// The time after which the pacer stops waiting for a value that has stopped spreading.
     private static let timeout = TimeSpan.milliseconds(1_500)
     /// The number of values in a burst, which is sent if nodes batch, and the gap between them.
-    private static let burst = (count: 8, gap: TimeSpan.milliseconds(5))
+    static let burst = (count: Workload.burstSize, gap: TimeSpan.milliseconds(5))
 
     /// The pause after a value has reached every live node.
     private let rest: TimeSpan
@@ -79,4 +79,9 @@ struct ValuePacer: Sendable {
         liveCount = states.count { $0 != .down }
         holderCount = latest.map { holdings.holders(of: $0).count } ?? 0
     }
+}
+
+extension Workload {
+    /// The number of values that paced clients send at a time if nodes batch.
+    package static let burstSize = 8
 }

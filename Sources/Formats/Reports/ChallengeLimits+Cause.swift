@@ -23,9 +23,11 @@ extension ChallengeLimits.Excess {
             neighbors: scenario.overlay.neighbors(nodeCount: scenario.nodeCount))
         let loops =
             graph.selfLoopCount > 0 ? " and \(graph.selfLoopCount.grouped("self-loop"))" : ""
-        let links =
-            scenario.overlay.isUndirected ? "links, each used up to twice" : "one-way links\(loops)"
-        return "\(graph.linkCount) \(links): \(perValue). Half of the operations are reads."
+        let sum =
+            scenario.overlay.isUndirected
+            ? "links, each used up to twice: \(perValue)"
+            : "one-way links\(loops): up to \(graph.linkCount + graph.selfLoopCount) messages per value"
+        return "\(graph.linkCount) \(sum). Half of the operations are reads."
     }
 
     private static func causeOfLatency(in scenario: Scenario) -> String {

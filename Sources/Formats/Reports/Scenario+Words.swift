@@ -94,7 +94,11 @@ extension Scenario {
         if let interval = workload.valueInterval, workload.rate > 0 {
             return "a value every \(interval.spaced)"
         }
-        if workload.rest != nil, workload.rate > 0 { return "one value at a time" }
+        if workload.rest != nil, workload.rate > 0 {
+            return broadcastProtocol.batching == .eager
+                ? "one value at a time"
+                : "\(Workload.burstSize) values at a time"
+        }
         return "\(workload.rate.plain) \(isBrief ? "op" : "requests")/s"
     }
 

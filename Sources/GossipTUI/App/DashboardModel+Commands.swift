@@ -8,6 +8,7 @@ extension DashboardModel {
     mutating func apply(_ commands: [LiveCommand]) {
         state.mode.behavior.noteCommand(in: &state)
         clusters.reachRoundTime(of: state)
+        state.closedChange = nil
         var commands = commands
         var isFork = startAntiEntropy(for: &commands)
         // A paused picture stays where it is for a link that is only added.

@@ -47,7 +47,8 @@ extension DashboardModel {
         } else {
             switch feedbackValue(after: commands, from: previous, to: present) {
             case nil: return
-            case .known(let value)?: feedback.value = value
+            case .known(let value)?:
+                (feedback.value, feedback.isComparison) = (value, present.blockedLinks.isEmpty)
             // A checked run must not get extra requests, and real nodes have their own clients.
             case .wanted? where state.hasOutcome: break
             case .wanted(let node)?:
@@ -229,6 +230,15 @@ extension ClusterSnapshot {
                         || blockedLinks.contains(from: $0, to: NodeID(index))
                 }
         }
-        return nodes.isEmpty ? running(NodeID(0)) : NodeID(nodes[nodes.count / 2])
+        // With one-way links, a node may reach few others even on its own side.
+var search = BreadthFirstSearch(neighbors.indices.map { index in
+neighbors[index].filter { !blockedLinks.contains(from: NodeID(index), to: $0) }
+})
+let candidates = (nodes[(nodes.count / 2)...] + nodes[..<(nodes.count / 2)]).prefix(25).map(NodeID.init)
+let reaches: [Int] = candidates.map { origin in
+_ = search.run(from: origin)
+return search.reachedCount
+}
+return zip(candidates, reaches).max { $0.1 < $1.1 }?.0 ?? running(NodeID(0))
     }
 }

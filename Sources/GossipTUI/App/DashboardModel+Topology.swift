@@ -5,14 +5,19 @@ import Engine
 ///
 /// A flood whose links change midway misses nodes. So the cluster is drained first: the clients
 /// wait, by a recorded command, until the values in flight have arrived. If that is not possible,
-/// or if the run is judged at its end, the new topology gets a new run.
+/// or if the run is judged at its end, the new topology gets a new run. In a judged run, so do new
+/// batches.
 extension DashboardModel {
     /// Returns the new run that must replace the commands of `effect`, or else `effect`.
     mutating func protectingValues(from effect: Effect) -> Effect {
-        guard case .commands(let commands) = effect, commands.changeTopology,
+        guard case .commands(let commands) = effect,
             state.mode.traits.demonstratesCommands, state.isSingleSimulation
         else { return effect }
         var (scenario, trial) = (clusters.first.scenario, clusters)
+        let batching = scenario.broadcastProtocol.batching
+        for case .change(let change) in commands { change.apply(to: &scenario) }
+        let isBatching = !commands.changeTopology
+        guard !isBatching || scenario.broadcastProtocol.batching != batching else { return effect }
         let isJudged = state.hasOutcome && scenario.workload.timeLimit != nil
         // A new run would end the faults that the user has caused.
         let hasOwnFaults =
@@ -21,16 +26,19 @@ extension DashboardModel {
         let needsVerdict = isJudged && !hasOwnFaults
         // Nodes that choose their own links have taken them from the topology at their start.
         let needsStart = state.snapshot.hasChosenLinks
-        guard needsVerdict || needsStart || state.isOver || trial.drain() == nil else {
+        guard needsVerdict || !isBatching && (needsStart || state.isOver || trial.drain() == nil)
+        else {
             return effect
         }
-        for case .change(let change) in commands { change.apply(to: &scenario) }
         let playback = state.playback
         state.resetKeepingChoices(nodeCount: scenario.nodeCount)
         if playback == .paused && !clusters.isOver { state.playback = .paused }
+        state.wasRestartedForBatching = isBatching
+        if isBatching { state.topologies.closeComparison() }
+        let subject = isBatching ? state.notice ?? "batches" : "topology \(scenario.overlay.title)"
         let reason = needsVerdict ? ", for its own verdict" : ""
         state.notice =
-            "topology \(scenario.overlay.title): a new run\(reason); "
+            "\(subject): a new run\(reason); "
             + "\(state.keys.label(for: .run(.back))) goes back"
         return .restart(scenario)
     }

@@ -10,6 +10,7 @@ extension DashboardState {
         let depth = held.map { min(snapshot.valueCount - $0.index + 32, 512) } ?? 0
         snapshot = clusters.first.snapshot(columns: max(columns, depth))
         updateMode(from: clusters)
+        latestChange = LatestChange(in: clusters.first.history, for: self)
         show(clusters.failure ?? (view == .statistics ? clusters.trial?.failure : nil))
         // While playback is paused, a change of speed must not change the picture.
         if playback != .paused || snapshot.now != previous || focus == nil {
@@ -93,6 +94,9 @@ extension DashboardState {
         else {
             focus = nil
             return
+        }
+        if feedback == nil, let repaired = snapshot.spread(of: explainedChange?.repairedValue) {
+            return focus = repaired.value
         }
         let path = details.arrivals.flatMap { $0.value == focus ? $0 : nil }
         let isResult = feedback.map { $0.isComparison && $0.value == focus } ?? false

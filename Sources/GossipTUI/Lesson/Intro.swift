@@ -2,11 +2,11 @@ import Engine
 import Lessons
 import Text
 
-/// The opening animation, which plays until a key is pressed: a value floods 1,024 nodes, a
+/// The opening animation: a value floods 1,024 nodes, a
 /// partition stops the next value, and anti-entropy repairs the loss.
 enum Intro {
     /// The time at which the animation ends.
-    static let end = Instant.zero + .seconds(14)
+    static let end = Instant.zero + .seconds(16)
 
     private static let firstValue = TimeSpan.milliseconds(800)
     private static let split = TimeSpan.milliseconds(4_500)

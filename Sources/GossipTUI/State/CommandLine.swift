@@ -15,8 +15,8 @@ struct CommandLine: Hashable {
     private var historyIndex = 0
     /// The unfinished line, kept while the user browses the history.
     private var draft = ""
-    /// True once Tab has asked for all words on this line.
-    private var listsAllWords = false
+    /// The number of times that Tab was pressed on this line.
+    private(set) var tabCount = 0
     /// The latest line if it had a mistake, until it is offered for correction.
     private var rejected: String?
     /// True if the text is a line with a mistake, which typing replaces and other keys edit.
@@ -101,7 +101,7 @@ struct CommandLine: Hashable {
     mutating func begin(with text: String = "") {
         set(text)
         historyIndex = history.count
-        (draft, listsAllWords, isSelected) = ("", false, false)
+        (draft, tabCount, isSelected) = ("", 0, false)
     }
 
     /// The possible completions of the word at the cursor.
@@ -118,8 +118,8 @@ struct CommandLine: Hashable {
         return String(left.reversed().prefix { $0 != " " }.reversed())
     }
 
-    /// True if the line is empty, and only the common words are offered until Tab is pressed.
-    var offersCommonWords: Bool { text.isEmpty && !listsAllWords }
+    /// True if the line is empty, and only the common words are offered until Tab is pressed twice.
+    var offersCommonWords: Bool { text.isEmpty && tabCount < 2 }
 
     /// An example of the value expected at the cursor, such as `50ms`; nil if there are candidates
     /// or nothing is expected.
@@ -133,7 +133,7 @@ struct CommandLine: Hashable {
     private var right: String { String(text.dropFirst(cursor)) }
 
     private mutating func complete() {
-        listsAllWords = true
+        tabCount += 1
         let candidates = candidates
         guard let first = candidates.first else { return }
         let common = candidates.dropFirst().reduce(first) { common, candidate in

@@ -116,7 +116,7 @@ extension DashboardState {
 
     /// Switches to the next or the previous topology that allows this many nodes.
     private mutating func setTopology(offset: Int) -> Effect? {
-        let next = snapshot.scenario.topology(offset: offset)
+        let next = snapshot.scenario.topology(offset: offset, own: topologies.own)
         var changed = snapshot
         changed.scenario.overlay = next
         let remark = changed.ignoresLinks ? ": the nodes do not use its links" : ""
@@ -138,10 +138,16 @@ extension DashboardState {
         let interval = longer ?? (next.traits.alwaysBatches ? ladder.first : nil)
         if case .every(_, let sendsEmpty) = next.batching { sendsEmptyBatches = sendsEmpty }
         next.batching = interval.map { .every($0, sendsEmpty: sendsEmptyBatches) } ?? .eager
-        return change(
-            by: [.change(.broadcastProtocol(next))],
-            notice: interval.map { "a batch every \($0)" } ?? "no batching: values are sent at once"
-        )
+        let commands: [LiveCommand] = [.change(.broadcastProtocol(next))]
+        let words = interval.map { "a batch every \($0)" } ?? "no batching: values are sent at once"
+        guard phase == .finished, hasOutcome, isSingleSimulation, mode.traits.demonstratesCommands,
+            snapshot.faults.isEmpty
+        else {
+            return change(by: commands, notice: words)
+        }
+        // After a verdict, the next batches get a new run.
+        notice = words
+        return .commands(commands)
     }
 }
 

@@ -75,6 +75,11 @@ struct DashboardState: Hashable {
     var feedback: Feedback?
     /// The cluster before its latest change; nil if there was none.
     @Indirect var previousCluster: PreviousCluster?
+    @Indirect var latestChange: LatestChange?
+    /// The time of the change whose explanation the user has closed.
+    var closedChange: Instant?
+    /// True if this run replaced another because the user changed the batches.
+    var wasRestartedForBatching = false
     /// The topologies that the user has tried.
     @Indirect var topologies = TopologyTable()
     /// True if the first fault that loses values switches anti-entropy on; false once the user has
@@ -99,6 +104,7 @@ struct DashboardState: Hashable {
         selectedNode = NodeID(min(selectedNode.index, nodeCount - 1))
         (drag, linkStart) = (Drag(), nil)
         (selectedValue, focus) = (nil, nil)
+        (latestChange, closedChange, wasRestartedForBatching) = (nil, nil, false)
         views.reset(nodeCount: nodeCount)
         (morph, sessionEnd, feedback, previousCluster) = (nil, nil, nil, nil)
         mode = .playground(PlaygroundMode(realNodes: realNodes))

@@ -51,7 +51,7 @@ struct Feedback: Hashable {
     var node: NodeID?
     /// The value; nil until it has begun.
     var value: ValueID?
-    /// True if the value belongs to a comparison of topologies.
+    /// True if the value belongs to a comparison: of topologies, or of a repair with a usual value.
     var isComparison = false
 
     /// The wall time for which the finished picture of a comparison stays.

@@ -13,7 +13,8 @@ struct FooterKeys {
 
     /// The actions that the footer of the map keeps on a narrow screen.
     static let ofMap: [Action] = [
-        .time(.togglePause), .cluster(.nextTopology), .cluster(.toggleCut), .view(.toggleSpread),
+        .time(.togglePause), .cluster(.nextTopology), .cluster(.toggleCut),
+        .cluster(.cycleBatchInterval), .view(.toggleSpread),
     ]
 
     /// The experiments with a cluster.
@@ -74,7 +75,6 @@ extension DashboardState {
             + FooterKeys.common
         if showsSpread { footer = footer.calling(.view(.toggleSpread), "map") }
         if hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
-        if playback == .paused { footer = footer.calling(.time(.togglePause), "resume") }
         if snapshot.scenario.broadcastProtocol.traits.decidesWhenToSend {
             footer = footer.calling(.cluster(.cycleBatchInterval), nil)
         }

@@ -18,7 +18,7 @@ struct Parameter: Hashable {
 
     static let allCases: [Parameter] = {
         let settings = Setting.all.dropFirst().filter { !$0.steps.isEmpty || $0.name == "seed" }
-        // The topology comes first, because most people change it.
+        // The topology comes early, because most people change it.
         var sorted: [Setting] = []
         for setting in settings.sorted(by: { $0.name == "topology" && $1.name != "topology" }) {
             // Files list later settings at their end, but the menu keeps each group together.
@@ -26,7 +26,12 @@ struct Parameter: Hashable {
             let last = isLate ? sorted.lastIndex { $0.group == setting.group } : nil
             sorted.insert(setting, at: last.map { $0 + 1 } ?? sorted.count)
         }
-        let ofScenario = (sorted + Setting.all.prefix(1)).map(Parameter.init)
+        let ofScenario =
+            [
+                Parameter(
+                    name: "preset", group: "scenario", steps: Setting.all[0].steps,
+                    restartsRun: true)
+            ] + sorted.map(Parameter.init)
         return ofScenario + [
             Parameter(name: "speed", group: "run", steps: Speed.all.map(\.label)),
             Parameter(name: "view", group: "screen", steps: ViewKind.named.map(\.rawValue)),
@@ -86,6 +91,7 @@ struct Parameter: Hashable {
     func phrase(for value: String) -> String {
         switch (name, value) {
         case ("topology", _): return Overlay.named(value)?.title ?? value
+        case ("preset", "none"): return "none (→ the challenge)"
         case ("rate", "0"), ("nemesis", "none"), ("gossip-mode", "none"): return "none"
         case ("rate", _): return "\(value) requests/s"
         case ("rest", "none"): return "none (random arrivals)"
@@ -168,7 +174,8 @@ extension DashboardState {
         if parameter.name == "rate", case let workload = snapshot.scenario.workload,
             workload.isPaced
         {
-            return workload.valueInterval.map { "one every \($0.spaced)" } ?? "one at a time"
+            return workload.valueInterval.map { "one every \($0.spaced)" }
+                ?? "\(snapshot.scenario.broadcastProtocol.batching == .eager ? "one" : "\(Workload.burstSize)") at a time"
         }
         if parameter.name == "rest", snapshot.scenario.workload.valueInterval != nil {
             return "none"

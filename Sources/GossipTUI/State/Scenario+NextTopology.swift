@@ -11,9 +11,15 @@ extension Scenario {
     }()
 
     /// Returns the topology `offset` places from the current topology, skipping any that do not
-    /// allow this many nodes.
-    func topology(offset: Int) -> Overlay {
-        Self.topologyOrder.filter { $0.nodeCounts.contains(nodeCount) }
-            .element(offset, after: overlay.base.unseeded)
+    /// allow this many nodes. The user's `own` graph replaces the topology that it edits, or comes
+    /// first.
+    func topology(offset: Int, own: Overlay? = nil) -> Overlay {
+        var order = Self.topologyOrder.filter { $0.nodeCounts.contains(nodeCount) }
+        guard let own, own.nodeCounts.contains(nodeCount) else {
+            return order.element(offset, after: overlay.base.unseeded)
+        }
+        if !order.contains(own.base.unseeded) { order.insert(own.base.unseeded, at: 0) }
+        let next = order.element(offset, after: overlay.base.unseeded)
+        return next == own.base.unseeded ? own : next
     }
 }

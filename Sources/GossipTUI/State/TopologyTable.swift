@@ -39,6 +39,8 @@ struct TopologyTable: Hashable {
     private var isClosed = false
     /// The topology before the present topology, even if it belonged to an earlier run.
     private var previousOverlay: Overlay?
+    /// The latest graph that the user has loaded or edited.
+    private(set) var own: Overlay?
     private var tried: [Overlay] = []
     private var conditions: Conditions?
     /// The topologies of the run up to the moment shown, as of the latest update.
@@ -72,6 +74,10 @@ struct TopologyTable: Hashable {
         let known = present == conditions ? rows : []
         if path.last != self.path.last { (previousOverlay, isClosed) = (self.path.last, false) }
         (conditions, self.path) = (present, path)
+        for overlay in path.map(\.unseeded)
+        where !Scenario.topologyOrder.contains(overlay) || overlay == own?.base.unseeded {
+            own = overlay
+        }
         var scenarios: [Scenario] = []
         for overlay in tried + path {
             var variant = scenario

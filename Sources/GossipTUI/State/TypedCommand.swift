@@ -225,6 +225,12 @@ extension TypedCommand {
     /// Other names that are accepted after `:`. Completion and the help offer only the main names.
     private static let synonyms = ["symbols": "glyphs", "colours": "theme", "q": "quit"]
 
+    /// The lines that users may mean by words that are no commands.
+    private static let guesses = [
+        "batch": "batch-interval", "batches": "batch-interval", "load": "rate",
+        "challenge": "preset maelstrom-grid",
+    ]
+
     /// Returns the command with this name or synonym; nil if there is none.
     static func named(_ word: some StringProtocol) -> TypedCommand? {
         if let command = all.first(where: { $0.name == word }) { return command }
@@ -246,6 +252,9 @@ extension TypedCommand {
             line: line, words: Array(words.dropFirst()), scenario: scenario, nodes: nodes)
         if let action = try command?.action(arguments) { return action }
         do {
+            if let guess = guesses[name] {
+                throw ValidationError("there is no command '\(name)': did you mean '\(guess)'?")
+            }
             guard command != nil else {
                 throw ValidationError(
                     "there is no command '\(name)'"
@@ -293,11 +302,18 @@ extension TypedCommand {
 
 /// Completion.
 extension TypedCommand {
-    /// The words that an empty line offers.
-    static let commonWords = [
-        "topology", "node-count", "batch-interval", "latency", "loss", "partition", "heal", "kill",
-        "race", "seek",
+    /// The commands that an empty line offers, with their meanings.
+    static let common: KeyValuePairs<String, String> = [
+        "topology": "the links: grid, heap, or a file", "node-count": "the size of the cluster",
+        "batch-interval": "collect values, and send them together",
+        "latency": "the delay of a link",
+        "loss": "the share of messages that are lost", "partition": "split the network",
+        "heal": "make all links work again",
+        "kill": "crash a node", "race": "compare with another cluster", "seek": "go to a time",
+        "rate": "the clients' requests per second",
+        "preset": "a scenario; maelstrom-grid has the challenge's load",
     ]
+    static let commonWords = common.map(\.key)
 
     /// All words that can begin a line, the common words first.
     private static let firstWords =

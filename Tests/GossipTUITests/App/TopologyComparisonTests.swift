@@ -38,7 +38,7 @@ struct TopologyComparisonTests {
     @Test(arguments: 0..<12)
     func `At any moment and with any seed, the screen proves that the heap wins`(trial: Int) throws
     {
-        var player = Self.player(seed: UInt64(trial), size: trial % 2 == 0 ? (80, 24) : (120, 40))
+        var player = Self.player(seed: UInt64(trial), size: trial % 2 == 0 ? (100, 30) : (120, 40))
         player.play(to: .zero + .milliseconds(Int64(trial * trial) * 37))
         if trial % 3 == 2 { player.press(" ") }
         player.press("t")
@@ -66,7 +66,7 @@ struct TopologyComparisonTests {
     {
         let order = Scenario.topologyOrder.filter { $0.nodeCounts.contains(16) }
         let (old, new) = (order[index % order.count], order[(index * 5 + 3) % order.count])
-        var player = Self.player(old, seed: UInt64(index), size: (80, 24)) { $0.nodeCount = 16 }
+        var player = Self.player(old, seed: UInt64(index), size: (100, 30)) { $0.nodeCount = 16 }
         player.play(to: .zero + .milliseconds(130 * Int64(index)))
         player.model.perform(.cluster(.commands([.change(.overlay(new))])))
         guard let comparison = player.state.topologies.comparison, let origin = comparison.origin
@@ -156,12 +156,12 @@ struct TopologyComparisonTests {
         player.type(line)
         player.press("t")
         let text = try Self.text(of: player)
-        #expect(text.contains(cause) && text.contains("worst origin"), "\(text)")
+        #expect(text.contains(cause), "\(text)")
         #expect(player.state.topologies.comparison?.origin == NodeID(line == "kill n0" ? 4 : 0))
     }
 
     @Test func `Esc and other experiments bring the usual panes back`() {
-        for key: Key in [.escape, "i", "p"] {
+        for key: Key in [.escape, "x"] {
             var player = Self.player(size: (80, 24))
             player.press("t")
             player.press(key)

@@ -41,6 +41,11 @@ extension ClusterSnapshot {
                 value: ValueID(valueCount), origin: NodeID(0), acceptedAt: .zero,
                 holders: NodeSet(holders.map(NodeID.init))))
         snapshot.valueCount += 1
+        let incomplete = snapshot.recentValues.filter { $0.holderCount < liveCount }
+        snapshot.use(
+            ValueStates(
+                incomplete.map { .init($0.value, holders: $0.holders) },
+                acceptedCount: snapshot.valueCount))
         return snapshot
     }
 

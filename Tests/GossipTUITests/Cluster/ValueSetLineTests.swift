@@ -28,35 +28,32 @@ struct ValueSetLineTests {
         #expect(text(other) == "0-2 ·" && other.last?.style == .faint)
     }
 
-    @Test func `A set that does not fit keeps its newest values`() {
-        let texts = [20, 12, 7, 4, 3].map {
+    @Test func `A set that does not fit becomes the number of missing values`() {
+        let texts = [20, 12, 3].map {
             text(cells(of: [0, 1, 2, 5, 7, 100, 101], newest: 101, focus: 101, within: $0))
         }
-        #expect(texts == ["0-2 5 7 100 101", "… 7 100 101", "… 101", "…101", "…"])
+        #expect(texts == ["0-2 5 7 100 101", "−95", "−95"])
     }
 
-    @Test func `Under load a set keeps its oldest values, and the part in focus is coloured`() {
-        let held = Array(0...120) + [123, 125]
-        let line = cells(of: held, newest: 126, focus: 123, within: 7, rate: 100)
-        #expect(text(line) == "0-120 …" && line.last?.style == .value(123))
-        let older = cells(of: held, newest: 126, focus: 100, within: 7, rate: 100)
-        #expect(older.first?.style == .value(100) && older.last?.style == .label)
+    @Test func `Values give up their own colours before a set gives up its ranges`() {
+        #expect(text(cells(of: Array(0...15), newest: 23, focus: 16, within: 5)) == "0-15")
+        #expect(text(cells(of: Array(0...23), newest: 23, focus: 16, within: 5)) == "0-23")
     }
 
     @Test(arguments: [1.0, 100])
-    func `A line fits, names only held values, and marks what it omits`(rate: Double) {
+    func `A line fits, and has the whole set or the number of missing values`(rate: Double) {
         for pattern in 0..<128 {
             let held = (0..<14).filter { pattern >> ($0 / 2) & 1 == 1 }
             for columns in [3, 5, 7, 9, 15] {
                 let line = text(
                     cells(of: held, newest: 13, focus: pattern % 14, within: columns, rate: rate))
-                let named = line.split { " …·".contains($0) }.flatMap { word in
+                #expect(line.count <= columns, "\(held): \(line)")
+                if line == (held.count == 14 ? "all" : "−\(14 - held.count)") { continue }
+                let named = line.split { " ·".contains($0) }.flatMap { word in
                     let ends = word.split(separator: "-").compactMap { Int($0) }
                     return Array(ends[0]...ends[ends.count - 1])
                 }
-                #expect(line.count <= columns, "\(held): \(line)")
-                #expect(named.allSatisfy(held.contains), "\(held): \(line)")
-                #expect(named == held || line.contains("…"), "\(held): \(line)")
+                #expect(named == held, "\(held): \(line)")
             }
         }
     }

@@ -1,6 +1,6 @@
 import Engine
 
-/// The opening animation. Any key ends it, and starts the playground.
+/// The opening animation. Its end, or any key, starts the playground.
 struct IntroMode: ModeBehavior, Hashable {
     /// The line below the caption.
     static let keysText = "any key: try it yourself   q: quit"
@@ -17,6 +17,4 @@ struct IntroMode: ModeBehavior, Hashable {
 
     func isKept(after effect: Effect) -> Bool { false }
 
-    /// The final picture stays until a key is pressed.
-    func holdsClock(in state: DashboardState) -> Bool { state.now >= Intro.end }
 }

@@ -13,6 +13,10 @@ struct PlaygroundMode: ModeBehavior, Hashable {
     }
 
     func close(in state: inout DashboardState) -> Effect? {
+        if let change = state.explainedChange {
+            state.closedChange = change.start
+            return nil
+        }
         guard !state.comparesTopologies else {
             state.topologies.closeComparison()
             return nil

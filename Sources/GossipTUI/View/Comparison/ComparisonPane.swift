@@ -22,8 +22,8 @@ struct ComparisonPane: Pane, Equatable {
     let verdict: TopologyVerdict
     let glyphs: GlyphSet
 
-    /// The fewest rows that have the whole argument, and the rows for large digits and all dots.
-    static let rows = (least: 12, most: 22)
+    /// The fewest rows that have the whole argument.
+    static let minRows = 12
 
     /// The choices that trade detail for rows.
     private struct Form {
@@ -188,7 +188,7 @@ struct ComparisonPane: Pane, Equatable {
         let names = comparison.sides.map { $0.overlay.title.shortened(to: columns / 3) }
         let times = comparison.sides.map { side in
             let hops = form.hasGaps && scale.unit != "hops" && verdict.countsHops
-            return (hops ? "\(side.front.count.grouped("hop")), " : "")
+            return (hops ? "\(side.front.count.grouped("hop")), " : "in ")
                 + "\(scale.number(side.flood?.length ?? 0)) \(scale.unit)"
         }
         let widths = [names, times].map { $0.map(\.columns).max() ?? 0 }
@@ -208,6 +208,6 @@ struct ComparisonPane: Pane, Equatable {
 }
 
 extension PaneKind {
-    /// The comparison of the present topology with the previous topology.
+    /// The effect of the latest change: of the topology, a partition or the batches.
     static let comparison = PaneKind("comparison", in: .map)
 }

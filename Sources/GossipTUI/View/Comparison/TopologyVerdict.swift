@@ -107,7 +107,8 @@ struct TopologyVerdict: Equatable {
         let floods = loser.profile.floods
         let exceptions = ignoresLinks ? [] : comparison.exceptions()
         guard let best = exceptions.min(by: { $0.own.length < $1.own.length }) else { return [] }
-        let node = names[best.own.origin]
+        let ownNames = loser.overlay.nodeNames
+        let node = (ownNames.list.isEmpty ? names : ownNames)[best.own.origin]
         let margin =
             countsHops
             ? "\(best.own.hopCount.grouped("hop")) against \(best.other.hopCount.grouped)"
@@ -123,7 +124,10 @@ struct TopologyVerdict: Equatable {
             return ["\(share), \(example): \(margin).", "\(share)."]
         }
         let middle = "\(second) wins only from its middle"
-        return ["\(middle), \(example): \(margin).", "\(middle), \(example).", "\(middle)."]
+        return [
+            "\(middle), \(example): \(margin).", "\(middle), \(example).",
+            exceptions.count > 1 ? "\(middle)." : "\(second) wins only from \(node).",
+        ]
     }
 
     /// In a tie, the origins from which the topology with the better mean is faster.

@@ -24,17 +24,11 @@ extension DashboardState {
     /// be read, unless the user follows a value.
     private var valueHeadline: ProtocolState.Headline? {
         guard selectedValue != nil || !snapshot.scenario.workload.isConcurrent,
-            let path = details.finishedArrivals, let last = path.arrivals.last,
+            let path = details.finishedArrivals,
             path.arrivals.count >= snapshot.liveCount
         else { return nil }
-        var time = path.nominalDuration(in: snapshot.scenario)
-        var notes = [comparison(with: time, of: path), route(of: path, taking: time)]
-        // After a partition, the time counts from the moment it healed.
-        if let feedback, feedback.value == path.value, feedback.start > path.acceptedAt,
-            feedback.start < last.at, !details.previousCut.isEmpty
-        {
-            (time, notes) = (last.at - feedback.start, ["after the cut had healed"])
-        }
+        let time = path.nominalDuration(in: snapshot.scenario)
+        let notes = [comparison(with: time, of: path), route(of: path, taking: time)]
         var headline = ProtocolState.Headline(
             "time to the last node, value \(path.value)", time.reading.number, time.reading.unit,
             notes: notes.compactMap(\.self))

@@ -68,7 +68,11 @@ struct MetricsPane: Pane {
         guard let cost = Cost(snapshot) else {
             return (.label("messages per operation: –"), [limits])
         }
-        return (.metric(cost.text) + .label(" messages per operation"), [cost.parts ?? limits])
+        return (
+            .metric(cost.text) + .label(" messages per operation"),
+            (snapshot.phase == .finished && snapshot.scenario.broadcastProtocol.batching.sendsEmpty
+                ? [] : snapshot.scenario.remarkOnArticle) + [cost.parts ?? limits]
+        )
     }
 
     private var duplicateCost: (total: StyledText, parts: [String]) {

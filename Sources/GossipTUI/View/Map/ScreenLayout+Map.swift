@@ -25,7 +25,7 @@ extension ScreenLayout {
     /// The pane in the last summary line. Advice takes priority.
     private var lastLine: PaneKind {
         if content.hasAdvice { return .challenge }
-        return content.comparesTopologies ? .comparison : content.hasPath ? .path : .messages
+        return content.hasComparison ? .comparison : content.hasPath ? .path : .messages
     }
 
     /// The map over the verdict, beside the other panes. The map's frame does not depend on those
@@ -74,6 +74,7 @@ extension ScreenLayout {
             let keyRows = rest >= 22 ? 13 : rest
             return [(.values, keyRows), (.latency, replyRows), (.log, rest - keyRows - 1)]
         }
+        if content.hasComparison { return panesWithComparison(height: height) }
         var spare = height + 1
         /// Returns as many `rows` as are spare, and one more for the pane's edge; 0 for no pane.
         func take(_ rows: ClosedRange<Int>) -> Int {
@@ -86,24 +87,15 @@ extension ScreenLayout {
             let more = rows > 0 ? max(0, min(spare, limit - rows)) : 0
             (rows, spare) = (rows + more, spare - more)
         }
-        let isComparing = content.comparesTopologies
-        let tableRows = content.topologyRows - (isComparing ? TopologiesPane.verdictRows : 0)
+        let (tableRows, hasPath) = (content.topologyRows, content.hasPath)
         var latency = take(4...4)
-        var (top, table) = (isComparing ? take(1...ComparisonPane.rows.least) : 0, 0)
         // The path is worth a smaller histogram, and value sets of only the newest value.
-        let hasPath = content.hasPath && !isComparing
         var path = hasPath ? take(PathPane.rows.least...PathPane.rows.usual) : 0
         var values = hasPath ? take(2...2) : 0
         grow(&latency, to: Self.legibleRows + 1)
-        if !hasPath { values = take(3...(isComparing ? 3 : 5)) }
-        if isComparing {
-            // With two topologies, the table would repeat the comparison.
-            if tableRows > 3 && spare >= 10 { table = take(3...min(tableRows, 5)) }
-            grow(&top, to: ComparisonPane.rows.most)
-        } else {
-            top = take(MetricsPane.rows...MetricsPane.rows)
-            if tableRows > 0 { table = take(4...min(tableRows, 7)) }
-        }
+        if !hasPath { values = take(3...5) }
+        let top = take(MetricsPane.rows...MetricsPane.rows)
+        var table = tableRows > 0 ? take(4...min(tableRows, 7)) : 0
         grow(&path, to: PathPane.rows.usual + 2)
         if hasPath { grow(&values, to: 3) }
         grow(&path, to: PathPane.rows.usual + 4)
@@ -113,12 +105,28 @@ extension ScreenLayout {
         // The value sets get a heading and a row for each node, if there is room for all.
         if values + spare >= content.nodeCount + 2 { grow(&values, to: content.nodeCount + 2) }
         grow(&latency, to: 18)
-        if isComparing { grow(&top, to: ComparisonPane.rows.most + 4) }
         grow(&values, to: height)
         grow(&latency, to: height)
         return [
-            (isComparing ? .comparison : .statistics, top), (.path, path), (.topologies, table),
+            (.statistics, top), (.path, path), (.topologies, table),
             (.values, values), (.latency, latency),
+        ]
+    }
+
+    /// Returns the panes around a comparison. Their rows do not depend on what is compared.
+    private func panesWithComparison(height: Int) -> [(PaneKind, Int)] {
+        let top =
+            height < 25
+            ? min(BarsPane.minRows, height - 8) : min(26, max(ComparisonPane.minRows, height - 15))
+        let rest = height - top - 2
+        let values = min(max(4, (rest + 1) / 3), rest - (rest > 8 ? 6 : 4))
+        // With two topologies, the table would repeat the comparison.
+        let wanted = min(
+            content.topologyRows - TopologiesPane.verdictRows, top - ComparisonPane.minRows - 1)
+        let table = wanted > 3 ? wanted : 0
+        return [
+            (.comparison, table > 0 ? top - table - 1 : top), (.topologies, table),
+            (.values, values), (.latency, rest - values),
         ]
     }
 
@@ -155,7 +163,7 @@ extension ScreenLayout {
             (lastLine, 5),
         ]
         if lastLine == .comparison {
-            preferredRows = [(.comparison, ComparisonPane.rows.least), (.latency, 6), (.values, 4)]
+            preferredRows = [(.comparison, BarsPane.minRows), (.latency, 6), (.values, 4)]
         }
         if lastLine == .path {
             preferredRows = [(.path, PathPane.rows.usual), (.latency, 6), (.values, 4)]

@@ -41,15 +41,9 @@ struct ClusterLegend {
         add(
             StyledText(" n1 ", .heard0) + StyledText(" n2 ", .heard8),
             "nodes that received the current value early, and late", if: false)
-        let traffic = state.snapshot.statistics.traffic
-        let mayLack =
-            !state.snapshot.outdatedNodes.isEmpty || traffic.cutCount + traffic.lostCount > 0
-        add(
-            StyledText(state.glyphs == .braille ? " n1₂" : " n12", .heard3),
-            "the small number: other values that the node lacks", if: mayLack && !isTerritory)
         add(
             .label("0-2 ") + StyledText("3 ", .value(3)) + .sign(signs.missingValue, .faint),
-            "a node has the values 0 to 3, and lacks 4", if: false)
+            "a node has the values 0 to 3, and lacks 4; \(signs.minus)8: it lacks eight", if: false)
         if let nodes = state.realNodes {
             add(
                 StyledText("░n1░", .informed),
@@ -128,9 +122,8 @@ struct ClusterLegend {
         let mayBatch = repairs || state.snapshot.runsProtocolFile
         let hasBatches = spreading.batching != .eager
         add(
-            StyledText("[3]\(head) \(signs.batch)3\(head)", .useful),
+            StyledText("[3]\(head)", .useful),
             "a batch of three values", if: hasMessages && (mayBatch || hasBatches))
-        add(.label("\(signs.batch)3"), "values queued for a batch", if: hasMessages && hasBatches)
         let hasControl =
             state.snapshot.runsProtocolFile
             || spreading.traits.verbs.contains { $0.purpose == .control }

@@ -53,7 +53,14 @@ struct Footer {
         let space = max(0, width - start + 1)
         let parts = next.map(StyledText.faint)
         if line.offersCommonWords {
-            let more = StyledText.key("Tab", "for all")
+            if line.tabCount > 0 {
+                let lines = TypedCommand.common.map {
+                    StyledText($0.key.padded(to: 16), .key) + .label($0.value)
+                }
+                write(lines, on: &canvas, endingAt: row - 1)
+                return canvas.write(.key("Tab", "for all"), column: start, row: row, width: space)
+            }
+            let more = StyledText.key("Tab", "explains")
             let some = StyledText.joining(parts, within: space - more.columns - 2)
             let offer = StyledText.joining([some, more], within: space)
             return canvas.write(offer, column: start, row: row, width: space)
@@ -97,7 +104,10 @@ extension Footer {
             self.init(bindings: KeyTable.menu, priorities: KeyTable.menu.map(\.action))
             return
         }
-        let keys = state.mode.behavior.footer(in: state)
+        var keys = state.mode.behavior.footer(in: state)
+        if state.playback == .paused, keys.words[.time(.togglePause)] == nil {
+            keys = keys.calling(.time(.togglePause), "resume")
+        }
         self.init(
             bindings: keys.naming(state.activeBindings), priorities: keys.actions,
             commandLine: state.popup == .commandLine ? state.commandLine : nil)

@@ -97,7 +97,17 @@ struct HelpOverlay {
                 })
         }
         let legend = Section(heading: "Symbols", entries: ClusterLegend(state).entries)
-        let all = groups + [legend] + (state.helpBrowser.search == nil ? [] : [commands])
+        let challenge = Section(
+            heading: "The challenge",
+            entries: [
+                Entry(
+                    label: StyledText(keys.label(for: .menu(.open)), .key),
+                    summary:
+                        "the menu's first line, preset maelstrom-grid, sets the challenge's load; then try topologies and batches"
+                )
+            ])
+        let others: [Section] = state.realNodes == nil ? [challenge, legend] : [legend]
+        let all = groups + others + (state.helpBrowser.search == nil ? [] : [commands])
         let found = all.map { section in
             let entries = section.entries.filter(isFound)
             // Matches in the name come before matches in the description.

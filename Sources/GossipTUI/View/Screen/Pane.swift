@@ -19,7 +19,7 @@ extension Pane {
 }
 
 extension ClusterPane: Pane {
-    /// Creates the picture of the value in focus, without marks for nodes that lack other values.
+    /// Creates the picture of the value in focus.
     /// Sides from 1 are the rivals in a race.
     init(_ state: DashboardState, side: Int = 0) {
         let cluster = side == 0 ? state.snapshot : state.rivals[side - 1]

@@ -77,7 +77,7 @@ struct Screen {
     /// must be redrawn.
     func drawMotion(on canvas: inout Canvas) -> Bool {
         guard state.selectedMessage == nil, state.fileStatus.rejectedSave == nil,
-            state.popup == nil || state.popup == .commandLine,
+            state.popup == nil,
             canvas.columns == state.columns, canvas.rows == state.rows,
             // A long notice lies over the picture.
             (state.notice?.columns ?? 0) < 2 * state.columns

@@ -60,8 +60,8 @@ struct ScreenLayout: Hashable {
         var hasKeys = false
         /// The rows that the whole table of topologies needs; 0 if there is no table.
         var topologyRows = 0
-        /// True if the map has a comparison of topologies beside it.
-        var comparesTopologies = false
+        /// True if the map has the effect of the latest change beside it.
+        var hasComparison = false
         /// True if the nodes keep member lists.
         var hasMembership = false
         /// True if the path to the last node has a pane.
@@ -118,7 +118,11 @@ struct ScreenLayout: Hashable {
         content.hasUplinks = state.hasUplinks
         content.hasUplinkBesideMap = state.hasUplinkBesideMap
         content.topologyRows = TopologiesPane.rows(for: state.topologies)
-        content.comparesTopologies = state.comparesTopologies
+        content.hasComparison = state.comparesTopologies || state.explainedChange != nil
+        if state.view == .map, state.explainedChange != nil || !state.snapshot.blockedLinks.isEmpty
+        {
+            content.topologyRows = 0
+        }
         switch state.mode {
         case .intro, .playground: break
         case .minimalRun: content.filling = .minimalRun

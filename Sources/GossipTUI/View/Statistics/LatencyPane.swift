@@ -54,7 +54,11 @@ struct LatencyPane: Pane {
         let stable = snapshot.statistics.stable
         let estimate =
             areLimitsMeant && stable.count > 0 ? .label("stable ") + quantiles(of: stable) : .empty
-        return .joining([quantiles(of: propagation), earlier, estimate], within: columns)
+        let name = StyledText.label("last node: ")
+        let times = quantiles(of: propagation)
+        return .joining(
+            [(name + times).columns <= columns ? name + times : times, earlier, estimate],
+            within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -228,6 +232,8 @@ extension LatencyPane {
             isNarrated: state.mode.traits.isNarrated, measuresDeliveries: state.measuresDeliveries)
         // Topologies are compared from all origins, and a histogram may have seen only a few.
         if state.comparesTopologies { earlierRun = nil }
+// Batches are compared under the same load, which the period before need not have had.
+if case .batching? = state.explainedChange?.kind, state.view == .map { previous = nil }
     }
 }
 

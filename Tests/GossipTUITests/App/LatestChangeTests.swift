@@ -1,0 +1,102 @@
+import Drawing
+import Engine
+import Formats
+import Testing
+
+@testable import GossipTUI
+
+/// The pane that answers `t`, `p` and `i`.
+struct LatestChangeTests {
+    private static func player(columns: Int = 80, rows: Int = 24) -> Player {
+        var player = Player(Scenario.playground.withoutAntiEntropy, columns: columns, rows: rows)
+        player.state.defersAntiEntropy = true
+        player.play(to: .zero + .seconds(1))
+        return player
+    }
+
+    private static func expect(_ phrases: String..., on player: Player) throws {
+        let frame = try #require(ScreenLayout(player.state).frame(of: .comparison))
+        let text = render(player.state).text.split(
+            separator: "\n", omittingEmptySubsequences: false)[frame.row..<frame.endRow]
+            .flatMap { $0.dropFirst(frame.column).split { " │■".contains($0) } }.joined(
+                separator: " ")
+        for phrase in phrases { #expect(text.contains(phrase)) }
+    }
+
+    @Test(arguments: [(80, 24), (120, 40)])
+    func `The three keys answer in one pane, and move no other`(columns: Int, rows: Int) throws {
+        var player = Self.player(columns: columns, rows: rows)
+        player.press("t")
+        let slots = ScreenLayout(player.state).slots
+        try Self.expect("heap beats grid", "2 4 8 10", on: player)
+        player.press("p")
+        player.play(to: player.now + .milliseconds(1_400))
+        try Self.expect(
+            "partitioned for 1.4 s", "No message crosses the cut.", "anti-entropy", on: player)
+        #expect(ScreenLayout(player.state).slots == slots && player.state.shows(.values))
+        player.press("p")
+        #expect(try #require(player.value).holderCount < 25)
+        player.play(to: player.now + .seconds(6))
+        try Self.expect("agreed after", "by anti-entropy", on: player)
+        player.press("i")
+        try Self.expect("batches every 20 ms", "messages per value", on: player)
+        #expect(ScreenLayout(player.state).slots == slots)
+        #expect(render(player.state).text.contains(/8 (values )?at a time/))
+        player.press(.escape)
+        #expect(!player.state.shows(.comparison))
+    }
+
+    @Test func `If nothing repairs a value, the pane says what would`() throws {
+        var player = Self.player()
+        player.type("gossip-mode none")
+        for _ in 0..<2 {
+            player.press("p")
+            player.play(to: player.now + .seconds(2))
+        }
+        try Self.expect("lost at a cut", "never", ":gossip-mode push", on: player)
+    }
+
+    @Test func `Batches save messages, and cost at most their interval at each hop`() throws {
+        var scenario = Scenario.playground.withoutAntiEntropy
+        scenario.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: false)
+        let trial = try #require(BatchingTrial(scenario))
+        #expect(trial.unbatched.traffic.broadcastCount == trial.batched.traffic.broadcastCount)
+        #expect(
+            trial.unbatched.traffic.messagesPerBroadcast == 56
+                && trial.unbatched.maxLatency == .milliseconds(800))
+        #expect(trial.batched.traffic.serverSendCount * 3 < trial.unbatched.traffic.serverSendCount)
+        #expect((801...1_220).contains(trial.batched.maxLatency.inMilliseconds))
+    }
+
+    @Test func `Keys alone reach the results of the article`() {
+        var player = Self.player()
+        let steps: [(keys: [Key], verdict: String)] = [
+            ([.enter, .up, .right, .escape], "3d NOT PASSED"), (["t"], "3d PASSED"),
+            (["i", "i"], "3e PASSED"),
+        ]
+        for step in steps {
+            for key in step.keys { player.press(key) }
+            player.play(to: .zero + .seconds(60))
+            #expect(player.state.outcomes.map(\.word).contains(step.verdict))
+        }
+    }
+
+    @Test(arguments: ["link n0 n24", "topology random-regular:6"])
+    func `The keys for topologies come back to the user's graph`(line: String) {
+        var player = Self.player()
+        player.type(line)
+        let own = player.state.snapshot.neighbors
+        player.press("t")
+        #expect(player.state.snapshot.neighbors != own)
+        player.press("T")
+        #expect(player.state.snapshot.neighbors == own)
+    }
+
+    @Test func `The intro ends in the running grid`() {
+        var player = Self.player()
+        player.model.begin(with: .run(.intro), speed: .real)
+        player.play(to: Intro.end)
+        let state = player.model.update(DashboardInput()).state
+        #expect(state.snapshot.scenario.nodeCount == 25 && state.isMoving)
+    }
+}
