@@ -22,7 +22,7 @@ struct ChallengeCauseTests {
                 + "Half of the operations are reads.")
         #expect(
             cause(.messagesPerOperation, .heap, perBroadcast: 47.6)
-                == "48 one-way links and 2 self-loops: 48 messages per value. "
+                == "48 one-way links and 2 self-loops: up to 50 messages per value. "
                 + "Half of the operations are reads.")
         #expect(
             cause(.messagesPerOperation) {
@@ -46,6 +46,6 @@ struct ChallengeCauseTests {
                 + "and a value waits up to 50 ms at each.")
         #expect(
             cause(.stable(share: 1)) { $0.dissemination = .none }
-                == "Values wait too long for their next message.")
+                == "Values take too many hops, or wait too long at each.")
     }
 }

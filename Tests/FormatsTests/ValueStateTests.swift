@@ -4,7 +4,7 @@ import Testing
 
 @testable import Formats
 
-/// What the engine says about a missing value stays true.
+/// The states of missing values, and the promises that they make.
 @Suite struct ValueStateTests {
     private static let examples =
         "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/")
@@ -22,8 +22,10 @@ import Testing
     ]
 
     private static func scenario(_ options: String, _ more: [String] = []) throws -> Scenario {
-        try ScenarioOptions.parse(reading: more + options.split(separator: " ").map { String($0) })
-            .scenario()
+        try ScenarioOptions.parse(
+            reading: more + options.split(separator: " ").map { String($0) }, isTyped: true
+        )
+        .scenario()
     }
 
     private static func run(_ options: String, _ commands: String..., for milliseconds: Int64)

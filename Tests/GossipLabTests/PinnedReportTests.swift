@@ -106,6 +106,7 @@ import Testing
         // The pinned reports are older than these members.
         if case .object(var propagation) = report["propagation"] {
             (propagation["reached-share"], propagation["rounds"]) = (.none, .none)
+            propagation["delivered-share"] = .none
             (propagation["delivery-latencies"], propagation["duplicates-per-node"]) = (.none, .none)
             report["propagation"] = .object(propagation)
         }

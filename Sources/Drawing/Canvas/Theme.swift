@@ -127,7 +127,8 @@ package struct Appearance: Hashable {
         case magenta = 5
         case cyan = 6
 
-        /// The number among 256 colours. The basic yellow, green and cyan are often too light on white.
+        /// The number among 256 colours. The basic yellow, green and cyan are often too light on
+        /// white.
         package var extendedNumber: Int16 {
             switch self {
             case .yellow: 136

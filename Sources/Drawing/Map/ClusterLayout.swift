@@ -176,6 +176,8 @@ package struct ClusterLayout: Hashable, Sendable {
     /// The length of a link on which a message with its tail can be seen to move.
     static let messageColumns = 5
 
+    var hasRoomForValueSets: Bool { size.hasValueSet || size.rows > 2 && widths.isEmpty }
+
     /// True if the nodes are so small that they show their numbers without the `n`.
     var showsNumbers: Bool { size.columns == 2 && labels.isEmpty && !isGrouped }
 

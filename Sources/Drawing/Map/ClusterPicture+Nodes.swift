@@ -12,8 +12,7 @@ import Text
 /// ```
 extension ClusterPicture {
     private var showsValueSets: Bool {
-        layout.size.hasValueSet
-            || layout.size.rows > 2 && layout.widths.isEmpty && snapshot.answers == nil
+        layout.hasRoomForValueSets && snapshot.answers == nil
     }
 
     mutating func drawNodes() {

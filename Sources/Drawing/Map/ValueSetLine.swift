@@ -1,4 +1,4 @@
-package import Engine
+import Engine
 
 /// The value set of a node in the few cells that its box has.
 ///
@@ -123,21 +123,6 @@ struct ValueSetLine {
 }
 
 extension [HeldRange] {
-    /// Returns the `count` values that any of `nodes` holds, such as `0-1 3`; nil if they do not fit
-    /// or are not all listed.
-    package func text(heldBy nodes: NodeSet, count: Int, within columns: Int) -> String? {
-        var held: [ClosedRange<Int>] = []
-        for range in self where held.count < columns && !range.holders.intersection(nodes).isEmpty {
-            if let joined = held.last?.joined(with: range.values) {
-                held[held.count - 1] = joined
-            } else {
-                held.append(range.values)
-            }
-        }
-        let text = held.isEmpty ? "none" : held.map(ValueSets.text).joined(separator: " ")
-        return text.count <= columns && held.map(\.count).reduce(0, +) == count ? text : nil
-    }
-
     /// Returns the same ranges, split so that each of the values with these numbers has its own.
     func separating(_ numbers: [Int]) -> [HeldRange] {
         var ranges = self
@@ -164,7 +149,7 @@ extension [HeldRange] {
 extension ClosedRange<Int> {
     /// Returns the union with a range that starts right after this range; nil
     /// for any other range.
-    fileprivate func joined(with other: Self) -> Self? {
+    func joined(with other: Self) -> Self? {
         upperBound + 1 == other.lowerBound ? lowerBound...other.upperBound : nil
     }
 }

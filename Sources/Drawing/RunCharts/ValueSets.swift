@@ -143,3 +143,21 @@ package struct ValueSets {
         return lines + [line]
     }
 }
+
+extension [HeldRange] {
+    /// Returns the `count` values that any of `nodes` holds, such as `0-1 3`; nil if they do not
+    /// fit or are not all listed.
+    package func text(heldBy nodes: NodeSet, count: Int, within columns: Int) -> String? {
+        var held: [ClosedRange<Int>] = []
+        for range in self where held.count < columns && !range.holders.intersection(nodes).isEmpty {
+            if let joined = held.last?.joined(with: range.values) {
+                held[held.count - 1] = joined
+            } else {
+                held.append(range.values)
+            }
+        }
+        let text = held.isEmpty ? "none" : held.map(ValueSets.text).joined(separator: " ")
+        return text.count <= columns && held.map(\.count).reduce(0, +) == count ? text : nil
+    }
+
+}

@@ -67,6 +67,18 @@ extension BroadcastProtocol {
             .plumtree(graftTimeout: graftTimeout), batching: batching, antiEntropy: antiEntropy)
     }
 
+    /// Returns a flood whose messages are acknowledged. An unacknowledged value is sent again after
+    /// `retryInterval`, which must be above zero.
+    public static func ackedFlood(
+        retryInterval: TimeSpan = .seconds(1), batching: Batching = .eager,
+        antiEntropy: AntiEntropy? = nil
+    ) -> BroadcastProtocol {
+        precondition(retryInterval > .zero, "the interval must be above zero, not \(retryInterval)")
+        var rule = DisseminationRule.ackedFlood
+        rule[DisseminationRule.retryInterval] = retryInterval
+        return BroadcastProtocol(rule, batching: batching, antiEntropy: antiEntropy)
+    }
+
     /// Returns libp2p's GossipSub 1.2: values are pushed to a mesh of about `degree` neighbours,
     /// and announced to other neighbours.
     ///

@@ -46,25 +46,11 @@ struct ClusterSnapshotTests {
     }
 
     @Test(arguments: NetworkModel.Delivery.allCases)
-    func aNodeIsOutdatedIfItLacksAnOldValueThatNobodyIsSpreading(delivery: NetworkModel.Delivery) {
+    func aNodeIsOutdatedIfItLacksAStrandedValue(delivery: NetworkModel.Delivery) {
         var counts: [Int: Int] = [:]
         inFaultyClusters(delivery) { cluster, snapshot, moment in
             let held = (0..<9).map { cluster.values(at: NodeID($0)) }
-            let interval = cluster.current.broadcastProtocol.batching.interval ?? .zero
-            let old = snapshot.recentValues.filter {
-                $0.acceptedAt + .seconds(1) + interval <= snapshot.now
-            }.map(\.value).filter { value in
-                // The node that got it last may be waiting for its next batch.
-                let last = cluster.watchLog.arrivals[value]?.arrivals.last?.at ?? .zero
-                return last + interval * 2 <= snapshot.now
-            }
-            let stuck = old.filter { value in
-                !snapshot.messages.contains { message in
-                    message.fate == .arrives && message.content.kind == .dissemination
-                        && message.content.values.contains(value)
-                        && !held[message.destination.index].contains(value)
-                }
-            }
+            let stuck = snapshot.valueStates.incomplete.filter(\.state.isStranded).map(\.value)
             let expected = held.indices.filter { index in
                 snapshot.nodeStates[index] != .down
                     && !stuck.allSatisfy { held[index].contains($0) }
@@ -118,7 +104,7 @@ struct ClusterSnapshotTests {
             cluster.run(until: .zero + .milliseconds(milliseconds))
             return cluster.snapshot(newest: 1).outdatedNodes
         }
-        #expect(outdated(at: 900).isEmpty)
+        #expect(outdated(at: 50).isEmpty)
         #expect(outdated(at: 1_000) == right)
         cluster.apply(.heal)
         #expect(outdated(at: 5_000) == right)

@@ -72,16 +72,13 @@ struct HeadlineTests {
         #expect(scenario.nominalTime(.milliseconds(605)) == .milliseconds(605))
     }
 
-    @Test func theCostOfAValueDoesNotGrowWhileTheClusterIsIdle() throws {
+    @Test func theCostOfAValueEndsAsThatOfTheReport() throws {
         var scenario = NamedScenario.blogHeapBatched.scenario
         scenario.workload.timeLimit = .seconds(4)
         var run = WatchedRun(scenario)
-        run.run(until: .zero + .seconds(6))
-        let early = try #require(run.snapshot(newest: 0).settled(.messagesPerValue))
         run.run(until: .distantFuture)
         let final = try #require(run.snapshot(newest: 0).settled(.messagesPerValue))
-        #expect(abs(final - early) < 0.01)
-        #expect(try #require(run.report.traffic.messagesPerBroadcast) > 2 * final)
+        #expect(abs(try #require(run.report.traffic.messagesPerBroadcast) - final) < 0.01)
     }
 
     @Test func onlyMessagesWithAValueCountTowardsIt() throws {

@@ -74,7 +74,7 @@ struct MemberlistProgramTests {
         #expect(
             open == [
                 "dissemination", "graft-after", "stall", "gossip-peers", "rumor-counter",
-                "round-interval", "strict-rounds", "protocol", "set",
+                "round-interval", "strict-rounds", "protocol", "set", "retry-interval",
             ])
     }
 }

@@ -105,7 +105,10 @@ import Text
         scenario.faults = [ScheduledFault(.cut(links), from: .zero)]
         let facts = try Self.facts(scenario) { $0.broadcast?.node == NodeID(0) }
         #expect(facts.contains("messages 2 carried it: 1 useful, 1 cut"))
-        #expect(facts.contains("missing 2 nodes, n2 n3 lack it in the end, and nothing repairs"))
+        #expect(
+            facts.contains(
+                "missing 2 nodes, n2 n3 lack it in the end: it was lost at a cut, and nothing repairs"
+            ))
         #expect(
             facts.contains { $0.hasPrefix("n2 no message that carried it arrived: n1>n2 cut at") })
         #expect(
@@ -158,7 +161,10 @@ import Text
                     && $0.hasSuffix(
                         "nobody has it any more: every node that held it has crashed since")
             })
-        #expect(facts.contains("missing all 4 nodes lack it in the end, and nothing repairs"))
+        #expect(
+            facts.contains(
+                "missing all 4 nodes lack it in the end: it was lost in a crash, and nothing repairs"
+            ))
         #expect(
             facts.contains {
                 $0.hasPrefix("n")

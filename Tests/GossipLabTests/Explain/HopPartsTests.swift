@@ -69,7 +69,8 @@ struct HopPartsTests {
         let options = "\(Self.gossipSub) --node-count 4 --silent-nodes 1"
         let words = try Self.words(options)
         #expect(
-            words.contains("n3 lacks it in the end; IHAVE and IWANT recover only recent values"))
+            words.contains(
+                "n3 lacks it in the end: it died out; IHAVE and IWANT recover only recent values"))
         #expect(words.contains("only silent neighbours had it"))
         let report = Experiment(try Self.scenario(options)).run()
         #expect(report.text.contains("\nadvice       4 nodes are silent, and IHAVE and IWANT"))

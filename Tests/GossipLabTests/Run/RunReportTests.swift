@@ -187,7 +187,7 @@ import Text
             name: "my dc's.map", groups: ["all"], groupOfNode: Array(repeating: 0, count: 25),
             means: [[7]])
         let text = Experiment(scenario).run().text
-        #expect(text.contains(#"run --latency-map 'inline:my dc'\''s.map:"#))
+        #expect(text.contains(#"run --latency-map inline:my%20dc%27s.map:"#))
         #expect(text.contains(", 7 ms one way by my dc's.map, "))
         #expect(!text.contains("challenge 3d"))
     }

@@ -152,14 +152,12 @@ extension ClusterRun {
         #expect(state.join(NodeID(20), NodeID(0)) == nil)
     }
 
-    @Test func valuesThatWaitForTooLongAreTold() {
+    @Test func lostValuesAreNamed() {
         var snapshot = Scene.busy()
         #expect(
-            !render(Scene.state(snapshot, columns: 120, rows: 40)).text.contains("everywhere, the"))
-        snapshot.statistics.oldestIncompleteAge = .seconds(39)
-        snapshot.statistics.incompleteCount = 87
-        snapshot.outdatedNodes = NodeSet([NodeID(3)])
-        let words = "87 values have not arrived everywhere, the"
+            !render(Scene.state(snapshot, columns: 120, rows: 40)).text.contains("were lost"))
+        snapshot.loseValues(87)
+        let words = "87 values were lost at a cut"
         var state = Scene.state(snapshot, columns: 120, rows: 40)
         state.view = .statistics
         #expect(render(state).text.contains(words))

@@ -68,7 +68,7 @@ struct FeedbackTests {
         let stopped = try #require(player.value)
         #expect(stopped.holderCount == 15)
         #expect(
-            render(player.state).text.contains("Only 15 of 25 can get value \(stopped.value)."))
+            render(player.state).text.contains("n0-n9 lack value \(stopped.value)."))
         #expect(player.state.headline.value != stopped.value)
         player.press("p")
         #expect(player.value?.value == stopped.value)
@@ -77,7 +77,7 @@ struct FeedbackTests {
     }
 
     @Test(arguments: [Topology.grid, .tree2, .heap], [0, 20, 200])
-    func theEndOfACutIsSeenWithinASecond(topology: Topology, milliseconds: Int64) {
+    func theMapFollowsAStrandedValueAfterACut(topology: Topology, milliseconds: Int64) {
         for seed in UInt64(0)..<12 {
             var scenario = Scenario.playground.seeded(seed)
             scenario.topology = topology
@@ -91,14 +91,13 @@ struct FeedbackTests {
             player.wait(10 + Int(seed) * 5)
             let previous = player.state.snapshot
             player.press("p")
-            player.wait(10)
-            let value = player.value
-            let count = value.flatMap { previous.spread(of: $0.value)?.holderCount } ?? 0
-            #expect(value.map { $0.holderCount > count } ?? false, "seed \(seed)")
+            #expect(
+                player.value.flatMap { previous.spread(of: $0.value) }.map { $0.holderCount < 25 }
+                    == true, "seed \(seed)")
         }
     }
 
-    @Test func withoutRepairANewValueShowsThatTheCutIsOver() throws {
+    @Test func withoutRepairTheMapShowsTheLostValueUntilTheNext() throws {
         var scenario = Scenario.playground
         scenario.broadcastProtocol.antiEntropy = nil
         var player = Player(scenario)
@@ -106,9 +105,8 @@ struct FeedbackTests {
         player.wait(40)
         let start = player.now
         player.press("p")
-        player.wait(5)
-        #expect(try #require(player.value).acceptedAt >= start)
-        player.wait(40)
+        #expect(try #require(player.value).acceptedAt < start)
+        player.wait(120)
         #expect(player.state.snapshot.recentValues.contains { $0.holderCount == 25 })
     }
 
@@ -119,6 +117,7 @@ struct FeedbackTests {
         var player = Player(scenario)
         player.wait(18)
         player.press("i")
+        player.press(.escape)
         var origins: Set<NodeID> = []
         for _ in 0..<200 {
             player.wait(2)

@@ -166,7 +166,7 @@ struct RaceCourseTests {
         try stage.play { [end = stage.state.now + .milliseconds(600)] in $0.now >= end }
         #expect(
             stage.sentence
-                == "The cut stops the value: 10 of 25 nodes know it in grid, 10 of 25 nodes know it in "
+                == "The value was lost at a cut: 10 of 25 nodes know it in grid, 10 of 25 nodes know it in "
                 + "heap.")
         // The next value comes all the same.
         try stage.play { $0.race?.course.heats.count == 2 }

@@ -204,16 +204,15 @@ import Testing
 
     @Test func whoLostValuesDoesNotWin() throws {
         var state = try racing()
-        state.race?.trials[1].statistics.incompleteCount = 934
-        state.race?.trials[1].statistics.oldestIncompleteAge = .seconds(9)
-        state.race?.trials[1].outdatedNodes = NodeSet([NodeID(3)])
+        state.race?.trials[1].loseValues(934)
+        state.race?.trials[0].loseValues(0)
         var text = render(state).text
         #expect(text.contains("grid is ahead: heap lacks values"))
         for side in 0...1 { state.race?.trials[side].phase = .finished }
         text = render(state).text
         #expect(text.contains("grid wins: heap lacks values"))
         #expect(!text.contains("300 ✓"))
-        state.race?.trials[0].statistics.incompleteCount = 2
+        state.race?.trials[0].loseValues(2)
         text = render(state).text
         #expect(text.contains("nobody wins: both lack values"))
     }

@@ -98,13 +98,11 @@ struct ClusterCaptionTests {
     @Test("The focus leaves a value that stopped, but not one that a message carries on")
     func focusLeavesWhatIsStuck() {
         var stuck = cluster.knowing([0, 1]).knowing([3])
-        stuck.now = .zero + .milliseconds(2_900)
+        stuck.now = .zero + .milliseconds(1_400)
         #expect(next(0, stuck) == 0)
-        stuck.now = .zero + .milliseconds(3_100)
+        stuck.now = .zero + .milliseconds(1_600)
         #expect(next(0, stuck) == 1)
-        let carried = stuck.sending(.useful, from: 0, to: 2, hundredths: 50, values: [0])
-        #expect(next(0, carried) == 0)
-        let useless = stuck.sending(.redundant, from: 0, to: 1, hundredths: 50, values: [0])
-        #expect(next(0, useless) == 1)
+        stuck.setIncompleteValues(to: .inFlight)
+        #expect(next(0, stuck) == 0)
     }
 }

@@ -101,12 +101,12 @@ struct ClusterMessagesTests {
             !pair.sending(.useful, from: 0, to: 1, hundredths: 9).picture(40, 1).text.contains("━"))
     }
 
-    @Test func `Among many messages, a batch is a square with its size and a head`() {
+    @Test func `Among many messages, batches without the value in focus leave the link visible`() {
         let busy = (0..<30).reduce(pair) { busy, _ in
             busy.sending(.useful, from: 0, to: 1, hundredths: 50, values: [1, 2, 3])
         }
         let text = busy.picture(40, 1).text
-        #expect(text.contains("■3▶") && !text.contains("["))
+        #expect(text.contains("━") && !text.contains("["))
     }
 
     @Test func `A click finds the message below it, and the selected message is marked`() throws {

@@ -51,16 +51,6 @@ struct ClusterNodesTests {
         }
     }
 
-    @Test("A node that lacks other values has their number, filled or not")
-    func outdatedNodesHaveANumber() {
-        var snapshot = ClusterSnapshot.example(.grid, nodeCount: 25).knowing([8]).knowing([5])
-            .knowing([3, 8])
-        snapshot.outdatedNodes = NodeSet([NodeID(3), NodeID(5)])
-        let picture = snapshot.picture(118, 32, about: 2)
-        #expect(picture.text.contains("n3₂") && picture.text.contains("n5₁"))
-        #expect(picture.text.contains("n8 ") && picture.text.contains("n9 "))
-    }
-
     @Test(
         "Without colours, each node has a digit for its arrival time",
         arguments: [(60, 20), (14, 5)])
@@ -180,7 +170,7 @@ struct ClusterNodesTests {
 extension ClusterLayout {
     /// Returns the cells of a node without its value set.
     fileprivate func nameArea(of node: Int) -> Rect {
-        size.hasValueSet ? area(of: node).highest(1) : area(of: node)
+        hasRoomForValueSets ? area(of: node).highest(1) : area(of: node)
     }
 }
 

@@ -41,12 +41,26 @@ extension ClusterSnapshot {
                 value: ValueID(valueCount), origin: NodeID(0), acceptedAt: .zero,
                 holders: NodeSet(holders.map(NodeID.init))))
         snapshot.valueCount += 1
-        let incomplete = snapshot.recentValues.filter { $0.holderCount < liveCount }
-        snapshot.use(
-            ValueStates(
-                incomplete.map { .init($0.value, holders: $0.holders) },
-                acceptedCount: snapshot.valueCount))
+        snapshot.setIncompleteValues(to: .unknown)
         return snapshot
+    }
+
+    /// Gives a state to the recent values that some node lacks.
+    mutating func setIncompleteValues(to state: ValueState) {
+        let incomplete = recentValues.filter { $0.holderCount < liveCount }
+        use(
+            ValueStates(
+                incomplete.map { .init($0.value, holders: $0.holders, state: state) },
+                acceptedCount: valueCount))
+    }
+
+    /// Makes the oldest values lost, at all nodes but n0.
+    mutating func loseValues(_ count: Int) {
+        let entries = (0..<count).map {
+            ValueStates.Entry(ValueID($0), holders: NodeSet([NodeID(0)]), state: .lost(.cut))
+        }
+        use(ValueStates(entries, acceptedCount: valueCount))
+        statistics.incompleteCount = count
     }
 
     /// Returns the same cluster with one more message under way; `hundredths` is the part of its

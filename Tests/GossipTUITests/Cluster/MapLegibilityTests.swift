@@ -84,7 +84,7 @@ struct MapLegibilityTests {
         guard example.hasNames else { return }
         for node in example.layout.positions.indices {
             let box = example.layout.area(of: node)
-            let row = example.layout.size.hasValueSet ? box.row : box.middle.row
+            let row = example.layout.hasRoomForValueSets ? box.row : box.middle.row
             let words = example.text(around: box, row: row).split {
                 $0 != "…" && !($0.isASCII && ($0.isLetter || $0.isNumber))
             }

@@ -72,7 +72,7 @@ struct MetricsTableTests {
             propagation.duplicates-per-node,value-interval,warm-up,d,d-low,d-high,d-out,\
             heartbeat-interval,prune-backoff,d-lazy,gossip-factor,mcache-len,mcache-gossip,\
             idontwant,idontwant-threshold,validation,flood-publish,flood-publish-limit,\
-            silent-nodes
+            silent-nodes,retry-interval
             """
         #expect(header == expected)
         let options = Scenario().options.map(\.name)

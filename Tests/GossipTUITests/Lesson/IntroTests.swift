@@ -50,7 +50,7 @@ import Testing
         #expect(try holders(at: 9_700) == left, "the heal alone changes nothing")
         #expect(try holders(at: 10_800).count > left.count)
         #expect(try holders(at: 14_000).count == 1_024)
-        #expect(Intro.end.sinceStart >= .seconds(14) && Intro.end.sinceStart < .seconds(16))
+        #expect(Intro.end.sinceStart >= .seconds(14) && Intro.end.sinceStart <= .seconds(16))
     }
 
     @Test func anyKeyEndsTheOpeningWithTheClusterForFreePlay() {

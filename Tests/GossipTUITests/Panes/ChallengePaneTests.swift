@@ -66,17 +66,13 @@ import Testing
         for antiEntropy in [nil, AntiEntropy.push(every: .seconds(1), fanout: 1, relays: true)] {
             var late = run(100, messages: 100)
             late.scenario.broadcastProtocol.antiEntropy = antiEntropy
-            var lost = late
-            late.statistics.oldestIncompleteAge = .seconds(9)
-            late.statistics.incompleteCount = 3
-            #expect(reasons(late).hasPrefix("Some values are still spreading"))
+            late.loseValues(3)
+            let lost = late
             late.phase = .finished
-            // Lost before the latest change, so that the statistics do not count it.
-            lost.outdatedNodes = NodeSet([NodeID(4)])
             for run in [late, lost] {
                 #expect(words(run)[0] == "3d NOT PASSED  values are missing")
                 #expect(words(run)[1] == "3e NOT PASSED  values are missing")
-                #expect(reasons(run).hasPrefix("Some nodes lack old values. Messages were lost"))
+                #expect(reasons(run).hasPrefix("3 values were lost at a cut."))
                 #expect(reasons(run).contains(":gossip-mode push") == (antiEntropy == nil))
             }
         }

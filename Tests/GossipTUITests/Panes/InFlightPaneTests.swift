@@ -107,21 +107,16 @@ import Text
 
     @Test func `A node that holds all says so, and has its neighbours and its messages only`() {
         let lines = lines(pane(0))
-        #expect(lines[0] == "running  knows all of the newest 90")
+        #expect(lines[0] == "running  knows all 1,240 values")
         #expect(lines[1] == "sends to n1, n5")
         #expect(lines[3].hasPrefix("• n0→n5    {1240}"))
         #expect(!lines[4...].contains { !$0.isEmpty })
     }
 
-    @Test func `A node speaks of the newest values only if there are older ones`() {
-        #expect(lines(pane(0), columns: 32)[0] == "running  knows all of newest 90")
-        #expect(lines(pane(0) { $0.valueCount = 90 })[0] == "running  knows all 90 values")
-    }
-
     @Test func `What a node lacks is named as far as there is room`() {
         // The last 10 of the newest 90 values are at fewer and fewer nodes: 20, 18 … 2 of 25.
-        #expect(lines(pane(24))[0].hasPrefix("running  knows 80 of the newest 90, lacks {1230 "))
-        #expect(lines(pane(24), columns: 40)[0] == "running  knows 80 of the newest 90")
+        #expect(lines(pane(24))[0].hasPrefix("running  knows 1,230 of 1,240 values, lacks {1230 "))
+        #expect(lines(pane(24), columns: 40)[0] == "running  knows 1,230 of 1,240 values")
         #expect(lines(pane(19))[0].contains("lacks {1231 "))
     }
 
@@ -135,7 +130,7 @@ import Text
 
     @Test func `Before the first value, and without links, there is something to read`() {
         let pane = pane(3) { snapshot in
-            snapshot.recentValues = []
+            (snapshot.recentValues, snapshot.valueCount) = ([], 0)
             snapshot.messages = []
             snapshot.neighbors[3] = []
         }

@@ -28,16 +28,16 @@ import Testing
         #expect(text().contains("\nmedian 300 ") && !text().contains("stable "))
     }
 
-    @Test func `At the end, a stable latency above the true one is explained`() {
+    @Test func `At the end, the values that are not in the histogram are named`() {
         var snapshot = Scene.busy()
         snapshot.statistics.propagation = Self.histogram([1, 3])
         snapshot.statistics.stable = Self.histogram([1, 3, 27_666])
         snapshot.statistics.oldestIncompleteAge = .seconds(29)
-        snapshot.statistics.incompleteCount = 57
+        snapshot.loseValues(57)
         snapshot.phase = .finished
         let text = drawn(LatencyPane(snapshot: snapshot), columns: 48, rows: 14)
             .text
-        #expect(text.contains("57 values never arrived; stable counts them"))
+        #expect(text.contains("57 values were lost at a cut"))
     }
 
     @Test func `Without a stable latency there is no line for it`() {

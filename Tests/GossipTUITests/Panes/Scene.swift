@@ -26,6 +26,7 @@ enum Scene {
         snapshot.messages = messages.filter {
             max($0.source.index, $0.destination.index) < nodeCount
         }
+        snapshot.setIncompleteValues(to: .inFlight)
         snapshot.statistics.traffic.serverSendCount = 27_810
         snapshot.statistics.traffic.sentCopies = 28_000
         snapshot.statistics.traffic.sentBytes = 1_893_600

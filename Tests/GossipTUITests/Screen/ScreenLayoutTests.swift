@@ -70,7 +70,8 @@ import Testing
             let layout = ScreenLayout(columns: columns, rows: rows, content)
             #expect(layout.frame(of: .cluster) == map)
             let least: [(PaneKind, Int)] = [
-                (.cluster, 14), (.latency, 5), isComparing ? (.comparison, 12) : (.values, 4),
+                (.cluster, 14), (.latency, 5), isComparing ? (.comparison, 7) : (.values, 4),
+                (.values, 3),
             ]
             for (pane, paneRows) in least {
                 let area = PaneFrame.inside(of: try #require(layout.frame(of: pane)))

@@ -98,7 +98,7 @@ import Text
     }
 
     @Test func `The help names every key and what it does at 80x24`() {
-        let pages = [0, 20, 40, 60].map { help(rows: 24, offset: $0) }
+        let pages = [0, 20, 40, 60, 80].map { help(rows: 24, offset: $0) }
         let lines = pages.flatMap { $0.split(separator: "\n").map(String.init) }
         // Some keys are for real nodes only.
         let idle = Scene.state(Scene.busy(), columns: 80, rows: 24).inapplicableActions
@@ -109,7 +109,7 @@ import Text
                 lines.contains { $0.contains(binding.label) && $0.contains(words) },
                 "\(binding.label) \(binding.summary)")
         }
-        for sign in [" n1 ", "⁰¹²", "⊗ ‖", "•", "■", "◦", "◆", "╳"] {
+        for sign in [" n1 ", "⁰¹²", "⊗ ‖", "•", "[3]", "◦", "◆", "╳"] {
             #expect(lines.contains { $0.contains(sign) })
         }
     }

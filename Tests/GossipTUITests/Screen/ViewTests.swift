@@ -52,7 +52,7 @@ import Text
     @Test func `The footer has the keys of the view, also under a notice`() {
         var state = state
         state.notice = "a notice"
-        for entry in ["t topology", "p partition", "b broadcast", "Y spread", "space", "? help"] {
+        for entry in ["t topology", "p partition", "i batch", "Y spread", "space", "? help"] {
             #expect(lines(state)[23].contains(entry))
         }
         #expect(lines(state)[22].hasPrefix(" a notice  ") && lines(state)[22].hasSuffix("live"))
@@ -80,10 +80,10 @@ import Text
         #expect(render(state).text.contains("/theme of the screen (Esc shows all) "))
     }
 
-    @Test func `An empty command line offers the common words, and Tab all of them`() {
+    @Test func `An empty command line offers the common words, and a second Tab all of them`() {
         var line = CommandLine()
         #expect(line.candidates == TypedCommand.commonWords)
-        line.edit(with: .control("i"))
+        for _ in 1...2 { line.edit(with: .control("i")) }
         #expect(line.candidates.starts(with: TypedCommand.commonWords))
         #expect(line.candidates.sorted() == TypedCommand.all.map(\.name).sorted())
     }

@@ -81,7 +81,7 @@ import Text
         let batched = sentence(of: try player("\(line) batch-interval 500ms"))
         #expect(batched.hasPrefix("Waiting took") && batched.hasSuffix("until its next batch."))
         let lazy = sentence(of: try player("\(line) dissemination gossipsub d 0"))
-        #expect(lazy.contains("got no push in time, and asked"))
+        #expect(lazy.contains("got no push in time, and n2 supplied"))
         #expect(lazy.hasSuffix("(IHAVE and IWANT)."))
     }
 

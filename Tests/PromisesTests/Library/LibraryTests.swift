@@ -26,6 +26,10 @@ import Testing
         ("--dissemination none --gossip-mode push", .antiEntropyOnly(push)),
         ("--dissemination plumtree", .plumtree()),
         ("--dissemination hub", .hub()),
+        (
+            "--dissemination acked-flood --retry-interval 2s",
+            .ackedFlood(retryInterval: .seconds(2))
+        ),
         ("--dissemination memberlist", .memberlist()),
         ("--dissemination rumor", .rumor()),
         ("--dissemination push-sum", .pushSum()), ("--dissemination gossipsub", .gossipSub()),

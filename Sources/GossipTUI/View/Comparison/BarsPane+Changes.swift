@@ -15,10 +15,10 @@ extension BarsPane {
         let worst = sides.allSatisfy(\.profile.isExact) ? "at worst" : "worst found"
         titles = [verdict.title]
         result = (scale.number(floods[0].length), "\(scale.unit) \(worst)")
-        let bars = zip(sides, floods).map { side, flood in
+        let bars = zip(sides, floods).map { side, slowest in
             Bar(
-                label: side.overlay.title, length: Double(flood.length),
-                text: "\(scale.number(flood.length)) \(scale.unit)",
+                label: side.overlay.title, length: Double(slowest.length),
+                text: "\(scale.number(slowest.length)) \(scale.unit)",
                 style: side.overlay == verdict.scenario.overlay ? .bar : .plain)
         }
         groups = [Group(heading: "to the last node, \(worst)", bars: bars)]
@@ -207,7 +207,9 @@ extension Scenario {
     /// The reason why the article's batched heap has another cost than the screen, in several
     /// lengths; empty for any other cluster.
     var remarkOnArticle: [String] {
-        let (article, batching) = (Preset.blogHeapBatched.scenario, broadcastProtocol.batching)
+        let (article, batching) = (
+            NamedScenario.blogHeapBatched.scenario, broadcastProtocol.batching
+        )
         guard overlay == article.overlay, broadcastProtocol.rule.floods,
             batching.interval == article.broadcastProtocol.batching.interval,
             ChallengeLimits.areMeant(for: self)
