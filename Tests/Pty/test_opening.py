@@ -31,12 +31,11 @@ def test_one_key_says_why_the_heap_beats_the_grid(opening):
 
 
 @pytest.mark.long
-def test_its_last_picture_stays(opening):
+def test_it_ends_by_itself(opening):
     opening.wait_for("floods the cluster")
     opening.wait_for("spreads on one side only")
     opening.wait_for("gossip with random peers")
     opening.wait_for("That is gossip")
-    opening.press(" ")
     opening.wait_for("Your turn")
 
 

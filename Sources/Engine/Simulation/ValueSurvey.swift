@@ -1,6 +1,8 @@
 /// Decides the state of values from the messages in flight, the nodes' plans and the faults. It is
 /// the only place that does, and it uses no time-outs.
-struct ValueSurvey {
+///
+/// It is a class because the compiler would copy a struct, with its simulation, for each message.
+final class ValueSurvey {
     private let simulation: Simulation
     private let nodes: [HostedNode]
     private let spreading: BroadcastProtocol
@@ -18,7 +20,7 @@ struct ValueSurvey {
         faults: FaultLog, inFlight: (messages: [Transfer], omittedCount: Int)? = nil
     ) -> ValueStates {
         guard !incomplete.isEmpty else { return ValueStates(acceptedCount: acceptedCount) }
-        var survey = ValueSurvey(incomplete, in: cluster)
+        let survey = ValueSurvey(incomplete, in: cluster)
         let (transfers, omittedCount) = inFlight ?? cluster.simulation.messagesInFlight()
         for transfer in transfers { survey.add(transfer) }
         if omittedCount == 0, survey.entries.contains(where: { $0.state != .inFlight }) {
@@ -51,7 +53,7 @@ struct ValueSurvey {
     // MARK: Evidence
 
     /// Gives a value a state, unless it has one that promises more.
-    private mutating func raise(_ index: Int, to state: ValueState) {
+    private func raise(_ index: Int, to state: ValueState) {
         func rank(_ state: ValueState) -> Int {
             switch state {
             case .inFlight: 4
@@ -63,7 +65,7 @@ struct ValueSurvey {
         if rank(state) > rank(entries[index].state) { entries[index].state = state }
     }
 
-    private mutating func add(_ transfer: Transfer) {
+    private func add(_ transfer: Transfer) {
         let (source, receiver) = (transfer.message.source, transfer.message.destination)
         let content = transfer.message.content
         let obstacle = obstacle(from: transfer.canBeCut ? source : receiver, to: receiver)
@@ -98,7 +100,7 @@ struct ValueSurvey {
         if isOpen && !spreading.repairsLosses { isOpaque = true }
     }
 
-    private mutating func addPlans() {
+    private func addPlans() {
         guard spreading.strategyType != nil || spreading.batching != .eager else { return }
         let isFile = spreading.traits.file != nil
         for (node, nodeState) in zip(nodes, simulation.outages.states) where nodeState != .down {
@@ -118,7 +120,7 @@ struct ValueSurvey {
     // MARK: Conclusions
 
     /// Returns the state of a value, given the `evidence` of messages and plans.
-    private mutating func conclusion(
+    private func conclusion(
         on spread: ValueSpread, _ evidence: ValueState, _ faults: FaultLog
     ) -> ValueState {
         if evidence == .inFlight { return evidence }
