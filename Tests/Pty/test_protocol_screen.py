@@ -64,7 +64,7 @@ def test_a_save_repeats_the_commands_to_the_same_moment(played):
     session = played("kill n4@1 broadcast n0@1.5 end@2")
     session.wait_for("All 4 live nodes know value 1")
     save(flood("if self.id == 2 and value == 1: return"))
-    session.wait_for("3 of 4 live nodes know it")
+    session.wait_for("3 of 4 have it")
     assert "0:02.00" in session.row(0)
     assert "╭╮ earlier" in session.text
 
@@ -84,12 +84,12 @@ def test_a_save_in_the_past_keeps_the_later_commands(played):
 def test_a_dropped_message_stays_dropped_when_its_number_changes(played):
     save(flood())
     session = played("drop message 1@0.05 end@1")
-    session.wait_for("3 of 5 nodes know it")
+    session.wait_for("3 of 5 have it")
     save(flood("self.send(0, 'hello')") + "\n    def on_hello(self, message): pass\n")
     session.wait_for("reloaded mine.py")
     session.press(":share\r")
     session.wait_for("drop message 2@0.05")
-    assert "3 of 5 nodes know it" in session.text
+    assert "3 of 5 have it" in session.text
 
 
 def test_a_syntax_error_in_an_imported_file_keeps_the_run_until_the_next_save(played):
@@ -101,7 +101,7 @@ def test_a_syntax_error_in_an_imported_file_keeps_the_run_until_the_next_save(pl
     assert "SyntaxError" in session.text
     assert "All 5 nodes know value 0" in session.text
     save("LAST = 3\n", "limits.py")
-    session.wait_for("4 of 5 nodes know it")
+    session.wait_for("4 of 5 have it")
     assert "SyntaxError" not in session.text
 
 
@@ -163,12 +163,12 @@ def test_set_completes_and_replays_and_the_last_line_repeats_the_run(played):
     session.press(":set f\t")
     session.wait_for("now 9")
     session.press("1\r")
-    session.wait_for("3 of 4 live nodes know it")
+    session.wait_for("3 of 4 have it")
     session.assert_quits()
     command = re.search(r"gossip-tui (--.*)", session.output.decode())[1]
     screen = printed(*shlex.split(command)).stdout
     assert "fanout=1" in screen
-    assert "3 of 4 live nodes know it" in screen
+    assert "3 of 4 have it" in screen
 
 
 def test_an_exported_session_asks_for_its_file_and_notices_a_change(played):

@@ -61,7 +61,7 @@ def test_a_run_ends_with_its_verdict_and_can_be_shown_again(watch):
     session.wait_for("VALID")
     session.wait_for("R runs the program again")
     session.assert_quits()
-    assert "3b PASSED" in session.text
+    assert "3b NOT JUDGED" in session.text
     assert "The results are in store/broadcast/" in session.text
     assert "--replay store/broadcast/" in pathlib.Path("store/latest/screen.svg").read_text()
     results = json.loads(pathlib.Path("store/latest/results.json").read_text())

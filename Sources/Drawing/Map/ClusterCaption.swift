@@ -83,8 +83,8 @@ package struct ClusterCaption {
         }
         if case let state = snapshot.valueStates.state(of: focus.value), state.isStranded {
             return .label("Value ") + .metric("\(focus.value)") + .label(" \(state.predicate()): ")
-                + .metric("\(focus.holderCount.grouped) of \(live.grouped)")
-                + .label(hasAge ? " have it." : ".")
+                + .metric(focus.holderCount.grouped + (hasAge ? " of \(live.grouped)" : ""))
+                + .label(focus.holderCount == 1 ? " has it." : " have it.")
         }
         let audience = snapshot.blockedLinks.isEmpty ? live : snapshot.audience(of: focus).count
         if audience < live && focus.holderCount > 0 {

@@ -83,7 +83,8 @@ extension BarsPane {
         groups = [
             Group(
                 heading: sideCount > bars.count
-                    ? "values on \(bars.count) of \(sideCount) sides" : "the values on each side",
+                    ? "values on \(bars.count) of \(sideCount) sides"
+                    : "values that reached each side",
                 bars: bars)
         ]
         let key = state.keys.label(for: .cluster(.toggleCut))
