@@ -29,7 +29,7 @@ def test_a_slow_and_a_silent_node_never_pass(seed):
     assert must_pass(draw.choice(challenges), options, node).returncode in (1, 2)
 
 
-@pytest.mark.long
+@pytest.mark.alone
 @pytest.mark.parametrize("challenge", ["3a", "3b", "3c", "3d", "3e"])
 def test_our_node_passes(challenge):
     ended = must_pass(challenge, [], [])

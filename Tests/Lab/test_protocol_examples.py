@@ -61,7 +61,7 @@ def test_retries_pass_challenge_3c_as_a_maelstrom_node():
 
 
 def test_the_tree_passes_challenge_3d_and_survives_a_partition():
-    assert "challenge 3d passed" in output("run", *example("tree"), "--time-limit", "4")
+    assert "challenge 3d passed" in output("run", *example("tree"))
     cut = ["--fault", "cut n0|* at 0s for 3s", "--time-limit", "3", "--rate", "10"]
     assert report(*example("tree"), *cut)["valid?"]
 
@@ -127,7 +127,7 @@ def test_the_guide_finds_a_lost_value_and_fixes_it_by_saving(start_in_terminal):
     session = start_in_terminal(DASHBOARD, *shlex.split(command)[1:])
     session.wait_for("mine.py")
     session.press("]]]]")
-    session.wait_for("10 of 25 nodes know it")
+    session.wait_for("10 of 25 have it")
     session.press("1")
     session.wait_for("n9→n14")
     session.press("k")
@@ -136,7 +136,7 @@ def test_the_guide_finds_a_lost_value_and_fixes_it_by_saving(start_in_terminal):
     session.wait_for("0:01.50 of")
     session.press_escape()
     session.press("0\x1b[Z")
-    session.wait_for("10 of 25 nodes know it")
+    session.wait_for("10 of 25 have it")
     save_step(3)
     session.wait_for("All 25 nodes know value 1")
     session.assert_quits()

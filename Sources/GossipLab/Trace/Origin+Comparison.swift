@@ -13,7 +13,11 @@ extension Origin {
         guard !isComplete, let stored = try? JSONValue(parsing: Array(stored.utf8)[...]) else {
             return new
         }
-        let corrected = Self.correctedKeys(in: stored, by: new)
+        var corrected = Self.correctedKeys(in: stored, by: new)
+        // These versions also divided the duplicates by the nodes that never ran.
+        if ["0.7.0", "0.8.0"].contains("\(version)"), Metric.down.value(inReport: new) != 0 {
+            corrected.insert("duplicates-per-node")
+        }
         return stored.updated(with: new, except: ignoredKeys.union(corrected))
     }
 
