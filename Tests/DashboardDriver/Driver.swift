@@ -120,7 +120,10 @@ struct Driver {
         precondition(
             periods.compactMap(\.deliveries.maximum).max() == report.deliveries.maximum,
             "the slowest delivery differs")
-        if periods.count == 1, seen.statistics.since == .zero {
+        // A change, even at time 0, starts a period without the messages of earlier values.
+        if !history.entries.contains(where: {
+            if case .change = $0.liveCommand { true } else { false }
+        }) {
             precondition(seen.statistics.traffic == report.traffic, "the messages differ")
         }
         guard report.traffic.downCount == 0, !seen.nodeStates.contains(.down),

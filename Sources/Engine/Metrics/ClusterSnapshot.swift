@@ -242,7 +242,7 @@ extension ClusterSnapshot {
         guard !missing.isEmpty else { return }
         let live = NodeSet(
             nodeStates.indices.filter { nodeStates[$0] != .down }.map(NodeID.init))
-let informed = missing.reduce(live) { $0.intersection($1.holders) }
+        let informed = missing.reduce(live) { $0.intersection($1.holders) }
         outdatedNodes = live.intersection(informed.complement(nodeCount: scenario.nodeCount))
     }
 }

@@ -231,14 +231,16 @@ extension ClusterSnapshot {
                 }
         }
         // With one-way links, a node may reach few others even on its own side.
-var search = BreadthFirstSearch(neighbors.indices.map { index in
-neighbors[index].filter { !blockedLinks.contains(from: NodeID(index), to: $0) }
-})
-let candidates = (nodes[(nodes.count / 2)...] + nodes[..<(nodes.count / 2)]).prefix(25).map(NodeID.init)
-let reaches: [Int] = candidates.map { origin in
-_ = search.run(from: origin)
-return search.reachedCount
-}
-return zip(candidates, reaches).max { $0.1 < $1.1 }?.0 ?? running(NodeID(0))
+        var search = BreadthFirstSearch(
+            neighbors.indices.map { index in
+                neighbors[index].filter { !blockedLinks.contains(from: NodeID(index), to: $0) }
+            })
+        let candidates = (nodes[(nodes.count / 2)...] + nodes[..<(nodes.count / 2)]).prefix(25).map(
+            NodeID.init)
+        let reaches: [Int] = candidates.map { origin in
+            _ = search.run(from: origin)
+            return search.reachedCount
+        }
+        return zip(candidates, reaches).max { $0.1 < $1.1 }?.0 ?? running(NodeID(0))
     }
 }

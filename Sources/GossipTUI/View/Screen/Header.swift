@@ -65,9 +65,12 @@ struct Header {
         }
         // The gain of batches depends on the load.
         if case .batching? = state.explainedChange?.kind {
-            let essentials = phrases.filter { [.topology, .dissemination, .load].contains($0.topic) }
-// The pane's title has the batches.
-selections.insert(contentsOf: [essentials, essentials.filter { $0.topic != .dissemination }], at: 1)
+            let essentials = phrases.filter {
+                [.topology, .dissemination, .load].contains($0.topic)
+            }
+            // The pane's title has the batches.
+            selections.insert(
+                contentsOf: [essentials, essentials.filter { $0.topic != .dissemination }], at: 1)
         }
         guard let bandwidth else { return selections }
         return (selections + [[]]).map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] }

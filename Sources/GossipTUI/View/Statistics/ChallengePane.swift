@@ -30,9 +30,11 @@ struct ChallengePane: Pane {
             .compactMap { limits, verdict in
                 guard let excess = verdict.excesses.first else { return nil }
                 let cause = excess.cause(in: snapshot.scenario, messagesPerBroadcast: cost)
-                guard excess.metric != .messagesPerOperation, !snapshot.scenario.broadcastProtocol.rule.floods,
-let most = snapshot.valueStates.groups.first, case .waiting = most.state else { return (limits.shortName, cause) }
-return (limits.shortName, "\(cause) Now \(most.text).")
+                guard excess.metric != .messagesPerOperation,
+                    !snapshot.scenario.broadcastProtocol.rule.floods,
+                    let most = snapshot.valueStates.groups.first, case .waiting = most.state
+                else { return (limits.shortName, cause) }
+                return (limits.shortName, "\(cause) Now \(most.text).")
             }
         guard let first = causes.first else {
             if verdicts[0].gaps.contains(.unmeasured), let most = snapshot.valueStates.groups.first

@@ -232,8 +232,8 @@ extension LatencyPane {
             isNarrated: state.mode.traits.isNarrated, measuresDeliveries: state.measuresDeliveries)
         // Topologies are compared from all origins, and a histogram may have seen only a few.
         if state.comparesTopologies { earlierRun = nil }
-// Batches are compared under the same load, which the period before need not have had.
-if case .batching? = state.explainedChange?.kind, state.view == .map { previous = nil }
+        // Batches are compared under the same load, which the period before need not have had.
+        if case .batching? = state.explainedChange?.kind, state.view == .map { previous = nil }
     }
 }
 
