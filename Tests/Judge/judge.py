@@ -18,7 +18,8 @@ KEEPER = ROOT / "Tests/Judge/nodes/keeper.py"
 def command(workload, *options, mistake="none"):
     """Returns the command that judges two nodes with this mistake."""
     # A node must be ready in 10 s. On a busy machine, `env python3` may take longer.
-    node = ["--bin", sys.executable, "--", "-I", "-S", str(MISTAKEN), mistake, workload]
+    node = ["--bin", os.path.realpath(sys.executable),
+            "--", "-I", "-S", str(MISTAKEN), mistake, workload]
     return [
         LABORATORY, "test", "-w", workload, "--node-count", "2", "--rate", "10", "--seed", "5",
         *options, *node]
@@ -39,7 +40,7 @@ def keeper_command(workload, node_count, *options):
     return [
         LABORATORY, "test", "-w", workload, "--node-count", node_count, "--concurrency", "2n",
         "--rate", "100", "--time-limit", "2", "--recovery", "1s", "--seed", "5", *options,
-        "--bin", sys.executable, "--", "-I", "-S", str(KEEPER)]
+        "--bin", os.path.realpath(sys.executable), "--", "-I", "-S", str(KEEPER)]
 
 
 def judge_keeper(workload):

@@ -14,7 +14,7 @@ from programs import LABORATORY, PATIENCE
 
 TEST = [LABORATORY, "test", "-w", "echo", "--node-count", "1", "--time-limit", "1", "--seed", "5"]
 
-NODE = f"""#!{sys.executable} -IS
+NODE = f"""#!{os.path.realpath(sys.executable)} -IS
 import json, sys
 for line in sys.stdin:
     message = json.loads(line)
@@ -47,7 +47,9 @@ def test_the_program_is_built_first():
 
 
 def test_a_failed_build_shows_its_output_and_tests_nothing():
-    ended = run(*TEST, "--build", "echo one; echo two >&2; exit 3", "--bin", sys.executable)
+    ended = run(
+        *TEST, "--build", "echo one; echo two >&2; exit 3",
+        "--bin", os.path.realpath(sys.executable))
     assert ended.returncode == 255
     assert ended.stderr.splitlines() == ["one", "two", "Error: the build ended with status 3."]
     assert not pathlib.Path("store").exists()
