@@ -10,7 +10,7 @@ package enum GoalText {
         values reach all nodes within a second. Others are 'msgs/op < 20 and residue <= 1%', \
         'reached at 1.5 >= 20' and 'max <= 2 * median'. The metrics are \
         \(Metric.list(of: Metric.all.filter { $0.subject != .moves })); \
-        docs/guides/metrics.md defines them.
+        docs/reference/metrics.md defines them.
         """
 
     /// Parses the goals in `text`. Throws a `ValidationError` that says what is expected.

@@ -16,7 +16,7 @@ protocol TraceEncoder {
 }
 
 /// A trace as lines of JSON: a head with the scenario, the events, and an end, which shows that the
-/// trace is complete. `docs/TRACE.md` describes them.
+/// trace is complete. `docs/reference/traces.md` describes them.
 struct NDJSONTrace: TraceEncoder {
     /// The number of the format, which increases when a member changes its meaning.
     static let format = 1

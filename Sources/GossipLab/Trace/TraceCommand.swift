@@ -11,7 +11,7 @@ struct TraceCommand: ParsableCommand {
         abstract: "Run one scenario and record every event.",
         discussion: """
             The default format is NDJSON: the scenario, each event with its time in microseconds, \
-            and a last line with the event count and the run's digest; see docs/TRACE.md. \
+            and a last line with the event count and the digest; see docs/reference/traces.md. \
             'gossip-lab replay' checks such a file. The other format is a log with vector clocks \
             for ShiViz, https://bestchai.bitbucket.io/shiviz/, which draws the run as a space-time \
             diagram; it is meant for small clusters and short runs.

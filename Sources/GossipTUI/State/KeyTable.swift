@@ -1,7 +1,7 @@
 import Drawing
 import Engine
 
-/// The default key bindings. The help, the footer and the table in docs/guides/watch.md follow
+/// The default key bindings. The help, the footer and the table in docs/reference/keys.md follow
 /// these lists; `KeyMap` applies the user's configuration to them.
 enum KeyTable {
     /// The keys of the main screen, in the order of the help and the footer.

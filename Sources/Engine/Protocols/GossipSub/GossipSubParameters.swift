@@ -100,7 +100,7 @@ extension DisseminationRule {
         guard valueSize >= 200_000 else { return nil }
         return "with values of 200 kB or more, our model of an uplink is too optimistic: in a "
             + "study of nim-libp2p over TCP, duplicates rose with the size, and the last node took "
-            + "up to six times as long. See docs/guides/gossipsub.md"
+            + "up to six times as long. See docs/reference/gossipsub.md"
     }
 
     @Sendable private static func contradiction(in rule: DisseminationRule) -> String? {

@@ -5,7 +5,7 @@ import Formats
 package import Maelstrom
 package import Workloads
 
-/// The lines of a log: a header, the events, and an end line. `docs/TRACE.md` describes them.
+/// The lines of a log: a header, the events, and an end line. See `docs/reference/traces.md`.
 extension TestPlan {
     /// The valid range of client counts.
     private static let clientCounts = 1...10_000_000
