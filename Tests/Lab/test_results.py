@@ -1,4 +1,4 @@
-"""The tables of docs/results.md, of which a part is made again."""
+"""The strategies in docs/reference/measurements.md, of which a part is made again."""
 
 import os
 import pathlib
@@ -12,7 +12,7 @@ ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 
 def test_a_strategy_has_the_figures_of_its_page():
     """The rows of both tables, each from 20 seeds."""
-    page = (ROOT / "docs" / "results.md").read_text(encoding="utf-8").splitlines()
+    page = (ROOT / "docs/reference/measurements.md").read_text(encoding="utf-8").splitlines()
     printed = subprocess.run(
         [sys.executable, ROOT / "scripts" / "results", "hub, 1.4 s"], capture_output=True,
         text=True, check=True, env={**os.environ, "GOSSIP_LAB": str(LABORATORY)})

@@ -119,7 +119,7 @@ def test_each_event_is_possible_after_those_before_it(options):
 
 
 def test_every_event_has_the_members_that_its_page_lists():
-    page = (ROOT / "docs/TRACE.md").read_text(encoding="utf-8").split("## Messages")[0]
+    page = (ROOT / "docs/reference/traces.md").read_text(encoding="utf-8").split("## Messages")[0]
     listed = {
         row[1]: set(re.findall(r"`([a-z-]+)`", row[2]))
         for row in re.finditer(r"^\| `([a-z-]+)` \| ([^|]*) \|", page, re.MULTILINE)}

@@ -75,7 +75,8 @@ import Testing
 
     @Test func `The guide explains every key`() throws {
         let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().path + "/../.."
-        let guide = try String(contentsOfFile: "\(root)/docs/guides/lessons.md", encoding: .utf8)
+        let guide = try String(
+            contentsOfFile: "\(root)/docs/reference/lesson-format.md", encoding: .utf8)
         for key in ChapterFields.keys { #expect(guide.contains("`\(key)"), "\(key)") }
     }
 }

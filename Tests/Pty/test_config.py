@@ -21,7 +21,7 @@ def configuration(folder, monkeypatch):
 @pytest.fixture
 def example():
     """The example file in the guide."""
-    guide = (ROOT / "docs/guides/watch.md").read_text(encoding="utf-8")
+    guide = (ROOT / "docs/reference/configuration.md").read_text(encoding="utf-8")
     return re.search(r"```toml\n(.*?)```", guide, re.DOTALL).group(1)
 
 

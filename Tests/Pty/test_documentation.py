@@ -1,6 +1,6 @@
-"""The commands and pictures of the README and the guides.
+"""The commands and pictures of the README, the guides and the reference.
 
-The commands are the lines of sh blocks.
+The commands are the lines of sh blocks. A comment such as `# exit status 1` announces a failure.
 """
 
 import os
@@ -15,7 +15,9 @@ import pytest
 
 from programs import DASHBOARD, LABORATORY, NODE, PATIENCE, ROOT
 
-PAGES = [ROOT / "README.md", *sorted((ROOT / "docs/guides").glob("*.md"))]
+PAGES = [
+    ROOT / "README.md", *sorted(ROOT.glob("docs/guides/*.md")),
+    *sorted(ROOT.glob("docs/reference/*.md"))]
 TEXT = "\n".join(page.read_text(encoding="utf-8") for page in PAGES)
 
 
@@ -33,7 +35,8 @@ def commands():
 
 
 def opens_a_screen(command):
-    return command.startswith("scripts/run") and not re.search("--(print|help)", command)
+    is_dashboard = command.startswith(("gossip-tui", "scripts/run"))
+    return is_dashboard and not re.search("--(print|help)", command)
 
 
 def seeded(command):
@@ -42,7 +45,8 @@ def seeded(command):
 
 
 def draws_the_chart(command):
-    return "--svg docs/pictures/" in command
+    """Returns true if the command draws one of the pictures that the pages show."""
+    return " --svg " in command and (ROOT / "docs/pictures" / command.split(" --svg ")[1]).exists()
 
 
 # The other one runs these tests.
@@ -51,6 +55,9 @@ PRINTING = [
     command for command in COMMANDS if not opens_a_screen(command) and not draws_the_chart(command)]
 # They run nodes in real time.
 LONG = [command for command in PRINTING if " test " in command]
+STATUSES = {
+    one_line(command): int(status) for command, status in
+    re.findall(r"^(.*) # exit status (\d+)$", TEXT.replace("\\\n", " "), re.MULTILINE)}
 # What a page shows as the output of a command.
 SHOWN = {
     one_line(command): output for command, output in
@@ -59,7 +66,7 @@ SHOWN = {
 
 @pytest.fixture
 def copy(folder, monkeypatch):
-    """A copy of the repository in which everything is built already."""
+    """A copy of the repository in which everything is built already, and installed on PATH."""
     for name in ("docs", "scripts"):
         shutil.copytree(ROOT / name, name)
     for name in ("Package.swift", "Sources"):
@@ -67,6 +74,7 @@ def copy(folder, monkeypatch):
     programs = {"gossip-tui": DASHBOARD, "gossip-lab": LABORATORY, "maelstrom-broadcast": NODE}
     for name, program in programs.items():
         write_program(f".build/programs/{name}", f'exec {program} "$@"')
+        write_program(f"bin/{name}", f'exec {program} "$@"')
         # The mark of a build after the last change.
         pathlib.Path(f".build/programs/{name}.built").touch()
     write_program("bin/swift", 'echo "Swift version 6.2"')
@@ -92,7 +100,7 @@ def test_a_command_succeeds_and_prints_what_the_page_shows(copy, command):
     ended = subprocess.run(
         ["bash", "-euo", "pipefail", "-c", seeded(command)], stdin=subprocess.DEVNULL,
         capture_output=True, text=True, timeout=PATIENCE, check=False)
-    assert ended.returncode == 0, ended.stderr
+    assert ended.returncode == STATUSES.get(command, 0), ended.stderr
     assert ended.stdout.strip() != ""
     assert ended.stdout == SHOWN.get(command, ended.stdout)
 
@@ -132,8 +140,8 @@ def test_the_script_draws_the_pictures_anew(copy):
 
 @pytest.mark.parametrize("command", list(filter(draws_the_chart, COMMANDS)))
 def test_the_chart_is_what_the_command_above_it_draws_and_says_what_its_description_says(command):
-    options, path = command.split(" ", 1)[1].split(" --svg ")
+    options, name = command.split(" ", 1)[1].split(" --svg ")
     # The script draws all pictures, and another test compares them.
     assert options in one_line((ROOT / "scripts/pictures").read_text(encoding="utf-8"))
-    words = re.search(rf"!\[(.*?)\]\(\.\./{path.removeprefix('docs/')}\)", TEXT)[1]
-    assert words in (ROOT / path).read_text(encoding="utf-8")
+    words = re.search(rf"!\[(.*?)\]\(\.\./pictures/{name}\)", TEXT)[1]
+    assert words in (ROOT / "docs/pictures" / name).read_text(encoding="utf-8")

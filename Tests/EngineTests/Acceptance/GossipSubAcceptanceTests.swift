@@ -4,7 +4,7 @@ import Testing
 @testable import Engine
 
 /// GossipSub against two references: go-libp2p-pubsub 0.13.1 in virtual time, and nwaku under
-/// Shadow. docs/guides/gossipsub.md describes both.
+/// Shadow. docs/reference/measurements.md describes both.
 @Suite(.enabled(if: LongTests.areWanted))
 struct GossipSubAcceptanceTests {
     private static let seeds: [UInt64] = LongTests.areWanted ? [42, 1, 2] : [42]

@@ -87,7 +87,7 @@ struct MaelstromAcceptanceTests {
         Row(
             name: "heap, 50 ms, empty ones too", scenario: scenario(.heap, emptyBatches),
             perOperation: 15.28, median: 472, p95: 591, maximum: 642),
-        // The recorded run was slower than the simulation. docs/decisions/network.md has a reason.
+        // The recorded run was slower than the simulation; see docs/reference/measurements.md.
         Row(
             name: "the article's node", scenario: scenario(.heap, emptyBatches, gossip),
             perOperation: 16.66, median: 499, p95: 635, maximum: 686,

@@ -3,30 +3,28 @@ import Testing
 
 @testable import GossipTUI
 
-/// The guide's section on the configuration file.
+/// The manual's pages on the configuration file and the keys.
 enum ConfigurationExample {
     /// Returns the example file.
     static func text() throws -> String {
-        String(try #require(page().firstMatch(of: /```toml\n(.*?)```/.dotMatchesNewlines())).1)
+        let text = try page("configuration")
+        return String(try #require(text.firstMatch(of: /```toml\n(.*?)```/.dotMatchesNewlines())).1)
     }
 
-    /// Returns the names of all actions listed there.
+    /// Returns the names of all actions in the table of keys.
     static func actions() throws -> [String] {
-        let list = try #require(
-            page().firstMatch(of: /<!-- actions -->(.*?)<!-- \/actions -->/.dotMatchesNewlines()))
-        return list.1.matches(of: /`([a-z-]+)`/).map { String($0.1) }
+        try page("keys").matches(of: /` \| `([a-z-]+)` \|/).map { String($0.1) }
     }
 
     /// Returns the rows of its table of keys: the keys as a person reads them, and their effect.
     static func keys() throws -> [String] {
-        let table = try #require(
-            page().firstMatch(of: /<!-- keys -->(.*?)<!-- \/keys -->/.dotMatchesNewlines()))
-        return table.1.matches(of: /\| `([^`]*)` \| ([^|]*) \|/).map { "\($0.1): \($0.2)" }
+        try page("keys").matches(of: /\| `([^`]*)` \| `[a-z-]+` \| ([^|]*) \|/)
+            .map { "\($0.1): \($0.2)" }
     }
 
-    private static func page() throws -> String {
-        let guide = URL(filePath: #filePath).appending(path: "../../../../docs/guides/watch.md")
-        return try String(contentsOf: guide.standardized, encoding: .utf8)
+    private static func page(_ name: String) throws -> String {
+        let file = URL(filePath: #filePath).appending(path: "../../../../docs/reference/\(name).md")
+        return try String(contentsOf: file.standardized, encoding: .utf8)
     }
 }
 
