@@ -2,7 +2,7 @@
 
 usage: make_wheel.py FOLDER VERSION
 
-The wheel is written beside the folder. docs/decisions/archive.md explains its layout.
+The wheel is written beside the folder. docs/development/build.md explains its layout.
 """
 
 from __future__ import annotations
@@ -116,9 +116,9 @@ def write_data(data: pathlib.Path, archive: pathlib.Path, program: Executable) -
     shutil.copy(archive / "bin/gossip-tui", scripts)
     compile_launcher(scripts / "gossip-lab", program)
     shutil.copy(scripts / "gossip-lab", scripts / "maelstrom-broadcast")
-    # The licences belong to the metadata, and the installer keeps its own list of files.
-    shutil.copytree(
-        archive / "share", data / "data/share", ignore=shutil.ignore_patterns("doc", "files"))
+    # The libraries' licences belong to the metadata, and the installer keeps its own list of files.
+    omitted = shutil.ignore_patterns("LICENSE.*", "files", "__pycache__")
+    shutil.copytree(archive / "share", data / "data/share", ignore=omitted)
 
 
 def write_kit(package: pathlib.Path) -> None:

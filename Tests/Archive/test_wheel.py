@@ -125,6 +125,14 @@ def test_three_programs_are_installed_and_each_says_what_it_is(installed):
         assert f"USAGE: {program}" in output(installed / program, "--help")
 
 
+def test_the_manual_and_its_examples_are_where_the_manual_says(installed, folder):
+    page = (ROOT / "docs/guides/install.md").read_text(encoding="utf-8")
+    (command,) = re.findall(r"^\$ (cp .*)", page, re.MULTILINE)
+    output("sh", "-c", command, env={"PATH": f"{installed}:{os.environ['PATH']}"})
+    assert (folder / "docs/guides/install.md").read_text(encoding="utf-8") == page
+    assert os.access(folder / "docs/examples/node.py", os.X_OK)
+
+
 def test_the_dashboard_runs(installed, start_in_terminal):
     session = start_in_terminal(installed / "gossip-tui")
     session.wait_for("25 nodes, 40 links")
