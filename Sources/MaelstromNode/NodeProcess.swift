@@ -64,6 +64,7 @@ struct NodeProcess {
 
     private mutating func finish() throws {
         if let line = splitter.takeRest() { serve(line) }
+        service.stop(at: now)
         try service.flush()
     }
 

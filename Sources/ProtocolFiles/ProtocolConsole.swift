@@ -14,6 +14,14 @@ package enum ProtocolConsole {
     /// with `exitStatus`, since no figure of such a run means anything.
     package static func useStandardError(exitStatus: Int32) { status.withLock { $0 = exitStatus } }
 
+    /// Returns the words that tell a run from the others; nil if there is only one.
+    fileprivate static let label = Mutex<(@Sendable (Scenario) -> String)?>(nil)
+
+    /// Begins each printed line with the name of its run from now on.
+    package static func nameRuns(by name: @escaping @Sendable (Scenario) -> String) {
+        label.withLock { $0 = name }
+    }
+
     fileprivate static func write(_ text: String, isFatal: Bool) {
         // The lock stays held during the exit, so that parallel runs report only one failure.
         status.withLock { status in
@@ -26,9 +34,10 @@ package enum ProtocolConsole {
 }
 
 extension ProtocolRunner {
-    package func report(_ line: PrintedLine) {
+    package func report(_ line: PrintedLine, in scenario: Scenario) {
+        let run = ProtocolConsole.label.withLock { $0 }.map { "[\($0(scenario))] " } ?? ""
         let seconds = line.instant.sinceStart.inSeconds.fixed(3)
-        ProtocolConsole.write("\(seconds) s \(line.node): \(line.text)", isFatal: false)
+        ProtocolConsole.write("\(run)\(seconds) s \(line.node): \(line.text)", isFatal: false)
     }
 
     package func report(_ failure: ProtocolFailure, seed: UInt64) {

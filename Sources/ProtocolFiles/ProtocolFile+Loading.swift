@@ -2,6 +2,7 @@ package import Engine
 package import Files
 import JSON
 import Synchronization
+import Text
 
 extension ProtocolFile {
     /// The latest version of each file, with the versions of its sources. A sweep names the same
@@ -20,7 +21,10 @@ extension ProtocolFile {
         do {
             code = try TextFile(path: path).text
         } catch {
-            throw ProtocolFailure("\(error)", in: path)
+            let isElsewhere = !path.isAbsolutePath && !LineFile.exists(at: path)
+            let advice =
+                " in \(FileIdentity.resolved(".")); if it is in another folder, give its absolute path"
+            throw ProtocolFailure("\(error)\(isElsewhere ? advice : "")", in: path)
         }
         let runner = try PythonRunner(path: path, code: code)
         let file = ProtocolFile(
@@ -41,8 +45,10 @@ extension ProtocolFile {
             + "add '--protocol \(path)'"
     }
 
-    /// Sends an empty request to a Python process, and waits for its reply.
-    package func echo() throws(ProtocolFailure) { try (runner as? PythonRunner)?.echo() }
+    /// Sends empty requests to a Python process, and waits for each reply.
+    package func echo(count: Int) throws(ProtocolFailure) {
+        try (runner as? PythonRunner)?.echo(count: count)
+    }
 
     /// The present versions of the file and of those that it imports. They change with each save.
     package var sourceVersions: [FileVersion?] {

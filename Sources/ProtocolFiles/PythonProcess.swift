@@ -7,8 +7,6 @@ import SystemPackage
 import Text
 
 /// A Python process with the embedded kit, which answers one request at a time.
-///
-/// Requests and replies are frames, as `Kit/gossip_lab/_worker.py` describes them.
 struct PythonProcess: Sendable {
     /// The seconds to wait for a reply. The process's own watchdog usually answers much sooner.
     private static let timeout: Int32 = 40
@@ -17,7 +15,15 @@ struct PythonProcess: Sendable {
     private let process: kit_process
     private var buffer = [UInt8](repeating: 0, count: 1 << 16)
 
-    /// Starts the Python of the active environment, or else the one in `PATH`.
+    /// The Python of the virtual environment through which the program was started, if any.
+    private static var ownEnvironment: [String] {
+        let folder = (CommandLine.arguments.first ?? "").pathParts.folder
+        return !folder.isEmpty && LineFile.exists(at: folder + "../pyvenv.cfg")
+            ? [folder + "python3"] : []
+    }
+
+    /// Starts the Python of the active environment, of the program's own, or else the one in
+    /// `PATH`.
     ///
     /// Throws an `InputFailure` if there is none that can run the kit.
     init() throws(InputFailure) {
@@ -25,7 +31,7 @@ struct PythonProcess: Sendable {
             unsafe getenv(name).map { unsafe String(cString: $0) + "/bin/python3" }
         }
         var started = kit_process()
-        let python = (environments + ["python3", "python"]).first { python in
+        let python = (environments + Self.ownEnvironment + ["python3", "python"]).first { python in
             Self.startLock.withLock { _ in
                 unsafe kit_process_start(python, Self.timeout, &started) == 0
             }
@@ -44,7 +50,7 @@ struct PythonProcess: Sendable {
             }
             greeting += buffer[..<count]
         }
-        _ = send(Self.kit)
+        send(Self.kit)
     }
 
     /// The names and texts of the kit's modules, as a line of JSON.
@@ -58,25 +64,14 @@ struct PythonProcess: Sendable {
         return line + [0x0A]
     }()
 
-    /// Sends the JSON in `text` with a node's state, and returns the reply.
+    /// Sends frames, of which only the last has a reply, and returns that.
     ///
     /// Throws an `InputFailure`, and ends the process, if there is no reply.
-    mutating func exchange(
-        _ text: [UInt8], _ state: [UInt8] = []
-    ) throws(InputFailure) -> (content: JSONValue, state: [UInt8]) {
+    mutating func exchange(_ frames: [UInt8]) throws(InputFailure) -> Reply {
+        // A process that has failed may still have left its reply.
+        send(frames)
         var frame: [UInt8] = []
-        frame.reserveCapacity(8 + text.count + state.count)
-        for length in [text.count, state.count] {
-            for byte in 0..<4 { frame.append(UInt8(truncatingIfNeeded: length >> (8 * byte))) }
-        }
-        frame += text
-        frame += state
-        guard send(frame) else { throw lost() }
-        frame.removeAll(keepingCapacity: true)
-        let length = { (frame: [UInt8], start: Int) in
-            frame[start..<start + 4].reversed().reduce(0) { $0 << 8 | Int($1) }
-        }
-        while frame.count < 8 || frame.count < 8 + length(frame, 0) + length(frame, 4) {
+        while true {
             switch read() {
             case .success(let count) where count > 0: frame += buffer[..<count]
             case .failure(.wouldBlock):
@@ -84,14 +79,12 @@ struct PythonProcess: Sendable {
                 throw InputFailure("the code has not returned after \(Self.timeout) s")
             default: throw lost()
             }
+            if let reply = Reply(frame) { return reply }
         }
-        let middle = 8 + length(frame, 0)
-        guard let content = try? JSONValue(parsing: frame[8..<middle]) else { throw lost() }
-        return (content, Array(frame[middle...]))
     }
 
-    private func send(_ bytes: [UInt8]) -> Bool {
-        unsafe kit_process_send(process, bytes, bytes.count) == 0
+    private func send(_ bytes: [UInt8]) {
+        _ = unsafe kit_process_send(process, bytes, bytes.count)
     }
 
     private mutating func read() -> Result<Int, Errno> {

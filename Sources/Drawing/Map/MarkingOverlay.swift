@@ -19,8 +19,10 @@ struct MarkingOverlay {
     private func style(of mark: NodeMark) -> Style {
         // Where symbols tell the steps of a scale apart, three colours suffice.
         let shade = marking.scale != nil && showsSymbols ? mark.shade.signum() : mark.shade
-        return Self.styles[shade - NodeMark.shades.lowerBound]
+        return Self.style(ofShade: shade)
     }
+
+    static func style(ofShade shade: Int) -> Style { styles[shade - NodeMark.shades.lowerBound] }
 
     private func cell(of mark: NodeMark) -> Cell {
         Cell(glyph: showsSymbols ? mark.symbol : " ", style: style(of: mark))
@@ -128,14 +130,14 @@ struct MarkingOverlay {
 
 extension ClusterPane {
     private var marking: Marking? {
-        symbolMarking == nil && !snapshot.runsProtocolFile
+        symbolMarking == nil
             ? snapshot.protocolState.marking(about: focus?.value) : nil
     }
 
     /// The marks without colours, such as those of a protocol file; nil if there are none.
     private var symbolMarking: Marking? {
         let marking = snapshot.protocolState.marking(about: nil)
-        return snapshot.runsProtocolFile || marking?.hasColors == false ? marking : nil
+        return marking?.hasColors == false ? marking : nil
     }
 
     /// The meanings of the marks without colours. Those of a protocol file have none.
@@ -169,7 +171,10 @@ extension ClusterPane {
 
     /// The protocol's marks for the value in focus or for the whole cluster; nil if it has none.
     var marks: MarkingOverlay? {
-        marking.flatMap { $0.groups.isEmpty ? nil : MarkingOverlay($0, scale: scale) }
+        marking.flatMap {
+            $0.groups.isEmpty && snapshot.protocolState.hasValues
+                ? nil : MarkingOverlay($0, scale: scale)
+        }
     }
 
     /// The pane for the picture below the marks, which replace the arrival times.

@@ -23,16 +23,18 @@ package struct RoundChart {
     package func draw(on canvas: inout Canvas, in area: Rect) {
         let hasAxis = area.rows >= 6
         let plot = area.droppingColumns(Self.labelColumns).highest(area.rows - (hasAxis ? 2 : 0))
-        guard plot.columns >= 4, plot.rows >= 2, !samples.isEmpty else { return }
+        guard plot.columns >= 4, plot.rows >= 2, samples.contains(where: { $0.range != nil }) else {
+            return
+        }
         // The scale doubles when the chart is full, so that the picture stands still in between.
         var stride = 1
         while samples.count > stride * plot.columns { stride *= 2 }
-        let low = samples.reduce(chart.target) { min($0, $1.range.lowerBound) }
-        let high = samples.reduce(chart.target) { max($0, $1.range.upperBound) }
+        let low = samples.reduce(chart.target) { min($0, $1.range?.lowerBound ?? $0) }
+        let high = samples.reduce(chart.target) { max($0, $1.range?.upperBound ?? $0) }
         func height(of value: Double) -> Int {
             let share =
                 chart.axis == .linear
-                ? (value - low) / max(high - low, 1e-9)
+                ? (value - low) / max(high - low, .leastNormalMagnitude)
                 : 1 - log10(max(value, 1e-9)) / Self.lowestExponent
             return min(2 * plot.rows - 1, max(0, Int(share * Double(2 * plot.rows))))
         }
@@ -40,7 +42,12 @@ package struct RoundChart {
         canvas.fill(plot.line(row(of: chart.target)), with: Cell(glyph: "─", style: .label))
         for column in 0..<plot.columns where column * stride < samples.count {
             let sample = samples[column * stride]
-            let halves = height(of: sample.range.lowerBound)...height(of: sample.range.upperBound)
+            guard let range = sample.range else { continue }
+            if let parts = sample.parts {
+                drawStack(parts, of: high, column: plot.column + column, in: plot, on: &canvas)
+                continue
+            }
+            let halves = height(of: range.lowerBound)...height(of: range.upperBound)
             let style: Style = sample.isOnTarget ? .pass : .bar
             for line in halves.lowerBound / 2...halves.upperBound / 2 {
                 let (lower, upper) = (halves.contains(2 * line), halves.contains(2 * line + 1))
@@ -51,7 +58,7 @@ package struct RoundChart {
         let percent = (chart.target * 100_000).rounded() / 1_000
         let labels: [(value: Double, text: String)] =
             chart.axis == .linear
-            ? [low, high, chart.target].map { ($0, $0.fixed($0 < 9_999 ? 1 : 0)) }
+            ? [low, high, chart.target].map { ($0, Self.label(of: $0)) }
             : [(1, "100 %"), (chart.target, "\(percent.plain) %")]
         for line in plot.rowRange {
             canvas[plot.column - 1, line] = Cell(glyph: "│", style: .frame)
@@ -62,6 +69,29 @@ package struct RoundChart {
                 text.rightAligned(to: Self.labelColumns - 1), column: area.column,
                 row: plot.row + row(of: value), style: .label)
             canvas[plot.column - 1, plot.row + row(of: value)] = Cell(glyph: "┤", style: .frame)
+        }
+    }
+
+    private static func label(of value: Double) -> String {
+        [3, 2].lazy.map(value.significant).first { $0.count < labelColumns } ?? value.significant(1)
+    }
+
+    /// Draws a stacked bar of marks.
+    private func drawStack(
+        _ parts: [ProtocolChart.Part], of total: Double, column: Int, in plot: Rect,
+        on canvas: inout Canvas
+    ) {
+        var (line, sum) = (0, 0)
+        for part in parts {
+            sum += part.count
+            // A rare mark, such as a leader's, still gets a cell.
+            let end = min(
+                plot.rows, max(line + 1, Int((Double(sum * plot.rows) / total).rounded())))
+            for line in min(line, end - 1)..<end {
+                canvas[column, plot.endRow - 1 - line] = Cell(
+                    glyph: part.symbol, style: MarkingOverlay.style(ofShade: part.shade))
+            }
+            line = end
         }
     }
 

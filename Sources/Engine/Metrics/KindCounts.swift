@@ -51,6 +51,11 @@ package struct KindCounts: Hashable, Sendable {
 }
 
 extension TrafficCounts {
+    /// The messages that have neither arrived nor been dropped.
+    var inFlightCount: Int {
+        serverSendCount + duplicateCount - serverReceiveCount - cutCount - lostCount - downCount
+    }
+
     /// The kinds of which messages were sent: `push` first, and the others by name.
     package var byKind: [KindCounts.Entry] {
         var all = [

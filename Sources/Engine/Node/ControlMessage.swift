@@ -9,6 +9,8 @@ package struct ControlMessage: Hashable, Sendable {
     package let named: [ValueID]
     /// Any other numbers, in an order that the protocol defines.
     package let numbers: [Int]
+    /// The other data of a protocol file, as the ASCII text of a Python literal; empty if none.
+    package let data: [UInt8]
     /// True if a protocol file sent the message, whose verb then has no built-in meaning.
     var isFromFile = false
 
@@ -23,11 +25,16 @@ package struct ControlMessage: Hashable, Sendable {
         return texts
     }
 
+    var dataText: String { String(decoding: data, as: UTF8.self) }
+
     /// Creates a control message.
-    package init(_ verb: String, naming named: [ValueID] = [], numbers: [Int] = []) {
+    package init(
+        _ verb: String, naming named: [ValueID] = [], numbers: [Int] = [], data: [UInt8] = []
+    ) {
         self.verb = verb
         self.named = named
         self.numbers = numbers
+        self.data = data
     }
 }
 
@@ -67,6 +74,7 @@ extension Message.Content {
         body("says", .text(controlMessage.verb))
         if !controlMessage.named.isEmpty { body("about", .list(controlMessage.named)) }
         if !controlMessage.numbers.isEmpty { body("numbers", .numbers(controlMessage.numbers)) }
+        if !controlMessage.data.isEmpty { body("data", .text(controlMessage.dataText)) }
     }
 }
 

@@ -86,6 +86,9 @@ protocol DisseminationStrategy: Sendable {
 
     /// Resumes after a pause.
     mutating func resume(on host: inout some NodeHost)
+
+    /// Tells the node that the run is over. It sends nothing.
+    mutating func stop(on host: inout some NodeHost)
 }
 
 /// The first timer of a strategy, after those of `NodeTimer`.
@@ -136,6 +139,8 @@ extension DisseminationStrategy {
     mutating func flush(on host: inout some NodeHost) {}
 
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {}
+
+    mutating func stop(on host: inout some NodeHost) {}
 
     mutating func stall() {}
 

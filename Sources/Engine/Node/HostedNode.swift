@@ -86,6 +86,11 @@ package struct HostedNode: Sendable {
         if !strategy.isEmpty { strategy[0].resume(on: &host) }
     }
 
+    /// Tells the node that the run is over.
+    package mutating func stop(on host: inout some NodeHost) {
+        if !strategy.isEmpty { strategy[0].stop(on: &host) }
+    }
+
     /// Returns the node's strategy; nil if it has another type, or none.
     func strategy<Strategy: DisseminationStrategy>(as type: Strategy.Type) -> Strategy? {
         strategy.first as? Strategy

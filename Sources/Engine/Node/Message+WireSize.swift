@@ -31,6 +31,10 @@ extension Message.Content {
             case .one, .batch, .digest, .difference: values.listSize
             }
         forEachMember { key, member in size += member.size(underKey: key) }
+        // JSON escapes these characters, which no verb has.
+        for control in controlMessages where !control.data.isEmpty {
+            size += control.data.count { $0 == UInt8(ascii: "\"") || $0 == UInt8(ascii: "\\") }
+        }
         return size
     }
 }

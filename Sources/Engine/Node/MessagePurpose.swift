@@ -68,8 +68,9 @@ extension ControlMessage {
     /// The message in the words of the protocol that recognizes it; nil if none has words for it.
     package var words: MessageWords? {
         if isFromFile {
-            let list = numberTexts.listed(atMost: 24)
-            return MessageWords(details: numbers.isEmpty ? nil : "numbers \(list)")
+            var parts = numbers.isEmpty ? [] : ["numbers \(numberTexts.listed(atMost: 24))"]
+            if !data.isEmpty { parts.append(dataText.shortened(to: 400)) }
+            return MessageWords(details: parts.isEmpty ? nil : parts.joined(separator: ", "))
         }
         for rule in DisseminationRule.all {
             if let words = rule.traits.words?(self) { return words }

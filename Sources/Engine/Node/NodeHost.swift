@@ -18,6 +18,9 @@ package protocol NodeHost {
 
     /// The payload size of a value in bytes, in addition to its number.
     var valueSize: Int { mutating get }
+    /// A seed that all nodes of the cluster share.
+    var runSeed: UInt64 { mutating get }
+
     /// True if each packet has a TCP connection of its own.
     var opensConnections: Bool { mutating get }
 
@@ -78,6 +81,8 @@ extension NodeHost {
     package var headStart: TimeSpan { mutating get { .zero } }
 
     package var valueSize: Int { mutating get { 0 } }
+
+    package var runSeed: UInt64 { mutating get { 0 } }
 
     package var opensConnections: Bool { mutating get { false } }
 

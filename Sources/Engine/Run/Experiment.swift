@@ -85,6 +85,11 @@ public struct RunProgress: Hashable, Sendable {
 }
 
 extension Scenario {
+    /// False with `--rate 0`, unless the run spreads a single value until it converges.
+    package var hasClients: Bool {
+        workload.rate > 0 || endsAtConvergence
+    }
+
     /// Returns the share of the run's simulated time that is over at `now`, 0...1; 0 for a run
     /// without end.
     func share(overAt now: Instant) -> Double {

@@ -177,11 +177,7 @@ package struct MeteredRun: Sendable {
     /// The steps for visiting every value at every node.
     private var valueSteps: Int { counted.valueCount * (100 + nodeCount / 2) }
 
-    private var inFlightCount: Int {
-        let traffic = cluster.simulation.measurements.traffic
-        return traffic.serverSendCount + traffic.duplicateCount - traffic.serverReceiveCount
-            - traffic.cutCount - traffic.lostCount - traffic.downCount
-    }
+    private var inFlightCount: Int { cluster.simulation.measurements.traffic.inFlightCount }
 
     private mutating func inspectProtocol() {
         let spreading = cluster.simulation.current.broadcastProtocol

@@ -11,6 +11,10 @@ public struct RunOutcome: Hashable, Sendable {
     let values: [Double?]
     /// The quantities that were measured for goals, beyond the stored metrics.
     package var readings = Readings()
+    /// The values of the protocol's own metrics.
+    package var protocolMetrics: ProtocolMetricValues = [:]
+    /// The traffic by kind of message; empty if the run comes from a file.
+    package private(set) var kinds: [KindCounts.Entry] = []
 
     /// Creates an outcome. `value` returns each metric that a report has.
     @_disfavoredOverload
@@ -25,6 +29,7 @@ public struct RunOutcome: Hashable, Sendable {
         self.init(
             seed: report.scenario.seed, digest: report.digest, isValid: report.isValid,
             measuring: { $0.value(in: report) })
+        (protocolMetrics, kinds) = (report.protocolMetrics, report.traffic.byKind)
     }
 
     /// Returns the value of `quantity`; nil if it is neither stored nor among the `readings`.
@@ -59,6 +64,15 @@ public struct RunOutcome: Hashable, Sendable {
 }
 
 extension [RunOutcome] {
+    /// The protocol's own metrics that any of the runs lists.
+    package var protocolMetrics: [Metric] {
+        var metrics: [ProtocolMetric] = []
+        for entry in lazy.flatMap(\.protocolMetrics.entries) where !metrics.contains(entry.metric) {
+            metrics.append(entry.metric)
+        }
+        return metrics.map(Metric.of)
+    }
+
     /// Returns the mean of `metric` over the runs that have it.
     package func mean(of metric: Metric) -> MeanEstimate {
         MeanEstimate(of: compactMap { metric.value(in: $0) })

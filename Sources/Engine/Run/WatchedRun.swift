@@ -184,6 +184,13 @@ public struct WatchedRun: Sendable {
             ?? report
     }
 
+    /// The report if the run ends now, as a session does. The nodes of a protocol file stop first.
+    package var finalReport: RunReport {
+        guard var simulated = cluster as? SimulatedCluster else { return report }
+        simulated.stopNodes()
+        return WatchedRun(simulated).report
+    }
+
     /// Returns the visible state of the cluster, with the spread of the `newest` values.
     public func snapshot(newest: Int) -> ClusterSnapshot {
         cluster.snapshot(newest: newest)

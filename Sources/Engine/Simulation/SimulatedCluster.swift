@@ -42,13 +42,34 @@ struct SimulatedCluster: Sendable {
 
     /// Handles the next event if it is due at `limit` or before. Returns false if there is none.
     mutating func step(until limit: Instant) -> Bool {
-        simulation.phase != .finished && simulation.step(until: limit, &nodes)
+        guard simulation.phase != .finished else { return false }
+        while !simulation.step(until: min(limit, simulation.convergence.nextSample), &nodes) {
+            guard simulation.convergence.nextSample < limit,
+                limit < .distantFuture || simulation.nextInstant != nil
+            else { return false }
+            simulation.takeSample(of: nodes)
+        }
+        if simulation.phase == .finished { stopNodes() }
+        return true
+    }
+
+    /// Tells the nodes of a protocol file that the run is over. A second call does nothing.
+    mutating func stopNodes() {
+        guard simulation.current.broadcastProtocol.traits.file?.declarations?.stops == true else {
+            return
+        }
+        for index in nodes.all.indices where simulation.outages.states[index] != .down {
+            simulation.actingNode = NodeID(index)
+            nodes.stop(NodeID(index), on: &simulation)
+        }
     }
 
     /// Handles all events that are due at `instant` or before, and moves the clock there.
     mutating func run(until instant: Instant) {
+        while simulation.convergence.nextSample < instant, step(until: instant) {}
         while simulation.phase != .finished, simulation.step(until: instant, floods: true, &nodes) {
         }
+        if simulation.phase == .finished { stopNodes() }
         moveClock(to: instant)
     }
 
@@ -109,6 +130,10 @@ struct SimulatedNodes: ClusterNodes {
 
     mutating func start(_ node: NodeID, at now: Instant, on host: inout some NodeHost) {
         all[node.index].start(at: now, on: &host)
+    }
+
+    mutating func stop(_ node: NodeID, on host: inout some NodeHost) {
+        all[node.index].stop(on: &host)
     }
 
     mutating func resume(_ node: NodeID, on host: inout some NodeHost) {

@@ -117,6 +117,8 @@ extension Simulation: NodeHost {
 
     var valueSize: Int { scenario.workload.valueSize }
 
+    var runSeed: UInt64 { scenario.seed }
+
     var opensConnections: Bool { scenario.network.opensConnections }
 
     func holds(_ value: ValueID) -> Bool { holdings.contains(value, at: actingNode) }
@@ -177,6 +179,6 @@ extension Simulation: NodeHost {
 
     mutating func log(_ line: PrintedLine) {
         if isObserved { watchLog.record(line) }
-        current.broadcastProtocol.traits.file?.runner.report(line)
+        current.broadcastProtocol.traits.file?.runner.report(line, in: scenario)
     }
 }

@@ -5,6 +5,8 @@ struct ConvergenceLog: Sendable {
     /// The monitor of the present protocol; nil if it has none, and for real nodes.
     var monitor: (any ProtocolMonitor)?
     var ending: RunEnding?
+    /// The monitor's `nextSample` if the run is watched. It is cached, because every step reads it.
+    var nextSample = Instant.distantFuture
 }
 
 /// The ends of rounds, at which the simulation tests for convergence.
@@ -77,6 +79,17 @@ extension Simulation {
     private mutating func adoptMonitor() {
         convergence.monitor = isLive ? nil : current.broadcastProtocol.traits.monitor
         convergence.monitor?.restart(at: now)
+        if isObserved { convergence.nextSample = convergence.monitor?.nextSample ?? .distantFuture }
+    }
+
+    /// Gives the monitor the sample that is due. All events up to its time must be over.
+    mutating func takeSample(of nodes: some ClusterNodes) {
+        var (monitor, cluster) = (convergence.monitor, monitored(nodes))
+        cluster.now = convergence.nextSample
+        monitor?.sample(cluster)
+        (convergence.monitor, convergence.nextSample) = (
+            monitor, monitor?.nextSample ?? .distantFuture
+        )
     }
 
     private func testSpread(among nodes: some ClusterNodes) -> RunEnding? {
@@ -133,6 +146,8 @@ extension Simulation {
             messagesInFlight: { messagesInFlight().messages.map(\.message) },
             countsDownNodes: scenario.workload.hasLegacyConvergence,
             dormantNodes: stores.isEmpty ? dormantNodes : NodeSet(),
-            finalParts: { areFaultsFinal ? liveParts() : nil })
+            finalParts: { areFaultsFinal ? liveParts() : nil },
+            hasValues: current.hasClients || measurements.traffic.broadcastCount > 0,
+            inFlightCount: max(0, measurements.traffic.inFlightCount))
     }
 }

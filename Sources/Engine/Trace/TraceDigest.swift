@@ -123,6 +123,7 @@ struct TraceDigest: Hashable, Sendable {
         fold(controlMessage.verb)
         for value in controlMessage.named { fold(value.index) }
         for number in controlMessage.numbers { fold(number) }
+        if !controlMessage.data.isEmpty { fold(controlMessage.dataText) }
     }
 
     private static func word(for payload: Message.Payload) -> UInt64 {

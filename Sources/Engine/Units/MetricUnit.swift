@@ -6,6 +6,8 @@ package enum MetricUnit: Hashable, Sendable {
     case number
     /// A number that is shown with two decimals.
     case decimal
+    /// A number of any size and sign, such as one that a protocol file records.
+    case real
     case bytes
     /// A time; infinity means never.
     case milliseconds

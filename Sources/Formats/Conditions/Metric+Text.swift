@@ -28,7 +28,7 @@ extension Metric {
 
     /// Like `find`, but throws a `ValidationError` that lists all metrics.
     static func named(_ name: String) throws -> Metric {
-        if let metric = find(name) { return metric }
+        if let metric = find(name) ?? ProtocolMetric(ofFile: name).map(of) { return metric }
         let word = name.lowercased()
         if let setting = Setting.named(word.trimmingPrefix("--")) {
             throw ValidationError(
@@ -39,7 +39,8 @@ extension Metric {
         let names = all.map(\.name)
         let similar = names.last { word.hasPrefix($0) } ?? names.first { $0.hasPrefix(word + "-") }
         let advice =
-            similar.map { "; did you mean '\($0)'?" } ?? ": use \(list(of: all))"
+            similar.map { "; did you mean '\($0)'?" }
+            ?? ": use \(list(of: all)), or '\(name.shortened(to: 30)).mean' for a number that a protocol file records"
         throw ValidationError(
             "there is no metric '\(name.shortened(to: 30))'"
                 + name.suggestion(among: names + settings, or: advice))
@@ -61,6 +62,7 @@ extension Metric {
         switch unit {
         case .count where value == value.rounded() && value < 1e12: return value.whole
         case .count, .number, .bytes: return Self.rounded(value, digits: abs(value) < 1 ? 3 : 1)
+        case .real: return value.significant()
         case .decimal:
             // A small ratio keeps two significant digits.
             let digits = (2..<9).first { abs(value) * pow(10, Double($0)) >= 10 } ?? 9
@@ -90,6 +92,7 @@ extension Metric {
 
     /// Returns a mean over runs for a table, in the unit of `heading`.
     package func cell(_ value: Double) -> String {
+        guard unit != .real, abs(value) < 1e14 else { return value.significant() }
         let isWhole = isTime || unit == .bytes || unit == .count
         return (value * scale).fixed(isWhole ? 0 : 2)
     }
@@ -108,6 +111,7 @@ extension MetricUnit {
         case .milliseconds:
             return text == "never" ? .infinity : OptionText.span(text)?.inMilliseconds
         case .share: return OptionText.share(text)
+        case .real: return Double(text).flatMap { $0.isFinite ? $0 : nil }
         case .count, .number, .decimal, .bytes:
             let bytes = self == .bytes ? OptionText.bytes(text).map(Double.init) : nil
             return bytes ?? Double(text).flatMap { $0 >= 0 && $0.isFinite ? $0 : nil }

@@ -133,6 +133,8 @@ struct TermParser {
     private mutating func readQuantity(after word: Substring) -> Substring {
         let start = rest
         rest = rest.hasPrefix("--") ? rest.dropFirst(2) : rest[word.endIndex...]
+        // A mark may be an operator.
+        if word == "mark", rest.first == "." { rest = rest.dropFirst(2) }
         if rest.first == "/" {
             // `bytes/op` is one name, although `bytes` is one too.
             let name = "\(word)/\(rest.dropFirst().prefix(while: \.isLetter))"

@@ -62,9 +62,13 @@ extension Scenario {
         return origin.map { .broadcast(at: $0) } ?? broadcastInTheMiddle
     }
 
-    /// The same at the node with the middle number, whatever the faults.
+    /// The same at the node with the middle number, whatever the faults. Without clients, a
+    /// protocol file that ignores values gets none.
     var broadcastInTheMiddle: LiveCommand? {
-        workload.timeLimit == nil && workload.warmUp == .zero
+        let isIgnored =
+            !hasClients && broadcastProtocol.antiEntropy == nil
+            && protocolFile?.declarations?.spreadsValues == false
+        return workload.timeLimit == nil && workload.warmUp == .zero && !isIgnored
             ? .broadcast(at: NodeID(nodeCount / 2)) : nil
     }
 }

@@ -33,8 +33,11 @@ package struct SessionOptions: ParsableArguments {
     package func check(_ session: Session, against digest: UInt64?) throws {
         guard session.digest ?? digest == digest || !session.engine.hasSameDigests(as: .current)
         else {
+            let python =
+                session.scenario.protocolFile == nil
+                ? "" : ", or made with another version of Python"
             throw ValidationError(
-                "'--scenario \(scenario ?? "")' was edited: its commands do not lead to its digest. "
+                "'--scenario \(scenario ?? "")' was edited\(python): its commands do not lead to its digest. "
                     + "Use the file as it was exported.")
         }
     }

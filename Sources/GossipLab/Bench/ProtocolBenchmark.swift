@@ -20,7 +20,7 @@ struct ProtocolBenchmark {
 
     init(_ file: ProtocolFile) throws {
         let echoCount = 10_000
-        let echoes = try Self.seconds { for _ in 0..<echoCount { try file.echo() } }
+        let echoes = try Self.seconds { try file.echo(count: echoCount) }
         let large =
             "--topology random-regular:8 --node-count 10000 --until-converged --network ideal"
         parts = [
@@ -72,9 +72,11 @@ private final class CountingRunner: ProtocolRunner {
 
     init(_ runner: any ProtocolRunner) { self.runner = runner }
 
-    func handle(_ event: NodeEvent, at node: NodeContext) throws(ProtocolFailure) -> NodeEffects {
+    func handle(_ event: NodeEvent, at node: inout NodeContext) throws(ProtocolFailure)
+        -> NodeEffects
+    {
         count.add(1, ordering: .relaxed)
-        return try runner.handle(event, at: node)
+        return try runner.handle(event, at: &node)
     }
 
     func fields(of node: NodeContext) -> [ProtocolField] { runner.fields(of: node) }

@@ -65,6 +65,7 @@ struct RaceCommand: ParsableCommand {
             Scenario.announceUnusedTopology(in: [race.a.scenario, race.b.scenario])
         }
         Scenario.announceWarnings(of: [race.a.scenario, race.b.scenario])
+        SweepNames.namePrintedLines(of: [race.a.scenario, race.b.scenario])
         let line = ProgressLine()
         let report = race.run { progress in
             line.update { progress().text(count: 2 * race.seeds.count) }

@@ -26,7 +26,9 @@ struct GoalAnswer {
         if names.showsGrowth { return goals.facts + sizes }
         var tasks = names.tasks(of: report)
         if tasks.count > SweepReport.maxAnsweredTasks { tasks = [Array(tasks.joined())] }
-        let cost: Metric = report.isAboutDeliveries ? .bytes : .messagesPerOperation
+        let cost: Metric =
+            !report.hasValues
+            ? .messages : report.isAboutDeliveries ? .bytes : .messagesPerOperation
         let mean = { (combination: SweepReport.Combination) in
             combination.outcomes.mean(of: cost).mean ?? .infinity
         }
@@ -69,7 +71,9 @@ struct GoalAnswer {
             return "\(quantity.text) \(quantity.text(of: estimate))\(unit)"
         }
         let costText = combination.outcomes.mean(of: cost).mean.map {
-            cost == .bytes ? $0.byteText : "\($0.fixed(2)) msgs/op"
+            cost == .bytes
+                ? $0.byteText
+                : cost == .messages ? "\($0.whole) messages" : "\($0.fixed(2)) msgs/op"
         }
         let percent = (1_000 * reach(of: combination)).rounded(.down) / 10
         let isStated = percent == 100 || quantities.contains { $0.metric == .residue }

@@ -1,5 +1,6 @@
 import Engine
 import Formats
+import ProtocolFiles
 import Text
 
 /// The names of a sweep's combinations, made of the options in which they differ.
@@ -54,6 +55,16 @@ struct SweepNames {
                 .max { values[$0].count < values[$1].count }.map { names[$0] }
         showsGrowth = lineOption == "node-count" && report.chosenAxes == nil
         common = Self.common(of: report, without: Set(differing.map { names[$0] }))
+    }
+
+    /// Begins each line that a protocol file prints with the options and the seed of its run.
+    static func namePrintedLines(of scenarios: [Scenario]) {
+        guard scenarios.contains(where: { $0.protocolFile != nil }) else { return }
+        let names = SweepNames(SweepReport(scenarios.map { .init(scenario: $0, outcomes: []) }))
+        ProtocolConsole.nameRuns { scenario in
+            let options = names.text(of: .init(scenario: scenario, outcomes: []), for: names.varied)
+            return (options.isEmpty ? "" : options + ", ") + "seed \(scenario.seed)"
+        }
     }
 
     private static func common(

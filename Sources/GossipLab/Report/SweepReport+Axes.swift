@@ -25,17 +25,38 @@ extension SweepReport {
             }
     }
 
+    /// False if no run has clients, so that only messages and a protocol's own metrics count.
+    var hasValues: Bool {
+        combinations.isEmpty || combinations.contains(where: \.scenario.hasClients)
+    }
+
+    /// The metrics of protocol files that any run has.
+    var fileMetrics: [Metric] {
+        combinations.flatMap(\.outcomes).protocolMetrics.filter { $0.unit == .real }
+    }
+
+    /// The messages along a numeric option or, failing that, the first recorded mean by messages.
+    var axesWithoutValues: Axes {
+        if let name = SweepNames(SweepReport(combinations)).lineOption,
+            let option = try? Quantity(parsing: "--\(name)")
+        {
+            return Axes(x: option, y: Quantity(.messages))
+        }
+        let mean = fileMetrics.first { $0.name.hasSuffix(".mean") }
+        return Axes(x: Quantity(.messages), y: Quantity(mean ?? .bytes))
+    }
+
     /// Returns the report with the axes that the user has chosen, and default axes for those that
     /// are nil.
     func choosingAxes(x: Quantity? = nil, y: Quantity? = nil) -> SweepReport {
         var report = self
-        if x == nil && y == nil {
+        if x == nil && y == nil && hasValues {
             if isAboutDeliveries, !SweepNames(self).showsGrowth {
                 report.chosenAxes = Self.deliveryAxes
             }
             return report
         }
-        let usual = isAboutDeliveries ? Self.deliveryAxes : axes
+        let usual = !hasValues ? axesWithoutValues : isAboutDeliveries ? Self.deliveryAxes : axes
         // A default that the user has taken for the other axis changes places.
         report.chosenAxes = Axes(
             x: x ?? (y?.metric == usual.x.metric ? usual.y : usual.x),
@@ -49,7 +70,8 @@ extension SweepReport {
         guard let chosenAxes else { return [front] }
         let tasks = names.tasks(of: self)
         let areCosts = [chosenAxes.x, chosenAxes.y].allSatisfy {
-            $0.metric.subject != .settings && !$0.metric.name.hasPrefix("reached")
+            hasValues && $0.metric.subject != .settings && $0.metric.unit != .real
+                && !$0.metric.name.hasPrefix("reached")
         }
         return areCosts && tasks.count < combinations.count ? tasks.map(front(among:)) : []
     }

@@ -19,7 +19,10 @@ extension SweepReport {
         let names = SweepNames(self)
         let goals = GoalAnswer(goals: goals, report: self, names: names)
         // A single value has no trade-off between latency and messages per operation.
-        let hasTradeOff = !endsAtConvergence || chosenAxes != nil
+        let hasTradeOff =
+            hasValues
+            ? !endsAtConvergence || chosenAxes != nil
+            : axes != axesWithoutValues || axes.x.metric.subject == .settings
         let chart =
             GrowthChart(self, names)?.text(isUTF8: isUTF8)
             ?? (hasTradeOff

@@ -115,7 +115,7 @@ struct SweepTable {
                 notes.append("(1) mean over this many runs: the others did not converge")
             }
         } else if report.combinations.contains(where: {
-            $0.measuredCount(by: axes) < $0.outcomes.count
+            (1..<max(1, $0.outcomes.count)).contains($0.measuredCount(by: axes))
         }) {
             notes.append("(1) mean over this many runs: the others had nothing to measure")
         }
@@ -145,14 +145,21 @@ struct SweepTable {
         }
         columns += reachColumns(of: rows)
         let chosen = [report.chosenAxes?.y, report.chosenAxes?.x].compactMap(\.self)
-        let usual = isAboutDeliveries ? deliveryColumns(of: rows) : latencyColumns(of: rows)
-        columns += chosen.filter { !names.varied.contains($0.metric.name) }.map { quantity in
-            usual.first { $0.metric == quantity.metric && quantity.instant == nil }?.required
-                ?? column(of: quantity, in: rows)
+        var usual =
+            !report.hasValues
+            ? [column(("messages", "per run"), .messages, in: rows)]
+            : isAboutDeliveries ? deliveryColumns(of: rows) : latencyColumns(of: rows)
+        usual += fileColumns(of: rows)
+        let isShown = { (column: Column, quantity: Quantity) in
+            column.metric == quantity.metric && quantity.instant == nil
         }
-        columns += usual.filter { column in
-            !chosen.contains { $0.metric == column.metric && $0.instant == nil }
+        let leading = chosen.filter { quantity in
+            report.hasValues || !usual.contains { isShown($0, quantity) }
         }
+        columns += leading.filter { !names.varied.contains($0.metric.name) }.map { quantity in
+            usual.first { isShown($0, quantity) }?.required ?? column(of: quantity, in: rows)
+        }
+        columns += usual.filter { column in !leading.contains { isShown(column, $0) } }
         let cost: Metric = isAboutDeliveries ? .duplicatesPerNode : .messagesPerOperation
         let shown = [cost, .rounds, .residue].map { Quantity($0) }
         for quantity in goals.quantities where !shown.contains(quantity) {
@@ -239,6 +246,25 @@ struct SweepTable {
             column(("p99,", "ms"), .latency(0.99), in: rows, isOptional: true),
             column(("max,", "ms"), .latency(1), in: rows),
         ]
+    }
+
+    /// Returns the columns for a protocol file's numbers and marks. Means are never left out.
+    private func fileColumns(of rows: [Combination]) -> [Column] {
+        let metrics = report.fileMetrics.filter { metric in
+            !metric.name.hasSuffix(".count")
+                || rows.contains {
+                    $0.outcomes.mean(of: metric).mean != Double($0.scenario.nodeCount)
+                }
+        }
+        let isExtreme = { (metric: Metric) in
+            [".min", ".max"].contains(where: metric.name.hasSuffix)
+        }
+        return (metrics.filter { !isExtreme($0) } + metrics.filter(isExtreme)).map { metric in
+            let name = metric.name.prefix { $0 != "." }
+            let statistic = String(metric.name.dropFirst(name.count))
+            return column(
+                (String(name), statistic), metric, in: rows, isOptional: statistic != ".mean")
+        }
     }
 
     private func deliveryColumns(of rows: [Combination]) -> [Column] {

@@ -74,6 +74,7 @@ struct RunCommand: ParsableCommand {
         Scenario.announceCost(of: [scenario])
         let line = ProgressLine()
         if let seeds {
+            SweepNames.namePrintedLines(of: [scenario])
             let report = SeriesReport(running: scenario, seedCount: seeds) { progress in
                 line.update { progress().text(count: seeds) }
             }
@@ -121,7 +122,7 @@ struct RunCommand: ParsableCommand {
             line.update { "\(Int(now.sinceStart.inSeconds)) simulated seconds" }
         }
         line.clear()
-        let report = history.run.report
+        let report = history.run.finalReport
         for command in history.run.pendingMessageCommands {
             StandardError.writeLine(
                 "gossip-lab: '\(command.line)' had no effect: no such message was sent")

@@ -38,7 +38,7 @@ struct RunLine {
     /// The program that made the run.
     let origin: Origin
     let scenario: Scenario
-    let outcome: RunOutcome
+    private(set) var outcome: RunOutcome
     /// True if the line has the results of the groups of a latency map.
     let hasGroups: Bool
     /// True if the line has failure detection results.
@@ -94,9 +94,29 @@ struct RunLine {
             throw .scenario("\(error)")
         }
         outcome = try Self.outcome(in: json, seed: scenario.seed)
+        outcome.protocolMetrics = Self.metrics(of: scenario.broadcastProtocol.rule, in: json)
         hasGroups = json.value(at: "groups") != nil
         hasMembership = json.value(at: "membership") != nil
         self.text = text
+    }
+
+    /// Returns a protocol's own metrics, which a report has under the protocol's name.
+    private static func metrics(of rule: DisseminationRule, in json: JSONValue)
+        -> ProtocolMetricValues
+    {
+        guard case .object(let object)? = json.value(at: rule.name) else { return [:] }
+        return ProtocolMetricValues(
+            object.members.compactMap { member -> (ProtocolMetric, Double?)? in
+                let metric =
+                    rule.metrics.first { $0.name == member.key }
+                    ?? ProtocolMetric(ofFile: member.key)
+                guard case .number(let number) = member.value else {
+                    return metric.map { ($0, nil) }
+                }
+                return metric.map {
+                    ($0, Double(number.text).flatMap { abs($0) < 1e150 ? $0 : nil })
+                }
+            })
     }
 
     private static func outcome(in json: JSONValue, seed: UInt64) throws(Failure) -> RunOutcome {

@@ -3,48 +3,72 @@ import Formats
 import Text
 
 extension RunReport {
-    /// The report as text: one fact per line, the verdict last.
+    /// The report as text: one fact per line, the verdict first.
     var text: String { text(repeatedBy: scenario.command) }
 
     /// Returns the report, with `command` as the command that repeats the run, and with the group
-    /// and failure detection results if there are any.
+    /// and failure detection results if there are any. `challenge` is the verdict of `--challenge`,
+    /// and `session` describes the commands.
     func text(
-        repeatedBy command: String, groups: GroupReport? = nil, membership: MembershipReport? = nil
+        repeatedBy command: String, groups: GroupReport? = nil, membership: MembershipReport? = nil,
+        challenge: Fact? = nil, session: [Fact] = []
     ) -> String {
-        var facts = [
-            Fact("scenario", scenario.summary), Fact("messages", ratiosText),
-            Fact("counts", countsText), Fact("payload", payloadText),
-        ]
-        facts += Fact(kindsOf: traffic)?.wrapped() ?? []
-        if let faultsText { facts.append(Fact("faults", faultsText)) }
-        if protocolReport.progress == nil || traffic.broadcastCount > 0 {
-            facts += deliveryFacts + [Fact("propagation", propagationText)]
-            // Clients that send values at an interval do not read.
-            if scenario.workload.valueInterval == nil { facts.append(Fact("stable", stableText)) }
-        }
-        facts += epidemicFacts
-        var results = membership.map { [Experiment(scenario).probeTraffic.fact] + $0.facts } ?? []
-        results = results.map { $0.naming(scenario.overlay.nodeNames) }
-        if ChallengeLimits.areMeant(for: scenario) && !isPartial {
-            results += ChallengeLimits.all.map { limits in
-                Fact(
-                    limits.name,
-                    limits.rules.verdict(on: ChallengeEvidence(self)).text(under: limits))
-            }
-        }
+        var head = [verdict] + challengeFacts(challenge)
         if !missingValues.isEmpty, protocolReport.progress == nil {
-            results += Fact("missing", missingValues.map(\.text).joined(separator: "; ")).wrapped()
+            head.append(Fact("missing", missingValues.map(\.text).joined(separator: "; ")))
         }
-        results += advice?.wrapped() ?? []
-        results += Fact(limitOfModelIn: [scenario])?.wrapped() ?? []
-        results += [Fact("digest", digest.digestText), Fact("repeat", command), verdict]
-        return (facts.map(\.line) + (groups?.lines ?? []) + results.map(\.line)).joined(
-            separator: "\n")
+        head += [advice, Fact(limitOfModelIn: [scenario])].compactMap(\.self)
+        let detection = membership.map { [Experiment(scenario).probeTraffic.fact] + $0.facts } ?? []
+        let setting =
+            [Fact("scenario", scenario.summary)] + session + [Fact("digest", digest.digestText)]
+        let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
+        let parts: [[String]] = [
+            lines(head + epidemicFacts + figures), groups?.lines ?? [],
+            lines(detection.map { $0.naming(scenario.overlay.nodeNames) } + setting),
+            // A command stays in one line, so that it can be copied.
+            [Fact("repeat", command).line],
+        ]
+        return parts.joined().joined(separator: "\n")
+    }
+
+    private var hasValues: Bool {
+        traffic.broadcastCount > 0 || scenario.hasClients && protocolReport.progress == nil
+    }
+
+    /// False if clients only send single values, so that figures from reads mean nothing.
+    private var hasReads: Bool {
+        hasValues && scenario.workload.valueInterval == nil && !scenario.endsAtConvergence
+    }
+
+    private var hasOperations: Bool { hasValues && !scenario.endsAtConvergence }
+
+    /// Returns the verdict of the `chosen` challenge, or else of those whose load the run has.
+    private func challengeFacts(_ chosen: Fact?) -> [Fact] {
+        if let chosen { return [chosen] }
+        guard ChallengeLimits.areMeant(for: scenario), !isPartial else { return [] }
+        return ChallengeLimits.all.map {
+            Fact($0.name, $0.rules.verdict(on: ChallengeEvidence(self)).text(under: $0))
+        }
+    }
+
+    /// The messages and latencies, beginning with those that the challenges limit.
+    private var figures: [Fact] {
+        var facts = [Fact("messages", ratiosText)]
+        if hasReads {
+            facts += [
+                Fact("stable", stableText),
+                Fact("", "until all reads show a value: the latency that Maelstrom limits"),
+            ]
+        }
+        if hasValues { facts += propagationFacts + deliveryFacts }
+        facts += [Fact("counts", countsText), Fact("payload", payloadText)]
+        return facts
+            + [Fact(kindsOf: traffic), faultsText.map { Fact("faults", $0) }].compactMap(\.self)
     }
 
     private var ratiosText: String {
         [
-            traffic.messagesPerOperation.map { "\($0.fixed(2)) msgs/op" },
+            (hasOperations ? traffic.messagesPerOperation : nil).map { "\($0.fixed(2)) msgs/op" },
             traffic.messagesPerBroadcast.map { "\($0.fixed(2)) per broadcast" },
             messagesPerSecond.map {
                 "\($0.fixed(1)) per second in \(duration.inSeconds.fixed(0)) s"
@@ -53,8 +77,10 @@ extension RunReport {
     }
 
     private var countsText: String {
-        "\(traffic.serverSendCount) messages between nodes, \(traffic.operationCount) operations, "
-            + "\(traffic.broadcastCount) of them broadcasts"
+        let operations =
+            ", \(traffic.operationCount) operations, \(traffic.broadcastCount) broadcasts"
+        return "\(traffic.serverSendCount) messages between nodes"
+            + (hasOperations ? operations : "")
     }
 
     private var payloadText: String {
@@ -62,9 +88,10 @@ extension RunReport {
             return "nothing sent"
         }
         return [
-            "\(values.fixed(2)) values and \(bytes.fixed(1)) bytes per message",
-            traffic.bytesPerOperation.map { "\($0.fixed(0)) bytes/op" },
-            traffic.bytesPerBroadcast.map { "\($0.fixed(0)) per broadcast" },
+            (hasValues ? "\(values.fixed(2)) values and " : "")
+                + "\(bytes.fixed(1)) bytes per message",
+            (hasOperations ? traffic.bytesPerOperation : nil).map { "\($0.fixed(0)) bytes/op" },
+            traffic.bytesPerBroadcast.map { "\($0.fixed(0)) per broadcast".unbroken },
         ].compactMap { $0 }.joined(separator: ", ")
     }
 
@@ -88,28 +115,33 @@ extension RunReport {
                 }
             }
             let numbers = (["mean \(mean.fixed(0))"] + quantiles).joined(separator: "  ")
-            return Fact("delivery", "\(numbers) ms until a node has a value")
+            return Fact("delivery", "\(numbers) ms " + "until a node has a value".unbroken)
         }
         let duplicates = Metric.duplicatesPerNode.value(in: self).map {
             Fact("duplicates", "\($0.fixed(2)) per node and value")
         }
-        return [duplicates, latency].compactMap(\.self)
+        return [latency, duplicates].compactMap(\.self)
     }
 
     /// The word for a node that must have all values.
     private var judgedNoun: String { scenario.judgesLiveNodes ? nodeNoun : "node" }
 
-    private var propagationText: String {
+    private var propagationFacts: [Fact] {
         let incomplete = propagation.incomplete.count
         let reached =
             "\(propagation.completeCount) of \(propagation.completeCount + incomplete) values "
             + "at every \(judgedNoun) \(isPartial ? "so far" : "in the end")"
         guard let latencies = propagation.latencies.text({ $0.inMilliseconds.fixed(0) }) else {
-            return reached
+            return [Fact("propagation", reached)]
         }
         let count = propagation.latencyCount
         let measured = count == propagation.completeCount ? "" : " of \(count) values"
-        return "\(latencies)\(measured), \(reached)"
+        return [
+            Fact(
+                "propagation",
+                "\(latencies)\(measured) " + "until all nodes have a value;".unbroken + " "
+                    + reached)
+        ]
     }
 
     private var stableText: String {
@@ -123,6 +155,12 @@ extension RunReport {
     private var advice: Fact? {
         let spreading = scenario.broadcastProtocol
         guard !isPartial, !areAllDown, !propagation.incomplete.isEmpty else { return nil }
+        if let file = scenario.protocolFile, file.declarations?.spreadsValues == false {
+            return Fact(
+                "advice",
+                "\(file.name) has no on_value, so it spreads no values: run it without clients, with "
+                    + "'--rate 0'".unbroken)
+        }
         if hasQueuedValues {
             return Fact(
                 "advice",
@@ -151,7 +189,9 @@ extension RunReport {
                 "valid",
                 workload.validity == .valid
                     ? "every value is at every \(judgedNoun) in the end"
-                    : "there was no value to lose")
+                    : hasValues
+                        ? "there was no value to lose"
+                        : "the run has ended; without clients, nothing is checked")
         }
         if let shortfall { return Fact("INVALID", shortfall) }
         let missing = "missing at some \(judgedNoun)"

@@ -20,10 +20,11 @@ extension SeriesReport {
             outcomes: RunPool(scenarios: runs).outcomes(while: shouldContinue))
     }
 
-    /// The report as text: one metric per line, the verdict last.
+    /// The report as text: one metric per line, the verdict first.
     var text: String {
-        var lines = [
-            Fact("scenario", scenario.summaryWithoutSeed).line, Fact("seeds", seedsText).line, "",
+        var lines = verdict.map(\.line) + Fact("scenario", scenario.summaryWithoutSeed).lines()
+        lines += [
+            Fact("seeds", seedsText).line, "",
             Self.row("", ["mean", "95 % from", "to"]),
         ]
         // Clients that send values at an interval do not read.
@@ -35,7 +36,19 @@ extension SeriesReport {
         if hasRounds || outcomes.mean(of: .reachedShare).mean ?? 1 < 1 {
             metrics += [.reachedShare]
         }
-        lines += metrics.map { Self.row($0.shortHeading, outcomes.mean(of: $0), times: $0.scale) }
+        if !scenario.hasClients {
+            metrics = [.messages, .messagesPerSecond, .bytes] + (hasRounds ? [.rounds] : [])
+        }
+        lines += (metrics + outcomes.protocolMetrics).map { metric in
+            let estimate = outcomes.mean(of: metric)
+            guard metric.unit == .real else {
+                return Self.row(metric.shortHeading, estimate, times: metric.scale)
+            }
+            let numbers = [
+                estimate.mean, estimate.interval?.lowerBound, estimate.interval?.upperBound,
+            ]
+            return Self.row(metric.name, numbers.map { $0.map(metric.cell) ?? "-" })
+        }
         lines += [Self.row("valid runs, %", validShare, times: 100), ""]
         lines += Fact("by kind", kindsOf: outcomes)?.lines() ?? []
         lines += Fact(limitOfModelIn: [scenario])?.lines() ?? []
@@ -45,7 +58,7 @@ extension SeriesReport {
         }
         lines.append(
             Fact("repeat", scenario.command(beside: ["--seeds", "\(requestedCount)"])).line)
-        return (lines + verdict.map(\.line)).joined(separator: "\n")
+        return lines.joined(separator: "\n")
     }
 
     private var hasRounds: Bool { scenario.broadcastProtocol.roundInterval != nil }
@@ -80,7 +93,7 @@ extension SeriesReport {
     private static func row(
         _ title: String, _ estimate: MeanEstimate, times factor: Double = 1
     ) -> String {
-        // No metric can be negative.
+        // No built-in metric can be negative.
         let low = estimate.interval.map { max(0, $0.lowerBound) }
         let numbers = [estimate.mean, low, estimate.interval?.upperBound]
         return row(title, numbers.map { $0.map { ($0 * factor).fixed(2) } ?? "-" })
@@ -91,11 +104,14 @@ extension SeriesReport {
         var metrics = Metric.columns + [.reachedShare] + (hasRounds ? [.rounds] : [])
         if outcomes.mean(of: .down).mean ?? 0 > 0 { metrics.append(.down) }
         let means = (metrics + Metric.deliveryColumns).map { ($0.key, outcomes.mean(of: $0).json) }
+        let own = outcomes.protocolMetrics.filter { $0.unit == .real }.map {
+            ($0.name, outcomes.mean(of: $0).json)
+        }
         let results: JSONObject = [
             "scenario": scenario.json,
             "seeds": ["first": JSONValue(scenario.seed), "count": JSONValue(outcomes.count)],
             "digests": .array(outcomes.map { .string($0.digest.digestText) }),
-            "means": JSONValue(members: means + [("valid-share", validShare.json)]),
+            "means": JSONValue(members: means + [("valid-share", validShare.json)] + own),
             "invalid-seeds": .array(invalidSeeds.map { JSONValue($0) }),
             "valid?": isPartial && isValid ? "unknown" : .bool(isValid),
         ]

@@ -75,6 +75,7 @@ extension SweepCommand {
         if arguments.contains(where: { $0.hasPrefix("--topology") }) {
             Scenario.announceUnusedTopology(in: plan.combinations)
         }
+        SweepNames.namePrintedLines(of: plan.combinations)
         let countBefore = sweep.completedCount
         do {
             try makeRuns(of: &sweep, into: file)
@@ -114,6 +115,13 @@ extension SweepCommand {
         else {
             StandardError.writeLine("gossip-lab: ended before the metrics were measured")
             throw ExitCode.interrupted
+        }
+        let known = sweep.outcomes.compactMap(\.self).protocolMetrics
+        for metric in quantities.flatMap(\.operands).map(\.metric)
+        where metric.unit == .real && !known.contains(metric) {
+            StandardError.writeLine(
+                "gossip-lab: no run ends with '\(metric.name)'"
+                    + metric.name.suggestion(among: known.map(\.name)))
         }
     }
 

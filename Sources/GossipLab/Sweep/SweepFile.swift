@@ -43,6 +43,7 @@ final class SweepFile: Sendable {
     /// plan.
     let outcomes: [Int: RunOutcome]
 
+    private let recordedMetrics: [Metric]
     private let lines: Mutex<LineFile>
     private let watch = Mutex(Watch())
 
@@ -52,6 +53,7 @@ final class SweepFile: Sendable {
     /// Throws if the file cannot be used or contains anything else; its content is then unchanged.
     init(path: String, plan: SweepPlan, for use: LineFile.Use) throws {
         format = try Format(ofFileAt: path)
+        recordedMetrics = plan.recordedMetrics
         var plan = plan
         do {
             var lines = try LineFile(path: path, for: use)
@@ -64,7 +66,7 @@ final class SweepFile: Sendable {
                         "'--output \(path)' exists, and a sweep only continues .ndjson files: "
                             + "delete it, or name another file.")
                 }
-                try lines.append(RunRow.header)
+                try lines.append(RunRow.header(with: plan.recordedMetrics))
                 outcomes = [:]
             }
             self.plan = plan
@@ -140,7 +142,9 @@ final class SweepFile: Sendable {
 
     /// Appends a finished run as a line; if it throws, the file is unchanged.
     func append(_ report: RunReport) throws(SystemFailure) {
-        let line = format == .ndjson ? RunLine(report).text : RunRow.text(of: report)
+        let line =
+            format == .ndjson
+            ? RunLine(report).text : RunRow.text(of: report, with: recordedMetrics)
         try lines.withLock { lines throws(SystemFailure) in try lines.append(line) }
     }
 
@@ -161,6 +165,13 @@ extension Scenario {
 }
 
 extension SweepPlan {
+    /// The statistics of the numbers that the code of the protocol files records.
+    var recordedMetrics: [Metric] {
+        Set(combinations.flatMap { $0.protocolFile?.declarations?.records ?? [] }).sorted().flatMap(
+            ProtocolMetric.statistics
+        ).map(Metric.of)
+    }
+
     /// The index of each combination, by its stored scenario.
     fileprivate var combinationIndices: [Scenario: Int] {
         Dictionary(zip(combinations.map(\.asStored), 0...)) { first, _ in first }
@@ -186,8 +197,10 @@ extension SweepPlan {
 
 /// Runs as rows of a CSV file (RFC 4180, but with plain line feeds); a row is always one line.
 enum RunRow {
-    /// The names of the columns.
-    static let header = columns.csvRow
+    /// Returns the names of the columns. The `recorded` metrics of protocol files come last.
+    static func header(with recorded: [Metric] = []) -> String {
+        (columns + recorded.map(\.name)).csvRow
+    }
 
     private static let columns: [String] =
         ["version"] + Scenario().columns.first.map(\.name)
@@ -208,7 +221,7 @@ enum RunRow {
 
     /// Returns the row of a run. A cell is empty if the option is inactive for the run, or if
     /// there was nothing to measure.
-    static func text(of report: RunReport) -> String {
+    static func text(of report: RunReport, with recorded: [Metric] = []) -> String {
         let scenario = report.scenario
         let cell = { (metric: Metric) in metric.value(in: report)?.plain ?? "" }
         let options = scenario.columns
@@ -218,7 +231,7 @@ enum RunRow {
             [scenario.network.latencyMap.map { "\($0)" } ?? ""],
             [report.digest.digestText, "\(report.isValid)"], Metric.columns.map(cell),
             ["\(EngineVersion.current.number)"], later, Metric.deliveryColumns.map(cell),
-            options.newest.map(\.value.text),
+            options.newest.map(\.value.text), recorded.map(cell),
         ]
         return Array(cells.joined()).csvRow
     }

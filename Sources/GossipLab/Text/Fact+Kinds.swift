@@ -12,20 +12,14 @@ extension Fact {
             kinds: traffic.byKind.map { ($0.kind, Double($0.messageCount), Double($0.byteCount)) })
     }
 
-    /// Creates the fact with the means over several runs; nil if nothing was sent. Outcomes do not
-    /// keep the verbs of a protocol file, which are `other`.
+    /// Creates the fact with the means over several runs; nil if nothing was sent.
     init?(_ name: String, kindsOf outcomes: [RunOutcome]) {
-        let mean = { (metric: Metric) in outcomes.mean(of: metric).mean ?? 0 }
-        let rows = Metric.all.filter { $0.path.starts(with: Metric.kindsPath) }
-        let kinds = rows.grouped { $0.path[Metric.kindsPath.count] }.map { name, metrics -> Kind in
-            let value = { (unit: MetricUnit) in metrics.first { $0.unit == unit }.map(mean) ?? 0 }
-            return (name, value(.count), value(.bytes))
+        let kinds = outcomes.flatMap(\.kinds).grouped(by: \.kind).map { name, entries -> Kind in
+            let mean = { (counts: [Int]) in Double(counts.reduce(0, +)) / Double(outcomes.count) }
+            return (name, mean(entries.map(\.messageCount)), mean(entries.map(\.byteCount)))
         }
-        let other = kinds.reduce(("other", mean(.messages), mean(.bytes)) as Kind) {
-            ($0.name, $0.messages - $1.messages, $0.bytes - $1.bytes)
-        }
-        let sorted = kinds.prefix(1) + kinds.dropFirst().sorted { $0.name < $1.name }
-        self.init(name, kinds: (sorted + [other]).filter { $0.messages > 1e-3 })
+        let rank = { (kind: Kind) in kind.name == KindCounts.push ? "" : kind.name }
+        self.init(name, kinds: kinds.sorted { rank($0) < rank($1) })
     }
 
     private init?(_ name: String, kinds: [Kind]) {

@@ -28,11 +28,12 @@ struct Fact {
 
     /// Returns a fact for each of those lines.
     func wrapped(to columns: Int = 80) -> [Fact] {
-        let lines = text.wrapped(to: columns - Self.nameWidth - 1)
+        // Two spaces separate the figures of a list, and stay.
+let lines = text.replacing("  ", with: Self.nonBreakingSpace + " ").wrapped(to: columns - Self.nameWidth - 1)
         return (lines.isEmpty ? [""] : lines).enumerated().map { index, line in
-            Fact(index == 0 ? name : "", line.replacing(Self.nonBreakingSpace, with: " "))
-        }
-    }
+            Fact(index == 0 ? name : "", line.replacing(Self.nonBreakingSpace, with: " ").trimmingTrailingBlanks)
+}
+}
 }
 
 extension String {

@@ -24,15 +24,19 @@ struct NDJSONTrace: TraceEncoder {
     static let kinds = RunLine.starts.map { FileKind(start: #"{"trace":%,"# + $0.dropFirst()) }
 
     private let scenario: Scenario
+    /// The version of Python that runs the protocol file; nil for a built-in protocol.
+    private let python: String?
 
-    init(_ scenario: Scenario) {
+    init(_ scenario: Scenario, python: String? = nil) {
         self.scenario = scenario
+        self.python = python ?? scenario.protocolFile?.declarations?.pythonVersion
     }
 
     var start: String {
         let head = [("trace", JSONValue(Self.format))] + Origin.current.members
         let names = scenario.overlay.nodeNames.list.map(JSONValue.string)
-        let line = JSONValue.report(by: head, ["scenario": scenario.json])
+        let line = JSONValue.report(by: head, ["scenario": scenario.json]).with(
+            "python", python.map(JSONValue.string))
         return "\(names.isEmpty ? line : line.with("node-names", .array(names)))\n"
     }
 

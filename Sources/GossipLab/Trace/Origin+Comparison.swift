@@ -56,6 +56,15 @@ extension Origin {
         return ["version", "engine", "do", "digest", "events"]
     }
 
+    /// Like `difference`, but a protocol file may also depend on its Python.
+    func difference(in scenario: Scenario) -> (cause: String, advice: String)? {
+        guard scenario.protocolFile != nil, difference == nil else { return difference }
+        return (
+            "it was edited, or the protocol depends on the version of Python or on the order of a set",
+            "replay it with gossip-lab \(version) and the Python that made it"
+        )
+    }
+
     /// The cause of a difference from the new run, with advice; nil if the engine is not the cause.
     var difference: (cause: String, advice: String)? {
         guard !engine.hasSameEvents(as: .current) else { return nil }

@@ -122,9 +122,10 @@ extension Session {
         let run = history.run
         let again = Session(
             scenario: scenario, entries: entries, end: run.moment, digest: run.digest)
-        let report = origin.form(of: again.json(with: run.report), like: text.text)
+        let report = origin.form(of: again.json(with: run.finalReport), like: text.text)
         try file.check(
-            text.text, from: 1, is: report.prettyDescription, cause: origin.difference?.cause,
-            advice: origin.difference?.advice ?? advice)
+            text.text, from: 1, is: report.prettyDescription,
+            cause: origin.difference(in: scenario)?.cause,
+            advice: origin.difference(in: scenario)?.advice ?? advice)
     }
 }

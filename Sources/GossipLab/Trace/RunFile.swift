@@ -60,7 +60,7 @@ struct RunFile: ~Copyable {
                 let format = entry.isPretty ? "json" : "ndjson"
                 let command = entry.run.scenario.command(beside: ["--format", format])
                 let origin = entry.run.origin
-                let difference = origin.difference
+                let difference = origin.difference(in: entry.scenario)
                 if !origin.engine.hasSameDigests(as: .current) {
                     foreignOrigin = foreignOrigin ?? origin
                 }

@@ -16,16 +16,20 @@ struct TraceFile: ~Copyable {
     /// The advice for a wrong file, with the command that writes it again.
     private let advice: String
     private var lines: NumberedLines
+    /// The version of Python that ran the protocol file; nil if the trace names none.
+    private let python: String?
+    /// The likely cause of a difference from the new run, with advice; nil if none is known.
+    private var difference: (cause: String, advice: String)?
 
     /// Reads the head of a trace, `first`; the other lines are read by `verify` or `read`.
     init(
         _ first: LineReader.Line, followedBy lines: consuming NumberedLines
     ) throws(InputFailure) {
-        let (scenario, origin) = try Self.content(of: first, in: lines)
+        let (scenario, origin, python) = try Self.content(of: first, in: lines)
         let command = scenario.command(
             "trace", beside: lines.path == "-" ? [] : ["--output", lines.path])
         let advice = "write the trace again with '\(command)'"
-        let start = Array(NDJSONTrace(scenario).start.utf8)
+        let start = Array(NDJSONTrace(scenario, python: python).start.utf8)
         try lines.check(
             first, is: origin.form(of: start, like: first, except: origin.ignoredKeys),
             advice: advice)
@@ -33,11 +37,13 @@ struct TraceFile: ~Copyable {
         self.origin = origin
         self.advice = origin.difference?.advice ?? advice
         self.lines = lines
+        self.python = python
+        difference = origin.difference(in: scenario)
     }
 
     private static func content(
         of head: LineReader.Line, in lines: borrowing NumberedLines
-    ) throws(InputFailure) -> (Scenario, Origin) {
+    ) throws(InputFailure) -> (Scenario, Origin, python: String?) {
         guard let head = try? JSONValue(parsing: head.bytes[...]), head.isTraceHead else {
             throw lines.failure(
                 "it is not the first line of a trace",
@@ -55,8 +61,10 @@ struct TraceFile: ~Copyable {
                     + "\(Release.version) knows format \(NDJSONTrace.format)",
                 advice: "replay it with the gossip-lab that wrote it")
         }
+        let python: String? =
+            if case .string(let version)? = head.value(at: "python") { version } else { nil }
         do {
-            return (try Scenario(head.value(at: "scenario") ?? .null), try Origin(of: head))
+            return (try Scenario(head.value(at: "scenario") ?? .null), try Origin(of: head), python)
         } catch {
             throw lines.failure("\(error)", advice: Self.advice)
         }
@@ -73,7 +81,17 @@ struct TraceFile: ~Copyable {
         while shouldContinue: (RunProgress) -> Bool = { _ in true },
         _ take: (TimedEvent) -> Void = { _ in }
     ) throws(InputFailure) -> (eventCount: Int, digest: UInt64)? {
-        var run = TracedRun(try scenario.withCode(from: code))
+        let loaded = try scenario.withCode(from: code)
+        if let python, let present = loaded.protocolFile?.declarations?.pythonVersion {
+            difference =
+                python == present
+                ? origin.difference
+                : (
+                    "it was made with Python \(python), and Python \(present) gives another run, for example because it orders sets of strings differently",
+                    "replay it with Python \(python), and sort sets before you use their order"
+                )
+        }
+        var run = TracedRun(loaded)
         let encoder = NDJSONTrace(scenario)
         var line: [UInt8] = []
         while let entries = run.nextPiece() {
@@ -103,7 +121,8 @@ struct TraceFile: ~Copyable {
             throw missingEnd(advice)
         }
         let form = isOurs ? expected : origin.form(of: expected, like: line, except: exceptions)
-        try lines.check(line, is: form, cause: origin.difference?.cause, advice: advice)
+        try lines.check(
+            line, is: form, cause: difference?.cause, advice: difference?.advice ?? advice)
     }
 
     private func missingEnd(_ advice: String) -> InputFailure {

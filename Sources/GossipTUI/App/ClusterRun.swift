@@ -136,7 +136,7 @@ struct ClusterRun: Sendable {
     }
 
     /// The report on everything seen so far.
-    var report: RunReport { history.live.report }
+    var report: RunReport { history.live.finalReport }
 
     /// The statistics of everything seen so far, oldest first.
     var stretches: [WatchedRun.Stretch] { history.live.stretches }

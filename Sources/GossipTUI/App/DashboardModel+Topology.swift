@@ -17,7 +17,10 @@ extension DashboardModel {
         let batching = scenario.broadcastProtocol.batching
         for case .change(let change) in commands { change.apply(to: &scenario) }
         let isBatching = !commands.changeTopology
-        guard !isBatching || scenario.broadcastProtocol.batching != batching else { return effect }
+        // Batches lose no value, so in the past they begin a branch like any other command.
+        guard !isBatching || scenario.broadcastProtocol.batching != batching && !state.isPast else {
+            return effect
+        }
         let isJudged = state.hasOutcome && scenario.workload.timeLimit != nil
         // A new run would end the faults that the user has caused.
         let hasOwnFaults =

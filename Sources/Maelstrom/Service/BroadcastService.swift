@@ -44,6 +44,12 @@ public struct BroadcastService: Sendable {
         if let failure = host.failure { throw failure }
     }
 
+    /// Tells a running node that its input has ended.
+    package mutating func stop(at now: Instant) {
+        host.now = now
+        node?.stop(on: &host)
+    }
+
     // MARK: Time
 
     /// The time at which `fireTimers` must be called; nil if no timer is set.

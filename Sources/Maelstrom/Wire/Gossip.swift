@@ -16,7 +16,7 @@ import Engine
 /// those keys still accepts the messages. Replies are gossip too, without `in_reply_to`.
 ///
 /// A protocol's control message is added as `"says": "graft"`, with `"about": [...]` for the
-/// values that it names, and `"numbers": [...]`.
+/// values that it names, `"numbers": [...]`, and a protocol file's `"data": "{'ttl': 3}"`.
 public struct Gossip: Hashable, Sendable {
     /// The purpose of a message, with the list of values that belongs to it.
     public enum Purpose: Hashable, Sendable {
@@ -40,6 +40,7 @@ public struct Gossip: Hashable, Sendable {
         let verb: String
         let named: [JSONValue]
         let numbers: [Int]
+        var data = ""
     }
 
     init(messages: [JSONValue], purpose: Purpose, controlMessage: ControlMessage? = nil) {
@@ -72,7 +73,8 @@ extension Gossip {
             return Message.Content(
                 kind, carrying: values,
                 Engine.ControlMessage(
-                    controlMessage.verb, naming: named, numbers: controlMessage.numbers))
+                    controlMessage.verb, naming: named, numbers: controlMessage.numbers,
+                    data: Array(controlMessage.data.utf8)))
         }
         switch purpose {
         case .dissemination, .repair, .pull:

@@ -212,7 +212,7 @@ struct RequestFields {
             }
             return Gossip.ControlMessage(
                 verb: try string("says"), named: try optionalArray("about") ?? [],
-                numbers: numbers)
+                numbers: numbers, data: body["data"] == nil ? "" : try string("data"))
         }
     }
 

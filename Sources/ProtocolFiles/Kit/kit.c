@@ -7,42 +7,62 @@ static const unsigned char launcher[] = {
 #embed "launch.py"
     , 0};
 
-static const unsigned char generator[] = {
-#embed "gossip_lab/_random.py"
-    , 0};
-
-static const unsigned char context[] = {
-#embed "gossip_lab/_context.py"
-    , 0};
-
-static const unsigned char node[] = {
-#embed "gossip_lab/_node.py"
-    , 0};
-
-static const unsigned char package[] = {
-#embed "gossip_lab/__init__.py"
-    , 0};
-
-static const unsigned char events[] = {
-#embed "gossip_lab/_events.py"
-    , 0};
-
-static const unsigned char program[] = {
-#embed "gossip_lab/_program.py"
-    , 0};
-
-static const unsigned char worker[] = {
-#embed "gossip_lab/_worker.py"
-    , 0};
-
+// Each module follows those that it imports.
 static const struct {
     const char *name;
     const unsigned char *text;
 } modules[] = {
-    {"gossip_lab._random", generator}, {"gossip_lab._context", context},
-    {"gossip_lab._node", node},        {"gossip_lab", package},
-    {"gossip_lab._events", events},    {"gossip_lab._program", program},
-    {"gossip_lab._worker", worker},
+    {"gossip_lab._errors", (const unsigned char[]){
+#embed "gossip_lab/_errors.py"
+    , 0}},
+    {"gossip_lab._random", (const unsigned char[]){
+#embed "gossip_lab/_random.py"
+    , 0}},
+    {"gossip_lab._message", (const unsigned char[]){
+#embed "gossip_lab/_message.py"
+    , 0}},
+    {"gossip_lab._context", (const unsigned char[]){
+#embed "gossip_lab/_context.py"
+    , 0}},
+    {"gossip_lab._node", (const unsigned char[]){
+#embed "gossip_lab/_node.py"
+    , 0}},
+    {"gossip_lab", (const unsigned char[]){
+#embed "gossip_lab/__init__.py"
+    , 0}},
+    {"gossip_lab._fields", (const unsigned char[]){
+#embed "gossip_lab/_fields.py"
+    , 0}},
+    {"gossip_lab._storage", (const unsigned char[]){
+#embed "gossip_lab/_storage.py"
+    , 0}},
+    {"gossip_lab._sets", (const unsigned char[]){
+#embed "gossip_lab/_sets.py"
+    , 0}},
+    {"gossip_lab._events", (const unsigned char[]){
+#embed "gossip_lab/_events.py"
+    , 0}},
+    {"gossip_lab._sources", (const unsigned char[]){
+#embed "gossip_lab/_sources.py"
+    , 0}},
+    {"gossip_lab._shared", (const unsigned char[]){
+#embed "gossip_lab/_shared.py"
+    , 0}},
+    {"gossip_lab._program", (const unsigned char[]){
+#embed "gossip_lab/_program.py"
+    , 0}},
+    {"gossip_lab._output", (const unsigned char[]){
+#embed "gossip_lab/_output.py"
+    , 0}},
+    {"gossip_lab._frames", (const unsigned char[]){
+#embed "gossip_lab/_frames.py"
+    , 0}},
+    {"gossip_lab._host", (const unsigned char[]){
+#embed "gossip_lab/_host.py"
+    , 0}},
+    {"gossip_lab._worker", (const unsigned char[]){
+#embed "gossip_lab/_worker.py"
+    , 0}},
 };
 
 int kit_module_count(void) { return (int)(sizeof modules / sizeof modules[0]); }

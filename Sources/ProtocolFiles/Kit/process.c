@@ -2,9 +2,11 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/socket.h>
 #include <sys/time.h>
 #include <sys/wait.h>
@@ -30,9 +32,11 @@ static char **child_environment(void) {
     while (environ[count] != NULL) count++;
     char **variables = calloc(count + 2, sizeof *variables);
     if (variables == NULL) return NULL;
-    // Of two variables with the same name, the first counts.
     variables[0] = seed;
-    for (size_t index = 0; index < count; index++) variables[index + 1] = environ[index];
+    for (size_t index = 0, next = 1; index < count; index++) {
+        const int is_seed = strncmp(environ[index], seed, strlen(seed) - 1) == 0;
+        if (!is_seed) variables[next++] = environ[index];
+    }
     return variables;
 }
 
@@ -100,3 +104,5 @@ int kit_process_end(kit_process process) {
     close(process.lifeline);
     return WIFSIGNALED(status) && WTERMSIG(status) != SIGKILL ? WTERMSIG(status) : 0;
 }
+
+uintptr_t kit_current_thread(void) { return (uintptr_t)pthread_self(); }

@@ -10,6 +10,19 @@ extension Double {
         return digits > 0 ? "\(start).\(String(scale + rest).dropFirst())" : start
     }
 
+    /// Returns the number with about `digits` significant digits, however large or small it is:
+    /// `50.25`, `123457`, `1.2e-7`.
+    package func significant(_ digits: Int = 4) -> String {
+        guard isNormal else { return isFinite ? "0" : "\(self)" }
+        var (mantissa, exponent) = (self, 0)
+        while abs(mantissa) >= 10 { (mantissa, exponent) = (mantissa / 10, exponent + 1) }
+        while abs(mantissa) < 1 { (mantissa, exponent) = (mantissa * 10, exponent - 1) }
+        let isPlain = (-3...2 * digits).contains(exponent)
+        var text = isPlain ? fixed(max(0, digits - 1 - exponent)) : mantissa.fixed(digits - 1)
+        while text.contains("."), text.last == "0" || text.last == "." { text.removeLast() }
+        return isPlain ? text : "\(text)e\(exponent)"
+    }
+
     /// The number with thousands separators and no decimals: `1,240`.
     package var whole: String { abs(self) < 1e12 ? fixed(0, isGrouped: true) : "no number" }
     package var withOneDecimal: String { fixed(1, isGrouped: true) }

@@ -7,31 +7,32 @@ import Testing
     private struct Relay: ProtocolRunner {
         var limit = UInt8.max
 
-        func handle(_ event: NodeEvent, at node: NodeContext) throws(ProtocolFailure) -> NodeEffects
+        func handle(_ event: NodeEvent, at node: inout NodeContext) throws(ProtocolFailure)
+            -> NodeEffects
         {
-            let count = (node.state.first ?? 0) &+ 1
+            let count = (node.state.checkpoint.first ?? 0) &+ 1
             if count == limit { throw ProtocolFailure("too many", in: "relay.py") }
-            var effects = NodeEffects(state: [count])
-            effects.mark = node.id.index.isMultiple(of: 2) ? "e" : nil
-            effects.links = [NodeID(0)]
+            node.state.checkpoint = [count]
+            var effects = NodeEffects()
+            effects.appearance = (node.id.index.isMultiple(of: 2) ? "e" : nil, [NodeID(0)])
             switch event {
             case .values(let new, _):
-                effects.timers = [.init("send", after: .milliseconds(30), arguments: "\(new[0])")]
+                effects.timers = [.init("send", after: .milliseconds(30), key: new[0].index)]
                 effects.printed = ["got \(new[0])"]
             case .timer(let timer):
-                let values = [ValueID(Int(timer.arguments) ?? 0)]
+                let values = [ValueID(timer.key)]
                 let peer = NodeID(Int(node.seed % UInt64(node.nodeCount)))
                 effects.sends = [.init(ControlMessage("push"), carrying: values, to: peer)]
-            case .start, .message: break
+            case .start, .message, .stop: break
             }
             return effects
         }
 
         func fields(of node: NodeContext) -> [ProtocolField] {
-            [ProtocolField("count", .text("\(node.state[0])"))]
+            [ProtocolField("count", .text("\(node.state.checkpoint[0])"))]
         }
 
-        func report(_ line: PrintedLine) {}
+        func report(_ line: PrintedLine, in scenario: Scenario) {}
 
         func report(_ failure: ProtocolFailure, seed: UInt64) {}
     }

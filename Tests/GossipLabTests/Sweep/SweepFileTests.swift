@@ -144,7 +144,7 @@ import Testing
             #expect(table.outcomes.isEmpty)
             for report in reports { try table.append(report) }
         }
-        let rows = ([RunRow.header] + reports.map(RunRow.text)).map { $0 + "\n" }
+        let rows = ([RunRow.header()] + reports.map { RunRow.text(of: $0) }).map { $0 + "\n" }
         #expect(try String(contentsOfFile: file.path, encoding: .utf8) == rows.joined())
         let failure = try #require(throws: InputFailure.self) {
             try SweepFile(path: file.path, plan: plan, for: .appending)
@@ -195,7 +195,7 @@ import Testing
             idontwant,idontwant-threshold,validation,flood-publish,flood-publish-limit,\
             silent-nodes,retry-interval
             """
-        #expect(RunRow.header == header)
+        #expect(RunRow.header() == header)
     }
 
     @Test func quotesAndLineBreaksStayWithinTheirCell() throws {

@@ -50,6 +50,7 @@ extension NodeEvent {
     package func phrase(naming name: (NodeID) -> String) -> String {
         switch self {
         case .start: return "the start"
+        case .stop: return "the end of the run"
         case .timer(let timer): return "the timer '\(timer.name)'"
         case .values(let new, let source):
             return
@@ -62,6 +63,7 @@ extension NodeEvent {
             ]
             return "the message '\(control.verb)' from \(name(source))"
                 + lists.filter { !$0.1.isEmpty }.map { ", \($0) \($1.listed(atMost: 8))" }.joined()
+                + (control.data.isEmpty ? "" : ", data \(control.dataText.shortened(to: 200))")
         }
     }
 }

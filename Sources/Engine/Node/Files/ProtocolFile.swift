@@ -2,8 +2,8 @@ import Text
 
 /// A protocol that a file defines, with its settings.
 ///
-/// The engine keeps the state of each node as bytes, and a `ProtocolRunner` computes the next
-/// state. So checkpoints, rewinding and branches need nothing of their own.
+/// The engine keeps the state of each node as a `StoredNode`, and a `ProtocolRunner` computes the
+/// next state. So checkpoints, rewinding and branches need nothing of their own.
 package struct ProtocolFile: Hashable, Sendable {
     /// A setting of the protocol, with its value as the user would write it.
     package struct Setting: Hashable, Sendable {
@@ -36,6 +36,16 @@ package struct ProtocolFile: Hashable, Sendable {
         package var repairVerbs: [String] = []
         /// False if starting a node would do nothing.
         package var starts = true
+        /// True if the nodes have a handler for the end of the run.
+        package var stops = false
+        /// False if the nodes ignore the values of clients.
+        package var spreadsValues = true
+        /// The names of the numbers that the code records, except for names that it computes.
+        package var records: [String] = []
+        /// The name of the protocol's class if the file has several; otherwise empty.
+        package var className = ""
+        /// The version of Python that runs the file, such as `3.11`.
+        package var pythonVersion = ""
         /// The paths of the file and of the files beside it that it imports.
         package var paths: [String] = []
 

@@ -1,16 +1,31 @@
 /// The interpreter of a `ProtocolFile`. Its results depend only on its arguments.
 package protocol ProtocolRunner: Sendable {
-    /// Returns the node's state and effects after `event`.
-    func handle(_ event: NodeEvent, at node: NodeContext) throws(ProtocolFailure) -> NodeEffects
+    /// Returns the effects of `event`, and updates the node's `state`.
+    func handle(_ event: NodeEvent, at node: inout NodeContext) throws(ProtocolFailure)
+        -> NodeEffects
 
     /// Returns the fields of the node's state.
     func fields(of node: NodeContext) -> [ProtocolField]
 
-    /// Receives a line that a node has printed.
-    func report(_ line: PrintedLine)
+    /// Receives a line that a node has printed in a run of `scenario`.
+    func report(_ line: PrintedLine, in scenario: Scenario)
 
     /// Receives the failure that has ended a run of `seed`.
     func report(_ failure: ProtocolFailure, seed: UInt64)
+}
+
+/// The state of a node in its runner's format. It is a value, so a copy of a run can continue.
+package struct StoredNode: Sendable {
+    /// The node's fields at some earlier time; empty if that is before its start.
+    package var checkpoint: [UInt8] = []
+    /// The events since the checkpoint.
+    package var history: [UInt8] = []
+    /// The `NodeContext.heldWords` of the latest event.
+    package var heldWords: [UInt64] = []
+    /// The place where the runner may still have the node itself. It only saves time.
+    package var cache: (any AnyObject & Sendable)?
+    /// A number by which the runner tells if `cache` holds this state; 0 before the first event.
+    package var version = 0
 }
 
 /// Everything that a node of a protocol file can know during one event.
@@ -18,8 +33,9 @@ package struct NodeContext: Sendable {
     package let id: NodeID
     package let nodeCount: Int
     package let settings: [ProtocolFile.Setting]
-    /// The node's fields in the runner's format; empty if it has none.
-    package var state: [UInt8] = []
+    package var state = StoredNode()
+    /// The seed that all nodes of the run share.
+    package var runSeed: UInt64 = 0
     package var now = Instant.zero
     /// The seed of the random numbers for this event.
     package var seed: UInt64 = 0
@@ -32,8 +48,8 @@ package struct NodeContext: Sendable {
     package var heldWords: [UInt64] = []
     /// The node has heard of no value with this number or a higher one.
     package var valueLimit = 0
-    /// True if the runner should handle the event twice, to test that the results agree.
-    package var isRepeated = false
+    /// False if `neighbors` and `disconnected` are those of the previous event.
+    package var hasNewConnections = true
 }
 
 /// An event at a node of a protocol file. The node already holds the `new` values.
@@ -43,6 +59,8 @@ package enum NodeEvent: Hashable, Sendable {
     /// Values from a client, if `source` is nil, or from a message without a handler.
     case values(new: [ValueID], source: NodeID?)
     case message(ControlMessage, values: [ValueID], new: [ValueID], source: NodeID)
+    /// The end of the run.
+    case stop
 }
 
 /// The result of a `NodeEvent`.
@@ -61,24 +79,24 @@ package struct NodeEffects: Sendable {
     package struct Timer: Hashable, Sendable {
         package let name: String
         package let delay: TimeSpan
-        /// The handler's arguments in the runner's format.
-        package let arguments: String
+        /// The number under which the runner keeps the handler's arguments.
+        package let key: Int
 
-        package init(_ name: String, after delay: TimeSpan, arguments: String = "") {
-            (self.name, self.delay, self.arguments) = (name, delay, arguments)
+        package init(_ name: String, after delay: TimeSpan, key: Int = 0) {
+            (self.name, self.delay, self.key) = (name, delay, key)
         }
     }
 
-    package var state: [UInt8]
     package var sends: [Send] = []
     package var timers: [Timer] = []
-    /// The character that the map draws beside the node.
-    package var mark: Unicode.Scalar?
-    /// The peers that the node has chosen; nil if it chooses none.
-    package var links: [NodeID]?
+    /// The node's character on the map, and the peers that it has chosen; nil if both are
+    /// unchanged.
+    package var appearance: (mark: Unicode.Scalar?, links: [NodeID]?)?
+    /// The numbers that the node has recorded or, with nil, removed.
+    package var records: [(name: String, number: Double?)] = []
     package var printed: [String] = []
 
-    package init(state: [UInt8]) { self.state = state }
+    package init() {}
 }
 
 /// A line that a node of a protocol file has printed.

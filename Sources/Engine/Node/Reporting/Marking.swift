@@ -51,6 +51,13 @@ package struct Marking: Hashable, Sendable {
         static let noNode = Caption(versions: ["no node is running"], tone: .warning)
     }
 
+    /// Empty groups for the steps of a `Scale`, one for each shade.
+    static var scaleGroups: [Group] {
+        zip("123456789".unicodeScalars, NodeMark.shades).map {
+            Group(mark: NodeMark($0, shade: $1))
+        }
+    }
+
     /// The value that the marks are about; nil if they are about the nodes.
     package var value: ValueID?
     /// The groups, in the order of the legend. No node is in two of them.

@@ -11,6 +11,35 @@ package struct ProtocolMetric: Hashable, Sendable {
     }
 }
 
+/// The metrics of protocol files. The dot in their names tells them from all others.
+extension ProtocolMetric {
+    private static let markPrefix = "mark."
+
+    /// Returns the count, mean, variance, minimum and maximum of a number that nodes record.
+    package static func statistics(of record: String) -> [ProtocolMetric] {
+        ["count", "mean", "variance", "min", "max"].map {
+            ProtocolMetric(
+                "\(record).\($0)", .real, "The \($0) of a recorded number over the live nodes.")
+        }
+    }
+
+    static func nodes(marked symbol: Unicode.Scalar) -> ProtocolMetric {
+        ProtocolMetric(markPrefix + String(symbol), .real, "The live nodes with a mark.")
+    }
+
+    /// Creates the metric with a name such as `estimate.mean` or `mark.L`; nil for any other name.
+    package init?(ofFile name: String) {
+        let candidates =
+            Self.statistics(of: String(name.prefix { $0 != "." }))
+            + name.unicodeScalars.suffix(1).map(Self.nodes)
+        guard let metric = candidates.first(where: { $0.name == name }) else { return nil }
+        self = metric
+    }
+
+    /// Returns true if the metric called `name` counts the nodes with a mark.
+    fileprivate static func countsMarks(_ name: String) -> Bool { name.dropLast() == markPrefix }
+}
+
 /// The values of a protocol's own metrics at one instant.
 package struct ProtocolMetricValues: Hashable, Sendable, ExpressibleByDictionaryLiteral {
     package struct Entry: Hashable, Sendable {
@@ -22,11 +51,16 @@ package struct ProtocolMetricValues: Hashable, Sendable, ExpressibleByDictionary
     /// The values, in the order in which the protocol gave them.
     package var entries: [Entry]
 
-    package init(dictionaryLiteral values: (ProtocolMetric, Double?)...) {
+    package init(dictionaryLiteral values: (ProtocolMetric, Double?)...) { self.init(values) }
+
+    package init(_ values: [(ProtocolMetric, Double?)]) {
         entries = values.map { Entry(metric: $0, value: $1) }
     }
 
     /// The value of the metric called `name`; nil if the protocol has no such metric, or if there
     /// is nothing to measure.
-    package subscript(name: String) -> Double? { entries.first { $0.metric.name == name }?.value }
+    package subscript(name: String) -> Double? {
+        entries.first { $0.metric.name == name }?.value
+            ?? (ProtocolMetric.countsMarks(name) ? 0 : nil)
+    }
 }

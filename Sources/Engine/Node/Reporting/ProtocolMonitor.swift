@@ -16,6 +16,13 @@ protocol ProtocolMonitor: Sendable {
     /// Counts rounds from `now`, because the nodes have switched to the protocol or the user has
     /// broadcast a value.
     mutating func restart(at now: Instant)
+
+    /// The time at which the dashboard's simulation calls `sample` next. A sample is no event, so
+    /// stored sessions do not count it.
+    var nextSample: Instant { get }
+
+    /// Keeps the cluster's state for a chart.
+    mutating func sample(_ cluster: MonitoredCluster)
 }
 
 extension ProtocolMonitor {
@@ -26,6 +33,10 @@ extension ProtocolMonitor {
     mutating func endRound(of cluster: MonitoredCluster) -> RunEnding? { nil }
 
     mutating func restart(at now: Instant) {}
+
+    var nextSample: Instant { .distantFuture }
+
+    mutating func sample(_ cluster: MonitoredCluster) {}
 }
 
 /// The reason why a run that waits for convergence has ended.
@@ -52,7 +63,7 @@ struct MonitoredCluster {
         let lastVerdict: TimeSpan
     }
 
-    let now: Instant
+    var now: Instant
     let broadcastProtocol: BroadcastProtocol
     /// Entry i is node i. A node that was stopped during a switch still runs its former protocol.
     let nodes: [HostedNode]
@@ -70,6 +81,10 @@ struct MonitoredCluster {
     /// Returns the groups of live nodes that can exchange messages from now on; nil if the run has
     /// had no fault, if a fault is due to end, or if it does not wait for convergence. O(links).
     let finalParts: () -> [[NodeID]]?
+    /// False if no value has been broadcast, and clients will broadcast none.
+    let hasValues: Bool
+    /// The number of messages in flight; 0 unless the simulation measures its trace.
+    let inFlightCount: Int
     /// The number of broadcasts, and of messages sent to disseminate them; 0 except in a report.
     var broadcastCount = 0
     var disseminationCount = 0

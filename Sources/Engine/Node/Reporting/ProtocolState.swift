@@ -31,10 +31,12 @@ package struct ProtocolState: Hashable, Sendable {
     }
 
     package var metrics: ProtocolMetricValues = [:]
+    /// False if the run has no values, so that no pane should speak of them.
+    package var hasValues = true
     package var headline: Headline?
     /// One marking for the whole cluster, or one for each recent value.
     package var markings: [Marking] = []
-    /// At most two charts, which replace those of the values and of their latencies.
+    /// The charts that replace the panes about values, the most important first.
     package var charts: [ProtocolChart] = []
     /// Entry i holds the nodes that node i sends to, if the protocol has rearranged its own
     /// topology; nil if it has not.
@@ -46,15 +48,25 @@ package struct ProtocolState: Hashable, Sendable {
     }
 }
 
-/// The course of a quantity over the latest rounds.
+/// The course of a quantity over time.
 package struct ProtocolChart: Hashable, Sendable {
-    /// The quantity at the end of a round.
+    /// The quantity at one instant.
     package struct Sample: Hashable, Sendable {
         package let instant: Instant
-        /// The lowest and the highest value.
-        package let range: ClosedRange<Double>
+        /// The lowest and the highest value; nil if there is none.
+        package let range: ClosedRange<Double>?
         /// True if the quantity is where it should be.
-        package let isOnTarget: Bool
+        package var isOnTarget = false
+        /// The parts of a stacked bar, from the bottom; nil for a plain bar over the `range`.
+        package var parts: [Part]?
+    }
+
+    /// The number of nodes with one mark.
+    package struct Part: Hashable, Sendable {
+        package let symbol: Unicode.Scalar
+        package var count = 0
+        /// The `NodeMark.shade`.
+        package var shade = 0
     }
 
     /// The vertical axis.

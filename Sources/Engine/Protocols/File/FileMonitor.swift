@@ -1,23 +1,46 @@
-/// The observer of a protocol file, which collects the marks and links of its nodes.
+import Text
+
+/// The observer of a protocol file, which collects the numbers, marks and links of its nodes.
 struct FileMonitor: ProtocolMonitor {
-    func state(of cluster: MonitoredCluster) -> ProtocolState {
-        var groups: [Marking.Group] = []
-        var links: [[NodeID]]?
-        for (id, node) in cluster.liveNodes(running: FileNode.self) {
-            if let chosen = node.links {
-                if links == nil { links = Array(repeating: [], count: cluster.nodes.count) }
-                links?[id.index] = chosen
-            }
-            guard let symbol = node.mark else { continue }
-            let place = groups.firstIndex { $0.mark.symbol >= symbol } ?? groups.count
-            if place == groups.count || groups[place].mark.symbol != symbol {
-                groups.insert(Marking.Group(mark: NodeMark(symbol, shade: 0)), at: place)
-            }
-            groups[place].nodes.insert(id)
+    /// The number of samples at which every second one is dropped.
+    private static let historyLength = 240
+
+    /// Samples of the whole run, at equal distances. Only the dashboard keeps them.
+    private(set) var history: [NodeCensus] = []
+    private var interval = TimeSpan.milliseconds(100)
+    private(set) var nextSample = Instant.zero
+
+    mutating func restart(at now: Instant) { if history.isEmpty { nextSample = now } }
+
+    mutating func sample(_ cluster: MonitoredCluster) {
+        if history.count == Self.historyLength {
+            history = stride(from: 0, to: history.count, by: 2).map { history[$0] }
+            interval = interval * 2
         }
-        return ProtocolState(
-            markings: groups.isEmpty ? [] : [Marking(groups: groups)], links: links)
+        history.append(NodeCensus(cluster))
+        nextSample = nextSample + interval
     }
 
-    func report(on cluster: MonitoredCluster) -> ProtocolReport { ProtocolReport() }
+    func report(on cluster: MonitoredCluster) -> ProtocolReport {
+        let census = NodeCensus(cluster)
+        var lines = census.summaries.map { summary in
+            let nodes =
+                "at \(summary.count.grouped) of \(cluster.liveCount.grouped(cluster.nodeNoun))"
+            let text =
+                "mean \(summary.mean.significant(6))  variance \(summary.variance.significant())  "
+                + "min \(summary.range.lowerBound.significant(6))  max \(summary.range.upperBound.significant(6)), \(nodes)"
+            return ProtocolField(
+                summary.name,
+                .text(summary.count == 0 ? "no \(cluster.nodeNoun) has recorded it" : text))
+        }
+        if !census.marks.isEmpty { lines.append(ProtocolField("marks", .text(census.marksText))) }
+        return ProtocolReport(metrics: census.metrics, lines: lines)
+    }
+}
+
+extension NodeCensus {
+    /// The nodes per mark: `L at 1 node, f at 24 nodes`.
+    var marksText: String {
+        marks.map { "\($0.symbol) at \($0.count.grouped("node"))" }.joined(separator: ", ")
+    }
 }

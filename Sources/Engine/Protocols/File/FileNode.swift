@@ -1,20 +1,25 @@
 import HeapModule
+import Text
 
 /// A node of a `ProtocolFile`. It keeps the state and the timers, and has the file's runner handle
 /// each event.
 struct FileNode: DisseminationStrategy {
-    private let file: ProtocolFile
+    private let path: String
+    private let runner: any ProtocolRunner
+    private let declarations: ProtocolFile.Declarations
     private var context: NodeContext
     private var random: RandomStream
     /// The pending timers, which share one timer of the host.
     private var timers = Heap<Ranked<NodeEffects.Timer>>()
     private var timerCount = 0
-    private var eventCount = 0
+    private var isRunning = false
     private var limits = RunawayLimits()
     /// The host's `connectionVersion` for which `context.disconnected` holds; nil for none.
     private var connectionVersion: Int?
     private(set) var mark: Unicode.Scalar?
     private(set) var links: [NodeID]?
+    /// The numbers that the node has recorded.
+    private(set) var records: [(name: String, number: Double)] = []
 
     init(
         id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
@@ -23,7 +28,8 @@ struct FileNode: DisseminationStrategy {
         guard let file = broadcastProtocol.traits.file else {
             preconditionFailure("\(broadcastProtocol.rule.name) is not a protocol file")
         }
-        self.file = file
+        (path, runner) = (file.path, file.runner)
+        declarations = file.declarations ?? ProtocolFile.Declarations()
         context = NodeContext(id: id, nodeCount: nodeCount, settings: file.settings)
         // Drawing from a copy leaves the node's anti-entropy as it is under a built-in rule.
         var copy = random
@@ -33,16 +39,20 @@ struct FileNode: DisseminationStrategy {
     var maySendLater: Bool { !timers.isEmpty }
 
     var estimatedBytes: Int {
-        300 + context.state.count + 100 * timers.count + (links?.bufferBytes ?? 0)
+        300 + context.state.checkpoint.count + context.state.history.count + 100
+            * (timers.count + records.count) + (links?.bufferBytes ?? 0)
             + context.disconnected.bufferBytes
     }
 
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
-        var fields = context.state.isEmpty ? [] : file.runner.fields(of: context)
+        var fields = runner.fields(of: context)
         if let links, let place = fields.firstIndex(where: { $0.name == "links" }),
             case .text(let text) = fields[place].value, !text.contains(":")
         {
             fields[place] = ProtocolField("links", .nodes(links))
+        }
+        fields += records.map {
+            ProtocolField("recorded \($0.name)", .text($0.number.significant()))
         }
         return NodeReport(fields: fields, links: links)
     }
@@ -51,7 +61,13 @@ struct FileNode: DisseminationStrategy {
 
     mutating func start(on host: inout some NodeHost) {
         context.valueLimit = host.values.max().map { $0.index + 1 } ?? 0
-        if file.declarations?.starts != false { handle(.start, on: &host) }
+        (context.runSeed, context.valueSize, isRunning) = (host.runSeed, host.valueSize, true)
+        if declarations.starts { handle(.start, on: &host) }
+    }
+
+    mutating func stop(on host: inout some NodeHost) {
+        if isRunning, declarations.stops { handle(.stop, on: &host) }
+        isRunning = false
     }
 
     mutating func take(_ value: ValueID, on host: inout some NodeHost) {
@@ -90,7 +106,7 @@ struct FileNode: DisseminationStrategy {
     }
 
     private func hasHandler(_ verb: String) -> Bool {
-        file.declarations?.handlers.contains(verb) ?? false
+        declarations.handlers.contains(verb)
     }
 
     private mutating func updateConnections(on host: inout some NodeHost) {
@@ -111,20 +127,18 @@ struct FileNode: DisseminationStrategy {
         if host.isStopped { return }
         (context.now, context.seed) = (host.now, random.next())
         (context.neighbors, context.heldWords) = (host.neighbors, host.values.words)
-        context.valueSize = host.valueSize
-        if connectionVersion != host.connectionVersion { updateConnections(on: &host) }
-        // Most mistakes show in the first events.
-        context.isRepeated = context.id.index < 32 && eventCount < 16 || context.seed % 32 == 0
-        eventCount += 1
+        context.hasNewConnections = connectionVersion != host.connectionVersion
+        if context.hasNewConnections { updateConnections(on: &host) }
         do throws(ProtocolFailure) {
-            let effects = try file.runner.handle(event, at: context)
-            context.state = effects.state
+            let effects = try runner.handle(event, at: &context)
+            remember(effects)
             if let problem = limits.problem(
-                after: event, with: effects, at: context, pendingTimerCount: timers.count)
+                after: event, with: effects, at: context, pendingTimerCount: timers.count,
+                linkCount: links?.count ?? 0, recordCount: records.count)
             {
-                var failure = ProtocolFailure(problem, in: file.path)
+                var failure = ProtocolFailure(problem, in: path)
                 (failure.fields, failure.printed) = (
-                    file.runner.fields(of: context), effects.printed
+                    runner.fields(of: context), effects.printed
                 )
                 throw failure
             }
@@ -140,18 +154,28 @@ struct FileNode: DisseminationStrategy {
 
     // MARK: Effects
 
+    private mutating func remember(_ effects: NodeEffects) {
+        if let appearance = effects.appearance {
+            if links != appearance.links { connectionVersion = nil }
+            (mark, links) = appearance
+        }
+        for (name, number) in effects.records {
+            let place = records.firstIndex { $0.name >= name } ?? records.count
+            if place < records.count, records[place].name == name { records.remove(at: place) }
+            if let number { records.insert((name, number), at: place) }
+        }
+    }
+
     private mutating func perform(
         _ effects: NodeEffects, of event: NodeEvent, on host: inout some NodeHost
     ) {
         log(effects.printed, on: &host)
-        if links != effects.links { connectionVersion = nil }
-        (mark, links) = (effects.mark, effects.links)
+        if case .stop = event { return }
         // A relay is faster, and has the digest of the built-in flood.
         if case .values(let new, let source) = event, new.count == 1,
-            effects.sends.allSatisfy({
-                content(of: $0) == .disseminating(new[0]) && !isReliable($0)
-            }),
-            effects.sends.map(\.destination) == host.neighbors.filter({ $0 != source })
+            effects.sends.allSatisfy({ $0.values == new && !isDeclared($0.controlMessage.verb) }),
+            effects.sends.lazy.map({ $0.destination }).elementsEqual(
+                host.neighbors.lazy.filter { $0 != source })
         {
             host.relay(new[0], excluding: source)
         } else {
@@ -172,15 +196,20 @@ struct FileNode: DisseminationStrategy {
         if timers.min?.time != earliest { arm(on: &host) }
     }
 
+    private func isDeclared(_ verb: String) -> Bool {
+        hasHandler(verb) || declarations.reliableVerbs.contains(verb)
+            || declarations.repairVerbs.contains(verb)
+    }
+
     private func isReliable(_ send: NodeEffects.Send) -> Bool {
-        file.declarations?.reliableVerbs.contains(send.controlMessage.verb) ?? false
+        declarations.reliableVerbs.contains(send.controlMessage.verb)
     }
 
     /// Returns a message. A push without a handler needs no verb, and equals that of a built-in
     /// flood.
     private func content(of send: NodeEffects.Send) -> Message.Content {
         var control = send.controlMessage
-        let isRepair = file.declarations?.repairVerbs.contains(control.verb) ?? false
+        let isRepair = declarations.repairVerbs.contains(control.verb)
         guard isRepair || hasHandler(control.verb) else {
             let isSingle = send.values.count == 1
             return Message.Content(
@@ -209,7 +238,10 @@ extension DisseminationRule {
             },
             decidesWhenToSend: true, file: file,
             settingsPhrase: { _ in
-                file.settings.isEmpty ? "" : " with " + file.assignments.joined(separator: " ")
+                let name = file.declarations?.className ?? ""
+                return (name.isEmpty ? "" : " (class \(name))")
+                    + (file.settings.isEmpty
+                        ? "" : " with " + file.assignments.joined(separator: " "))
             }, validationTime: { _ in .microseconds(Int64((validationSeconds * 1e6).rounded())) },
             adoptDefaults: { $0.antiEntropy = nil },
             strategyType: { _ in FileNode.self }, monitor: FileMonitor())

@@ -46,9 +46,7 @@ extension PushSumMonitor {
     }
 
     private func marking(of averaging: Averaging) -> Marking {
-        var groups = zip("123456789".unicodeScalars, NodeMark.shades).map {
-            Marking.Group(mark: NodeMark($0, shade: $1))
-        }
+        var groups = Marking.scaleGroups
         for case (let index, let estimate?) in averaging.estimates.enumerated() {
             let step = Self.shade(of: estimate, mean: averaging.mean) - NodeMark.shades.lowerBound
             groups[step].nodes.insert(NodeID(index))

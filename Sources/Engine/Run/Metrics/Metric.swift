@@ -95,6 +95,7 @@ package struct Metric: Hashable, Sendable {
     /// Returns the stored value of a finished run; nil also if it does not follow from the report.
     package func value(in outcome: RunOutcome) -> Double? {
         guard self != .residue else { return Self.reachedShare.value(in: outcome).map { 1 - $0 } }
+        guard !path.isEmpty else { return outcome.protocolMetrics[name] }
         return Self.stored.firstIndex(of: self).flatMap { outcome.values[$0] }
     }
 }

@@ -40,7 +40,10 @@ struct MetricsPane: Pane {
         var lines = [StyledText(headline.heading, .title)]
         if let number = headline.number, let result {
             let large = LargeNumber(number: number, unit: headline.unit, glyphs: glyphs)
-            let fits = large.columns <= area.columns && area.rows >= LargeNumber.rows + 2
+            // The large digits have no sign and no exponent.
+            let fits =
+                !number.contains { $0 == "-" || $0 == "e" } && large.columns <= area.columns
+                && area.rows >= LargeNumber.rows + 2
             lines += fits ? large.lines(style: .metric) : [.metric(result)]
         }
         let cost = costLines(within: area.columns)
@@ -57,6 +60,7 @@ struct MetricsPane: Pane {
 
     /// Returns the cost of a value or, for the challenges, of an operation, and its parts.
     private func costLines(within columns: Int) -> [StyledText] {
+        guard snapshot.protocolState.hasValues else { return [snapshot.sentText] }
         let (total, parts) =
             ChallengeLimits.areMeant(for: snapshot.scenario)
             ? operationCost : measuresDeliveries ? duplicateCost : valueCost

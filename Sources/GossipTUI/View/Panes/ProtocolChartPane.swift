@@ -8,8 +8,14 @@ struct ProtocolChartPane: Pane {
 
     /// Creates the pane that replaces `kind`; nil if the protocol has no chart for it.
     init?(replacing kind: PaneKind, in snapshot: ClusterSnapshot) {
-        let pairs = zip([PaneKind.values, .latency], snapshot.protocolState.charts)
-        guard let chart = pairs.first(where: { $0.0 == kind })?.1 else { return nil }
+        let state = snapshot.protocolState
+        // Without values, the statistics view has room for the first chart and the third.
+        let panes: [[PaneKind]] =
+            state.hasValues
+            ? [[.values], [.latency]] : [[.values, .value], [.latency], [.tradeOff]]
+        guard let chart = zip(panes, state.charts).first(where: { $0.0.contains(kind) })?.1 else {
+            return nil
+        }
         self.chart = chart
     }
 

@@ -17,18 +17,24 @@ struct TrafficPane: Pane {
 
     private var statistics: RunFigures { snapshot.statistics }
 
+    /// The figure above the traffic by kind; nil if the cost is per operation.
+    private var total: StyledText? {
+        !snapshot.protocolState.hasValues
+            ? snapshot.sentText : measuresDeliveries ? snapshot.duplicatesText : nil
+    }
+
     var title: String { "traffic ── messages between nodes" + statistics.sinceNote }
 
     func summary(within columns: Int) -> StyledText {
-        if measuresDeliveries {
-            return .joining([snapshot.duplicatesText, lost, rateText], within: columns)
+        if let total {
+            return .joining([total, lost, rateText], within: columns)
         }
         guard let headline else { return .faint("after a few values") }
         return .joining([headline] + costs + [rateText], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        if measuresDeliveries { return drawDuplicates(on: &canvas, in: area) }
+        if let total { return drawKinds(below: total, on: &canvas, in: area) }
         guard let headline else {
             let text = "This pane will show the messages per client operation, after a few values."
             return canvas.write(text, wrappedIn: area)
@@ -49,9 +55,9 @@ struct TrafficPane: Pane {
         drawRate(on: &canvas, in: rest)
     }
 
-    private func drawDuplicates(on canvas: inout Canvas, in area: Rect) {
+    private func drawKinds(below total: StyledText, on canvas: inout Canvas, in area: Rect) {
         var rest = area
-        let first = StyledText.joining([snapshot.duplicatesText, lost], within: area.columns)
+        let first = StyledText.joining([total, lost], within: area.columns)
         canvas.append([first], to: &rest)
         let kinds = KindTable(statistics.traffic)
         canvas.append(kinds.lines(columns: area.columns, rows: rest.rows), to: &rest)
@@ -137,5 +143,13 @@ struct TrafficPane: Pane {
         let newest = Array(statistics.sentPerQuarterSecond.suffix(chart.columns))
         ColumnChart(heights: newest, peak: newest.max() ?? 0).draw(
             on: &canvas, in: chart, style: .bar)
+    }
+}
+
+extension ClusterSnapshot {
+    /// The cost of a run without values: `4,800 messages sent`.
+    var sentText: StyledText {
+        let count = statistics.traffic.serverSendCount
+        return .metric(count.grouped) + .label(count == 1 ? " message sent" : " messages sent")
     }
 }

@@ -1,75 +1,92 @@
-"""The surroundings of a node during one event, and the checks on its effects."""
+"""The surroundings of a node, and the checks on the effects of its handlers."""
 
 from __future__ import annotations
 
 import functools
+import math
 import operator
+import re
 import reprlib
-import struct
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
+from numbers import Real
 from typing import Any, NamedTuple
 
+from ._errors import ProtocolError, is_typo
+from ._message import encode, unboxed
 from ._random import GENERATOR
 
-# The wire has only 64-bit integers. This one announces the bits of a float.
-_FLOAT_MARK = -(1 << 63)
+#: The wire has only 64-bit integers. This one announces the bits of a float.
+FLOAT_MARK = -(1 << 63)
+#: The name of a recorded number, as a regular expression.
+RECORD_NAME = r"[A-Za-z][A-Za-z0-9_-]{0,39}"
 _LONGEST_DELAY = 1e9
+# The variance of the variances of several runs must fit into a float.
+_LARGEST_RECORD = 1e60
 _MAX_EFFECTS = 200_000
 # The default of the lists of `Node.send`. Python has only one empty tuple.
 _ABSENT = ()
 
 
-class ProtocolError(Exception):
-    """A mistake in a protocol. The text says what would be right."""
-
-
-class Message(NamedTuple):
-    """A message from another node."""
-
-    sender: int
-    #: The values that it carries. The node holds them already when the handler runs.
-    values: list[int]
-    #: The values that it names without carrying them.
-    about: list[int]
-    numbers: list[Any]
+class Connections(NamedTuple):
+    #: The neighbours in parts. Ranges keep those of a complete graph small.
+    runs: tuple[Sequence[int], ...] = ()
+    neighbor_count: int = 0
+    disconnected: frozenset[int] = frozenset()
+    value_size: int = 0
 
 
 class Context:
-    """Gives a node its place in the cluster, and collects what it sends and schedules."""
+    """Gives a node its place in the cluster, and collects the effects of one event."""
 
     random = GENERATOR
+    disconnected = property(operator.attrgetter("connections.disconnected"))
+    value_size = property(operator.attrgetter("connections.value_size"))
 
-    def __init__(
-        self,
-        handlers: frozenset[str],
-        id: int,
-        node_count: int,
-        now: float,
-        seed: int,
-        neighbors: list[int],
-        held: tuple[int, int],
-        value_limit: int,
-        value_size: int = 0,
-        disconnected: Iterable[int] = (),
-    ) -> None:
-        """`held` is a number below which the node holds all values, and a mask of the rest."""
+    def __init__(self, handlers: frozenset[str], id: int, node_count: int) -> None:
         self.handlers = handlers
         self.id = id
         self.node_count = node_count
-        self.now = now
-        self.neighbors = neighbors
-        self.disconnected = frozenset(disconnected)
-        self.value_size = value_size
-        self.held_below, self.held_mask = held
-        self.value_limit = value_limit
-        self.sends: list[tuple[int, str, list[int], list[int], list[Any]]] = []
-        self.timers: list[tuple[float, str, tuple[Any, ...]]] = []
-        self.random.seed(seed)
+        self.connections = Connections()
+        #: The values that the node holds: bit i of word w is value 64 * w + i.
+        self.held: dict[int, int] = {}
+        #: The node has heard of no value with this number or a higher one.
+        self.value_limit = 0
+        #: The arguments of the pending timers that have any, by keys from 1.
+        self.arguments: dict[int, tuple[Any, ...]] = {}
+        self.last_key = 0
+        self.begin(0, 0)
+
+    def connect(
+        self, runs: tuple[Sequence[int], ...], disconnected: Iterable[int], value_size: int
+    ) -> None:
+        count = sum(map(len, runs))
+        self.connections = Connections(runs, count, frozenset(disconnected), value_size)
+
+    def begin(self, microseconds: int, seed: int) -> None:
+        """Prepares for the next event."""
+        self.now = microseconds / 1e6
+        #: The receiver, verb, values, named values, numbers and encoded data of each message.
+        self.sends: list[tuple[int, str, Any, Any, Any, str]] = []
+        #: The delay in microseconds, the name, and the key of the arguments of each new timer.
+        self.timers: list[tuple[int, str, int]] = []
+        self.records: dict[str, float] = {}
+        #: This event's own list of the neighbours, which a handler may shuffle or keep.
+        self.listed_neighbors: list[int] | None = None
+        GENERATOR.state, GENERATOR.gauss_next = seed, None
+
+    @property
+    def neighbors(self) -> list[int]:
+        listed = self.listed_neighbors
+        if listed is None:
+            listed = self.listed_neighbors = []
+            for run in self.connections.runs:
+                listed += run
+        return listed
 
     def has(self, value: int) -> bool:
-        value = _integer(value, "has() takes the number of one value")
-        offset = value - self.held_below
-        return value >= 0 and (offset < 0 or self.held_mask >> offset & 1 == 1)
+        if type(value) is not int:
+            value = integer(value, "has() takes the number of one value")
+        return self.held.get(value >> 6, 0) >> (value & 63) & 1 == 1
 
     def peer(self, peer: Any, place: str) -> int:
         if type(peer) is int and 0 <= peer < self.node_count:
@@ -77,25 +94,36 @@ class Context:
         rule = f"{place}: a peer is a number from 0 to {self.node_count - 1}"
         if peer is None:
             raise ProtocolError(f"{rule}, not None, which is the sender of a client's value")
-        number = _integer(peer, rule)
+        number = integer(peer, rule)
         if not 0 <= number < self.node_count:
             raise ProtocolError(f"{rule}, not {number}")
         return number
 
-    def send(self, peer: Any, verb: Any, values: Any, about: Any, numbers: Any) -> None:
-        peer = self.peer(peer, "send()")
+    def send(
+        self, peer: Any, verb: Any, values: Any, about: Any, numbers: Any, data: dict[str, Any]
+    ) -> None:
+        if type(peer) is not int or not 0 <= peer < self.node_count:
+            peer = self.peer(peer, "send()")
         # An empty batch is a message of values, too.
         is_batch = values is not _ABSENT
-        values = _values(values, "values") if is_batch else []
-        about = [] if about is _ABSENT else _values(about, "about")
-        numbers = [] if numbers is _ABSENT else list(map(_number, _listed(numbers, "numbers")))
-        if not isinstance(verb, str) or verb not in self.handlers:
-            self._check_unhandled(verb, is_batch and not about and not numbers)
+        if is_batch:
+            values = _values(values, "values")
+        if about is not _ABSENT:
+            about = _values(about, "about")
+        if numbers is not _ABSENT:
+            numbers = _numbers(numbers, data)
+        if type(verb) is not str or verb not in self.handlers:
+            if not isinstance(verb, str):
+                raise ProtocolError(
+                    f"send(): the verb is a word such as 'push', not {reprlib.repr(verb)}; "
+                    "write send(peer, 'push', values=[value])"
+                )
+            _check_verb(verb, self.handlers, is_batch and not (about or numbers or data))
         for value in values:
             if not self.has(value):
                 raise ProtocolError(
-                    f"send(): n{self.id} does not hold value {value}; "
-                    "about= names a value without carrying it"
+                    f"send(): n{self.id} does not hold value {value}; about= names a value without "
+                    "carrying it, and other data takes any other name"
                 )
         for value in about:
             if not 0 <= value < self.value_limit:
@@ -103,27 +131,14 @@ class Context:
                     f"send(): n{self.id} has not heard of a value {value}; "
                     "numbers= is for other numbers"
                 )
-        self.sends.append((peer, verb, values, about, numbers))
+        if data and data.pop("sender", self.id) != self.id:
+            raise ProtocolError("send(): every message has a sender already: write origin=")
+        self.sends.append((peer, verb, values, about, numbers, encode(data) if data else ""))
         if len(self.sends) > _MAX_EFFECTS:
             raise _too_many("messages")
 
-    def _check_unhandled(self, verb: Any, has_only_values: bool) -> None:
-        """Allows a verb without a handler if `on_value` gets everything that it carries."""
-        if not isinstance(verb, str):
-            raise ProtocolError(
-                f"send(): the verb is a word such as 'push', not {reprlib.repr(verb)}; "
-                "write send(peer, 'push', values=[value])"
-            )
-        for name in ("message", "receive"):
-            if name in self.handlers:
-                raise ProtocolError(
-                    f"on_{name} does not get the verb {verb!r}: name its handler on_{verb}"
-                )
-        if not has_only_values or _resembles(verb, self.handlers):
-            raise self._unhandled("verb", verb, "message")
-
     def after(self, seconds: Any, name: Any, arguments: tuple[Any, ...]) -> None:
-        if not isinstance(seconds, (int, float)) or not 0 <= seconds <= _LONGEST_DELAY:
+        if not isinstance(seconds, (float, int, Real)) or not 0 <= float(seconds) <= _LONGEST_DELAY:
             raise ProtocolError(
                 f"after(): the delay is 0 or more seconds, not {reprlib.repr(seconds)}"
             )
@@ -132,21 +147,60 @@ class Context:
                 "after(): give the timer's name as text, such as after(0.1, 'retry') for on_retry"
             )
         if name not in self.handlers:
-            raise self._unhandled("timer", name, "*numbers" if arguments else "")
-        self.timers.append((seconds, name, arguments))
+            raise _unhandled("timer", name, "*numbers" if arguments else "", self.handlers)
+        key = 0
+        if arguments:
+            key = self.last_key = self.last_key + 1
+            self.arguments[key] = arguments
+        self.timers.append((round(float(seconds) * 1e6), name, key))
         if len(self.timers) > _MAX_EFFECTS:
             raise _too_many("timers")
 
-    def _unhandled(self, kind: str, name: str, parameter: str) -> ProtocolError:
-        if name in ("start", "value"):
-            return ProtocolError(f"on_{name} has a meaning of its own: rename the {kind} {name!r}")
-        for known in self.handlers:
-            if name == f"on_{known}" or is_typo(name, known):
-                return ProtocolError(f"there is no {kind} {name!r}; did you mean {known!r}?")
-        signature = ", ".join(filter(None, ["self", parameter]))
-        return ProtocolError(
-            f"the {kind} {name!r} has no handler: add 'def on_{name}({signature})'"
-        )
+    def record(self, name: Any, number: Any) -> None:
+        if not isinstance(name, str) or not _is_record_name(name):
+            raise ProtocolError(
+                "record(name, number): the name is a word of up to 40 letters, digits, '_' and "
+                f"'-', such as 'estimate', not {reprlib.repr(name)}"
+            )
+        number = unboxed(number)
+        if number is None:
+            self.records[name] = math.nan
+        elif isinstance(number, (float, int, Real)) and abs(float(number)) < _LARGEST_RECORD:
+            self.records[name] = float(number)
+        else:
+            raise ProtocolError(
+                f"record({name!r}, number) takes a finite number below {_LARGEST_RECORD}, or None "
+                f"for no number, not {reprlib.repr(number)}; self.mark counts the nodes by state"
+            )
+
+
+@functools.lru_cache(maxsize=256)
+def _is_record_name(name: str) -> bool:
+    return re.fullmatch(RECORD_NAME, name) is not None
+
+
+@functools.lru_cache(maxsize=256)
+def _check_verb(verb: str, handlers: frozenset[str], has_only_values: bool) -> None:
+    """Allows a verb without a handler if `on_value` gets everything that it carries."""
+    if verb in handlers:
+        return
+    for name in ("message", "receive"):
+        if name in handlers:
+            raise ProtocolError(
+                f"on_{name} does not get the verb {verb!r}: name its handler on_{verb}"
+            )
+    if not has_only_values or any(is_typo(verb, name) for name in handlers - {"stop"}):
+        raise _unhandled("verb", verb, "message", handlers)
+
+
+def _unhandled(kind: str, name: str, parameter: str, handlers: frozenset[str]) -> ProtocolError:
+    if name in ("start", "value"):
+        return ProtocolError(f"on_{name} has a meaning of its own: rename the {kind} {name!r}")
+    for known in handlers:
+        if name == f"on_{known}" or is_typo(name, known):
+            return ProtocolError(f"there is no {kind} {name!r}; did you mean {known!r}?")
+    signature = ", ".join(filter(None, ["self", parameter]))
+    return ProtocolError(f"the {kind} {name!r} has no handler: add 'def on_{name}({signature})'")
 
 
 def _too_many(effects: str) -> ProtocolError:
@@ -155,41 +209,7 @@ def _too_many(effects: str) -> ProtocolError:
     )
 
 
-def is_typo(word: str, intended: str) -> bool:
-    """Returns true if the words differ in case, by one letter, or by the order of two letters."""
-    word, intended = word.lower(), intended.lower()
-    if len(word) < 3 or len(word) == len(intended) and sorted(word) == sorted(intended):
-        return sorted(word) == sorted(intended)
-    short, long = sorted((word, intended), key=len)
-    return any(long[:place] + long[place + 1 :] == short for place in range(len(long)))
-
-
-@functools.lru_cache(maxsize=256)
-def _resembles(verb: str, handlers: frozenset[str]) -> bool:
-    return any(is_typo(verb, name) for name in handlers)
-
-
-def encode_numbers(numbers: list[Any]) -> list[int]:
-    """Returns integers and floats as the integers that a message holds."""
-    encoded = []
-    for number in numbers:
-        if isinstance(number, float):
-            encoded += [_FLOAT_MARK, *struct.unpack("q", struct.pack("d", number))]
-        else:
-            encoded.append(number)
-    return encoded
-
-
-def decode_numbers(encoded: list[int]) -> list[Any]:
-    """The inverse of `encode_numbers`."""
-    rest = iter(encoded)
-    return [
-        struct.unpack("d", struct.pack("q", next(rest, 0)))[0] if number == _FLOAT_MARK else number
-        for number in rest
-    ]
-
-
-def _integer(value: Any, rule: str) -> int:
+def integer(value: Any, rule: str) -> int:
     try:
         return int(operator.index(value))
     except TypeError:
@@ -207,17 +227,28 @@ def _listed(elements: Any, name: str) -> list[Any]:
 
 
 def _values(values: Any, name: str) -> list[int]:
-    listed = _listed(values, name)
+    listed = values[:] if type(values) is list else _listed(values, name)
     for value in listed:
         if type(value) is not int:
-            return [_integer(value, f"send(): {name}= lists values by number") for value in listed]
+            rule = f"send(): give other data a name, as in ttl=3; {name}= lists values by number"
+            return [integer(value, rule) for value in listed]
     return listed
 
 
-def _number(number: Any) -> Any:
-    if isinstance(number, float):
-        return float(number)
-    number = _integer(number, "send(): numbers= lists integers and floats")
-    if not _FLOAT_MARK < number < -_FLOAT_MARK:
-        raise ProtocolError("send(): an integer in numbers= must fit into 63 bits and a sign")
-    return number
+def _numbers(numbers: Any, data: dict[str, Any]) -> list[Any]:
+    """Returns a list of 64-bit integers and floats. Any other collection moves into `data`."""
+    if type(numbers) is not list and isinstance(numbers, Mapping):
+        data["numbers"] = numbers
+        return []
+    listed, converted = _listed(numbers, "numbers"), list[Any]()
+    for number in listed:
+        if type(number) is not int:
+            number = unboxed(number)
+        if isinstance(number, float):
+            converted.append(float(number))
+        elif isinstance(number, int) and FLOAT_MARK < number < -FLOAT_MARK:
+            converted.append(int(number))
+        else:
+            data["numbers"] = listed
+            return []
+    return converted

@@ -1,23 +1,35 @@
-"""A node as a pure function: a stored state and an event go in, a state and effects come out."""
+"""A running node: the calls of its handlers, and its checkpoints."""
 
 from __future__ import annotations
 
-import pickle
+import collections
+import copy
 import reprlib
 import unicodedata
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from typing import Any
 
-from ._context import Context, Message, ProtocolError
+from ._context import Context
+from ._errors import DefinitionError, ProtocolError
+from ._fields import fields_of, slot_names
+from ._message import ATOMS, Message
 from ._node import GIVEN, Node
+from ._sets import SetRebuilder
+from ._storage import Storage
 
 SCALARS = (bool, int, float, str)
+# The flag of a code object that takes *args.
+_VARIADIC = 0x04
+# The attributes of a context that outlast an event.
+_LASTING = ("connections", "held", "arguments", "last_key", "now")
 
 
 def handler_names(protocol: type[Node]) -> frozenset[str]:
     """Returns the verbs and timers that the class handles."""
     names = (name for name in dir(protocol) if name.startswith("on_"))
     handled = {name[3:] for name in names if callable(getattr(protocol, name))}
+    if protocol.on_stop is Node.on_stop:
+        handled.remove("stop")
     return frozenset(handled - {"start", "value"})
 
 
@@ -32,106 +44,132 @@ def settings_of(protocol: type[Node]) -> dict[str, Any]:
     }
 
 
-def restore(protocol: type[Node], state: bytes, context: Context) -> Node:
-    """Returns the node that has `state`, which is empty for a node without fields."""
-    node = protocol.__new__(protocol)
-    if state:
-        node.__dict__ = pickle.loads(state)
-    node._context = context
-    return node
+def takes(handler: Any, count: int) -> bool:
+    """Returns false if a function cannot be called with `count` arguments, including self."""
+    code = getattr(handler, "__code__", None)
+    if code is None or code.co_flags & _VARIADIC:
+        return True
+    return bool(code.co_argcount - len(handler.__defaults__ or ()) <= count <= code.co_argcount)
 
 
-def handle(node: Node, event: Sequence[Any]) -> None:
-    """Runs the handlers of an event, which is one of
+def check_signature(protocol: type[Node], name: str, signature: str) -> None:
+    """Raises an error unless `on_NAME` can be called with the arguments in `signature`."""
+    handler = getattr(protocol, "on_" + name)
+    if not takes(handler, signature.count(",") + 1):
+        clash = ", or its timer needs another name than the verb" * (signature == "self, message")
+        text = f"the handler must be 'def on_{name}({signature})'{clash}"
+        raise DefinitionError(text, handler.__code__)
 
-    ("start",)
-    ("timer", name, arguments)
-    ("message", new values, sender, verb, values, about, numbers)
-    ("values", new values, sender)
-    """
-    neighbor_count = len(node.neighbors)
-    kind = event[0]
-    if kind == "start":
-        _initialize(node)
+
+class LiveNode:
+    """A node with its context. An event is `context.begin`, its handlers, and `end_event`."""
+
+    def __init__(self, protocol: type[Node], context: Context, storage: Storage) -> None:
+        self.node = protocol.__new__(protocol)
+        self.node._context = self.context = context
+        self.storage = storage
+        self.sets = SetRebuilder(storage.indices)
+        self.event_count = 0
+        #: True if the latest event has changed the mark or the links.
+        self.has_new_appearance = False
+        self._shown: tuple[str | None, list[Any] | None] = (None, None)
+
+    def start(self) -> None:
+        node, protocol = self.node, type(self.node)
+        protocol.__init__(node)
+        # The __init__ of a dataclass hides each setting behind a field with its default.
+        if fields := getattr(protocol, "__dataclass_fields__", None):
+            for name, value in settings_of(protocol).items():
+                if name in fields and vars(node).get(name) == fields[name].default:
+                    setattr(node, name, value)
         node.on_start()
-    elif kind == "timer":
-        getattr(node, "on_" + event[1])(*event[2])
-    else:
-        if kind == "message":
-            getattr(node, "on_" + event[3])(Message(event[2], *event[4:]))
-        for value in event[1]:
-            node.on_value(value, event[2])
-    if len(node.neighbors) != neighbor_count:
-        raise ProtocolError(f"self.neighbors cannot be changed: {GIVEN['neighbors']}")
+
+    def deliver(self, verb: str, message: Message, new_values: list[int]) -> None:
+        try:
+            getattr(self.node, "on_" + verb)(message)
+        except TypeError:
+            check_signature(type(self.node), verb, "self, message")
+            raise
+        for value in new_values:
+            self.node.on_value(value, message.sender)
+
+    def fire(self, name: str, key: int) -> None:
+        arguments = self.context.arguments.pop(key, ())
+        try:
+            getattr(self.node, "on_" + name)(*arguments)
+        except TypeError:
+            names = [f"number{place + 1}" for place in range(len(arguments))]
+            check_signature(type(self.node), name, ", ".join(["self", *names]))
+            raise
+
+    def end_event(self) -> None:
+        context = self.context
+        self.event_count += 1
+        mark, links = self.node.mark, self.node.links
+        if links is not None and not isinstance(links, (list, set, dict, Iterable)):
+            raise ProtocolError(
+                f"self.links is a list, set or dict of peers, or None, not {reprlib.repr(links)}"
+            )
+        shown = (None if mark is None else str(mark), None if links is None else list(links))
+        self.has_new_appearance, self._shown = shown != self._shown, shown
+        if context.listed_neighbors is not None:
+            if len(context.listed_neighbors) != context.connections.neighbor_count:
+                raise ProtocolError(f"self.neighbors cannot be changed: {GIVEN['neighbors']}")
+            context.listed_neighbors = None
+        for _, _, key in context.timers:
+            if key and not ATOMS.issuperset(map(type, context.arguments[key])):
+                context.arguments[key] = _copied(context.arguments[key])
+
+    def appearance(self) -> tuple[str | None, list[int] | None]:
+        """Returns the mark and the links that the map draws."""
+        mark, links = self._shown
+        if mark and (
+            len(mark) > 1
+            or not mark.isprintable()
+            or unicodedata.combining(mark)
+            or unicodedata.east_asian_width(mark) in "WF"
+        ):
+            raise ProtocolError(
+                f"self.mark is one narrow character such as 'L', or None, not {reprlib.repr(mark)}"
+            )
+        return mark, links and sorted({self.context.peer(peer, "self.links") for peer in links})
+
+    def checkpoint(self) -> bytes:
+        """Returns the node's state as bytes, and continues from those.
+
+        A restored set may have another order, so the straight run must use it, too.
+        """
+        fields = fields_of(self.node)
+        lasting = [getattr(self.context, name) for name in _LASTING]
+        try:
+            stored = self.storage.dump((fields, lasting, self.event_count, self._shown), self.node)
+            self.restore(stored)
+        except Exception:
+            for name, value in fields.items():
+                self.storage.check(value, f"self.{name}", self.node)
+            self.storage.check(self.context.arguments, "a timer's argument", self.node)
+            raise
+        return stored
+
+    def restore(self, stored: bytes) -> None:
+        node: Any = self.node
+        fields, lasting, self.event_count, self._shown = self.storage.load(stored, node)
+        for name in slot_names(node.__class__):
+            if name in fields:
+                setattr(node, name, fields.pop(name))
+        node.__dict__ = fields
+        for name, value in zip(_LASTING, lasting):
+            setattr(self.context, name, value)
+        self.sets = SetRebuilder(self.storage.indices)
 
 
-def _initialize(node: Node) -> None:
-    protocol = type(node)
-    protocol.__init__(node)
-    # The __init__ of a dataclass hides each setting behind a field with its default.
-    if fields := getattr(protocol, "__dataclass_fields__", None):
-        for name, value in settings_of(protocol).items():
-            if name in fields and vars(node).get(name) == fields[name].default:
-                setattr(node, name, value)
-
-
-def store(node: Node) -> bytes:
-    """Returns the node's fields as bytes."""
-    fields = node.__dict__
-    try:
-        return pickle.dumps(fields, 4) if fields else b""
-    except Exception:
-        for name, value in fields.items():
-            stored(value, f"self.{name}")
-        raise
-
-
-def stored(value: Any, name: str) -> bytes:
-    """Returns `value` as bytes. `name` stands for it in an error."""
-    try:
-        return pickle.dumps(value, 4)
-    except Exception as error:
-        raise ProtocolError(
-            f"{name} cannot be stored, which rewinding needs ({error}): "
-            "keep only data in it, and no lambda, iterator or open file"
-        ) from None
-
-
-def mark_of(node: Node) -> str | None:
-    """Returns the character that the map draws."""
-    if node.mark is None or node.mark == "":
-        return None
-    mark = str(node.mark)
-    if len(mark) == 1 and mark.isprintable() and not unicodedata.combining(mark):
-        if unicodedata.east_asian_width(mark) not in "WF":
-            return mark
-    raise ProtocolError(
-        f"self.mark is one narrow character such as 'L', or None, not {reprlib.repr(node.mark)}"
-    )
-
-
-def links_of(node: Node) -> list[int] | None:
-    """Returns the peers that the node has chosen."""
-    links = node.links
-    if links is None:
-        return None
-    if not isinstance(links, Iterable):
-        raise ProtocolError(
-            f"self.links is a list, set or dict of peers, or None, not {reprlib.repr(links)}"
-        )
-    return sorted({node._context.peer(peer, "self.links") for peer in links})
-
-
-def fields_of(node: Node) -> list[tuple[str, str]]:
-    """Returns the node's fields as short texts."""
-    writer = reprlib.Repr()
-    writer.maxlist = writer.maxset = writer.maxdict = writer.maxtuple = writer.maxdeque = 24
-    writer.maxlevel, writer.maxstring, writer.maxother = 3, 80, 200
-    return [(name, _text(value, writer)[:400]) for name, value in list(vars(node).items())[:64]]
-
-
-def _text(value: Any, writer: reprlib.Repr) -> str:
-    if isinstance(value, float):
-        return f"{value:.6g}"
-    # A defaultdict or a Counter would spend the line on its type.
-    return writer.repr(dict(value) if isinstance(value, dict) else value)
+def _copied(value: Any) -> Any:
+    """Returns a copy of nested containers, with the same objects in them."""
+    kind = type(value)
+    if kind in (list, tuple, set):
+        return kind(map(_copied, value))
+    if isinstance(value, dict):
+        value = copy.copy(value)
+        for key in list(value):
+            value[key] = _copied(value[key])
+    return copy.copy(value) if kind in (collections.deque, bytearray) else value

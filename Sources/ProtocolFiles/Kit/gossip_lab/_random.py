@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import random
+from collections.abc import Callable
 from typing import Any
 
 _MASK = (1 << 64) - 1
@@ -16,6 +17,12 @@ class SplitMix64(random.Random):
     def seed(self, a: Any = 0, version: int = 2) -> None:
         self.state = hash(a or 0) & _MASK
         self.gauss_next = None
+
+    def getstate(self) -> Any:
+        return self.state, self.gauss_next
+
+    def setstate(self, state: Any) -> None:
+        self.state, self.gauss_next = state
 
     def getrandbits(self, k: int) -> int:
         if k > 64:
@@ -35,3 +42,20 @@ class SplitMix64(random.Random):
 
 #: The generator of whichever node is handling an event.
 GENERATOR = SplitMix64()
+
+
+class RandomModule:
+    """Redirects the functions of the module `random` to a generator that can be exchanged."""
+
+    def __init__(self, generator: random.Random) -> None:
+        self.generator = generator
+        for name in random.__all__:
+            if hasattr(generator, name):
+                setattr(random, name, self._function(name))
+
+    def _function(self, name: str) -> Callable[..., Any]:
+        def function(*arguments: Any, **options: Any) -> Any:
+            return getattr(self.generator, name)(*arguments, **options)
+
+        function.__module__, function.__name__, function.__qualname__ = "random", name, name
+        return function

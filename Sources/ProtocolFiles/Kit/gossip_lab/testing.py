@@ -13,20 +13,23 @@ import dataclasses
 import heapq
 import itertools
 import math
-import pickle
-from collections.abc import Iterable, Mapping
+import random
+import sys
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any, Generic, TypeVar, cast
 
 from . import _events
-from ._context import Context, ProtocolError
+from ._context import Context
+from ._errors import ProtocolError
+from ._message import received
 from ._node import Node
 from ._random import SplitMix64
+from ._storage import Storage
 
 __all__ = ["Driver", "Sent"]
 
 _Protocol = TypeVar("_Protocol", bound=Node)
 
-# A node's values are a bit mask.
 _VALUE_LIMIT = 1_000_000
 _MAX_TIMERS_PER_INSTANT = 10_000
 
@@ -40,6 +43,8 @@ class Sent:
     values: list[int] = dataclasses.field(default_factory=list)
     about: list[int] = dataclasses.field(default_factory=list)
     numbers: list[float] = dataclasses.field(default_factory=list)
+    #: The data under other names, such as `{"colour": "red"}`.
+    data: dict[str, Any] = dataclasses.field(default_factory=dict)
 
 
 class Driver(Generic[_Protocol]):
@@ -55,6 +60,8 @@ class Driver(Generic[_Protocol]):
     sent: list[Sent]
     #: The peers that are down or behind a cut. A test may change the set.
     disconnected: set[int]
+    #: The numbers that the node has recorded.
+    records: dict[str, float]
 
     def __init__(
         self,
@@ -75,6 +82,8 @@ class Driver(Generic[_Protocol]):
             if not 0 <= number < node_count:
                 raise ValueError(f"a cluster of {node_count} has no node {number}: set node_count=")
         self._value_size, self.disconnected = value_size, set()
+        names = dict.fromkeys(kind.__module__ for kind in protocol.__mro__ if kind is not object)
+        self._storage = Storage(sys.modules[name] for name in names if name in sys.modules)
         self._seeds = SplitMix64(seed)
         self._microseconds = 0
         self._ranks = itertools.count()
@@ -83,14 +92,21 @@ class Driver(Generic[_Protocol]):
 
     def restart(self) -> list[Sent]:
         """Replaces the node as a crash does: its fields, values and timers are lost."""
-        self._held = self._value_limit = 0
-        self._timers: list[tuple[int, int, str, bytes]] = []
-        self.node = cast(_Protocol, _events.restore(self._protocol, b"", self._context()))
-        return self._handle("start")
+        self._timers: list[tuple[int, int, str, int]] = []
+        context = Context(self._handlers, self._id, self._node_count)
+        self._live = _events.LiveNode(self._protocol, context, self._storage)
+        self.node, self.records = cast(_Protocol, self._live.node), {}
+        # Creating a node takes a seed, so that each seed keeps the results of version 0.8.0.
+        self._seeds.getrandbits(64)
+        return self._handle(self._live.start)
+
+    def stop(self) -> None:
+        """Ends the run, which calls `on_stop`."""
+        self._handle(self.node.on_stop)
 
     def broadcast(self, value: int) -> list[Sent]:
         """Gives the node a client's value."""
-        return self._handle("values", self._learn([value], []), None)
+        return self._handle(self._take, self._learn([value], []), None)
 
     def receive(
         self,
@@ -98,18 +114,20 @@ class Driver(Generic[_Protocol]):
         verb: str,
         values: Iterable[int] = (),
         about: Iterable[int] = (),
-        numbers: Iterable[float] = (),
+        numbers: Iterable[Any] = (),
+        **data: Any,
     ) -> list[Sent]:
         """Delivers a message from another node."""
-        # A peer that holds all values sends it, so the checks of `send` apply.
-        everything = (_VALUE_LIMIT, 0)
-        peer = Context(self._handlers, sender, self._node_count, 0, 0, [], everything, _VALUE_LIMIT)
-        peer.send(peer.peer(sender, "receive()"), verb, values, about, numbers)
-        message = peer.sends[0]
-        new = self._learn(message[2], message[3])
+        # A peer sends it, so the checks of `send` apply.
+        peer = _Peer(self._handlers, sender, self._node_count)
+        peer.value_limit = _VALUE_LIMIT
+        peer.send(peer.peer(sender, "receive()"), verb, values, about, numbers, data)
+        _, _, values, about, numbers, text = peer.sends[0]
+        message = received(sender, list(values), list(about), list(numbers), text)
+        new = self._learn(message.values, message.about)
         if verb in self._handlers:
-            return self._handle("message", new, *message)
-        return self._handle("values", new, sender)
+            return self._handle(self._live.deliver, verb, message, new)
+        return self._handle(self._take, new, sender)
 
     def advance(self, seconds: float) -> list[Sent]:
         """Moves the clock forward, and fires each timer at its time."""
@@ -119,58 +137,63 @@ class Driver(Generic[_Protocol]):
         sent: list[Sent] = []
         fired = 0
         while self._timers and self._timers[0][0] <= end:
-            deadline, _, name, arguments = heapq.heappop(self._timers)
+            deadline, _, name, key = heapq.heappop(self._timers)
             fired = fired + 1 if deadline == self._microseconds else 1
             if fired > _MAX_TIMERS_PER_INSTANT:
                 raise ProtocolError(f"timers without end: give {name!r} a longer delay")
             self._microseconds = deadline
-            sent += self._handle("timer", name, pickle.loads(arguments))
+            sent += self._handle(self._live.fire, name, key)
         self._microseconds = end
         self.node._context.now = end / 1e6
         return sent
 
     def _learn(self, values: list[int], about: list[int]) -> list[int]:
         """Gives the node `values`, and returns those that are new."""
-        new = []
+        context, new = self._live.context, []
         for value in values:
             if not 0 <= value < _VALUE_LIMIT:
                 raise ValueError(f"a value is a number from 0 to {_VALUE_LIMIT - 1}, not {value}")
-            if not self._held >> value & 1:
-                self._held |= 1 << value
+            if not context.has(value):
+                context.held[value >> 6] = context.held.get(value >> 6, 0) | 1 << (value & 63)
                 new.append(value)
-        self._value_limit = max(self._value_limit, 1 + max(values + about, default=-1))
+        context.value_limit = max(context.value_limit, 1 + max(values + about, default=-1))
         return new
 
-    def _context(self) -> Context:
-        return Context(
-            self._handlers,
-            self._id,
-            self._node_count,
-            self._microseconds / 1e6,
-            self._seeds.getrandbits(64),
-            list(self._neighbors),
-            (0, self._held),
-            self._value_limit,
-            self._value_size,
-            self.disconnected,
-        )
+    def _take(self, values: list[int], sender: int | None) -> None:
+        for value in values:
+            self.node.on_value(value, sender)
 
-    def _handle(self, *event: Any) -> list[Sent]:
-        node = self.node
-        node._context = context = self._context()
-        _events.handle(node, event)
-        # These raise an error for a mark or links that the map could not draw.
-        _events.mark_of(node)
-        _events.links_of(node)
-        for seconds, name, arguments in context.timers:
-            deadline = self._microseconds + round(seconds * 1e6)
-            stored = _events.stored(arguments, "a timer's argument")
-            heapq.heappush(self._timers, (deadline, next(self._ranks), name, stored))
-        # As in a run, the next event gets a copy of the fields.
-        node.__dict__ = vars(_events.restore(self._protocol, _events.store(node), context))
-        sent = [Sent(*send) for send in context.sends]
+    def _handle(self, handler: Callable[..., None], *arguments: Any) -> list[Sent]:
+        live, context = self._live, self._live.context
+        seed, outer_state = hash(self._seeds.getrandbits(64)), random.getstate()
+        context.connect((self._neighbors,), self.disconnected, self._value_size)
+        context.begin(self._microseconds, seed)
+        random.seed(seed)
+        try:
+            handler(*arguments)
+        finally:
+            random.setstate(outer_state)
+        live.end_event()
+        # These raise an error for anything that a run could not draw or store.
+        live.appearance()
+        live.checkpoint()
+        for delay, name, key in context.timers:
+            heapq.heappush(self._timers, (self._microseconds + delay, next(self._ranks), name, key))
+        records = {**self.records, **context.records}
+        self.records = {name: number for name, number in records.items() if not math.isnan(number)}
+        sent = []
+        for peer, verb, values, about, numbers, text in context.sends:
+            message = received(self._id, list(values), list(about), list(numbers), text)
+            sent.append(Sent(peer, verb, *message[1:], data=vars(message)))
         self.sent += sent
         return sent
+
+
+class _Peer(Context):
+    """The context of a node that holds all values."""
+
+    def has(self, value: int) -> bool:
+        return 0 <= value < _VALUE_LIMIT
 
 
 def _configured(protocol: type[Node], settings: Mapping[str, Any]) -> type[Node]:

@@ -2,6 +2,7 @@
 #define CPROTOCOLKIT_H
 
 #include <stddef.h>
+#include <stdint.h>
 
 // The number of the kit's Python modules.
 int kit_module_count(void);
@@ -32,5 +33,8 @@ int kit_process_send(kit_process process, const void *bytes, size_t count);
 
 // Ends the process and its children, and waits for it. Returns the signal that had ended it, or 0.
 int kit_process_end(kit_process process);
+
+/// Returns a number that tells the calling thread from the others.
+uintptr_t kit_current_thread(void);
 
 #endif

@@ -1,27 +1,7 @@
 import Engine
 import JSON
 
-/// The replies of a Python process, which has checked the nodes and values in them.
-extension NodeEffects {
-    init(_ json: JSONValue, state: [UInt8]) {
-        self.init(state: state)
-        sends = json[0].elements.map { send in
-            let control = ControlMessage(
-                send[1].text, naming: send[3].integers.map(ValueID.init), numbers: send[4].integers)
-            return Send(
-                control, carrying: send[2].integers.map(ValueID.init),
-                to: NodeID(send[0].integer ?? 0))
-        }
-        timers = json[1].elements.map { timer in
-            let delay = TimeSpan.microseconds(Int64(timer[0].integer ?? 0))
-            return Timer(timer[1].text, after: delay, arguments: timer[2].text)
-        }
-        mark = json[2].text.unicodeScalars.first
-        if case .array = json[3] { links = json[3].integers.map { NodeID($0) } }
-        printed = json[4].elements.map(\.text)
-    }
-}
-
+/// The replies of a Python process that are JSON.
 extension ProtocolFailure {
     /// Creates the failure that a reply reports; nil for any other reply.
     init?(_ json: JSONValue, in path: String) {
@@ -42,7 +22,12 @@ extension ProtocolFile.Declarations {
         handlers = json.value(at: "handlers")?.elements.map(\.text) ?? []
         reliableVerbs = json.value(at: "reliable_verbs")?.elements.map(\.text) ?? []
         repairVerbs = json.value(at: "repair_verbs")?.elements.map(\.text) ?? []
+        records = json.value(at: "records")?.elements.map(\.text) ?? []
+        className = json.value(at: "class")?.text ?? ""
+        pythonVersion = json.value(at: "python")?.text ?? ""
         starts = json.value(at: "starts") != false
+        stops = json.value(at: "stops") == true
+        spreadsValues = json.value(at: "spreads") != false
         if case .object(let sources)? = json.value(at: "sources") {
             paths = sources.members.map(\.key)
         }
@@ -64,9 +49,7 @@ extension JSONValue {
     /// The string; empty for any other value.
     var text: String { if case .string(let text) = self { text } else { "" } }
 
-    fileprivate var elements: [JSONValue] { if case .array(let list) = self { list } else { [] } }
-
-    fileprivate var integers: [Int] { elements.compactMap(\.integer) }
+    var elements: [JSONValue] { if case .array(let list) = self { list } else { [] } }
 
     fileprivate subscript(index: Int) -> JSONValue {
         index < elements.count ? elements[index] : .null

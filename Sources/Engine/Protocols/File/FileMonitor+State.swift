@@ -1,0 +1,172 @@
+import Text
+
+/// A protocol file on the dashboard. In a run without values, its numbers and marks take their
+/// place.
+extension FileMonitor {
+    /// The shades of the marks, in the order in which they first appear.
+    private static let shades = [-3, 3, 0, -1, 1, -4, 4, -2, 2]
+
+    func state(of cluster: MonitoredCluster) -> ProtocolState {
+        let census = NodeCensus(cluster)
+        var state = ProtocolState(metrics: census.metrics, hasValues: cluster.hasValues)
+        let symbols = symbols(with: census)
+        var marking = Marking(
+            groups: shaded(census.marks, among: symbols).map {
+                Marking.Group(mark: NodeMark($0.symbol, shade: $0.shade, $0.count.grouped("node")))
+            }, hasColors: !cluster.hasValues)
+        let shown = cluster.hasValues ? nil : census.summaries.first { $0.count > 0 }
+        if shown != nil { marking.numbers = Array(repeating: nil, count: cluster.nodes.count) }
+        for (id, node) in cluster.liveNodes(running: FileNode.self) {
+            if let chosen = node.links {
+                if state.links == nil {
+                    state.links = Array(repeating: [], count: cluster.nodes.count)
+                }
+                state.links?[id.index] = chosen
+            }
+            if let shown {
+                marking.numbers[id.index] = node.records.first { $0.name == shown.name }?.number
+            }
+            if let place = marking.groups.firstIndex(where: { $0.mark.symbol == node.mark }) {
+                marking.groups[place].nodes.insert(id)
+            }
+        }
+        if cluster.hasValues {
+            state.charts = census.summaries.prefix(1).map(rangeChart)
+            state.markings = marking.groups.isEmpty ? [] : [marking]
+            return state
+        }
+        if let shown, symbols.isEmpty { shade(&marking, by: shown) }
+        let headline = headline(about: census, shown)
+        marking.caption = Marking.Caption(versions: headline.captions)
+        (state.headline, state.markings) = (headline, [marking])
+        state.charts = charts(of: census, symbols, nodeCount: cluster.nodes.count)
+        return state
+    }
+
+    /// Returns all marks so far, in the order in which they first appeared.
+    private func symbols(with census: NodeCensus) -> [Unicode.Scalar] {
+        var symbols: [Unicode.Scalar] = []
+        for part in (history + [census]).flatMap(\.marks) where !symbols.contains(part.symbol) {
+            symbols.append(part.symbol)
+        }
+        return symbols
+    }
+
+    private func shaded(_ parts: [ProtocolChart.Part], among symbols: [Unicode.Scalar])
+        -> [ProtocolChart.Part]
+    {
+        parts.map { part in
+            let shade = Self.shades[(symbols.firstIndex(of: part.symbol) ?? 0) % Self.shades.count]
+            return ProtocolChart.Part(symbol: part.symbol, count: part.count, shade: shade)
+        }
+    }
+
+    /// Colours the nodes by their numbers, on a scale from the lowest to the highest so far.
+    private func shade(_ marking: inout Marking, by summary: NodeCensus.Summary) {
+        let ranges = history.compactMap { $0[summary.name]?.range }
+        let low = ranges.reduce(summary.range.lowerBound) { min($0, $1.lowerBound) }
+        let high = ranges.reduce(summary.range.upperBound) { max($0, $1.upperBound) }
+        marking.groups = Marking.scaleGroups
+        for case (let index, let number?) in marking.numbers.enumerated() {
+            let position = high > low ? (number - low) / (high - low) : 0.5
+            marking.groups[Int((position * Double(marking.groups.count - 1)).rounded())].nodes
+                .insert(NodeID(index))
+        }
+        marking.scale = Marking.Scale(
+            low: "\(summary.name) \(low.significant())", middle: ((low + high) / 2).significant(),
+            high: high.significant())
+    }
+
+    private func headline(about census: NodeCensus, _ summary: NodeCensus.Summary?)
+        -> ProtocolState.Headline
+    {
+        var headline: ProtocolState.Headline
+        if let summary {
+            let (mean, variance) = (
+                summary.mean.significant(), "variance \(summary.variance.significant())"
+            )
+            headline = .init(
+                "mean \(summary.name) of \(summary.count.grouped("node"))", mean, notes: [variance])
+            headline.captions = ["\(summary.name): mean \(mean), \(variance)", "mean \(mean)"]
+        } else if let most = census.marks.max(by: { $0.count < $1.count }) {
+            headline = .init(
+                "nodes marked \(most.symbol)", most.count.grouped,
+                notes: census.marks.count > 1 ? [census.marksText] : [])
+            headline.captions = [census.marksText, census.marks.count.grouped("mark")]
+        } else {
+            headline = .init("messages in flight", census.inFlightCount.grouped)
+            headline.captions = ["No node has a mark or a recorded number."]
+        }
+        return headline
+    }
+
+    // MARK: Charts
+
+    /// Returns at least three charts, the most important first.
+    private func charts(of census: NodeCensus, _ symbols: [Unicode.Scalar], nodeCount: Int)
+        -> [ProtocolChart]
+    {
+        let ranges = census.summaries.prefix(3).map(rangeChart)
+        let marks = marksChart(of: census, symbols, nodeCount: nodeCount)
+        let traffic = ProtocolChart(
+            name: "in flight", subtitle: "messages over time", axis: .linear, target: 0,
+            samples: samples { 0...Double($0.inFlightCount) },
+            notes: [.init(label: "now", value: census.inFlightCount.grouped)])
+        let hint = ProtocolChart(
+            name: "numbers", subtitle: "over time", axis: .linear, target: 0, samples: [],
+            notes: [.init(label: "self.record(name, x) fills this chart")])
+        var charts = Array(ranges.prefix(1)) + (symbols.isEmpty ? [] : [marks])
+        charts += ranges.dropFirst()
+        charts += census.summaries.prefix(1).map(varianceChart)
+        return charts + [traffic] + (ranges.isEmpty ? [hint] : [])
+            + (symbols.isEmpty ? [marks] : [])
+    }
+
+    private func rangeChart(of summary: NodeCensus.Summary) -> ProtocolChart {
+        let range =
+            "\(summary.range.lowerBound.significant()) to \(summary.range.upperBound.significant())"
+        let notes: [ProtocolChart.Note] = [
+            .init(label: "mean", value: summary.mean.significant()), .init(value: range),
+            .init(label: summary.count.grouped("node")),
+        ]
+        return ProtocolChart(
+            name: summary.name, subtitle: "lowest to highest", axis: .linear, target: summary.mean,
+            samples: samples { $0[summary.name]?.range },
+            notes: summary.count == 0 ? [.init(label: "no node has recorded it")] : notes)
+    }
+
+    private func varianceChart(of summary: NodeCensus.Summary) -> ProtocolChart {
+        let peak = history.reduce(summary.variance) { max($0, $1[summary.name]?.variance ?? 0) }
+        return ProtocolChart(
+            name: "variance", subtitle: "of \(summary.name), against its peak",
+            axis: .logarithmicShare, target: 0.001,
+            samples: samples { $0[summary.name].map { 0...(peak > 0 ? $0.variance / peak : 0) } },
+            notes: summary.count == 0
+                ? []
+                : [
+                    .init(label: "now", value: summary.variance.significant()),
+                    .init(label: "peak", value: peak.significant()),
+                ])
+    }
+
+    private func marksChart(of census: NodeCensus, _ symbols: [Unicode.Scalar], nodeCount: Int)
+        -> ProtocolChart
+    {
+        let samples = history.map {
+            ProtocolChart.Sample(
+                instant: $0.instant, range: 0...Double(nodeCount),
+                parts: shaded($0.marks, among: symbols))
+        }
+        let notes = census.marks.map {
+            ProtocolChart.Note(label: "\($0.symbol)", value: $0.count.grouped)
+        }
+        return ProtocolChart(
+            name: "marks", subtitle: "nodes per mark", axis: .linear, target: 0,
+            samples: symbols.isEmpty ? [] : samples,
+            notes: symbols.isEmpty ? [.init(label: "self.mark fills this chart")] : notes)
+    }
+
+    private func samples(_ range: (NodeCensus) -> ClosedRange<Double>?) -> [ProtocolChart.Sample] {
+        history.map { ProtocolChart.Sample(instant: $0.instant, range: range($0)) }
+    }
+}

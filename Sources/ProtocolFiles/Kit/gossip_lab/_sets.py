@@ -1,0 +1,111 @@
+"""The order of the sets in a node's fields.
+
+A set's order depends on its history, and a checkpoint rebuilds it. Version 0.8.0 made a checkpoint
+after every event. Rebuilding the sets of small fields just as often keeps its results.
+"""
+
+from __future__ import annotations
+
+import collections
+import enum
+import sys
+from types import FunctionType, MethodType, ModuleType
+from typing import Any
+
+from ._message import ATOMS
+from ._node import Node
+
+# The size of the largest small field. An element counts once, and a container ten times.
+_SMALL = 1_000
+_OPAQUE = (Node, type, enum.Enum, FunctionType, MethodType, ModuleType)
+_reference_count = getattr(sys, "getrefcount", lambda value: 0)
+
+
+class SetRebuilder:
+    """Rebuilds the sets of one node between two of its checkpoints."""
+
+    __slots__ = ("_constants", "_skipped", "_room", "_may_hold_sets")
+
+    def __init__(self, constants: dict[int, int]) -> None:
+        """`constants` has the `id` of each object that all nodes share."""
+        self._constants = constants
+        # The fields that are large, or filled with something other than sets.
+        self._skipped: tuple[str, ...] = ()
+
+    def rebuild(self, fields: dict[str, Any]) -> None:
+        visited: set[int] = set()
+        for name in fields:
+            if type(fields[name]) not in ATOMS and name not in self._skipped:
+                self._room, self._may_hold_sets = _SMALL, False
+                self._visit(fields, name, visited)
+                if self._room < 0 or not self._may_hold_sets:
+                    self._skipped += (name,)
+
+    def _visit(self, parent: Any, key: Any, visited: set[int]) -> None:
+        is_replaceable = _reference_count(parent[key]) == 2 and not isinstance(parent, tuple)
+        value = parent[key]
+        if id(value) in visited or id(value) in self._constants:
+            self._may_hold_sets = True
+            return
+        if not is_replaceable:
+            visited.add(id(value))
+        kind = type(value)
+        if kind is set or kind is frozenset:
+            self._room -= 10 + len(value)
+            self._may_hold_sets = True
+            if self._room < 0:
+                return
+            elements = list(value)
+            # Only a new set forgets where `pop` has stopped, but a shared one must stay shared.
+            if is_replaceable:
+                parent[key] = kind(elements)
+            elif kind is set:
+                value.clear()
+                value.update(elements)
+            return
+        parts = _parts(value)
+        if parts is None:
+            return
+        self._room -= 10 + len(parts)
+        self._may_hold_sets |= not parts
+        for place in list(parts) if isinstance(parts, dict) else range(len(parts)):
+            if self._room < 0:
+                return
+            if type(parts[place]) not in ATOMS:
+                self._visit(parts, place, visited)
+
+
+def _parts(value: Any) -> Any:
+    """Returns the dict or sequence of a value's parts; None if it has none that are data."""
+    if isinstance(value, (dict, list, tuple, collections.deque)):
+        # A subclass may do anything when it is read, as a cache does.
+        is_standard = type(value).__module__ in ("builtins", "collections")
+        return value if is_standard or isinstance(value, tuple) else None
+    return None if isinstance(value, _OPAQUE) else getattr(value, "__dict__", None)
+
+
+def unstable_order(value: Any, depth: int = 0) -> str | None:
+    """Returns the reason why a set in `value` has another order in each process, if one has.
+
+    It looks only at the first parts of a large value.
+    """
+    if isinstance(value, (set, frozenset)):
+        return next(filter(None, map(_unstable_hash, list(value)[:64])), None)
+    parts = None if depth > 2 or type(value) in ATOMS else _parts(value)
+    if not parts:
+        return None
+    first = zip(range(8), parts.values() if isinstance(parts, dict) else parts)
+    return next(filter(None, (unstable_order(part, depth + 1) for _, part in first)), None)
+
+
+def _unstable_hash(element: Any) -> str | None:
+    if element is None:
+        is_address = sys.hexversion < 0x030C0000
+        return "the hash of None is its address before Python 3.12" if is_address else None
+    kind: Any = type(element)
+    if kind.__hash__ is object.__hash__:
+        return f"the hash of a {kind.__name__} is its address"
+    if hasattr(element, "__dataclass_fields__"):
+        element = tuple(part for part in (_parts(element) or {}).values() if part is None)
+    parts = element if isinstance(element, (tuple, frozenset)) else ()
+    return next(filter(None, map(_unstable_hash, parts)), None)

@@ -1,0 +1,72 @@
+"""The globals and class attributes of a protocol file, which no handler may change."""
+
+from __future__ import annotations
+
+import collections
+from types import FunctionType, ModuleType, SimpleNamespace
+from typing import Any
+
+from ._errors import ProtocolError
+from ._message import ATOMS
+from ._storage import classes_of
+
+_CONTAINERS = (list, tuple, dict, set, bytearray, collections.deque)
+# The length of text above which a variable is compared less and less often.
+_LARGE = 4_000
+
+
+class SharedState:
+    """Remembers the contents of the variables that all nodes share."""
+
+    def __init__(self, modules: list[ModuleType]) -> None:
+        """`modules` grows if a handler imports another file."""
+        self._modules, self._module_count = modules, len(modules)
+        self._texts = {name: self._text(value) for name, value in self._variables().items()}
+        self._check_count = 0
+
+    def check(self) -> None:
+        """Raises an error if a variable has changed."""
+        self._check_count += 1
+        is_thorough = self._check_count & (self._check_count - 1) == 0
+        has_imported = len(self._modules) > self._module_count
+        self._module_count = len(self._modules)
+        for name, value in self._variables().items():
+            known = self._texts.get(name)
+            if known is None and has_imported:
+                self._texts[name] = self._text(value)
+            elif (is_thorough or len(known or "") < _LARGE) and self._text(value) != (known or ""):
+                raise ProtocolError(
+                    f"{name} has changed, but all nodes share it, and rewinding would not restore "
+                    f"it: create self.{name.rpartition('.')[2]} in on_start, or report a result "
+                    "with self.record(name, number)"
+                )
+
+    def _variables(self) -> dict[str, Any]:
+        variables = {}
+        for module in self._modules:
+            spaces: list[Any] = [module, *classes_of(module)]
+            for space in spaces:
+                prefix = "" if space is module else space.__name__ + "."
+                for name, value in vars(space).items():
+                    if name.startswith("__") or name == "_value2member_map_":
+                        continue
+                    if not isinstance(value, FunctionType):
+                        variables[prefix + name] = value
+                    elif value.__defaults__:
+                        names = value.__code__.co_varnames[: value.__code__.co_argcount]
+                        for argument, default in zip(names[::-1], value.__defaults__[::-1]):
+                            variables[f"the default of {name}.{argument}"] = default
+        return variables
+
+    def _text(self, value: Any, depth: int = 0) -> str:
+        """Returns a text that changes with `value`, if that is data or a user's object."""
+        kind = type(value)
+        if kind in ATOMS or isinstance(value, _CONTAINERS) or kind.__module__ == "itertools":
+            return repr(value)
+        if hasattr(kind, "tobytes"):
+            return str(value.tobytes().hex())
+        is_own = any(kind.__module__ == module.__name__ for module in self._modules)
+        if depth > 2 or not (is_own or kind is SimpleNamespace):
+            return ""
+        fields = getattr(value, "__dict__", {})
+        return repr({name: self._text(field, depth + 1) for name, field in fields.items()})
