@@ -10,6 +10,7 @@ struct GossipLab: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gossip-lab",
         abstract: "Run gossip experiments from the command line.",
+        usage: "gossip-lab <subcommand> [<options>]",
         version: Release.description,
         subcommands: [
             // The simulator.

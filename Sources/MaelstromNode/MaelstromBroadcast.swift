@@ -8,10 +8,20 @@ import Maelstrom
 package func runMaelstromBroadcast() { MaelstromBroadcast.main() }
 
 /// The command that serves Maelstrom's broadcast workload on stdin and stdout.
-struct MaelstromBroadcast: ParsableCommand {
+struct MaelstromBroadcast: DocumentedCommand {
+    static let shortHelp = ShortHelp(
+        [
+            "maelstrom-broadcast", "maelstrom-broadcast --topology heap --batch-interval 50ms",
+            "maelstrom-broadcast --protocol acked-flood",
+        ],
+        options: [
+            "protocol", "topology", "fanout", "batch-interval", "gossip-mode", "preset", "data-dir",
+        ], takesScenario: true)
+
     static let configuration = CommandConfiguration(
         commandName: "maelstrom-broadcast",
-        abstract: "A node for Maelstrom's broadcast workload.",
+        abstract:
+            "A node for Maelstrom's broadcast workload. Without options, it passes challenges 3a to 3e.",
         usage: "maelstrom-broadcast [<options>]",
         discussion: """
             Reads requests from stdin and writes replies to stdout, one JSON object per line. \
@@ -19,11 +29,9 @@ struct MaelstromBroadcast: ParsableCommand {
 
             Without options, the node behaves like '--preset frontier-3d --batch-interval 100ms': a \
             hub collects all values and sends them to the other nodes ten times a second. That \
-            passes challenges 3a to 3e, and repairs losses after a partition. To use another \
-            protocol, give its options, for example
-              maelstrom-broadcast --topology heap --batch-interval 50ms
-            'maelstrom-broadcast --help-hidden' lists these options, and '--protocol FILE' runs \
-            your own protocol in Python. A flood sends each value only \
+            passes challenges 3a to 3e, and repairs losses after a partition.
+
+            A flood sends each value only \
             once, so partitions need anti-entropy, such as '--gossip-mode push'. Without \
             '--topology' or '--preset', the node uses the neighbours that Maelstrom suggests, and \
             all nodes until then. Without '--seed', the seed is random, but a random topology is \
@@ -37,7 +45,7 @@ struct MaelstromBroadcast: ParsableCommand {
             valueName: "folder"),
         completion: .directory)
     var dataDir: String?
-    @OptionGroup(title: "Protocol", visibility: .inFullHelp) var options: ScenarioOptions
+    @OptionGroup(title: "Protocol") var options: ScenarioOptions
 
     static func main() {
         guard CommandLine.arguments.count == 1 else { runAndExit() }
@@ -66,6 +74,15 @@ struct MaelstromBroadcast: ParsableCommand {
     }
 
     func run() throws {
+        for setting in Setting.all
+        where options.given.contains(setting.name)
+            && ([.clients, .network, .faults].contains(setting.group)
+                || setting.name == "node-count")
+        {
+            StandardError.writeLine(
+                "maelstrom-broadcast: '--\(setting.name)' has no effect here: Maelstrom plays the clients and the network"
+            )
+        }
         try Self.serve(try settings, in: try folder)
     }
 
@@ -98,7 +115,7 @@ struct MaelstromBroadcast: ParsableCommand {
 
     /// True if an option selects or changes the protocol or the topology.
     private var hasProtocolOptions: Bool {
-        Setting.all.filter { options.given.contains($0.name) }.contains {
+        (Setting.all + [.fanout]).filter { options.given.contains($0.name) }.contains {
             [.spreading, .repair].contains($0.group) || ["preset", "topology"].contains($0.name)
         }
     }

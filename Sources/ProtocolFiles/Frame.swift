@@ -1,7 +1,7 @@
 /// A request to a Python process, in the format that `Kit/gossip_lab/_frames.py` describes.
-struct Frame {
+struct Frame: Equatable {
     enum Kind: Int {
-        case start, values, message, timer, stop, fields, echo, connect, restore, release
+        case start, values, message, timer, stop, connect, batch, fields, echo, restore, release
     }
 
     /// The bytes of the two sizes with which each frame begins.
@@ -24,6 +24,17 @@ struct Frame {
     mutating func append(list: some Collection<Int>) {
         words.append(list.count)
         words += list
+    }
+
+    /// Returns the request with events and connections, which has one reply.
+    static func batch(_ frames: some Sequence<Frame>) -> Frame {
+        var batch = Frame(words: [Kind.batch.rawValue])
+        for frame in frames {
+            batch.append(frame.tail.count)
+            batch.append(list: frame.words)
+            batch.tail += frame.tail
+        }
+        return batch
     }
 
     var bytes: [UInt8] {

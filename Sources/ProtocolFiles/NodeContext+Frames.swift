@@ -21,7 +21,7 @@ extension NodeContext {
     }
 
     /// Returns the request with the node's connections. Consecutive neighbours make one range.
-    func connecting(in slot: Int) -> Frame {
+    private func connecting(in slot: Int) -> Frame {
         var frame = Frame(.connect, slot: slot)
         frame.append(valueSize)
         frame.append(list: disconnected.map(\.index))
@@ -37,8 +37,13 @@ extension NodeContext {
         return frame
     }
 
-    /// Returns the request to handle `event`.
-    func handling(_ event: NodeEvent, in slot: Int, verbs: [String]) -> Frame {
+    /// Returns the requests to handle `event`.
+    func requests(for event: NodeEvent, in slot: Int, verbs: [String]) -> [Frame] {
+        let frame = handling(event, in: slot, verbs: verbs)
+        return hasNewConnections ? [connecting(in: slot), frame] : [frame]
+    }
+
+    private func handling(_ event: NodeEvent, in slot: Int, verbs: [String]) -> Frame {
         var frame = Frame(event.kind, slot: slot)
         frame.append(Int(now.microseconds))
         frame.append(Int(seed >> 4))
@@ -89,9 +94,9 @@ extension NodeEvent {
 }
 
 extension NodeEffects {
-    /// Reads the reply to an event, up to the checkpoint at its end. The process has checked the
-    /// nodes and values in it.
-    init(_ reply: inout Reply, verbs: [String]) {
+    /// Reads the reply to an event, and the node's `checkpoint` if it has one. The process has
+    /// checked the nodes and values in it.
+    init(_ reply: inout Reply, verbs: [String], checkpoint: inout [UInt8]) {
         self.init()
         let verb = { (index: Int) in verbs.indices.contains(index) ? verbs[index] : "" }
         sends = reply.list { reply in
@@ -106,7 +111,7 @@ extension NodeEffects {
             let delay = TimeSpan.microseconds(Int64(reply.word()))
             return Timer(verb(reply.word()), after: delay, key: reply.word())
         }
-        guard reply.hasWords else { return }
+        guard reply.word() != 0 else { return }
         records = reply.list { reply in
             let name = reply.text()
             let number = Double(bitPattern: UInt64(truncatingIfNeeded: reply.word()))
@@ -118,5 +123,6 @@ extension NodeEffects {
             appearance = (mark > 0 ? Unicode.Scalar(mark) : nil, hasLinks ? links : nil)
         }
         printed = reply.list { $0.text() }
+        checkpoint = Array(reply.data())
     }
 }

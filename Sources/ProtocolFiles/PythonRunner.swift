@@ -35,23 +35,89 @@ final class PythonRunner: ProtocolRunner {
     func handle(_ event: NodeEvent, at node: inout NodeContext) throws(ProtocolFailure)
         -> NodeEffects
     {
-        let version = Self.nextNumber()
-        var requests: [UInt8] = []
-        var (reply, slot) = try ask(about: node, leaving: version) { slot in
-            requests = node.handling(event, in: slot, verbs: verbs).bytes
-            if node.hasNewConnections { requests = node.connecting(in: slot).bytes + requests }
-            return requests
-        }
-        let effects = NodeEffects(&reply, verbs: verbs)
-        if case let checkpoint = reply.data(), !checkpoint.isEmpty {
-            (node.state.checkpoint, node.state.history) = (Array(checkpoint), [])
+        let transition: Worker.Transition
+        if let known = prefetched(event, at: node) {
+            transition = known
         } else {
-            node.state.history += requests
+            transition = try compute(event, at: &node)
         }
-        (node.state.heldWords, node.state.version, node.state.cache) = (
-            node.heldWords, version, slot
-        )
+        let effects = try transition.result.get()
+        if transition.checkpoint.isEmpty {
+            for request in transition.requests { node.state.history += request.bytes }
+        } else {
+            (node.state.checkpoint, node.state.history) = (transition.checkpoint, [])
+        }
+        (node.state.heldWords, node.state.version) = (node.heldWords, transition.versions.after)
         return effects
+    }
+
+    private func compute(_ event: NodeEvent, at node: inout NodeContext) throws(ProtocolFailure)
+        -> Worker.Transition
+    {
+        let version = Self.nextNumber()
+        var requests: [Frame] = []
+        var (reply, slot) = try ask(about: node, leaving: version) { slot in
+            requests = node.requests(for: event, in: slot, verbs: verbs)
+            return Frame.batch(requests).bytes
+        }
+        node.state.cache = slot
+        var transition = Worker.Transition(
+            requests: requests, versions: (node.state.version, version))
+        transition.read(&reply, verbs: verbs)
+        return transition
+    }
+
+    /// Returns the result that was computed in advance for exactly this state and event.
+    private func prefetched(_ event: NodeEvent, at node: NodeContext) -> Worker.Transition? {
+        guard let slot = node.state.cache as? Worker.Slot,
+            let next = slot.prefetched.withLock({ $0.popLast() }),
+            next.versions.before == node.state.version,
+            next.requests == node.requests(for: event, in: slot.number, verbs: verbs)
+        else { return nil }
+        return next
+    }
+
+    func prefetch(_ events: [ExpectedEvent]) -> Int {
+        guard let worker = (events.first?.node.state.cache as? Worker.Slot)?.worker else {
+            return 0
+        }
+        let start = Self.nextNumber()
+        var batch: [(slot: Worker.Slot, transition: Worker.Transition)] = []
+        for expected in events {
+            guard let slot = expected.node.state.cache as? Worker.Slot, slot.worker === worker
+            else { break }
+            let versions = (before: slot.version.load(ordering: .relaxed), after: Self.nextNumber())
+            // The slot must hold the node's present state, or that after an event of this batch.
+            guard versions.before == expected.node.state.version || versions.before > start else {
+                break
+            }
+            slot.version.store(versions.after, ordering: .relaxed)
+            let requests = expected.node.requests(
+                for: expected.event, in: slot.number, verbs: verbs)
+            batch.append((slot, Worker.Transition(requests: requests, versions: versions)))
+        }
+        guard !batch.isEmpty else { return 0 }
+        var count = 0
+        do {
+            if var reply = try worker.exchange({
+                Frame.batch(batch.flatMap(\.transition.requests)).bytes
+            }) {
+                while reply.hasWords, count < batch.count {
+                    batch[count].transition.read(&reply, verbs: verbs)
+                    count += 1
+                }
+            }
+        } catch {
+            // The process reports a failure only after the events before it.
+            (batch[0].transition.result, count) = (.failure(error), 1)
+        }
+        for (slot, transition) in batch[count...].reversed() {
+            slot.version.store(transition.versions.before, ordering: .relaxed)
+        }
+        for (slot, transition) in batch[..<count].reversed() {
+            slot.prefetched.withLock { $0.append(transition) }
+        }
+        return count
     }
 
     func fields(of node: NodeContext) -> [ProtocolField] {

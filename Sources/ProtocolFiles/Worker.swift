@@ -12,6 +12,8 @@ final class Worker: Sendable {
         let number: Int
         /// The `StoredNode.version` of the node that is in the slot; 0 if it is empty.
         let version = Atomic(0)
+        /// The events that the node has handled ahead of the simulation, the last one first.
+        let prefetched = Mutex<[Transition]>([])
 
         init(in worker: Worker) {
             self.worker = worker
@@ -27,6 +29,20 @@ final class Worker: Sendable {
                 slots.usedCount -= 1
                 slots.released.append(number)
             }
+        }
+    }
+
+    /// One event of a node, with its result.
+    struct Transition: Sendable {
+        let requests: [Frame]
+        /// The `StoredNode.version` before the event, and after it.
+        let versions: (before: Int, after: Int)
+        var result = Result<NodeEffects, ProtocolFailure>.success(NodeEffects())
+        /// The node's state after the event; empty if no checkpoint was due.
+        var checkpoint: [UInt8] = []
+
+        mutating func read(_ reply: inout Reply, verbs: [String]) {
+            result = .success(NodeEffects(&reply, verbs: verbs, checkpoint: &checkpoint))
         }
     }
 

@@ -28,33 +28,25 @@ struct NearestWordTests {
     }
 }
 
-@Suite struct OptionSynonymsTests {
-    private static let help =
-        "--node-count <n>  The number of nodes.\n--loss <share>  …\n--batch-interval <t>"
+@Suite struct CommandHintsTests {
+    private static let entries = ["node-count", "loss", "batch-interval"].map {
+        HelpEntry(Setting.declared($0))
+    }
 
     @Test(arguments: [
+        ("--nodes", "'--nodes'. Did you mean '--node-count'?"),
+        ("--los", "'--los'. Did you mean '--loss'?"),
+        ("--gossip_interval", "'--gossip_interval'. Did you mean '--batch-interval'?"),
         (
-            "Unknown option '--nodes'. Did you mean '--loss'?",
-            "'--nodes'. Did you mean '--node-count'?"
-        ),
-        ("Unknown option '--size'\nUsage: x", "'--size'. Did you mean '--node-count'?\nUsage: x"),
-        ("Unknown option '--los'. Did you mean '--loss'?", "'--los'. Did you mean '--loss'?"),
-        (
-            "Unknown option '-memberlist.nodes=3'. Did you mean '--loss'?",
-            "'-memberlist.nodes=3'. Did you mean '--loss'?"
-        ),
-        (
-            "Unknown option '--gossip_interval'. Did you mean '--gossip-interval'?",
-            "'--gossip_interval'. Did you mean '--batch-interval'?"
-        ),
-        (
-            "Unknown option '-memberlist.gossip-interval=1s'",
+            "-memberlist.gossip-interval=1s",
             "'-memberlist.gossip-interval'. Did you mean '--batch-interval'?"
         ),
-        // This command has no such option.
-        ("Unknown option '--duration'", "'--duration'"),
+        // This command has no such options.
+        ("--duration", "'--duration'."), ("--json", "'--json'."),
     ])
-    func aNameFromAnotherProgramIsUnderstood(message: String, answer: String) {
-        #expect(OptionSynonyms.improve(message, help: Self.help) == "Unknown option " + answer)
+    func aHintNamesOnlyOptionsOfTheCommand(option: String, answer: String) {
+        #expect(
+            CommandHints.unknownOption(in: ["--loss", "-x", option], among: Self.entries)
+                == "Unknown option " + answer)
     }
 }

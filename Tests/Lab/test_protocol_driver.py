@@ -137,8 +137,8 @@ def test_random_choices_depend_only_on_the_seed():
     (lambda node: node.send(25, "note"), "a peer is a number from 0 to 24"),
     (lambda node: node.send(1, "ping"), "add 'def on_ping"),
     (lambda node: node.send(1, "push", values=[3]), "does not hold value 3"),
-    (lambda node: setattr(node, "rule", lambda: 1), "self.rule cannot be stored"),
-    (lambda node: node.after(1, "ring", lambda: 1), "a timer's argument cannot be stored"),
+    (lambda node: setattr(node, "rule", {}.keys()), "self.rule cannot be stored"),
+    (lambda node: node.after(1, "ring", {}.keys()), "a timer's argument cannot be stored"),
     (lambda node: setattr(node, "mark", "leader"), "one narrow character"),
     (lambda node: setattr(node, "links", [99]), "self.links: a peer"),
 ])

@@ -13,7 +13,8 @@ from laboratory import output, run
 from programs import DASHBOARD, NODE, PATIENCE, ROOT
 
 EXAMPLES = ROOT / "docs/examples/protocols"
-GUIDE = (ROOT / "docs/guides/protocols.md").read_text(encoding="utf-8")
+GUIDE = (ROOT / "docs/guides/write-a-protocol.md").read_text(encoding="utf-8")
+REFERENCE = (ROOT / "docs/reference/python-kit.md").read_text(encoding="utf-8")
 CHALLENGE_3C = ["--node-count", "5", "--rate", "10", "--latency", "0", "--nemesis", "partition"]
 
 
@@ -98,8 +99,8 @@ def test_cyclon_forgets_the_dead_and_reaches_all_survivors():
 # The guide.
 
 
-def blocks(language):
-    return re.findall(rf"^```{language}\n(.*?)^```", GUIDE, re.MULTILINE | re.DOTALL)
+def blocks(language, page=GUIDE):
+    return re.findall(rf"^```{language}\n(.*?)^```", page, re.MULTILINE | re.DOTALL)
 
 
 def save_step(number):
@@ -142,9 +143,10 @@ def test_the_guide_finds_a_lost_value_and_fixes_it_by_saving(start_in_terminal):
     session.assert_quits()
 
 
-@pytest.mark.parametrize("words", ["gossip-lab sweep", "gossip-lab run"])
+@pytest.mark.parametrize("words", ["sweep --protocol", "gossip-lab run", "sweep average.py"])
 def test_a_command_of_the_guide_prints_the_lines_that_it_shows(words):
     save_step(4)
+    pathlib.Path("average.py").write_text(blocks("python")[-1])
     command, shown = console(words)
     printed = output(*shlex.split(command)[1:])
     assert shown and set(shown) <= set(printed.splitlines()), printed
@@ -156,14 +158,14 @@ def test_the_protocol_of_the_guide_is_a_maelstrom_node(shell):
     command, _ = console("gossip-lab test")
     # The challenge's limits on latency would need an idle machine.
     command = command.replace("3d --must-pass", "3b --time-limit 2 --seed 5")
-    ended = shell(command.replace("$(command -v maelstrom-broadcast)", NODE))
+    ended = shell(f"{command} --bin {NODE}")
     assert (ended.returncode, ended.stdout.split()[0]) == (0, "VALID"), ended
 
 
 @pytest.mark.smoke
 def test_the_unit_test_of_the_guide_passes(monkeypatch):
     save_step(4)
-    pathlib.Path("test_mine.py").write_text(blocks("python")[-1])
+    pathlib.Path("test_mine.py").write_text(blocks("python", REFERENCE)[-1])
     monkeypatch.setenv("PYTHONPATH", str(ROOT / "Sources/ProtocolFiles/Kit"))
     ended = subprocess.run(
         [sys.executable, "-B", "-m", "pytest"], capture_output=True, text=True, timeout=PATIENCE)

@@ -192,12 +192,11 @@ def test_a_file_races_a_topology(write):
         ("def on_start(self): self.neighbors = []", ["self.links"]),
         ("repair_verbs = 'reply'" + FLOOD, ["repair_verbs is a list of verbs"]),
         ("def on_start(self): self.mark = 'hub'", ["one narrow character"]),
-        ("def on_start(self): self.f = lambda: 1", ["self.f cannot be stored"]),
-        ("def on_start(self): self.log = 'x' * 10**6", ["have grown beyond"]),
+        ("def on_start(self): self.f = (n for n in [])", ["self.f cannot be stored"]),
+        ("def on_start(self): self.log = 'x' * 40 * 10**6", ["have grown beyond"]),
         ("def on_start(self):\n    while True: pass", ["p.py:5: the handler does not return"]),
         ("def on_start(self): self.after(0, 't')\non_t = on_start", ["timers without end"]),
-        ("def on_start(self): random.random()", ["use self.random"]),
-        ("def on_start(self): self.born = time.time_ns()", ["different results in two tries"]),
+        ("def on_start(self): self.born = time.time_ns()", ["different values of self.born in two tries"]),
         ("seen = set()\ndef on_start(self): self.seen.add(1)", ["P.seen has changed"]),
         ("def on_start(self, seen=[]): seen.append(1)", ["default of on_start.seen has changed"]),
         (
@@ -242,7 +241,7 @@ def test_no_command_reports_figures_after_a_failure(write, command):
         ([*FILE, "--dissemination", "flood"], "leave one out"),
         ([*FILE, "--batch-interval", "50ms"], "decides when to send"),
         (["--set", "fanout=2"], "add '--protocol FILE'"),
-        (["--protocol", "plumtree"], "'--dissemination plumtree'"),
+        (["--protocol", "plumtre"], "did you mean 'plumtree'?"),
     ],
 )
 def test_wrong_settings_are_refused(write, options, part):

@@ -34,7 +34,7 @@ struct Network: Sendable {
     }
     private var routes = RouteCache()
     /// The latency of all messages; nil if it is random or differs from link to link.
-    private var constantLatency: TimeSpan?
+    private(set) var constantLatency: TimeSpan?
     private var loss = Probability(0)
     private var random: RandomStream
     /// The bandwidth limiter; nil if bandwidth is unlimited.

@@ -66,6 +66,11 @@ package protocol NodeHost {
     /// Records that this node changed its view of the status of `node`.
     mutating func note(_ status: MemberStatus, of node: NodeID)
 
+    /// True if the host only collects the events of a protocol file with `expect`.
+    var isLookingAhead: Bool { mutating get }
+
+    mutating func expect(_ event: ExpectedEvent)
+
     /// True once `stop` has been called.
     var isStopped: Bool { mutating get }
     /// Ends the run, or the process, because of a mistake in a protocol file.
@@ -103,6 +108,10 @@ extension NodeHost {
     }
 
     package mutating func note(_ status: MemberStatus, of node: NodeID) {}
+
+    package var isLookingAhead: Bool { mutating get { false } }
+
+    package mutating func expect(_ event: ExpectedEvent) {}
 
     package var isStopped: Bool { mutating get { false } }
 

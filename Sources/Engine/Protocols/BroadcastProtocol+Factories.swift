@@ -49,7 +49,7 @@ extension BroadcastProtocol {
         BroadcastProtocol(.direct, batching: batching, antiEntropy: antiEntropy)
     }
 
-    /// Returns a protocol in which values spread by anti-entropy alone (`--dissemination none`).
+    /// Returns a protocol in which values spread by anti-entropy alone (`--protocol none`).
     public static func antiEntropyOnly(_ antiEntropy: AntiEntropy) -> BroadcastProtocol {
         BroadcastProtocol(.gossipOnly, antiEntropy: antiEntropy)
     }

@@ -56,10 +56,9 @@ public struct Experiment: Sendable {
     func run(
         while isWanted: (RunProgress) -> Bool, tracing receiver: ((RunEvent, Instant) -> Void)?
     ) -> SimulatedCluster {
-        guard let timeLimit = scenario.workload.timeLimit else {
+        guard let length = scenario.length?.microseconds else {
             preconditionFailure("an experiment needs a workload with a time limit")
         }
-        let length = (timeLimit + scenario.recovery).microseconds
         // Short enough to call `isWanted` often in a large cluster, and long enough to keep a short
         // run fast.
         let stretch = TimeSpan(microseconds: min(length / 1_000 + 1, 100_000))
@@ -85,16 +84,18 @@ public struct RunProgress: Hashable, Sendable {
 }
 
 extension Scenario {
-    /// False with `--rate 0`, unless the run spreads a single value until it converges.
+    /// False with `--rate 0`, unless the run spreads a single value until it converges, or its
+    /// script broadcasts.
     package var hasClients: Bool {
         workload.rate > 0 || endsAtConvergence
+            || script?.commands.contains { if case .broadcast = $0.command { true } else { false } }
+                == true
     }
 
     /// Returns the share of the run's simulated time that is over at `now`, 0...1; 0 for a run
     /// without end.
     func share(overAt now: Instant) -> Double {
-        guard let timeLimit = workload.timeLimit else { return 0 }
-        let length = timeLimit + recovery
+        guard let length else { return 0 }
         return min(1, now.sinceStart.inSeconds / max(1e-6, length.inSeconds))
     }
 }

@@ -34,7 +34,7 @@ package struct NamedScenario: Hashable, Sendable {
 
     package static let blogFaultTolerant = NamedScenario(
         "blog-fault-tolerant",
-        "5 nodes, 10 op/s, no latency, partitions, 2 random nodes told every 2 s"
+        "5 nodes, 10 op/s, no latency, partitions, a push to 2 random nodes every 2 s"
     ) {
         $0.nodeCount = 5
         $0.workload.rate = 10
@@ -44,7 +44,7 @@ package struct NamedScenario: Hashable, Sendable {
     }
 
     package static let blogHeap = NamedScenario(
-        "blog-heap", "maelstrom-grid on the article's heap, 5 random nodes told every 5 s"
+        "blog-heap", "maelstrom-grid on the article's heap, a push to 5 random nodes every 5 s"
     ) {
         $0.overlay = .heap
         $0.broadcastProtocol.antiEntropy = .push(every: .seconds(5), fanout: 5, relays: true)
@@ -58,7 +58,7 @@ package struct NamedScenario: Hashable, Sendable {
     }
 
     package static let frontier3d = NamedScenario(
-        "frontier-3d", "challenge 3d with the fewest messages: a hub with batches every 350 ms"
+        "frontier-3d", "challenge 3d with few messages: a hub with batches every 350 ms"
     ) {
         // The hub ignores the topology, but the dashboard draws it.
         $0.overlay = .star
@@ -67,14 +67,14 @@ package struct NamedScenario: Hashable, Sendable {
     }
 
     private static let frontier3e = NamedScenario(
-        "frontier-3e", "challenge 3e with the fewest messages: a hub with batches every 1.4 s",
+        "frontier-3e", "challenge 3e with few messages: a hub with batches every 1.4 s",
         from: frontier3d.scenario
     ) {
         $0.broadcastProtocol.batching = .every(.milliseconds(1_400), sendsEmpty: false)
     }
 
     private static let lowLatency = NamedScenario(
-        "low-latency", "everybody tells all others at once, and compares vectors"
+        "low-latency", "each node sends to all others at once, and compares version vectors"
     ) {
         $0.overlay = .total
         var repair = AntiEntropy(.pushPullDigest, every: .seconds(1), fanout: 1)
@@ -123,14 +123,14 @@ package struct NamedScenario: Hashable, Sendable {
             "memberlist-lan", "Consul and others with memberlist's defaults for a LAN, 1 ms",
             latency: 1, interval: .milliseconds(200), exchange: .seconds(30)),
         memberlist(
-            "memberlist-wan", "the same with the defaults for a WAN, 100 ms",
+            "memberlist-wan", "memberlist's defaults for a WAN, 100 ms",
             latency: 100, interval: .milliseconds(500), fanout: 4, exchange: .seconds(60)
         ) {
             ($0.probeInterval, $0.probeTimeout) = (.seconds(5), .seconds(3))
             ($0.suspicionMultiplier, $0.gossipToDeadTime) = (6, .seconds(60))
         },
         memberlist(
-            "memberlist-local", "the same with the defaults for a single machine",
+            "memberlist-local", "memberlist's defaults for a single machine",
             latency: 0, interval: .milliseconds(100), multiplier: 2, exchange: .seconds(15)
         ) {
             ($0.probeTimeout, $0.suspicionMultiplier) = (.milliseconds(200), 3)

@@ -26,6 +26,8 @@ public struct Scenario: Hashable, Sendable {
     public var faults: [ScheduledFault] = []
     /// The failure detector settings of memberlist nodes.
     package var membership = MembershipSettings()
+    /// At most one script. An array keeps the scenario small.
+    private var scripts: [Script] = []
     /// The quiet time between the last operation and the final reads, without faults.
     public var recovery = TimeSpan.seconds(10)
     /// The seed of all random numbers in the run.
@@ -42,6 +44,17 @@ public struct Scenario: Hashable, Sendable {
 
     /// True if the run ends once the gossip has converged. An endless run never does.
     package var endsAtConvergence: Bool { workload.isUntilConverged && workload.timeLimit != nil }
+
+    /// The commands that the cluster gets during the run; nil if there are none.
+    package var script: Script? {
+        get { scripts.first }
+        set { scripts = newValue.map { [$0] } ?? [] }
+    }
+
+    /// The simulated time of the whole run at most; nil if it has no end.
+    package var length: TimeSpan? {
+        script?.end?.sinceStart ?? workload.timeLimit.map { $0 + recovery }
+    }
 
     /// True if the run is judged by the nodes that are live when it ends. In any other run, all
     /// nodes restart before the final reads.

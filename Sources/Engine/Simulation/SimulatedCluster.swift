@@ -3,12 +3,18 @@
 struct SimulatedCluster: Sendable {
     private(set) var simulation: Simulation
     private(set) var nodes: SimulatedNodes
+    /// The number of the script's commands that have been given.
+    private var commandCount = 0
+    /// The time of the script's next command, or of its end.
+    private var nextCommand = Instant.distantFuture
+    private var lookahead = Lookahead()
 
     /// Creates a cluster at time zero, with all nodes started and nothing sent yet.
     init(_ scenario: Scenario, isMeasured: Bool, isObserved: Bool = false) {
         simulation = Simulation(scenario, isMeasured: isMeasured, isObserved: isObserved)
         nodes = SimulatedNodes(scenario)
         simulation.start(&nodes)
+        followScript(at: .zero)
     }
 
     var now: Instant { simulation.now }
@@ -38,19 +44,74 @@ struct SimulatedCluster: Sendable {
     }
 
     /// The time of the next event; nil if there will be none.
-    var nextInstant: Instant? { phase == .finished ? nil : simulation.nextInstant }
+    var nextInstant: Instant? {
+        guard phase != .finished else { return nil }
+        return nextCommand < .distantFuture
+            ? min(nextCommand, simulation.nextInstant ?? nextCommand) : simulation.nextInstant
+    }
 
     /// Handles the next event if it is due at `limit` or before. Returns false if there is none.
     mutating func step(until limit: Instant) -> Bool {
         guard simulation.phase != .finished else { return false }
-        while !simulation.step(until: min(limit, simulation.convergence.nextSample), &nodes) {
+        while !simulation.step(
+            until: min(limit, min(nextCommand, simulation.convergence.nextSample)), &nodes)
+        {
+            if nextCommand < .distantFuture,
+                nextCommand <= min(limit, simulation.convergence.nextSample)
+            {
+                followScript(at: nextCommand)
+                break
+            }
             guard simulation.convergence.nextSample < limit,
-                limit < .distantFuture || simulation.nextInstant != nil
+                limit < .distantFuture || nextInstant != nil
             else { return false }
             simulation.takeSample(of: nodes)
         }
         if simulation.phase == .finished { stopNodes() }
         return true
+    }
+
+    /// Returns the next events of a protocol file that no message of theirs can change, each with
+    /// the `eventCount` after it.
+    func certainEvents(atMost count: Int, until limit: Instant) -> (
+        events: [ExpectedEvent], eventCounts: [Int]
+    ) {
+        guard let span = simulation.lookahead, simulation.inboxes.allSatisfy(\.isBusy),
+            let start = nextInstant
+        else { return ([], []) }
+        var (future, eventCounts) = (self, [Int]())
+        (future.simulation.isMeasured, future.simulation.expectedEvents) = (false, [])
+        while eventCounts.count < count, future.step(until: min(limit, start + span)),
+            future.simulation.phase == phase,
+            future.simulation.effort.faultCount == simulation.effort.faultCount,
+            future.simulation.effort.roundCount == simulation.effort.roundCount
+        {
+            while eventCounts.count < future.simulation.expectedEvents?.count ?? 0 {
+                eventCounts.append(future.simulation.eventCount)
+            }
+            if !simulation.isIdeal,
+                !future.simulation.inboxes[future.simulation.actingNode.index].isBusy
+            {
+                break
+            }
+        }
+        return (
+            Array((future.simulation.expectedEvents ?? []).prefix(eventCounts.count)), eventCounts
+        )
+    }
+
+    /// Gives the script's commands for `instant`, and stops the run if that is its end.
+    private mutating func followScript(at instant: Instant) {
+        guard let script = simulation.scenario.script else { return }
+        moveClock(to: instant)
+        for entry in script.commands[commandCount...].prefix(while: { $0.instant <= instant }) {
+            apply(entry.command)
+            commandCount += 1
+        }
+        nextCommand =
+            script.commands[commandCount...].first?.instant ?? script.end ?? .distantFuture
+        // No event marks this end, so that the digest is that of the session.
+        if nextCommand <= instant { simulation.phase = .finished }
     }
 
     /// Tells the nodes of a protocol file that the run is over. A second call does nothing.
@@ -66,7 +127,18 @@ struct SimulatedCluster: Sendable {
 
     /// Handles all events that are due at `instant` or before, and moves the clock there.
     mutating func run(until instant: Instant) {
-        while simulation.convergence.nextSample < instant, step(until: instant) {}
+        // On the dashboard, a command may come at any time.
+        if !simulation.isObserved,
+            let runner = simulation.current.broadcastProtocol.traits.file?.runner
+        {
+            while step(until: instant) {
+                guard simulation.eventCount >= lookahead.nextAttempt else { continue }
+                lookahead.prefetch(for: self, by: runner, until: nextCommand - .microseconds(1))
+            }
+        }
+        while simulation.convergence.nextSample < instant || nextCommand < .distantFuture,
+            step(until: instant)
+        {}
         while simulation.phase != .finished, simulation.step(until: instant, floods: true, &nodes) {
         }
         if simulation.phase == .finished { stopNodes() }

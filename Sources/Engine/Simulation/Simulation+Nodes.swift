@@ -169,6 +169,10 @@ extension Simulation: NodeHost {
         record(.believed(actingNode, status, of: node))
     }
 
+    var isLookingAhead: Bool { expectedEvents != nil }
+
+    mutating func expect(_ event: ExpectedEvent) { expectedEvents?.append(event) }
+
     var isStopped: Bool { failure != nil }
 
     mutating func stop(after failure: ProtocolFailure) {

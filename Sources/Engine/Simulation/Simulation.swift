@@ -22,7 +22,7 @@ struct Simulation: Sendable {
     var queue = EventQueue()
     var digest = TraceDigest()
     /// True if `measurements` receives the trace, and not `events`.
-    let isMeasured: Bool
+    var isMeasured: Bool
     var measurements: Measurements
     /// True if the run is shown on the dashboard, so that `watchLog` also receives the trace.
     let isObserved: Bool
@@ -85,6 +85,8 @@ struct Simulation: Sendable {
     var convergence = ConvergenceLog()
     /// The mistake in a protocol file that has ended the run.
     var failure: ProtocolFailure?
+    /// The events of a protocol file that a `Lookahead` has met; nil in the run itself.
+    var expectedEvents: [ExpectedEvent]?
 
     // MARK: Clients
 

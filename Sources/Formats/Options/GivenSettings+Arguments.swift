@@ -20,6 +20,29 @@ extension GivenSettings {
     /// The argument parser takes milliseconds for each call, and a tenth of a second without
     /// optimization, so it reads only the other forms, and words the errors.
     init?(plainArguments arguments: [String]) {
+        guard let settings = GivenSetting.all(in: arguments) else { return nil }
+        self.init(settings)
+    }
+
+    /// Returns the scenario for a run that is watched or controlled with keys.
+    ///
+    /// A preset with a failure detector runs without its time limit, which would end every fault
+    /// before the detector has dealt with it. Stored sessions and `--do` lines keep the limit.
+    package func interactiveScenario(base: Scenario) throws -> Scenario {
+        var scenario = try scenario(base: base)
+        if contains("preset") && scenario.detectsFailures && !contains("time-limit")
+            && challenge == nil
+        {
+            scenario.workload.timeLimit = nil
+        }
+        return scenario
+    }
+}
+
+extension GivenSetting {
+    /// Returns the settings in valid options of the form `--rate 5`, in order; nil for anything
+    /// else.
+    static func all(in arguments: [String]) -> [GivenSetting]? {
         var settings: [GivenSetting] = []
         var rest = arguments[...]
         while let option = rest.popFirst() {
@@ -30,18 +53,6 @@ extension GivenSettings {
             else { return nil }
             settings.append(given)
         }
-        self.init(settings)
-    }
-
-    /// Returns the scenario for a run that is watched or controlled with keys.
-    ///
-    /// A preset with a failure detector runs without its time limit, which would end every fault
-    /// before the detector has dealt with it. Stored sessions and `--do` lines keep the limit.
-    package func interactiveScenario(base: Scenario) throws -> Scenario {
-        var scenario = try scenario(base: base)
-        if contains("preset") && scenario.detectsFailures && !contains("time-limit") {
-            scenario.workload.timeLimit = nil
-        }
-        return scenario
+        return settings
     }
 }

@@ -11,31 +11,95 @@ extension ParsableCommand {
     package static func runAndExit(
         _ arguments: [String]? = nil, usageError: ExitCode = .usageError
     ) -> Never {
+        let arguments = arguments ?? Array(CommandLine.arguments.dropFirst())
         exit(
             after: {
-                try checkCommand(arguments ?? Array(CommandLine.arguments.dropFirst()))
-                var command = try parseAsRoot(arguments)
+                if let text = help(requestedBy: arguments) {
+                    return try StandardOutput.writeLine(text)
+                }
+                try checkCommand(arguments)
+                var command: any ParsableCommand
+                do {
+                    command = try parseAsRoot(arguments)
+                } catch  where exitCode(for: error) == .validationFailure {
+                    throw InputFailure(explanation(of: error, in: arguments))
+                }
                 try command.run()
             }, usageError: usageError)
     }
 
-    /// Throws a `ValidationError` if the first word looks like a misspelled command. The argument
-    /// parser makes suggestions only for options.
-    static func checkCommand(_ arguments: [String]) throws {
-        let names = configuration.subcommands.compactMap { $0.configuration.commandName } + ["help"]
-        guard names.count > 1, let word = arguments.first, !names.contains(word),
-            !word.hasPrefix("-"), word.nearest(among: names) != nil
-        else { return }
-        throw ValidationError("there is no command '\(word)'\(word.suggestion(among: names))")
+    private static var program: String { configuration.commandName ?? "" }
+
+    private static var commandNames: [String] {
+        configuration.subcommands.compactMap { $0.configuration.commandName }
     }
 
-    /// The help of the command that the first word names, or of the whole program.
-    private static func help(for arguments: [String]) -> String {
-        let command = configuration.subcommands.first {
-            $0.configuration.commandName == arguments.first
+    /// Returns the help of the subcommand called `word`, or else of the whole program.
+    package static func page(of word: String? = nil) -> HelpPage {
+        guard let word, let index = commandNames.firstIndex(of: word) else {
+            return HelpPage(self, called: program)
         }
-        return command.map { helpMessage(for: $0, includeHidden: true) }
-            ?? helpMessage(includeHidden: true)
+        return HelpPage(configuration.subcommands[index], called: "\(program) \(word)")
+    }
+
+    /// True if the program does nothing without a subcommand.
+    private static var needsCommand: Bool { commandNames.contains("run") }
+
+    /// Returns the help that `arguments` ask for; nil if they ask for none.
+    private static func help(requestedBy arguments: [String]) -> String? {
+        let words = arguments.prefix { $0 != "--" }
+        let isCommand = words.first == "help" && !commandNames.isEmpty
+        let isFull = words.contains("--help-all") || words.contains("--help-hidden")
+        guard
+            isFull || isCommand || words.contains("--help") || words.contains("-h")
+                || arguments.isEmpty && needsCommand
+        else { return nil }
+        let page = page(of: words.dropFirst(isCommand ? 1 : 0).first { !$0.hasPrefix("-") })
+        return isFull ? page.fullText : page.shortText
+    }
+
+    /// Throws an `InputFailure` if the first word was meant as a command, but is none.
+    private static func checkCommand(_ arguments: [String]) throws {
+        guard !commandNames.isEmpty, let word = arguments.first, !commandNames.contains(word) else {
+            return
+        }
+        if word.hasPrefix("-") ? Setting(option: word) != nil : Contenders.option(for: word) != nil
+        {
+            guard needsCommand else { return }
+            throw InputFailure(
+                "the subcommand is missing. Try: \(([program, "run"] + arguments).shellCommand)")
+        }
+        let advice = CommandHints.advice(forCommand: word, of: program, names: commandNames)
+        guard !word.hasPrefix("-"), advice != nil || needsCommand else { return }
+        throw InputFailure(
+            "there is no command '\(word)'" + (advice ?? ": '\(program) --help' lists them."))
+    }
+
+    /// Returns the text for a wrong command line.
+    private static func explanation(of error: any Error, in arguments: [String]) -> String {
+        let (own, text) = (page(of: arguments.first), message(for: error))
+        // The value of an unknown option causes other errors first. 'advise' has its own errors for
+        // memberlist's names.
+        let isMemberlist = { (word: String) in
+            let name = word.prefix { $0 != "=" }
+            return arguments.first == "advise"
+                && (MemberlistNames.setting(of: name) != nil || MemberlistNames.isOther(name)
+                    || name.contains("config"))
+        }
+        let isMisplaced = !needsCommand && arguments.contains(where: commandNames.contains)
+        let unknown =
+            isMisplaced
+            ? nil
+            : CommandHints.unknownOption(
+                in: arguments.filter { !isMemberlist($0) }, among: own.entries
+            ) {
+                let others = commandNames.map(page).filter { $0.name != own.name }
+                let fitting = others.filter {
+                    CommandHints.unknownOption(in: arguments, among: $0.entries) == nil
+                }
+                return fitting.isEmpty ? others : fitting
+            }
+        return "\(unknown ?? text)\n  See '\(own.name) --help' for more information."
     }
 
     /// Runs `work` as the whole program, and exits as `runAndExit` does.
@@ -55,9 +119,7 @@ extension ParsableCommand {
         } catch {
             let code = exitCode(for: error)
             if code.isSuccess { exit(withError: error) }
-            let arguments = Array(CommandLine.arguments.dropFirst())
-            StandardError.writeLine(
-                OptionSynonyms.improve(fullMessage(for: error), help: help(for: arguments)))
+            StandardError.writeLine(fullMessage(for: error))
             let isUsage = code == .validationFailure
             exit(withError: isUsage ? usageError : ExitCode.internalError)
         }

@@ -1,4 +1,3 @@
-package import ArgumentParser
 import CRelease
 
 /// The release of the programs.
@@ -11,15 +10,5 @@ package enum Release {
     package static var description: String {
         let commit = unsafe String(cString: release_commit())
         return commit.isEmpty ? version : "\(version) (\(commit))"
-    }
-}
-
-extension ArgumentVisibility {
-    /// Shown by `--help-hidden`, in manuals and in completions, but not by a program's own
-    /// `--help`, which fits on a screen.
-    package static var inFullHelp: ArgumentVisibility {
-        let words = CommandLine.arguments.dropFirst()
-        let isShort = words == ["help"] || words.contains("--help") || words.contains("-h")
-        return isShort ? .hidden : .default
     }
 }

@@ -4,7 +4,7 @@ package import Engine
 /// The options that describe a scenario, the same for all programs.
 ///
 /// The argument parser finds options in the mirror of a type, and decodes their values by the same
-/// labels. Here both come from `Setting.all`.
+/// labels. Here both come from `Setting.options`.
 package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// The name of a setting, as the label of its option.
     private struct Label: CodingKey {
@@ -13,15 +13,6 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
 
         init(stringValue: String) { self.stringValue = stringValue }
         init?(intValue: Int) { nil }
-    }
-
-    /// The settings in help order, which differs slightly from the order in files.
-    private static let listed = [
-        ("latency-dist", "latency"), ("round-trip", "link-latency"), ("seed", "fault"),
-        ("network", "durable"), ("probes", "stall"), ("legacy-memberlist", "dead-gossip-time"),
-    ].reduce(Setting.all) { (settings, move: (name: String, after: String)) in
-        settings.filter { $0.name != move.name }
-            .flatMap { $0.name == move.after ? [$0, Setting.declared(move.name)] : [$0] }
     }
 
     /// The settings given on the command line.
@@ -33,10 +24,22 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// Creates the options that the argument parser has read.
     package init(from decoder: any Decoder) throws {
         let values = try decoder.container(keyedBy: Label.self)
-        let settings = try Setting.all.flatMap { setting -> [GivenSetting] in
+        let settings = try Setting.options.flatMap { setting -> [GivenSetting] in
             let label = Label(stringValue: setting.name)
             if setting.isRepeatable {
                 return try values.decode(Option<[GivenSetting]>.self, forKey: label).wrappedValue
+            }
+            if setting.name == "nemesis" {
+                // Several lists add up, from the last 'none' on.
+                let lists = try values.decode(Option<[GivenSetting]>.self, forKey: label)
+                    .wrappedValue
+                guard lists.count > 1 else { return lists }
+                var kinds: [Substring] = []
+                for kind in lists.map(\.text).joined(separator: ",").split(separator: ",")
+                where !kinds.contains(kind) {
+                    kinds = kind == "none" ? [] : kinds + [kind]
+                }
+                return [try setting.read(kinds.isEmpty ? "none" : kinds.joined(separator: ","))]
             }
             if setting.isFlag {
                 let isSet = try values.decode(Flag<Bool?>.self, forKey: label).wrappedValue
@@ -45,7 +48,21 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
             let value = try values.decode(Option<GivenSetting?>.self, forKey: label).wrappedValue
             return value.map { [$0] } ?? []
         }
+        guard settings.count(where: { $0.name == "dissemination" }) < 2 else {
+            throw GivenSettings.twoProtocols
+        }
         given = GivenSettings(settings).typed(true)
+    }
+
+    /// Adds an option that the user has typed. Throws a `ValidationError` if it is there already.
+    mutating func add(_ option: String, _ value: String) throws {
+        let new = try Self.parse(reading: [option, value], isTyped: true).given
+        if let other = new.values.keys.compactMap({ given.values[$0] }).first {
+            throw ValidationError(
+                "'\(other.text)' and '\(value)' both choose the \(Setting.usualName(of: other.name)): leave one out, or compare them with 'race \(other.text.shellWord) \(value.shellWord)'."
+            )
+        }
+        given = given.adding(new)
     }
 
     /// A synthesized mirror that declares the options, instead of a property for each.
@@ -53,10 +70,10 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         Mirror(self, children: Self.declarations.map { (label: $0.name, value: $0.wrapper as Any) })
     }
 
-    private static let declarations: [(name: String, wrapper: any Sendable)] = listed.map {
-        ($0.name, $0.declaration)
-    }
-    private static let fullHelp = helpMessage(includeHidden: true)
+    private static let declarations: [(name: String, wrapper: any Sendable)] = Setting.bySubject
+        .flatMap(\.settings).map {
+            ($0.name, $0.declaration)
+        }
 
     /// Uses the latency map in `text`, the contents of the file called `name`.
     ///
@@ -91,7 +108,10 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
             options.given = options.given.typed(isTyped)
             return options
         } catch {
-            throw ValidationError(OptionSynonyms.improve(message(for: error), help: fullHelp))
+            throw ValidationError(
+                CommandHints.unknownOption(
+                    in: arguments, among: Setting.options.map(HelpEntry.init))
+                    ?? message(for: error))
         }
     }
 }
@@ -99,18 +119,22 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
 extension Setting {
     /// The `Flag` or `Option` property wrapper for this setting.
     fileprivate var declaration: any Sendable {
-        let help = ArgumentHelp("\(help)", discussion: discussion, valueName: placeholder)
+        let help = ArgumentHelp(
+            "\(help)", discussion: discussion, valueName: placeholder,
+            visibility: Self.usualName(of: name) == name ? .default : .hidden)
         if isFlag {
             return Flag<Bool?>(name: .customLong(name), inversion: .prefixedNo, help: help)
         }
-        if isRepeatable {
+        let completion: CompletionKind? =
+            choices.isEmpty ? placeholder.hasSuffix("file") ? .file() : nil : .list(choices)
+        if isRepeatable || name == "nemesis" {
             return Option<[GivenSetting]>(
                 wrappedValue: [], name: .customLong(name), parsing: .unconditionalSingleValue,
-                help: help, transform: read)
+                help: help, completion: completion, transform: read)
         }
         return Option<GivenSetting?>(
             name: .customLong(name), parsing: choices.isEmpty ? .unconditional : .next, help: help,
-            completion: choices.isEmpty ? placeholder == "file" ? .file() : nil : .list(choices),
+            completion: completion,
             transform: { try read($0) })
     }
 }

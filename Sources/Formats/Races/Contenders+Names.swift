@@ -1,8 +1,10 @@
 package import Engine
+import Files
+import JSON
 
 /// The words that name a contender.
 extension Contenders {
-    private static let gossipNames = ["push", "pull", "push-pull"]
+    static let gossipNames = ["push", "pull", "push-pull"]
 
     /// The names of the built-in protocols that forward values.
     package static let protocolNames = DisseminationRule.all.filter { !$0.sendsNothing }.map(\.name)
@@ -11,6 +13,28 @@ extension Contenders {
     package static var names: [String] {
         Overlay.choices + NamedScenario.all.map(\.name)
             + gossipNames + protocolNames
+    }
+
+    /// Returns the option for which a bare `word` stands; nil if it names nothing.
+    ///
+    /// Only a word that ends in `.py` starts a file.
+    package static func option(for word: String) -> String? {
+        if NamedScenario.named(word) != nil { return "--preset" }
+        if isProtocolFile(word) { return "--protocol" }
+        if Overlay.isName(word) { return "--topology" }
+        if Setting.isBuiltInProtocol(word) { return "--protocol" }
+        guard word == "-" || LineFile.exists(at: word) || describesGraph(word),
+            !Folder.exists(word), !word.hasSuffix(".md")
+        else { return nil }
+        return isTopology(word) ? "--topology" : "--scenario"
+    }
+
+    /// Returns true if `word` is meant as a topology, and not as a file with a scenario.
+    static func isTopology(_ word: String) -> Bool {
+        // A pipe can be read only once.
+        if TextFile.mayBlock(path: word) { return Overlay.named(word) != nil }
+        if (try? Overlay.read(word)) != nil { return true }
+        return describesGraph(word) && (try? JSONValue(scenarioFileAt: word)) == nil
     }
 
     /// Returns the options of `push`, `pull` or `push-pull`; nil for any other word.

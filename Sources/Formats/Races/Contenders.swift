@@ -10,7 +10,7 @@ package struct Contenders: Hashable, Sendable {
         "node-count", "rate", "time-limit", "value-interval", "warm-up",
     ]
 
-    /// The largest number of contenders on a screen.
+    /// The largest number of contenders.
     package static let maxCount = 4
 
     package let scenarios: [Scenario]
@@ -19,6 +19,8 @@ package struct Contenders: Hashable, Sendable {
     package let names: [String?]
     /// A note that the commands in the files are ignored; nil if there are none.
     package let ignoredCommandsNote: String?
+    /// The warnings about options for all contenders that have no effect on any.
+    package let warnings: [String]
 
     /// Creates from two to `maxCount` contenders from the `arguments` of `program`, such as
     /// `gossip-lab race`.
@@ -26,10 +28,9 @@ package struct Contenders: Hashable, Sendable {
     /// Throws a `ValidationError` about the first mistake. A missing time limit is a mistake unless
     /// `allowsNoTimeLimit` is true.
     package init(
-        _ arguments: [String], of program: String, allowsNoTimeLimit: Bool = false,
-        maxCount: Int = 2
+        _ arguments: [String], of program: String, allowsNoTimeLimit: Bool = false
     ) throws {
-        let arguments = try RaceArguments(arguments, of: program, maxCount: maxCount)
+        let arguments = try RaceArguments(arguments, of: program)
         let words = arguments.contenders
         var readers = try words.map { try ContenderReader($0, common: arguments.common) }
         // A graph of a fixed size sets the node count of the contenders that are given by name.
@@ -56,6 +57,7 @@ package struct Contenders: Hashable, Sendable {
         let seed = try ScenarioOptions.parse(reading: seedOptions).scenario().seed
         scenarios = readers.map { $0.scenario.seeded(seed) }
         names = readers.map(\.name)
+        warnings = arguments.given.warnings(in: scenarios)
         let omissions = zip(readers, words).filter { $0.0.commandCount > 0 }.map { reader, word in
             let count = reader.commandCount
             return "the \(count == 1 ? "command" : "\(count) commands") in '\(word)'"
@@ -132,15 +134,17 @@ private struct ContenderReader {
                 // Options for all contenders override the fan-out and the timing.
                 let defaults = [RaceArguments.Option(words: options)]
                 scenario = try Self.scenario(with: ["--gossip-mode", word], defaults + common)
-            } else if Contenders.protocolNames.contains(word), !LineFile.exists(at: word) {
+            } else if Setting.isBuiltInProtocol(word),
+                !LineFile.exists(at: word) || Folder.exists(word)
+            {
                 name = word
-                ownOptions = ["--dissemination"]
+                ownOptions = ["--dissemination", "--protocol"]
                 scenario = try Self.scenario(with: ["--dissemination", word], common)
             } else if Contenders.isProtocolFile(word) {
                 ownOptions = ["--protocol"]
                 scenario = try Self.scenario(with: ["--protocol", word], common)
                 name = scenario.protocolFile?.name
-            } else if Self.isTopology(word) {
+            } else if Contenders.isTopology(word) {
                 ownOptions = ["--topology"]
                 scenario = try Self.scenario(with: ["--topology", word], common)
                 name = Overlay.named(word) == nil ? scenario.overlay.title : word
@@ -154,14 +158,6 @@ private struct ContenderReader {
         } catch {
             throw ValidationError("\(error)\nThis is about the contender '\(word)'.")
         }
-    }
-
-    /// Returns true if `word` is meant as a topology, and not as a file with a scenario.
-    private static func isTopology(_ word: String) -> Bool {
-        // A pipe can be read only once.
-        if TextFile.mayBlock(path: word) { return Overlay.named(word) != nil }
-        if (try? Overlay.read(word)) != nil { return true }
-        return Contenders.describesGraph(word) && (try? JSONValue(scenarioFileAt: word)) == nil
     }
 
     private static func scenario(
@@ -228,6 +224,7 @@ struct RaceArguments {
     let contenders: [String]
     /// The options for all.
     let common: [Option]
+    let given: GivenSettings
 
     /// Separates contenders from options in `words`, the arguments of `program`, such as
     /// `gossip-lab race`.
@@ -237,7 +234,7 @@ struct RaceArguments {
     ///
     /// Throws a `ValidationError` unless there are from two to `maxCount` contenders and all
     /// options exist.
-    init(_ words: [String], of program: String, maxCount: Int = 2) throws {
+    init(_ words: [String], of program: String) throws {
         var contenders: [String] = []
         var common: [Option] = []
         var rest = words.filter { $0 != "--" }[...]
@@ -257,9 +254,9 @@ struct RaceArguments {
             contenders = both.map { $0 + " " }
             common.removeAll { both.contains($0.name) }
         }
-        _ = try ScenarioOptions.parse(reading: common.flatMap(\.words))
-        guard (2...maxCount).contains(contenders.count) else {
-            throw Self.wrongCount(of: contenders, program, maxCount)
+        given = try ScenarioOptions.parse(reading: common.flatMap(\.words)).given
+        guard (2...Contenders.maxCount).contains(contenders.count) else {
+            throw Self.wrongCount(of: contenders, program)
         }
         self.contenders = contenders
         self.common = common
@@ -279,18 +276,17 @@ struct RaceArguments {
             || words.dropFirst().contains { $0.hasPrefix("--") }
     }
 
-    private static func wrongCount(of contenders: [String], _ program: String, _ maxCount: Int)
+    private static func wrongCount(of contenders: [String], _ program: String)
         -> ValidationError
     {
-        let most = maxCount == 2 ? "needs two" : "takes at most \(maxCount)"
         let names = contenders.map { "'\($0)'" }.joined(separator: ", ")
         let count =
             contenders.count < 2
             ? "a race needs two contenders, and there is \(names.isEmpty ? "none" : "only \(names)")"
-            : "a race \(most) contenders, and there are \(contenders.count): \(names)"
+            : "a race takes at most \(Contenders.maxCount) contenders, and there are \(contenders.count): \(names)"
         return ValidationError(
             "\(count). Each is one word or in quotes, as in: "
                 + "\(program) grid '--topology tree4 --batch-interval 50ms'. "
-                + "Options outside of quotes are for \(maxCount == 2 ? "both" : "all").")
+                + "Options outside of quotes are for all.")
     }
 }

@@ -16,6 +16,7 @@ extension Scenario {
     private static let linkLatencyText = "link-latency-text"
     private static let topology = Setting.topology.name
     private static let topologyGraph = "topology-graph"
+    private static let scriptKey = "do"
     private static let protocolHash = "protocol-hash"
     /// Written only if false, because files of engine 3 lack it and mean true.
     private static let legacy = Setting.legacyMemberlist.name
@@ -71,6 +72,7 @@ extension Scenario {
         }
         if let file = protocolFile { object.append(Self.protocolHash, .string(file.hash)) }
         if overlay.givenGraph != nil { object.append(Self.topologyGraph, .string(overlay.text)) }
+        if let script { object.append(Self.scriptKey, .string(script.text)) }
         return .object(object)
     }
 
@@ -116,14 +118,13 @@ extension Scenario {
             settings.append(try Setting.legacyMemberlist.read("on"))
         }
         self = try GivenSettings(settings).scenario()
-        if object["time-limit"] == .null {
-            guard allowsNoTimeLimit else {
-                throw ValidationError(
-                    "the scenario has no time limit: only the dashboard runs without end")
-            }
-            workload.timeLimit = nil
-        }
+        if object["time-limit"] == .null { workload.timeLimit = nil }
         inferConvergence(from: json, hasFaults: hasFaults)
+        if case .string(let text)? = object[Self.scriptKey] { self = try following(text) }
+        guard allowsNoTimeLimit || length != nil else {
+            throw ValidationError(
+                "the scenario has no time limit: only the dashboard runs without end")
+        }
     }
 
     /// Removes the topology from `object` and returns it. A stored scenario reads no file.
@@ -148,7 +149,8 @@ extension Scenario {
         var names: Set<String> = []
         for name in object.members.map(\.key) {
             guard
-                [latencyMapText, linkLatencyText, topologyGraph, protocolHash].contains(name)
+                [latencyMapText, linkLatencyText, topologyGraph, protocolHash, scriptKey].contains(
+                    name)
                     || Setting.named(name) != nil
             else {
                 throw ValidationError(
@@ -165,6 +167,7 @@ extension Scenario {
     /// number if it may be repeated.
     private static func settings(in member: JSONObject.Member) throws -> [GivenSetting] {
         guard let setting = Setting.named(member.key), member.value != .null else { return [] }
+        if setting.name == Setting.protocolFile.name, case .string = member.value { return [] }
         if case .array(let elements) = member.value, setting.isRepeatable {
             return try elements.map(setting.read(json:))
         }

@@ -41,6 +41,7 @@ extension Scenario {
     private func replacing(_ stored: ProtocolFile, with file: ProtocolFile) -> Scenario {
         var scenario = self
         scenario.broadcastProtocol.rule = DisseminationRule(file.keepingSettings(of: stored))
-        return scenario
+        // The commands of a script name the file, too.
+        return script.flatMap { try? scenario.following($0.text) } ?? scenario
     }
 }

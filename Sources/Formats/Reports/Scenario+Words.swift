@@ -37,7 +37,7 @@ extension Scenario {
         guard spreading.routing != .given, spreading.routing != .own(overlay), !repairsAlongLinks
         else { return nil }
         guard spreading.routing == .random, spreading.canGossipWithNeighbors else {
-            return "the topology has no effect on '--dissemination \(spreading.rule.name)'; a "
+            return "the topology has no effect on '--protocol \(spreading.rule.name)'; a "
                 + "flood follows its links, and so does random gossip with '--gossip-peers neighbors'"
         }
         return overlay == .total

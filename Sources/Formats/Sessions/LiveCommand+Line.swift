@@ -84,7 +84,12 @@ extension LiveCommand {
             try checkSize(of: edited, after: line, over: scenario)
             return [.change(.overlay(edited.overlay.unseeded))]
         case .settings(let arguments):
-            let settings = arguments.compactMap(Setting.init(option:))
+            let settings = zip(arguments, arguments.dropFirst() + [""]).compactMap {
+                option, value in
+                Setting(
+                    option: option == "--protocol" && Setting.isBuiltInProtocol(value)
+                        ? "--dissemination" : option)
+            }
             if let fixed = settings.first(where: { !$0.isLive }) {
                 throw ValidationError(
                     "'\(fixed.name)' cannot change while the cluster runs: give it as the option "

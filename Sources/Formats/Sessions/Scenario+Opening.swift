@@ -68,7 +68,7 @@ extension Scenario {
         let isIgnored =
             !hasClients && broadcastProtocol.antiEntropy == nil
             && protocolFile?.declarations?.spreadsValues == false
-        return workload.timeLimit == nil && workload.warmUp == .zero && !isIgnored
+        return workload.timeLimit == nil && workload.warmUp == .zero && !isIgnored && script == nil
             ? .broadcast(at: NodeID(nodeCount / 2)) : nil
     }
 }

@@ -8,17 +8,10 @@ extension Session {
     /// express it.
     package var arguments: [String]? {
         let preset = scenario.endlessPresetArguments
-        guard let options = preset ?? scenario.shortestArguments else { return nil }
-        var commands = zip(entries, lines).map { "\($1)@\($0.moment.instant.inSeconds)" }
-        guard commands.allSatisfy({ !$0.isLongGraph }) else { return nil }
-        if let first = scenario.firstBroadcast {
-            // The scenes of a lesson begin in another way.
-            guard let entry = entries.first, entry.liveCommand == first,
-                entry.moment.instant == .zero
-            else { return nil }
-            commands.removeFirst()
+        guard let options = preset ?? scenario.shortestArguments() else { return nil }
+        guard var commands = timedLines, commands.allSatisfy({ !$0.isLongGraph }) else {
+            return nil
         }
-        if let end { commands.append("end@\(end.instant.inSeconds)") }
         if preset != nil { commands.insert(Self.endless, at: 0) }
         // A command line has no digest, so name the engine only if the first engine would behave
         // differently.
@@ -28,7 +21,48 @@ extension Session {
         if hasProbes || skipsDownNodes || !engine.hasSameEvents(as: .unnamed) {
             commands.insert("engine=\(engine.number)", at: 0)
         }
-        return options + (commands.isEmpty ? [] : ["--do", commands.joined(separator: " ")])
+        return scenario.usualSpelling(of: options)
+            + (commands.isEmpty ? [] : ["--do", commands.joined(separator: " ")])
+    }
+
+    /// The commands and the end with their times, without the first broadcast of an endless run;
+    /// nil if that is missing.
+    package var timedLines: [String]? {
+        var commands = zip(entries, lines).map { "\($1)@\($0.moment.instant.inSeconds)" }
+        if let first = scenario.firstBroadcast {
+            // The scenes of a lesson begin in another way.
+            guard let entry = entries.first, entry.liveCommand == first,
+                entry.moment.instant == .zero
+            else { return nil }
+            commands.removeFirst()
+        }
+        return commands + (end.map { ["end@\($0.instant.inSeconds)"] } ?? [])
+    }
+
+    /// Throws a `ValidationError` if the session would run for ever.
+    package func checkEnd() throws {
+        guard end == nil, scenario.length == nil else { return }
+        throw ValidationError(
+            "the session has no end: add one, such as end@20 after the commands, or '--time-limit 20'."
+        )
+    }
+
+    /// Returns the scenario with the session's commands as its script. Throws a `ValidationError`.
+    package func scripted() throws -> Scenario {
+        try checkEnd()
+        guard isRecorded else { return scenario }
+        guard let lines = timedLines, scenario.script == nil else {
+            throw ValidationError(
+                "only 'gossip-lab run' and the dashboard can repeat this session.")
+        }
+        let start =
+            ["engine=\(EngineVersion.current.number)"]
+            + (scenario.workload.timeLimit == nil ? [Self.endless] : [])
+        var scripted = scenario
+        scripted.script = Script(
+            (start + lines).joined(separator: " "),
+            commands: entries.map { ($0.moment.instant, $0.liveCommand) }, end: end?.instant)
+        return scripted
     }
 
     /// The word before the first command that lifts the time limit of a preset.
@@ -161,25 +195,35 @@ extension EngineVersion {
 }
 
 extension Scenario {
+    /// Returns the scenario with the script in `text`. Throws a `ValidationError`.
+    func following(_ text: String) throws -> Scenario {
+        var plain = self
+        plain.script = nil
+        return try Session(doing: text, in: plain).scripted()
+    }
+
     /// The options of a preset with a failure detector that the dashboard runs without its time
     /// limit; nil for any other scenario.
     fileprivate var endlessPresetArguments: [String]? {
         guard detectsFailures, workload.timeLimit == nil else { return nil }
         var limited = self
         limited.workload.timeLimit = Workload().timeLimit
-        return limited.shortestArguments.flatMap { $0.first == "--preset" ? $0 : nil }
+        return limited.shortestArguments().flatMap { $0.first == "--preset" ? $0 : nil }
     }
 
     /// The shortest options that describe the scenario, relative to `opening` or to a preset. Nil
     /// if there are none, as with a latency map, which needs a file.
-    fileprivate var shortestArguments: [String]? {
+    /// With a `preset`, only that is tried.
+    package func shortestArguments(preset: String? = nil) -> [String]? {
         guard network.latencyMap == nil else { return nil }
         let inline = overlay.text
         let needsFile = inline.isLongGraph || network.linkLatencies != nil
         let topology = needsFile ? overlay.argument : inline
         guard !topology.isLongGraph else { return nil }
         let presets = NamedScenario.all.map { (["--preset", $0.name], $0.scenario) }
-        let candidates = ([([], .opening)] + presets).map { start, base in
+        let candidates = ([([], .opening)] + presets).filter {
+            preset == nil || $0.0.last == preset
+        }.map { start, base in
             start + arguments(over: base, topology: topology)
         }
         // With the protocol file in the base, checking the options starts no code.

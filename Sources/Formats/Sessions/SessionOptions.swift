@@ -1,8 +1,16 @@
-import ArgumentParser
-import Engine
+package import ArgumentParser
+package import Engine
+import Files
 
-/// The options that repeat a session: a file, or the commands that were given in it.
+/// The arguments that name a scenario, or repeat a session: a file, or the commands that were given
+/// in it.
 package struct SessionOptions: ParsableArguments {
+    @Argument(
+        help: ArgumentHelp(
+            "A topology, a protocol, a preset or a file, such as heap, plumtree or mine.py.",
+            valueName: "name"), completion: .list(Contenders.names))
+    package var words: [String] = []
+
     @Option(
         help: ArgumentHelp(
             "Open an exported session, or the scenario of a report by 'gossip-lab run'.",
@@ -27,6 +35,48 @@ package struct SessionOptions: ParsableArguments {
 
     /// True if one of the options is given.
     package var areGiven: Bool { scenario != nil || !commands.isEmpty }
+
+    /// True if the commands come from `--do`.
+    package var hasCommands: Bool { !commands.isEmpty }
+
+    /// Removes the bare words, and returns `options` with those for which they stand. Throws a
+    /// `ValidationError`.
+    package mutating func movingWords(to options: ScenarioOptions) throws -> ScenarioOptions {
+        var options = options
+        for word in words {
+            switch Contenders.option(for: word) {
+            case "--scenario" where scenario != nil:
+                throw ValidationError("a run has one scenario: leave '\(word)' out.")
+            case "--scenario": scenario = word
+            case let option?: try options.add(option, word)
+            case nil:
+                throw ValidationError(
+                    "'\(word)' is not a topology, a protocol, a preset or a file with one of them\(Self.advice(for: word))"
+                )
+            }
+        }
+        words = []
+        return options
+    }
+
+    private static func advice(for word: String) -> String {
+        if Int(word) != nil { return "; did you mean '--node-count \(word)'?" }
+        if Setting.challenge.choices.contains(word) {
+            return "; did you mean '--challenge \(word)'?"
+        }
+        if word.hasSuffix(".md") {
+            return ". For a lesson, try: gossip-tui lesson \(word.shellWord)"
+        }
+        if Folder.exists(word) {
+            return ". For the folder of a test, try: gossip-tui --replay \(word.shellWord)"
+        }
+        return word.suggestion(among: Contenders.names, or: ".\n" + CommandHints.list())
+    }
+
+    /// Returns the scenario of `options` or of the session, which then follows its commands.
+    package func scriptedScenario(with options: ScenarioOptions) throws -> Scenario {
+        try session(with: options)?.scripted() ?? options.scenario()
+    }
 
     /// Throws a `ValidationError` if the repeated run does not end with the digest of the session,
     /// as it must with the same engine.
@@ -58,10 +108,17 @@ package struct SessionOptions: ParsableArguments {
             return session
         }
         guard !commands.isEmpty else { return nil }
-        let base = try options.scenario(base: .opening)
+        return try options.given.session(doing: commands.joined(separator: " "))
+    }
+}
+
+extension GivenSettings {
+    /// Returns the session with these settings and the `commands` of `--do`. Throws a
+    /// `ValidationError`.
+    package func session(doing commands: String, skipsInactive: Bool = false) throws -> Session {
+        let base = try scenario(base: .opening, skipsInactive: skipsInactive)
         do {
-            let session = try Session(
-                doing: commands.joined(separator: " "), in: base, given: options.given)
+            let session = try Session(doing: commands, in: base, given: self)
             try session.checkMessageCommands()
             return session
         } catch {

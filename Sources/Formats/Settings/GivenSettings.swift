@@ -5,7 +5,7 @@ import Text
 /// The settings given on a command line or in a file.
 package struct GivenSettings: Sendable {
     /// The settings by their names, except for those that may be repeated.
-    private var values: [String: GivenSetting] = [:]
+    private(set) var values: [String: GivenSetting] = [:]
     /// The texts of the faults, which may name groups of the latency map.
     private(set) var faults: [String] = []
     /// The values of `--set`.
@@ -42,7 +42,20 @@ package struct GivenSettings: Sendable {
     }
 
     /// Returns true if the setting called `name` was given.
-    package func contains(_ name: String) -> Bool { values[name] != nil }
+    /// A challenge implies a preset, because it replaces the program's own defaults.
+    package func contains(_ name: String) -> Bool {
+        values[name] != nil || name == "preset" && challenge != nil
+    }
+
+    /// The challenge that was given; nil if there is none.
+    package var challenge: BroadcastChallenge? {
+        values[Setting.challenge.name].flatMap { given in
+            BroadcastChallenge.all.first { $0.name == given.text }
+        }
+    }
+
+    /// The name of the preset that was given; nil if there is none.
+    package var presetName: String? { values["preset"]?.text }
 
     /// Returns these settings together with `others`, which override them. The faults of both are
     /// kept.
@@ -65,6 +78,24 @@ package struct GivenSettings: Sendable {
     package func scenario(
         base: Scenario = Scenario(), knowsNodeCount: Bool = true, skipsInactive: Bool = false
     ) throws -> Scenario {
+        if let fanout = values[Setting.fanout.name] {
+            var others = self
+            others.values[fanout.name] = nil
+            let plain = try others.scenario(
+                base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
+            guard let setting = try plain.fanoutSetting(fanout.text) else {
+                if skipsInactive { return plain }
+                let advice =
+                    plain.protocolFile == nil
+                    ? "choose '--protocol push-pull' or '--protocol infect-and-die'"
+                    : "add 'fanout = 3' to its class"
+                throw ValidationError(
+                    "'--fanout' has no use, because \(plain.broadcastProtocol.rule.name) has no fan-out: \(advice)."
+                )
+            }
+            return try others.adding(GivenSettings([setting])).scenario(
+                base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
+        }
         for name in ["latency", "link-latency"] where contains(name) && contains("latency-map") {
             throw ValidationError(
                 "'--\(name)' and '--latency-map' both set the latency of messages: leave one out.")
@@ -82,6 +113,11 @@ package struct GivenSettings: Sendable {
             values[Setting.protocolFile.name], assignments: assignments, over: base,
             skipsInactive: skipsInactive
         ).map(GivenSetting.init)
+        if let challenge {
+            scenario = Scenario()
+            values.removeValue(forKey: "preset")?.apply(&scenario)
+            challenge.apply(to: &scenario)
+        }
         for setting in Setting.all {
             guard let value = values[setting.name] else { continue }
             if !value.isNeutral, !value.isStored, let advice = setting.inactivity(scenario)?.advice
@@ -97,7 +133,9 @@ package struct GivenSettings: Sendable {
         let hasSameExchanges =
             !contains("preset") && base.broadcastProtocol.traits.missesNodes
             && base.recoveryForExchanges == scenario.recoveryForExchanges
-        if !contains("recovery"), !hasSameExchanges, scenario.broadcastProtocol.traits.missesNodes {
+        if !contains("recovery"), challenge == nil, !hasSameExchanges,
+            scenario.broadcastProtocol.traits.missesNodes
+        {
             scenario.recovery = scenario.recoveryForExchanges
         }
         let rule = scenario.broadcastProtocol.rule
@@ -152,7 +190,7 @@ package struct GivenSettings: Sendable {
         else { return }
         throw ValidationError(
             "'--gossip-mode vectors' needs messages that name the origin of each value: add "
-                + "'--dissemination direct', or take 'push-pull-digest'.")
+                + "'--protocol direct', or take 'push-pull-digest'.")
     }
 
     /// Clamps fan-outs to the number of other nodes. Throws if the user gave a larger fan-out
@@ -163,9 +201,9 @@ package struct GivenSettings: Sendable {
             guard case .integer(let fanout) = setting.value(scenario), fanout > highest else {
                 continue
             }
-            guard !contains(setting.name) else {
+            if let given = values[setting.name] {
                 throw ValidationError(
-                    "'--\(setting.name) \(fanout)' is more than there are other nodes: "
+                    "'\(given.option)  \(fanout)' is more than there are other nodes: "
                         + "with '--node-count \(scenario.nodeCount)' it is at most \(highest).")
             }
             try setting.read("\(highest)").apply(&scenario)
@@ -179,7 +217,7 @@ package struct GivenSettings: Sendable {
         guard spreading.usesVectors, scenario.nodeCount > Self.maxNodesWithVectors else { return }
         let option =
             spreading.antiEntropy?.usesVectors == true
-            ? "--gossip-mode vectors" : "--dissemination \(spreading.rule.name)"
+            ? "--gossip-mode vectors" : "--protocol \(spreading.rule.name)"
         throw ValidationError(
             "with '\(option)', "
                 + "'--node-count' is at most \(Self.maxNodesWithVectors), not "
@@ -196,7 +234,7 @@ package struct GivenSettings: Sendable {
         let largest = isStreamed ? limit.inStream : limit.inDatagram
         guard scenario.workload.valueSize > largest else { return }
         throw ValidationError(
-            "with '--dissemination \(traits.name)', '--value-size' is at most \(largest), not "
+            "with '--protocol \(traits.name)', '--value-size' is at most \(largest), not "
                 + "\(scenario.workload.valueSize): a value must fit into a packet of "
                 + (isStreamed
                     ? "10 MiB."

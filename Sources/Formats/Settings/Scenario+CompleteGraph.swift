@@ -12,7 +12,7 @@ extension Scenario {
                 "\(problem) \(overlay.nodeCounts.upperBound), not \(nodeCount). Gossip with random "
                     + "neighbours uses few of them, and runs with up to "
                     + "\(Overlay.maxImplicitNodeCount) nodes: take '--preset epidemic', alone or "
-                    + "with '--dissemination rumor' or 'push-sum'.")
+                    + "with '--protocol rumor' or 'push-sum'.")
         }
         guard nodeCount <= Overlay.maxImplicitNodeCount else {
             throw ValidationError(

@@ -9,7 +9,8 @@ extension Setting {
     ].flatMap { (settings: [Setting]) in settings }
 
     static let preset = Setting(
-        "preset", .run, isLive: false, "A named scenario; other options override parts of it.",
+        "preset", .run, isLive: false,
+        "A named scenario, such as blog-heap; other options override parts of it.",
         discussion: presets.map { "\($0.name): \($0.summary)\n" }.joined()
             + "The blog- presets follow the article \"Efficient Gossip in Distributed Systems\".",
         .choice(among: presets) { $0.name },
@@ -33,7 +34,7 @@ extension Setting {
 
     static let clients = [
         Setting(
-            "rate", .clients, "Client operations per second.",
+            "rate", .clients, "Client operations per second; 0 for no clients.",
             .number("a number from 0.001 to 1000000, such as 100, or 0 for no clients at all") {
                 OptionText.rate($0).flatMap { $0 == 0 || (0.001...1e6).contains($0) ? $0 : nil }
             },
@@ -85,7 +86,7 @@ extension Setting {
     static let faults = [
         Setting(
             "nemesis", .faults,
-            "The kinds of faults to inject at random during the workload. (default: none)",
+            "The kinds of faults to inject at random during the workload, such as partition,kill. (default: none)",
             discussion: "none, or any of " + families.joined(separator: ","),
             SettingFormat<[Nemesis.Family]>(
                 read: OptionText.families,
@@ -115,16 +116,13 @@ extension Setting {
     static let spreading = [
         Setting(
             "dissemination", .spreading,
-            "The dissemination strategy for new values: "
-                + rules.map { "\($0.name) (\($0.traits.summary))" }.joined(separator: ", ")
-                + ". (default: flood)",
+            "A built-in protocol, as for --protocol.",
             SettingFormat<DisseminationRule>(
-                read: { text in
-                    try Setting.rule(called: text)
-                        ?? OptionText.choice(text, among: rules.map { ($0.name, $0) })
-                }, value: { .text($0.name) }, choices: rules.map(\.name)),
+                read: { try OptionText.choice($0, among: rules.map { ($0.name, $0) }) },
+                value: { .text($0.name) }, choices: rules.map(\.name)),
             get: { $0.protocolFile == nil ? $0.broadcastProtocol.rule : nil },
-            set: { $0.broadcastProtocol.adopt($1) }),
+            set: { $0.broadcastProtocol.adopt($1) }
+        ).reading(builtInProtocol),
         protocolFile, assignments,
         Setting(
             "dissemination-fanout", .spreading,
@@ -134,7 +132,7 @@ extension Setting {
             set: { $0.broadcastProtocol.rule.fanout = $1 },
             ifAbsent: Inactivity(
                 reason: "no random nodes",
-                advice: "needs random nodes to send to: add '--dissemination infect-and-die'.")),
+                advice: "needs random nodes to send to: add '--protocol infect-and-die'.")),
         Setting(
             "retransmit-mult", .spreading,
             """
@@ -147,7 +145,7 @@ extension Setting {
             set: { $0.broadcastProtocol.rule.multiplier = $1 },
             ifAbsent: Inactivity(
                 reason: "not memberlist",
-                advice: "needs a retransmit queue: add '--dissemination memberlist'.")),
+                advice: "needs a retransmit queue: add '--protocol memberlist'.")),
         Setting(
             "probes", .spreading,
             """
@@ -161,7 +159,7 @@ extension Setting {
             },
             ifAbsent: Inactivity(
                 reason: "not memberlist",
-                advice: "needs memberlist: add '--dissemination memberlist'.")),
+                advice: "needs memberlist: add '--protocol memberlist'.")),
         legacyMemberlist,
         Setting(
             "graft-after", .spreading,
@@ -174,7 +172,7 @@ extension Setting {
             set: { $0.broadcastProtocol.rule.graftTimeout = $1 },
             ifAbsent: Inactivity(
                 reason: "not plumtree",
-                advice: "needs announcements: add '--dissemination plumtree'.")),
+                advice: "needs announcements: add '--protocol plumtree'.")),
         Setting(
             "batch-interval", .spreading,
             "The batch interval for new values; 0ms sends them at once. (default: 0ms)",
@@ -213,7 +211,7 @@ extension Setting {
         set: { $0.broadcastProtocol.rule[DisseminationRule.retryInterval] = $1 },
         ifAbsent: Inactivity(
             reason: "no acknowledgements",
-            advice: "needs acknowledgements: add '--dissemination acked-flood'."))
+            advice: "needs acknowledgements: add '--protocol acked-flood'."))
 
     private static let rules = DisseminationRule.all
 
@@ -229,7 +227,7 @@ extension Setting {
         if case let traits = scenario.broadcastProtocol.traits, traits.decidesWhenToSend {
             return Inactivity(
                 reason: "\(traits.name) sends at once",
-                advice: "has no use with '--dissemination \(traits.name)', which forwards each "
+                advice: "has no use with '--protocol \(traits.name)', which forwards each "
                     + "value by itself: leave one out.")
         }
         if scenario.broadcastProtocol.rule.roundInterval != nil {
@@ -241,7 +239,7 @@ extension Setting {
         guard scenario.broadcastProtocol.rule.sendsNothing else { return nil }
         return Inactivity(
             reason: "no dissemination",
-            advice: "needs values to batch, and '--dissemination none' sends none: leave one out."
+            advice: "needs values to batch, and '--protocol none' sends none: leave one out."
         )
     }
 
@@ -300,12 +298,12 @@ extension Setting {
         if traits.goal != nil {
             return Inactivity(
                 reason: "\(traits.name) has no repair",
-                advice: "has no use with '--dissemination \(traits.name)', whose rounds have "
+                advice: "has no use with '--protocol \(traits.name)', whose rounds have "
                     + "'--round-interval': leave one out.")
         }
         return Inactivity(
             reason: "the \(traits.name) repairs",
-            advice: "has no use with '--dissemination \(traits.name)', which repairs by itself: "
+            advice: "has no use with '--protocol \(traits.name)', which repairs by itself: "
                 + "leave one out.")
     }
 
@@ -328,7 +326,7 @@ extension Setting {
             .duration(in: .seconds), example: "10s",
             get: { $0.recovery }, set: { $0.recovery = $1 }),
         Setting(
-            "seed", .run, isLive: false, "The random seed.",
+            "seed", .run, isLive: false, "The seed of all random numbers. (default: 42)",
             SettingFormat<UInt64>(read: OptionText.seed, value: { .integer($0) }),
             placeholder: "number", example: "42",
             get: { $0.seed }, set: { $0.seed = $1 }),

@@ -21,7 +21,7 @@ extension Setting {
             set: { $0.broadcastProtocol.rule.roundInterval = $1 },
             ifAbsent: Inactivity(
                 reason: "not rumor or push-sum",
-                advice: "needs '--dissemination rumor' or 'push-sum'; the rounds of anti-entropy "
+                advice: "needs '--protocol rumor' or 'push-sum'; the rounds of anti-entropy "
                     + "have '--gossip-interval'.")),
         Setting(
             "rumor-counter", .spreading,
@@ -34,7 +34,7 @@ extension Setting {
             get: { $0.broadcastProtocol.rule.rumorCounter },
             set: { $0.broadcastProtocol.rule.rumorCounter = $1 },
             ifAbsent: Inactivity(
-                reason: "not rumor", advice: "needs a rumour: add '--dissemination rumor'.")),
+                reason: "not rumor", advice: "needs a rumour: add '--protocol rumor'.")),
     ]
 
     static let peers = [
@@ -94,6 +94,7 @@ extension Setting {
     /// The `gossip` of course assignments is a rumour that a node gives up after ten tries.
     static func rule(called text: String) -> DisseminationRule? {
         switch text.nameKey {
+        case "swim": rule(called: "memberlist")
         case "gossip": .rumor(counter: 10)
         case "rumour", "rumormongering", "rumourmongering": .rumor()
         case let key: DisseminationRule.all.first { $0.name.nameKey == key }
@@ -105,7 +106,7 @@ extension Setting {
         guard spreading.canGossipWithNeighbors else {
             return Inactivity(
                 reason: "\(spreading.rule.name) knows all nodes",
-                advice: "has no use with '--dissemination \(spreading.rule.name)', in which every "
+                advice: "has no use with '--protocol \(spreading.rule.name)', in which every "
                     + "node knows all others: leave one out.")
         }
         guard spreading.traits.routing != .random, spreading.antiEntropy == nil else { return nil }

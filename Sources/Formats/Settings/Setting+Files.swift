@@ -8,9 +8,17 @@ import Text
 extension Setting {
     package static let protocolFile = Setting(
         "protocol", .spreading, isLive: false,
-        "Your own protocol: a Python file with a subclass of gossip_lab.Node. (default: none)",
-        SettingFormat<String>(read: { $0 }, value: { .text($0) }), placeholder: "file",
-        example: "fanout.py", get: { $0.protocolFile?.path }, set: { _, _ in })
+        "The protocol: flood, acked-flood, plumtree, gossipsub, push-pull and more, or a Python file. (default: flood)",
+        discussion: protocols.map { "\($0.name): \($0.summary)" }.joined(separator: "\n"),
+        SettingFormat<String>(read: { $0 }, value: { .text($0) }), placeholder: "name|file",
+        example: "plumtree, push-pull, or a file such as mine.py", get: { $0.protocolFile?.path },
+        set: { _, _ in }
+    ).reading { text in
+        guard let builtIn = builtInProtocol(text) else { return nil }
+        // A protocol file may have the name of a built-in protocol.
+        let code = TextFile.mayBlock(path: text) ? nil : try? TextFile(path: text).text
+        return code?.contains("gossip_lab") == true ? nil : builtIn
+    }
 
     package static let assignments = Setting(
         "set", .spreading, isLive: false,
@@ -41,6 +49,9 @@ extension GivenSetting {
 }
 
 extension GivenSettings {
+    static let twoProtocols = ValidationError(
+        "two options choose the protocol: leave one out, or compare both with 'race'.")
+
     /// Returns the protocol file that `given` names, or else that of `base`, with `assignments`;
     /// nil if neither of them is given.
     ///
@@ -58,8 +69,7 @@ extension GivenSettings {
                 "'--set' changes a setting of a protocol file: add '--protocol FILE'.")
         }
         guard !contains("dissemination") else {
-            throw ValidationError(
-                "'--protocol' and '--dissemination' both choose the protocol: leave one out.")
+            throw Self.twoProtocols
         }
         let previous = base.protocolFile
         var file: ProtocolFile
@@ -83,13 +93,14 @@ extension GivenSettings {
                 "'--protocol' starts code, so it cannot stand here: give it on the command line of "
                     + "a simulation, or type ':protocol FILE' in the dashboard.")
         }
-        guard
-            LineFile.exists(at: given.text)
-                || DisseminationRule.all.allSatisfy({ $0.name != given.text })
-        else {
-            throw ValidationError(
-                "'--protocol' takes a Python file: for a built-in protocol, write "
-                    + "'--dissemination \(given.text)'.")
+        guard LineFile.exists(at: given.text) || given.text.contains(where: "./".contains) else {
+            let names = Setting.protocols.map(\.name)
+            let advice =
+                Contenders.option(for: given.text).map { ": write '\($0) \(given.text)'." }
+                ?? given.text.suggestion(
+                    among: names,
+                    or: ": give a Python file, or one of \(names.joined(separator: ", ")).")
+            throw ValidationError("there is no protocol '\(given.text)'\(advice)")
         }
         return try ProtocolFile.typed(given.text)
     }
@@ -98,6 +109,11 @@ extension GivenSettings {
 extension ProtocolFile {
     /// Loads the file at a path that the user has typed. Throws a `ValidationError`.
     package static func typed(_ path: String) throws -> ProtocolFile {
+        guard !Formats.Setting.isBuiltInProtocol(path) else {
+            throw ValidationError(
+                "'\(path)' is built in, and this command needs only protocol files: leave '--protocol' out."
+            )
+        }
         do {
             return try load(path)
         } catch {

@@ -121,7 +121,7 @@ extension Setting {
 
     private static let noProbes = Inactivity(
         reason: "no probes",
-        advice: "needs nodes that probe each other: add '--dissemination memberlist'.")
+        advice: "needs nodes that probe each other: add '--protocol memberlist'.")
 }
 
 /// A part of Lifeguard that can be switched off.

@@ -9,7 +9,9 @@ extension Setting {
     /// remove it.
     static let topology: Setting = {
         var setting = Setting(
-            "topology", .cluster, "The topology: which nodes are linked.", discussion: Overlay.help,
+            "topology", .cluster,
+            "The topology: grid, heap, tree4, line, star, a file with a graph, and more. (default: grid)",
+            discussion: Overlay.help,
             SettingFormat<Overlay>(
                 read: { try Overlay.read($0) }, value: { .text($0.name) }, choices: Overlay.choices,
                 placeholder: "name|file"),
@@ -67,15 +69,10 @@ extension Setting {
         inactivity: {
             $0.overlay.givenGraph == nil && $0.network.linkLatencies == nil ? noGraphFile : nil
         }
-    ).readingInlineLatencies
-
-    private var readingInlineLatencies: Setting {
-        var setting = self
-        setting.read = { [read] text in
-            guard let file = InlineFile(word: text) else { return try read(text) }
-            return GivenSetting(try LinkLatencies(file.contents, called: file.name))
+    ).reading { text in
+        try InlineFile(word: text).map {
+            GivenSetting(try LinkLatencies($0.contents, called: $0.name))
         }
-        return setting
     }
 
     private static let noGraphFile = Inactivity(

@@ -3,10 +3,13 @@ extension Setting {
     /// Other names that commands accept. Completion and the help offer only the main names.
     private static let synonyms = ["nodes": "node-count", "requests": "rate"]
 
+    private static let byOption = Dictionary(
+        uniqueKeysWithValues: zip(options.map(\.name), options))
+
     /// Creates the setting of an option such as `--no-gossip-relay`; nil if there is none.
     package init?(option: String) {
         guard option.hasPrefix("--"),
-            let setting = Self.named(option.dropFirst(2).trimmingPrefix("no-"))
+            let setting = Self.byOption[String(option.dropFirst(2).trimmingPrefix("no-"))]
         else { return nil }
         self = setting
     }

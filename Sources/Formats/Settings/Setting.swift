@@ -26,13 +26,13 @@ package struct Setting: Sendable {
     }
 
     /// The name on a command line, without the dashes.
-    package let name: String
+    package private(set) var name: String
     package let group: Group
     /// True if the setting can change while a cluster runs. Changes of other settings restart the
     /// run.
     package let isLive: Bool
     /// The help in a sentence or two.
-    let help: String
+    private(set) var help: String
     let discussion: String
     /// The word that stands for the value in the help.
     let placeholder: String
@@ -109,6 +109,24 @@ package struct Setting: Sendable {
     func following(_ leader: String) -> Setting {
         var setting = self
         setting.leader = leader
+        return setting
+    }
+
+    /// Returns the same setting under another name.
+    func alias(_ name: String, _ help: String) -> Setting {
+        var setting = reading { [read] text in
+            var given = try read(text)
+            given.spelling = name
+            return given
+        }
+        (setting.name, setting.help) = (name, help)
+        return setting
+    }
+
+    /// Returns the same setting, which first tries `special` on each value.
+    func reading(_ special: @escaping @Sendable (String) throws -> GivenSetting?) -> Setting {
+        var setting = self
+        setting.read = { [read] in try special($0) ?? read($0) }
         return setting
     }
 
@@ -189,13 +207,16 @@ package struct GivenSetting: Sendable {
     var isTyped = false
     /// The protocol file that the value names, if it needs no loading.
     var file: ProtocolFile?
+    /// The name of the option that the user gave, if that is not `name`.
+    var spelling: String?
     /// The files that the value may name.
     let scope = FileScope.current
     let apply: @Sendable (inout Scenario) -> Void
 
     /// The option on a command line without its value, such as `--no-gossip-relay`.
     var option: String {
-        Setting.named(name)?.isFlag == true && text == "off" ? "--no-\(name)" : "--\(name)"
+        Setting.named(name)?.isFlag == true && text == "off"
+            ? "--no-\(name)" : "--\(spelling ?? name)"
     }
 }
 

@@ -288,7 +288,7 @@ struct AdviceText {
     /// only the first run, because a different node crashes in each.
     private func command(for scenario: Scenario, _ trial: Trial) -> String {
         search.run(0, of: scenario).command(
-            beside: question.isAboutFailureDetection ? [] : ["--seeds", "\(trial.runs[0].count)"])
+            beside: question.isAboutFailureDetection ? [] : ["--runs", "\(trial.runs[0].count)"])
     }
 
     private func text(of settings: [SearchSpace.Value]) -> String {

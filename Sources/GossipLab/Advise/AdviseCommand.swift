@@ -21,8 +21,8 @@ struct AdviseCommand: ParsableCommand {
             Mimir, Loki and Alertmanager use. Its settings keep their memberlist names: \
             '--gossip-interval', '--gossip-nodes', '--retransmit-mult', '--push-pull-interval' and \
             '--rejoin-interval'; spellings such as '-memberlist.gossip-interval=200ms' work too. \
-            Select another protocol with, for example, '--dissemination infect-and-die' or \
-            '--dissemination none --gossip-mode push-pull-digest'.
+            Select another protocol with, for example, '--protocol infect-and-die' or \
+            '--protocol none --gossip-mode push-pull-digest'.
 
             Settings that you give are fixed. A list restricts a setting to some values, as in \
             '--gossip-interval 100ms,200ms'; a list of node counts, rates or losses means that the \
@@ -71,7 +71,7 @@ struct AdviseCommand: ParsableCommand {
     var cost = Cost.messages
 
     @Option(
-        "The number of runs per estimate. (default: 10, or 60 for failure detection)",
+        runs: "The number of runs per estimate. (default: 10, or 60 for failure detection)",
         in: 2...10_000)
     var seeds: Int?
 

@@ -16,6 +16,18 @@ struct NamedArguments {
     init(_ arguments: [String], isAboutFailureDetection: Bool = false) throws {
         self.arguments = arguments
         try Self.refuseFiles(in: arguments)
+        // The search knows the settings by the names of the table.
+        let isExchange =
+            Self.value(of: "--protocol", in: arguments).map {
+                $0 == "none" || Contenders.gossipOptions(called: String($0)) != nil
+            }
+            ?? (Self.value(of: "--gossip-mode", in: arguments) != nil)
+        for (index, word) in arguments.enumerated()
+        where word.prefix(while: { $0 != "=" }) == "--fanout" {
+            let name = isExchange ? "--gossip-fanout" : "--dissemination-fanout"
+            self.arguments[index] = name + word.trimmingPrefix("--fanout")
+            given.append((ours: name, own: "--fanout"))
+        }
         guard Self.isAboutMemberlist(arguments) else { return }
         // Together with `--batch-interval`, `--gossip-interval` keeps our meaning: the anti-entropy
         // interval.
@@ -73,7 +85,11 @@ struct NamedArguments {
     }
 
     private static func isAboutMemberlist(_ arguments: [String]) -> Bool {
-        if let rule = value(of: "--dissemination", in: arguments) { return rule == "memberlist" }
+        if let rule = value(of: "--protocol", in: arguments)
+            ?? value(of: "--dissemination", in: arguments)
+        {
+            return ["memberlist", "swim"].contains(rule)
+        }
         if let preset = value(of: "--preset", in: arguments) {
             return preset.hasPrefix("memberlist")
         }

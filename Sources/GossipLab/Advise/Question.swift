@@ -28,7 +28,9 @@ struct Question {
     private static let valueCount = 200.0
 
     /// The options that choose a protocol. Without any of them, the question is about memberlist.
-    private static let protocolOptions = ["preset", "dissemination", "gossip-mode", "topology"]
+    private static let protocolOptions = [
+        "preset", "protocol", "dissemination", "gossip-mode", "topology",
+    ]
 
     /// Creates the question from `arguments`, the options of a scenario. A list restricts a
     /// protocol setting to its values; any other list gives conditions, such as several node

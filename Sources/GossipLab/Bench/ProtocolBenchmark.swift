@@ -79,5 +79,7 @@ private final class CountingRunner: ProtocolRunner {
         return try runner.handle(event, at: &node)
     }
 
+    func prefetch(_ events: [ExpectedEvent]) -> Int { runner.prefetch(events) }
+
     func fields(of node: NodeContext) -> [ProtocolField] { runner.fields(of: node) }
 }

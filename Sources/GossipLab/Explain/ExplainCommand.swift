@@ -12,7 +12,7 @@ struct ExplainCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "explain",
         abstract: "Run one scenario and explain how one of its values spread.",
-        usage: "gossip-lab explain <value> [--trace <file> | <scenario options>]",
+        usage: "gossip-lab explain <value> [<name> ...] [<options>]",
         discussion: """
             Shows which nodes learned the value at each hop, the path to the last node and its \
             delays, the fate of the messages that carried the value, which nodes lost or never got \
@@ -35,9 +35,12 @@ struct ExplainCommand: ParsableCommand {
             """)
 
     @Argument(
-        help: "The value: 0 for the first one that a client broadcast, 1 for the next …",
-        transform: { ValueID(try OptionText.wholeNumber($0, in: 0...999_999_999)) })
-    var value: ValueID
+        help: ArgumentHelp(
+            "The value: 0 for the first one that a client broadcast, 1 for the next … (default: 0)",
+            valueName: "value"))
+    var first: String?
+
+    private var value = ValueID(0)
 
     @Option(
         help: ArgumentHelp(
@@ -47,8 +50,32 @@ struct ExplainCommand: ParsableCommand {
     @OptionGroup(title: "Scenario")
     var options: ScenarioOptions
 
-    func validate() throws {
-        let scenario = try options.scenario()
+    @OptionGroup(title: "A session of the dashboard")
+    var repetition: SessionOptions
+
+    /// The scenario is kept, because a pipe can be read only once.
+    private var scenario = Scenario()
+
+    private enum CodingKeys: CodingKey {
+        case first, trace, options, repetition
+    }
+
+    mutating func validate() throws {
+        // The value may stand before or after the names.
+        var words = [first].compactMap(\.self) + repetition.words
+        if let index = words.firstIndex(where: {
+            Contenders.option(for: $0) == nil || Int($0) != nil
+        }) {
+            let word = words.remove(at: index)
+            do {
+                value = ValueID(try OptionText.wholeNumber(word, in: 0...999_999_999))
+            } catch {
+                throw ValidationError("The value '\(word)' is invalid for '<value>': \(error)")
+            }
+        }
+        repetition.words = words
+        options = try repetition.movingWords(to: options)
+        scenario = try repetition.scriptedScenario(with: options)
         if let trace, scenario != Scenario() || options.presetWasGiven || options.seedWasGiven {
             throw ValidationError(
                 "'--trace \(trace)' has a scenario of its own: leave its options out.")
@@ -59,7 +86,8 @@ struct ExplainCommand: ParsableCommand {
     func run() throws {
         let answer = try answer(showing: ProgressLine())
         try StandardOutput.writeLine(answer.text)
-        if answer.isPartial { throw ExitCode.interrupted }
+        // The end of a session also leaves a run unfinished.
+        if answer.isPartial && ProgressLine.isInterrupted { throw ExitCode.interrupted }
     }
 
     /// An explanation, and a flag that is true if its run was ended early.
@@ -68,7 +96,7 @@ struct ExplainCommand: ParsableCommand {
     func answer(showing line: ProgressLine) throws -> Answer {
         defer { line.clear() }
         guard let trace else {
-            let scenario = try options.scenario()
+            if !repetition.areGiven { Scenario.announce(options.given.warnings(in: [scenario])) }
             Scenario.announceWarnings(of: [scenario])
             let journey = Experiment(scenario).journey(of: value) { progress in
                 line.update { progress.text }

@@ -43,11 +43,12 @@ struct LessonCommand: ParsableCommand {
     @OptionGroup var grading: GradeOptions
 
     @Option(
-        "Check each claim with this many seeds. It must hold with 95 % of them, unless the text "
+        runs:
+            "Check each claim with this many seeds. It must hold with 95 % of them, unless the text "
             + "says 'in this run'.", in: 1...1_000)
     var seeds: Int?
 
-    @Option(help: "The format of the grades, or of the claims with --seeds.")
+    @Option(help: "The format of the grades, or of the claims with --runs.")
     var format = Format.text
 
     func validate() throws {
@@ -56,14 +57,14 @@ struct LessonCommand: ParsableCommand {
         }
         guard format == .text || grade != nil || seeds != nil else {
             throw ValidationError(
-                "'--format csv' is for tables: add '--grade FILE' or '--seeds N'.")
+                "'--format csv' is for tables: add '--grade FILE' or '--runs N'.")
         }
         if grade == nil, let option = grading.firstGiven {
             throw ValidationError("'\(option)' is for grades: add '--grade FILE'.")
         }
         guard grade == nil || seeds == nil else {
             throw ValidationError(
-                "'--seeds' checks a lesson. To grade with several seeds, give the puzzle a line "
+                "'--runs' checks a lesson. To grade with several seeds, give the puzzle a line "
                     + "'seeds: 10'.")
         }
         guard lesson != "-" || grade != "-" else {

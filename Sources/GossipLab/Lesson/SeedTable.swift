@@ -4,7 +4,7 @@ import Formats
 import Lessons
 import Text
 
-/// The table of `gossip-lab lesson --seeds`: a row for each claim of a lesson.
+/// The table of `gossip-lab lesson --runs`: a row for each claim of a lesson.
 struct SeedTable {
     let lesson: Lesson
     let seedCount: Int

@@ -2,14 +2,15 @@ import ArgumentParser
 import Engine
 import Files
 import Formats
+import JSON
 import Search
 
-/// `gossip-lab race`: runs two scenarios with the same seeds, and says which is better.
+/// `gossip-lab race`: runs two to four scenarios with the same seeds, and says which is better.
 struct RaceCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "race",
-        abstract: "Run two scenarios with the same seeds and compare them.",
-        usage: "gossip-lab race <a> <b> [--seeds <n>] [--format <format>] [<scenario options>]",
+        abstract: "Run two to four scenarios with the same seeds and compare them.",
+        usage: "gossip-lab race <a> <b> [<c> [<d>]] [<options>]",
         discussion: """
             A contender is the name of a preset, a topology, a protocol, push, pull or push-pull, options of 'gossip-lab run' in \
             quotes, or a file from 'gossip-lab run --format json' or 'gossip-lab trace', whose \
@@ -24,6 +25,7 @@ struct RaceCommand: ParsableCommand {
             is still waiting for a reply, as can happen in Maelstrom's network, another client \
             sends the request.
 
+            More than two contenders are compared in pairs. \
             Lower is better. Differences are paired by seed, with a 95 % confidence interval \
             (Student's t); an interval that contains 0 is not significant. The winner is better in \
             msgs/op or in max latency (with --value-interval: in bytes or in mean delivery \
@@ -40,15 +42,14 @@ struct RaceCommand: ParsableCommand {
     @Option(help: ReportFormat.help)
     var format = ReportFormat.text
 
-    @Option(
-        "The number of seeds for each contender, from --seed on. (default: 20)", in: 1...100_000)
+    @Option(runs: "The number of runs of each contender, with seeds from --seed on. (default: 20)")
     var seeds: Int?
 
     @Argument(
         parsing: .allUnrecognized,
         help: ArgumentHelp(
-            "The two contenders, and options of a scenario for both, as for 'gossip-lab run'.",
-            valueName: "a b scenario options"))
+            "A topology, a protocol, a preset, a file, or options in quotes. Other options apply to all.",
+            valueName: "contenders"))
     var arguments: [String] = []
 
     /// The race; nil before the arguments are validated. It is kept because some files, such as
@@ -61,36 +62,42 @@ struct RaceCommand: ParsableCommand {
 
     func run() throws {
         guard let race else { throw ExitCode.internalError }
+        let scenarios = race.contenders.map(\.scenario)
         if arguments.contains(where: { $0.contains("--topology") || Overlay.named($0) != nil }) {
-            Scenario.announceUnusedTopology(in: [race.a.scenario, race.b.scenario])
+            Scenario.announceUnusedTopology(in: scenarios)
         }
-        Scenario.announceWarnings(of: [race.a.scenario, race.b.scenario])
-        SweepNames.namePrintedLines(of: [race.a.scenario, race.b.scenario])
+        Scenario.announceWarnings(of: scenarios)
+        Scenario.announce(race.warnings)
+        SweepNames.namePrintedLines(of: scenarios)
         let line = ProgressLine()
-        let report = race.run { progress in
-            line.update { progress().text(count: 2 * race.seeds.count) }
+        let pairs = race.runPairs { progress in
+            line.update { progress().text(count: scenarios.count * race.seeds.count) }
         }
         line.clear()
         if let ignoredCommandsNote = race.ignoredCommandsNote {
             StandardError.writeLine("gossip-lab: \(ignoredCommandsNote)")
         }
-        try format.write(report.text, report.json)
-        if report.isPartial { throw ExitCode.interrupted }
+        if pairs.count == 1 {
+            try format.write(pairs[0].text, pairs[0].json)
+        } else {
+            try format.write(RaceReport.text(ofPairs: pairs), ["pairs": .array(pairs.map(\.json))])
+        }
+        if pairs[0].isPartial { throw ExitCode.interrupted }
     }
 }
 
-/// Two scenarios to be run with the same seeds.
+/// Two to four scenarios to be run with the same seeds.
 struct Race: Equatable {
     private static let longestName = 32
 
-    let a: RaceReport.Contender
-    let b: RaceReport.Contender
+    let contenders: [RaceReport.Contender]
+    let warnings: [String]
     /// Consecutive seeds, starting with the scenarios' own.
     let seeds: [UInt64]
     /// A note that the commands in the contenders' files are ignored; nil if there are none.
     let ignoredCommandsNote: String?
 
-    /// Creates the race that `arguments` describe: two contenders, and options for both.
+    /// Creates the race that `arguments` describe: contenders, and options for all.
     ///
     /// Throws a `ValidationError` about the first mistake.
     init(arguments: [String], seedCount: Int) throws {
@@ -98,28 +105,35 @@ struct Race: Equatable {
         seeds = try contenders.scenarios[0].seed.seeds(seedCount)
         let scenarios = contenders.scenarios
         let names = Self.names(of: scenarios, given: contenders.names)
-        a = RaceReport.Contender(name: names[0], scenario: scenarios[0])
-        b = RaceReport.Contender(name: names[1], scenario: scenarios[1])
+        self.contenders = zip(names, scenarios).map { RaceReport.Contender(name: $0, scenario: $1) }
+        warnings = contenders.warnings
         ignoredCommandsNote = contenders.ignoredCommandsNote
     }
 
-    /// Runs both scenarios with every seed, on all cores, and returns the report.
+    /// Runs all scenarios with every seed, on all cores, and returns a report on each pair.
     ///
     /// `shouldContinue` is called as by `RunPool`. If it returns false, the report covers only the
-    /// seeds before the first one that either scenario has not finished.
-    func run(
+    /// seeds before the first one that any scenario has not finished.
+    func runPairs(
         while shouldContinue: @escaping @Sendable (_ progress: () -> RunPool.Progress) -> Bool
-    ) -> RaceReport {
-        let scenarios = seeds.flatMap { [a.scenario.seeded($0), b.scenario.seeded($0)] }
-        let outcomes = RunPool(scenarios: scenarios).outcomes(while: shouldContinue)
-        let heats = (0..<outcomes.count / 2).map { index in
-            RaceReport.Heat(a: outcomes[2 * index], b: outcomes[2 * index + 1])
+    ) -> [RaceReport] {
+        let scenarios = seeds.flatMap { seed in contenders.map { $0.scenario.seeded(seed) } }
+        let (outcomes, count) = (
+            RunPool(scenarios: scenarios).outcomes(while: shouldContinue), contenders.count
+        )
+        return contenders.indices.flatMap { a in
+            (a + 1..<count).map { b in
+                let heats = (0..<outcomes.count / count).map {
+                    RaceReport.Heat(a: outcomes[count * $0 + a], b: outcomes[count * $0 + b])
+                }
+                return RaceReport(
+                    a: contenders[a], b: contenders[b], requestedCount: seeds.count, heats: heats)
+            }
         }
-        return RaceReport(a: a, b: b, requestedCount: seeds.count, heats: heats)
     }
 
     /// Returns the names for the reports: the `given` names, or else the options in which the
-    /// scenarios differ. A and B replace names that are equal, empty or too long.
+    /// scenarios differ. Letters replace names that are equal, empty or too long.
     private static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
         let combinations = scenarios.map { SweepReport.Combination(scenario: $0, outcomes: []) }
         let sweepNames = SweepNames(SweepReport(combinations))
@@ -127,8 +141,9 @@ struct Race: Equatable {
         let names = zip(given, combinations).map { name, combination in
             name ?? sweepNames.name(of: combination).replacing(", ", with: " ")
         }
-        guard names[0] != names[1] else { return ["A", "B"] }
-        return zip(names, ["A", "B"]).map { name, letter in
+        let letters = ["A", "B", "C", "D"]
+        guard Set(names).count == names.count else { return letters }
+        return zip(names, letters).map { name, letter in
             name.isEmpty || name.count > longestName ? letter : name
         }
     }

@@ -20,15 +20,52 @@ extension RaceReport {
         lines += Fact("verdict", verdictText).lines()
         lines += challengeLines
         lines += Fact(limitOfModelIn: [a.scenario, b.scenario])?.lines() ?? []
-        for (letter, contender) in [("A", a), ("B", b)] {
-            let command = contender.scenario.command(beside: ["--seeds", "\(requestedCount)"])
-            lines.append(Fact("repeat \(letter)", command).line)
+        return (lines + lastLines(repeating: [a, b])).joined(separator: "\n")
+    }
+
+    /// Returns the text for more than two contenders: a column for each, and a verdict on each
+    /// pair.
+    static func text(ofPairs pairs: [RaceReport]) -> String {
+        let first = pairs[0]
+        let columns =
+            [(first.a, first.heats.map(\.a))]
+            + pairs.filter { $0.a == first.a }.map { ($0.b, $0.heats.map(\.b)) }
+        let letters = ["A", "B", "C", "D"].prefix(columns.count)
+        let names = columns.map(\.0.name)
+        var lines = zip(letters, columns).flatMap {
+            Fact($0, $1.0.scenario.summaryWithoutSeed).lines()
         }
-        if isPartial {
-            lines += Fact("PARTIAL", "ended after \(heats.count) of \(requestedCount) seeds")
-                .lines()
+        lines += Fact("seeds", first.seedsText.replacing("both", with: "all")).lines()
+        lines += [
+            "", SeriesReport.row("", names.allSatisfy { $0.count <= 11 } ? names : Array(letters)),
+        ]
+        for metric in pairs.flatMap(\.metrics).grouped(by: \.name).map(\.elements[0]) {
+            lines.append(
+                SeriesReport.row(
+                    metric.shortHeading,
+                    columns.map { $0.1.mean(of: metric).mean.map(metric.cell) ?? "-" }))
         }
-        return lines.joined(separator: "\n")
+        lines += [
+            SeriesReport.row("valid runs", columns.map { "\($0.1.count(where: \.isValid))" }), "",
+        ]
+        for pair in pairs {
+            let sides = zip(letters, columns).filter { [pair.a, pair.b].contains($1.0) }.map(\.0)
+            lines += Fact("verdict " + sides.joined(separator: ", "), pair.verdictText).lines()
+        }
+        lines += Fact(limitOfModelIn: columns.map(\.0.scenario))?.lines() ?? []
+        return (lines + first.lastLines(repeating: columns.map(\.0))).joined(separator: "\n")
+    }
+
+    private func lastLines(repeating contenders: [Contender]) -> [String] {
+        zip("ABCD", contenders).map { letter, contender in
+            Fact(
+                "repeat \(letter)",
+                contender.scenario.command(beside: ["--runs", "\(requestedCount)"])
+            ).line
+        }
+            + (isPartial
+                ? Fact("PARTIAL", "ended after \(heats.count) of \(requestedCount) seeds").lines()
+                : [])
     }
 
     private var seedsText: String {
@@ -67,7 +104,9 @@ extension RaceReport {
     /// The options in which the contenders differ, side by side.
     private var differenceLines: [String] {
         let options = zip(a.scenario.options, b.scenario.options).filter { $0.value != $1.value }
-        var rows = options.map { a, b in [a.name, a.value.words, b.value.words] }
+        var rows = options.map { a, b in
+            [Setting.usualName(of: a.name), a.value.words, b.value.words]
+        }
         // Latency maps with the same name may have different contents.
         if rows.isEmpty { rows = [["latency-map", "the file's contents differ", ""]] }
         let heads = Side.allCases.map { side in
@@ -87,11 +126,10 @@ extension RaceReport {
 
     // MARK: Table
 
-    /// The metrics of both contenders, one per line.
-    private var tableLines: [String] {
-        let names = Side.allCases.map { self[$0].name }
-        let heads = names.allSatisfy { $0.count <= 9 } ? names : ["A", "B"]
-        let name = { (side: Side?) in side.map { heads[$0 == .a ? 0 : 1] } ?? "-" }
+    /// The metrics of the table.
+    private var metrics: [Metric] {
+        let recorded = heats.flatMap { [$0.a, $0.b] }.protocolMetrics.filter { $0.unit == .real }
+        guard a.scenario.hasClients else { return [.messages, .bytes] + recorded }
         var metrics = [Metric.messagesPerOperation, .messagesPerBroadcast, .bytesPerOperation]
         metrics += [0.5, 0.95, 0.99, 1].map { .latency($0) }
         metrics += [.deliveryMean, .delivery(0.95), .duplicatesPerNode]
@@ -102,10 +140,27 @@ extension RaceReport {
         if [a, b].allSatisfy(\.scenario.endsAtConvergence), comparison(by: .rounds).a.mean != nil {
             metrics.append(.rounds)
         }
+        if verdict.complete.count < 2 { metrics += [.reachedShare, .lost, .incomplete] }
+        return metrics + recorded
+    }
+
+    /// The metrics of both contenders, one per line.
+    private var tableLines: [String] {
+        let names = Side.allCases.map { self[$0].name }
+        let heads = names.allSatisfy { $0.count <= 9 } ? names : ["A", "B"]
+        let name = { (side: Side?) in side.map { heads[$0 == .a ? 0 : 1] } ?? "-" }
         let complete = verdict.complete
-        if complete.count < 2 { metrics += [.reachedShare, .lost, .incomplete] }
         let rows = metrics.map { metric in
             let comparison = comparison(by: metric)
+            guard metric.unit != .real else {
+                // Only the user knows if more is better.
+                let numbers = [
+                    comparison.a.mean, comparison.b.mean, comparison.difference.mean,
+                    comparison.difference.marginOfError,
+                ]
+                return Self.row(
+                    metric.name, numbers.map { $0.map(metric.cell) ?? "-" } + [""], better: "-")
+            }
             let title = metric.shortHeading.replacing("delivery latency", with: "delivery")
             return Self.row(
                 title, comparison.cells(scale: metric.scale), better: name(better(in: metric)))
@@ -128,6 +183,9 @@ extension RaceReport {
     /// The verdict in a sentence or two: the winner, if there is one, and its advantages.
     var verdictText: String {
         guard !heats.isEmpty else { return "none: no seed was finished by both." }
+        guard a.scenario.hasClients else {
+            return "none: without clients, only the table compares them."
+        }
         let verdict = verdict
         let areValid = verdict.complete.count == 2
         if !areValid, let side = lessReaching {
@@ -199,10 +257,10 @@ extension RaceReport {
         if heats.count == 1 {
             return isPartial
                 ? "the one seed that both finished shows no difference."
-                : "one seed shows no difference: take '--seeds 2' or more."
+                : "one seed shows no difference: take '--runs 2' or more."
         }
         return "no significant difference at 95 %, in \(criteria.cost.name) or in "
-            + "\(criteria.speed.title): more '--seeds' may show one."
+            + "\(criteria.speed.title): more '--runs' may show one."
     }
 }
 

@@ -16,9 +16,6 @@ struct ReportCommand: ParsableCommand {
             a table of means with 95 % confidence intervals, a chart of cost \
             and latency, and the best combinations. Duplicate runs count once.
 
-              gossip-lab sweep --topology grid,heap --list-jobs > jobs
-              parallel < jobs | gossip-lab report -
-
             The folder of a run of 'gossip-lab test', such as store/latest, gives that run's \
             results.
 
@@ -33,7 +30,7 @@ struct ReportCommand: ParsableCommand {
     @Option(help: ArgumentHelp("Draw the chart into this file.", valueName: "file"))
     var svg: String?
 
-    @OptionGroup var axes: AxisOptions
+    @OptionGroup var axes: ComparisonOptions
 
     func validate() throws {
         try checkFilesDiffer(outputs: ["--svg": svg], inputs: files)
@@ -58,14 +55,14 @@ struct ReportCommand: ParsableCommand {
                     + "empty.")
         }
         let runs = collection.runs
-        for quantity in axes.operands
+        for quantity in axes.operands + axes.goals.quantities.flatMap(\.operands)
         where runs.allSatisfy({ $0.outcome.value(of: quantity) == nil }) {
             throw InputFailure(
-                "no stored run has '\(quantity.text)': give this axis to 'gossip-lab sweep', which "
+                "no stored run has '\(quantity.text)': give this axis or goal to 'gossip-lab sweep', which "
                     + "measures it.")
         }
         let report = SweepReport(of: runs).choosingAxes(x: axes.xAxis, y: axes.yAxis)
-        try StandardOutput.writeLine(report.text(columns: SweepReport.columns))
+        try StandardOutput.writeLine(report.text(columns: SweepReport.columns, goals: axes.goals))
         if collection.repeatedCount > 0 {
             let count = collection.repeatedCount
             try StandardOutput.writeLine(

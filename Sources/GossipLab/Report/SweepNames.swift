@@ -18,6 +18,9 @@ struct SweepNames {
     /// True if the sweep shows how a cluster behaves as it grows.
     let showsGrowth: Bool
 
+    /// The names under which the version of a protocol file and a script count as options.
+    fileprivate static let (version, commands) = ("protocol-hash", "--do")
+
     init(_ report: SweepReport) {
         let fileSettings = report.combinations.map(\.scenario).fileSettingNames
         let lists = report.combinations.map { $0.scenario.optionsWithoutSeed(and: fileSettings) }
@@ -94,7 +97,7 @@ struct SweepNames {
                 guard !varied.contains(option.name), option.value != .absent,
                     always.contains(option.name) || option.value != standard.value
                 else { return nil }
-                return (option.name, option.value.text(of: option.name))
+                return (Setting.usualName(of: option.name), option.value.text(of: option.name))
             }
     }
 
@@ -202,7 +205,7 @@ struct SweepNames {
                 let hasOwnUnit = name == "bandwidth" || name == "value-size" && text.hasSuffix("B")
                 let needsName =
                     value.quantity != nil && (numericCount > 1 || !value.isDuration) && !hasOwnUnit
-                return needsName ? "\(name) \(text)" : text
+                return needsName ? "\(Setting.usualName(of: name))  \(text)" : text
             }
         }
         .joined(separator: ", ")
@@ -259,6 +262,10 @@ extension Scenario {
 
     fileprivate func value(of name: String) -> SettingValue? {
         if let setting = Setting.named(name) { return setting.value(self) }
+        if name == SweepNames.version {
+            return protocolFile.map { .text(String($0.hash.prefix(8))) }
+        }
+        if name == SweepNames.commands { return script.map { .text($0.text) } }
         return protocolFile?.settings.first { $0.optionName == name }
             .map { Double($0.value).map(SettingValue.number) ?? .text($0.value) }
     }
@@ -270,9 +277,18 @@ extension ProtocolFile.Setting {
 }
 
 extension Sequence<Scenario> {
-    /// The names of the settings that were given to any protocol file.
+    /// The names of the settings that were given to any protocol file, and of whatever else tells
+    /// runs apart.
     fileprivate var fileSettingNames: [String] {
         Set(flatMap { $0.protocolFile?.settings.map(\.optionName) ?? [] }).sorted()
+            + (changedFiles.isEmpty ? [] : [SweepNames.version])
+            + (contains { $0.script != nil } ? [SweepNames.commands] : [])
+    }
+
+    /// The protocol files of which there are several versions, with their numbers.
+    var changedFiles: [(path: String, versionCount: Int)] {
+        compactMap(\.protocolFile).grouped(by: \.path).map { ($0, Set($1.map(\.hash)).count) }
+            .filter { $0.1 > 1 }
     }
 }
 

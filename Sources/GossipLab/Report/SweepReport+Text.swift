@@ -53,6 +53,12 @@ extension SweepReport {
         {
             facts.append(Fact("caution", remark))
         }
+        facts += combinations.map(\.scenario).changedFiles.map {
+            Fact(
+                "caution",
+                "the runs have \($0.versionCount) versions of \($0.path), which the column protocol-hash keeps apart"
+            )
+        }
         facts += Fact(limitOfModelIn: combinations.map(\.scenario))?.wrapped() ?? []
         if endsAtConvergence {
             return facts + [Fact(downNodesOf: runs), unconvergedFact].compactMap(\.self)
@@ -153,6 +159,6 @@ extension SweepReport {
     static func command(of combination: Combination) -> String? {
         let seeds = combination.outcomes.map(\.seed)
         guard zip(seeds, seeds.dropFirst()).allSatisfy({ $1 - $0 == 1 }) else { return nil }
-        return combination.scenario.command(beside: ["--seeds", "\(seeds.count)"])
+        return combination.scenario.command(beside: ["--runs", "\(seeds.count)"])
     }
 }

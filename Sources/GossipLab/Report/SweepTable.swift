@@ -141,7 +141,9 @@ struct SweepTable {
             "\(count)/\(combination.outcomes.count)"
         }
         var columns = names.varied.map { name in
-            Column(Self.head(name), of: rows) { names.value(of: name, in: $0) }
+            Column(Self.head(Setting.usualName(of: name)), of: rows) {
+                names.value(of: name, in: $0)
+            }
         }
         columns += reachColumns(of: rows)
         let chosen = [report.chosenAxes?.y, report.chosenAxes?.x].compactMap(\.self)
@@ -261,9 +263,9 @@ struct SweepTable {
         }
         return (metrics.filter { !isExtreme($0) } + metrics.filter(isExtreme)).map { metric in
             let name = metric.name.prefix { $0 != "." }
-            let statistic = String(metric.name.dropFirst(name.count))
+            let statistic = String(metric.name.dropFirst(name.count + 1))
             return column(
-                (String(name), statistic), metric, in: rows, isOptional: statistic != ".mean")
+                (String(name), statistic), metric, in: rows, isOptional: statistic != "mean")
         }
     }
 

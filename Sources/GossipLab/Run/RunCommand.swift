@@ -3,12 +3,14 @@ import Engine
 import Files
 import Formats
 import Maelstrom
+import Text
 
 /// `gossip-lab run`: runs one scenario, once or with many seeds, and reports on it.
 struct RunCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "run",
         abstract: "Run one scenario in simulated time and report on it.",
+        usage: "gossip-lab run [<name> ...] [<options>]",
         discussion: """
             The default is the challenge's load: 100 operations per second for 20 s on a grid of \
             25, without anti-entropy, seed 42. The same options and seed give the same run on \
@@ -30,9 +32,16 @@ struct RunCommand: ParsableCommand {
     @Option(help: ReportFormat.help)
     var format = ReportFormat.text
 
-    @Option(
-        "The number of runs, with seeds from --seed on. Their means are reported.", in: 1...100_000)
+    @Option(runs: "The number of runs, with seeds from --seed on. Their means are reported.")
     var seeds: Int?
+
+    @Option(
+        name: .shortAndLong,
+        help: ArgumentHelp("Maelstrom's workload; only broadcast is simulated.", valueName: "name"))
+    var workload: String?
+
+    @Flag(help: "Report only what a sweep keeps: nothing on groups or failure detection.")
+    var asSweep = false
 
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
@@ -40,37 +49,68 @@ struct RunCommand: ParsableCommand {
     @OptionGroup(title: "Scenario")
     var options: ScenarioOptions
 
-    /// The session that the options describe. It is kept because a pipe can be read only once.
+    /// The session to repeat, or else the scenario. They are kept because a pipe can be read only
+    /// once.
     private var session: Session?
+    private var scenario = Scenario()
 
     private enum CodingKeys: CodingKey {
-        case format, seeds, repetition, options
+        case format, seeds, workload, asSweep, repetition, options
     }
 
     mutating func validate() throws {
-        session = try repetition.session(with: options)
-        guard let session, session.isRecorded else {
-            let first = try session?.scenario.seed ?? options.scenario().seed
-            if let seeds { _ = try first.seeds(seeds) }
-            return
-        }
-        guard seeds == nil else {
-            throw ValidationError("'--seeds' cannot repeat a session: leave one of them out.")
-        }
-        guard session.end != nil || session.scenario.workload.timeLimit != nil else {
+        if let workload, workload != "broadcast" {
             throw ValidationError(
-                "the session has no end: add one, such as end@20 after the commands, or "
-                    + "'--time-limit 20'.")
+                "only broadcast is simulated: for real nodes, use 'gossip-lab test -w \(workload) --bin FILE'."
+            )
         }
+        options = try repetition.movingWords(to: options)
+        session = try repetition.session(with: options)
+        try session?.checkEnd()
+        scenario = try (isScripted ? session?.scripted() : session?.scenario) ?? options.scenario()
+        if let seeds { _ = try scenario.seed.seeds(seeds) }
+    }
+
+    /// True if the commands of a session become a part of the scenario.
+    private var isScripted: Bool { seeds != nil || asSweep }
+
+    /// Returns the verdict of `--challenge` on some runs; nil without that option.
+    private func challengeFact(_ runs: [ChallengeEvidence]) -> Fact? {
+        guard let challenge = options.given.challenge else { return nil }
+        let verdicts = runs.map(challenge.rules.verdict)
+        guard let worst = verdicts.first(where: { $0 != .passed }) ?? verdicts.first else {
+            return nil
+        }
+        let count =
+            runs.count == 1
+            ? "" : "in \(verdicts.count { $0.word == worst.word }) of \(runs.count) runs, "
+        return Fact("challenge \(challenge.name)", count + worst.text(under: challenge.limits))
+    }
+
+    /// The commands of a session, and the defaults that `--do` has changed.
+    private func facts(about session: Session) -> [Fact] {
+        let commands = session.timedLines.map { [Fact("commands", $0.listed(atMost: 12))] } ?? []
+        guard repetition.hasCommands, let usual = try? options.scenario() else { return commands }
+        let changed = ["rate", "gossip-mode"].filter { usual.text(of: $0) != scenario.text(of: $0) }
+        guard !changed.isEmpty else { return commands }
+        let list = changed.map { "--\($0) \(scenario.text(of: $0))".unbroken }.joined(
+            separator: " and ")
+        return commands + [
+            Fact(
+                "defaults",
+                "--do begins with those of the dashboard, \(list); for those of 'run', add "
+                    + "--preset maelstrom-grid".unbroken)
+        ]
     }
 
     func run() throws {
+        if session == nil { Scenario.announce(options.given.warnings(in: [scenario])) }
         if let remark = session?.remark { StandardError.writeLine("gossip-lab: \(remark)") }
         if options.given.contains("topology") {
-            Scenario.announceUnusedTopology(in: [try session?.scenario ?? options.scenario()])
+            Scenario.announceUnusedTopology(in: [scenario])
         }
-        if let session, session.isRecorded { return try run(session) }
-        let scenario = try session?.scenario ?? options.scenario()
+        if let session, session.isRecorded, !isScripted { return try run(session) }
+        let preset = options.given.presetName
         Scenario.announceCost(of: [scenario])
         let line = ProgressLine()
         if let seeds {
@@ -85,10 +125,18 @@ struct RunCommand: ParsableCommand {
                 } : nil
             line.clear()
             try end(
-                (membership.map { $0.lines + ["", ""] } ?? []).joined(separator: "\n")
-                    + report.text,
+                ([
+                    report.text(
+                        challenge: challengeFact(
+                            report.outcomes.map { ChallengeEvidence($0, of: scenario) }),
+                        preset: preset)
+                ] + (membership.map { [""] + $0.lines } ?? [])).joined(separator: "\n"),
                 report.json.with("membership", membership?.json), isPartial: report.isPartial,
                 isValid: report.isValid)
+        } else if asSweep {
+            let report = Experiment(scenario).run { progress in line.update { progress.text } }
+            line.clear()
+            try end(report.text, report.json, isPartial: report.isPartial, isValid: report.isValid)
         } else {
             let (report, groups) = Experiment(scenario).runByGroups { progress in
                 line.update { progress.text }
@@ -101,7 +149,8 @@ struct RunCommand: ParsableCommand {
             line.clear()
             try end(
                 report.text(
-                    repeatedBy: scenario.command, groups: groups, membership: membership),
+                    repeatedBy: scenario.command(beside: [], preset: preset), groups: groups,
+                    membership: membership, challenge: challengeFact([ChallengeEvidence(report)])),
                 report.json(with: groups, membership), isPartial: report.isPartial,
                 isValid: report.isValid)
         }
@@ -136,7 +185,9 @@ struct RunCommand: ParsableCommand {
         let command = (["gossip-lab"] + CommandLine.arguments.dropFirst()).shellCommand
         // A session often ends while values are still in flight.
         try end(
-            report.text(repeatedBy: command), repeated.json(with: report),
+            report.text(
+                repeatedBy: command, challenge: challengeFact([ChallengeEvidence(report)]),
+                session: facts(about: session)), repeated.json(with: report),
             isPartial: ProgressLine.isInterrupted, isValid: report.isPartial || report.isValid)
     }
 

@@ -20,7 +20,8 @@ extension RunReport {
         head += [advice, Fact(limitOfModelIn: [scenario])].compactMap(\.self)
         let detection = membership.map { [Experiment(scenario).probeTraffic.fact] + $0.facts } ?? []
         let setting =
-            [Fact("scenario", scenario.summary)] + session + [Fact("digest", digest.digestText)]
+            [Fact("scenario", scenario.summary.replacing("seed ", with: "seed ".unbroken))]
+            + session + [Fact("digest", digest.digestText)]
         let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
         let parts: [[String]] = [
             lines(head + epidemicFacts + figures), groups?.lines ?? [],
@@ -79,7 +80,7 @@ extension RunReport {
     private var countsText: String {
         let operations =
             ", \(traffic.operationCount) operations, \(traffic.broadcastCount) broadcasts"
-        return "\(traffic.serverSendCount) messages between nodes"
+        return "\(traffic.serverSendCount.of("message")) between nodes"
             + (hasOperations ? operations : "")
     }
 
@@ -139,8 +140,8 @@ extension RunReport {
         return [
             Fact(
                 "propagation",
-                "\(latencies)\(measured) " + "until all nodes have a value;".unbroken + " "
-                    + reached)
+                "\(latencies)\(measured) " + "until all nodes have a value".unbroken),
+            Fact("", reached),
         ]
     }
 
@@ -216,8 +217,16 @@ extension Scenario {
     var command: String { command(beside: []) }
 
     /// Returns the shell command `gossip-lab name` with `options`, followed by those of the
-    /// scenario.
-    func command(_ name: String = "run", beside options: [String]) -> String {
-        (["gossip-lab", name] + options + arguments).shellCommand
+    /// scenario, or by its differences from a `preset`.
+    func command(_ name: String = "run", beside options: [String], preset: String? = nil) -> String
+    {
+        // Without a preset, '--do' would begin with the dashboard's defaults.
+        let commands =
+            script.map { ["--preset", NamedScenario.maelstromGrid.name, "--do", $0.text] } ?? []
+        let short = preset.flatMap { shortestArguments(preset: $0) }.map {
+            $0.contains("--seed") ? $0 : $0 + ["--seed", "\(seed)"]
+        }
+        return (["gossip-lab", name] + options + usualSpelling(of: short ?? arguments) + commands)
+            .shellCommand
     }
 }

@@ -21,15 +21,20 @@ extension SeriesReport {
     }
 
     /// The report as text: one metric per line, the verdict first.
-    var text: String {
-        var lines = verdict.map(\.line) + Fact("scenario", scenario.summaryWithoutSeed).lines()
+    var text: String { text(challenge: nil, preset: nil) }
+
+    /// Returns the text with the verdict of `--challenge`, and with a command that names `preset`.
+    func text(challenge: Fact?, preset: String?) -> String {
+        var lines = verdict.map(\.line) + (challenge?.lines() ?? [])
+        lines += Fact("scenario", scenario.summaryWithoutSeed).lines()
         lines += [
             Fact("seeds", seedsText).line, "",
             Self.row("", ["mean", "95 % from", "to"]),
         ]
         // Clients that send values at an interval do not read.
         let unmeasured =
-            scenario.workload.valueInterval == nil ? [] : Quantiles<Int>.shares.map(Metric.stable)
+            scenario.workload.valueInterval == nil && !scenario.endsAtConvergence
+            ? [] : Quantiles<Int>.shares.map(Metric.stable)
         var metrics = Metric.columns.filter { !unmeasured.contains($0) }
         metrics += [.deliveryMean, .delivery(0.95), .duplicatesPerNode]
         if hasRounds { metrics.append(.rounds) }
@@ -54,10 +59,12 @@ extension SeriesReport {
         lines += Fact(limitOfModelIn: [scenario])?.lines() ?? []
         if let fact = Fact(downNodesOf: outcomes) { lines.append(fact.line) }
         if scenario.network.latencyMap?.groups.count ?? 0 > 1 {
-            lines.append(Fact("groups", "a run without --seeds has statistics per group").line)
+            lines.append(Fact("groups", "a run without --runs has statistics per group").line)
         }
         lines.append(
-            Fact("repeat", scenario.command(beside: ["--seeds", "\(requestedCount)"])).line)
+            Fact(
+                "repeat", scenario.command(beside: ["--runs", "\(requestedCount)"], preset: preset)
+            ).line)
         return lines.joined(separator: "\n")
     }
 

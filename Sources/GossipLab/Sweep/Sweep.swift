@@ -56,7 +56,7 @@ struct Sweep {
 extension SweepCommand {
     /// True if each run is printed instead of the summary.
     private var printsRuns: Bool {
-        format.map { $0 == .ndjson } ?? (output == nil && !StandardOutput.isTerminal)
+        format.map { $0 != .text } ?? (output == nil && !StandardOutput.isTerminal)
     }
 
     /// Executes the runs of `plan` that are not in the output file yet, and reports on all runs.
@@ -78,7 +78,7 @@ extension SweepCommand {
         SweepNames.namePrintedLines(of: plan.combinations)
         let countBefore = sweep.completedCount
         do {
-            try makeRuns(of: &sweep, into: file)
+            try makeRuns(of: &sweep, into: file, recorded: plan.recordedMetrics)
             try file?.synchronize()
         } catch let failure as SystemFailure {
             throw InputFailure(
@@ -89,7 +89,9 @@ extension SweepCommand {
         try report(on: sweep, countBefore: countBefore)
     }
 
-    private func makeRuns(of sweep: inout Sweep, into file: SweepFile?) throws {
+    private func makeRuns(of sweep: inout Sweep, into file: SweepFile?, recorded: [Metric]) throws {
+        let isCSV = format == .csv
+        if isCSV { try StandardOutput.writeData(RunRow.header(with: recorded)) }
         let (count, countBefore, printsRuns) = (sweep.runs.count, sweep.completedCount, printsRuns)
         let line = ProgressLine(isVisible: !(printsRuns && StandardOutput.isTerminal))
         defer { line.clear() }
@@ -99,6 +101,8 @@ extension SweepCommand {
         } keep: { report in
             if let file {
                 try file.append(report)
+            } else if isCSV {
+                try StandardOutput.writeData(RunRow.text(of: report, with: recorded))
             } else if printsRuns {
                 try StandardOutput.writeJSON(RunLine(report).text)
             }

@@ -21,6 +21,17 @@ struct SweepAxis: Equatable {
     static func axes(of arguments: [String]) throws -> [SweepAxis] {
         var axes: [SweepAxis] = []
         var rest = arguments[...]
+        // Bare words at the start are short for their options, as in a race.
+        var named: [(option: String, list: String)] = []
+        while let list = rest.first, !list.hasPrefix("-"),
+            let option = Contenders.option(for: String(list.prefix { $0 != "," })),
+            option != "--scenario"
+        {
+            named.append((option, rest.removeFirst()))
+        }
+        rest =
+            named.grouped(by: \.option).flatMap { [$0, $1.map(\.list).joined(separator: ",")] }
+            + rest
         while let word = rest.popFirst() {
             guard word.hasPrefix("--") else {
                 throw ValidationError(

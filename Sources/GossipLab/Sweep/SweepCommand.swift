@@ -15,13 +15,14 @@ struct SweepCommand: ParsableCommand {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text
         case ndjson
+        case csv
     }
 
     @Option(
-        """
-        The number of seeds for each combination, from --seed on. (default: 10; 3 with \
-        --value-interval and 1000 nodes or more)
-        """, in: 1...100_000)
+        runs: """
+            The number of runs of each combination, from --seed on. (default: 10; 3 with \
+            --value-interval and 1000 nodes or more)
+            """)
     var seeds: Int?
 
     @Option(
@@ -40,20 +41,20 @@ struct SweepCommand: ParsableCommand {
     @Option(help: ArgumentHelp("Draw the chart into this file.", valueName: "file"))
     var svg: String?
 
-    @OptionGroup var axes: AxisOptions
+    @OptionGroup var axes: ComparisonOptions
+
+    var goals: [Goal] { axes.goals }
 
     @Option(
-        name: .customLong("goal"), parsing: .unconditionalSingleValue,
+        name: .customLong("do"),
         help: ArgumentHelp(
-            "A condition on a metric, such as 'p99 <= 1s'. May be repeated.",
-            valueName: "goal"), transform: GoalText.parse)
-    var goalLists: [[Goal]] = []
-
-    var goals: [Goal] { goalLists.flatMap(\.self) }
+            "Commands with their times for every run, as for 'gossip-lab run'.",
+            valueName: "commands"))
+    var commands: String?
 
     @Option(
         help: """
-            The output: the summary, or each run as a line of JSON. (default: ndjson without \
+            The output: the summary, or each run as a line of JSON or CSV. (default: ndjson without \
             --output if stdout is not a terminal, else text)
             """)
     var format: Format?
@@ -64,7 +65,7 @@ struct SweepCommand: ParsableCommand {
     @Argument(
         parsing: .allUnrecognized,
         help: ArgumentHelp(
-            "Options of a scenario, as in 'gossip-lab run --help', with lists and ranges.",
+            "Options of a scenario, each with a list (grid,heap) or a range with its step (0ms..500ms/50ms).",
             valueName: "scenario options"))
     var arguments: [String] = []
 
@@ -72,7 +73,7 @@ struct SweepCommand: ParsableCommand {
     private var plan: SweepPlan?
 
     private enum CodingKeys: String, CodingKey {
-        case seeds, output, parallel, svg, axes, goalLists, format, listJobs, arguments
+        case seeds, output, parallel, svg, axes, commands, format, listJobs, arguments
     }
 
     mutating func validate() throws {
@@ -91,12 +92,12 @@ struct SweepCommand: ParsableCommand {
                 throw ValidationError("'--list-jobs' runs nothing: leave '--\(other.0)' out.")
             }
         }
-        if let output, format == .ndjson {
+        if let output, let format, format != .text {
             throw ValidationError(
-                "'--format ndjson' prints the lines that '--output \(output)' keeps: leave one out."
+                "'--format \(format)' prints the lines that '--output \(output)' keeps: leave one out."
             )
         }
-        let plan = try SweepPlan(arguments: arguments, seedCount: seeds)
+        let plan = try SweepPlan(arguments: arguments, seedCount: seeds, commands: commands)
         try checkFilesDiffer(
             outputs: ["--output": output, "--svg": svg],
             inputs: Set(plan.combinations.compactMap(\.network.latencyMap?.name)).sorted())
@@ -105,6 +106,7 @@ struct SweepCommand: ParsableCommand {
 
     func run() throws {
         guard let plan else { throw ExitCode.internalError }
+        Scenario.announce(plan.warnings)
         try listJobs ? list(plan) : sweep(plan)
     }
 
@@ -116,7 +118,9 @@ struct SweepCommand: ParsableCommand {
         }
         for (index, run) in (file?.plan ?? plan).runs.enumerated()
         where file?.outcomes[index] == nil {
-            try StandardOutput.writeData(run.command(beside: ["--format", "ndjson"]))
+            let hasMore = run.detectsFailures || run.network.latencyMap != nil || run.script != nil
+            try StandardOutput.writeData(
+                run.command(beside: ["--format", "ndjson"] + (hasMore ? ["--as-sweep"] : [])))
         }
     }
 }
@@ -124,14 +128,13 @@ struct SweepCommand: ParsableCommand {
 extension SweepCommand {
     /// The part of the help that explains lists, files and examples.
     static let helpText = """
-        Any option of a scenario may be a list or a range; every combination is run. 'gossip-lab \
-        run --help' has the options.
+        Any option of a scenario may be a list or a range; every combination is run.
 
           --topology grid,heap,tree4        a list
           --batch-interval 0ms..500ms/50ms  a range and its step, ends included
           --d 4..12                         whole numbers need no step
           --loss 0,0.01..0.05/0.02          a list with a range in it
-          --seed 1,5,9                      seeds one by one, in place of --seeds
+          --seed 1,5,9                      seeds one by one, in place of --runs
           --gossip-relay --no-gossip-relay  a flag both ways
           --nemesis 'none;partition,kill'   here values have commas, so that
           --latency-map 'near.map;far.map'  semicolons separate them
@@ -158,10 +161,10 @@ extension SweepCommand {
 
         --list-jobs is for many machines: the lines that its commands print are those of the file.
 
-        Examples:
+        More examples:
 
           gossip-lab sweep --topology grid,heap,tree4 \\
-              --batch-interval 0ms..500ms/50ms --seeds 20 --svg trade-off.svg
+              --batch-interval 0ms..500ms/50ms --runs 20 --svg trade-off.svg
           gossip-lab sweep --gossip-mode push --gossip-interval 200ms,1s,5s \\
               --fault 'none;kill n12 at 5s' --output repair.csv
           gossip-lab sweep --preset epidemic --node-count 8,64,216,1000 \\

@@ -19,6 +19,10 @@ struct SweepPlan {
     private(set) var addedOption: String?
     private let arguments: [String]
     private let seedCount: Int?
+    /// The text of `--do`; nil if there is none.
+    private let commands: String?
+    /// The warnings about options that have no effect in any combination.
+    let warnings: [String]
 
     /// Creates the plan for `arguments`: options of a scenario, with lists and ranges among the
     /// values.
@@ -26,7 +30,7 @@ struct SweepPlan {
     /// `seedCount` is the number of consecutive seeds, starting with the scenario's own; nil means
     /// 10, or `fewSeedCount`. It must be nil if `--seed` is a list. Throws a `ValidationError`
     /// about the first mistake.
-    init(arguments: [String], seedCount: Int?) throws {
+    init(arguments: [String], seedCount: Int?, commands: String? = nil) throws {
         var axes = try SweepAxis.axes(of: arguments)
         let seedAxis = axes.first { $0.option == "--seed" }
         axes.removeAll { $0.option == "--seed" }
@@ -36,9 +40,19 @@ struct SweepPlan {
         guard runCount <= Double(Self.maxRuns) else {
             throw ValidationError(
                 "these are \(Int(min(runCount, 1e15))) runs, and a sweep has at most "
-                    + "\(Self.maxRuns): shorten a list, or take fewer '--seeds'.")
+                    + "\(Self.maxRuns): shorten a list, or take fewer '--runs'.")
         }
-        combinations = try Self.combinations(of: axes, firstSeed: seeds[0])
+        // Each value is parsed once: that is slow, and there are many more combinations than
+        // values.
+        let settings = try axes.map { axis in
+            try axis.choices.map { try ScenarioOptions.parse(reading: $0, isTyped: true).given }
+        }
+        combinations = try Self.combinations(
+            of: axes, settings, firstSeed: seeds[0], commands: commands)
+        let given = settings.joined().reduce(GivenSettings()) { $0.adding($1) }
+        (self.commands, warnings) = (
+            commands, commands == nil ? given.warnings(in: combinations) : []
+        )
         if seedCount == nil, seedAxis?.choices.count ?? 0 <= 1,
             combinations.contains(where: {
                 $0.workload.valueInterval != nil && $0.nodeCount >= 1_000
@@ -61,7 +75,8 @@ struct SweepPlan {
 
     /// Returns the plan with one more option; nil if the option does not fit.
     func adding(_ option: String) -> SweepPlan? {
-        var plan = try? SweepPlan(arguments: arguments + [option], seedCount: seedCount)
+        var plan = try? SweepPlan(
+            arguments: arguments + [option], seedCount: seedCount, commands: commands)
         plan?.addedOption = option
         return plan
     }
@@ -79,8 +94,8 @@ struct SweepPlan {
         if seeds.count > 1 {
             guard count == nil else {
                 throw ValidationError(
-                    "'--seeds' counts up from one seed: give '--seed' a single value, or leave "
-                        + "'--seeds' out.")
+                    "'--runs' counts up from one seed: give '--seed' a single value, or leave "
+                        + "'--runs' out.")
             }
             guard Set(seeds).count == seeds.count else {
                 throw ValidationError("'--seed' has the same seed twice: leave one out.")
@@ -91,12 +106,12 @@ struct SweepPlan {
     }
 
     private static func combinations(
-        of axes: [SweepAxis], firstSeed: UInt64
+        of axes: [SweepAxis], _ settings: [[GivenSettings]], firstSeed: UInt64, commands: String?
     ) throws -> [Scenario] {
-        // Each value is parsed once: that is slow, and there are many more combinations than
-        // values.
-        let settings = try axes.map { axis in
-            try axis.choices.map { try ScenarioOptions.parse(reading: $0, isTyped: true).given }
+        func resolve(_ given: GivenSettings, skipsInactive: Bool = false) throws -> Scenario {
+            try commands.map {
+                try given.session(doing: $0, skipsInactive: skipsInactive).scripted()
+            } ?? given.scenario(skipsInactive: skipsInactive)
         }
         let indices = axes.map { Array($0.choices.indices) }.combinations()
         var found: [Scenario: (indices: [Int], isReduced: Bool)] = [:]
@@ -108,11 +123,11 @@ struct SweepPlan {
             var scenario: Scenario
             var isReduced = false
             do {
-                scenario = try choices.scenario()
+                scenario = try resolve(choices)
             } catch {
                 // Leave out options without an effect in this combination; they may matter in other
                 // combinations.
-                guard let reduced = try? choices.scenario(skipsInactive: true) else {
+                guard let reduced = try? resolve(choices, skipsInactive: true) else {
                     throw axes.allSatisfy { $0.choices.count == 1 }
                         ? error
                         : ValidationError("\(error)\nThis is about '\(words(axes, indices))'.")

@@ -15,11 +15,6 @@ struct TestCommand: ParsableCommand {
             Takes the command line of './maelstrom test': the same names, units and defaults, the \
             same network, clients, faults and verdict. It needs no Java and says what to fix.
 
-              gossip-lab test --challenge 3b --bin ./node.py
-              gossip-lab test -w broadcast --bin ./node --node-count 5 --time-limit 20 --rate 10
-              gossip-lab test --challenge 3c --build 'go build -o node .' --bin ./node --watch
-              gossip-lab test --challenge 4 --bin ./node --stress --runs 20
-
             The results, the event log and each node's standard error are in \
             store/latest. 'gossip-lab explain VALUE --trace store/latest/log.ndjson' shows how a value \
             spread, and 'gossip-lab report store/latest/log.ndjson' shows the results again.
@@ -48,8 +43,7 @@ struct TestCommand: ParsableCommand {
     var testCount = 1
 
     @Option(
-        numberIn: 1...100_000,
-        "Run the test with this many seeds, several at a time, and say how often it fails.")
+        runs: "Run the test with this many seeds, several at a time, and say how often it fails.")
     var runs: Int?
 
     @Flag(help: "Stop at the first failure; without --runs, run until a test fails.")

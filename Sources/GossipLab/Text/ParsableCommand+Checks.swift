@@ -32,7 +32,7 @@ extension UInt64 {
         let highestStart = UInt64.max - UInt64(count - 1)
         guard self <= highestStart else {
             throw ValidationError(
-                "'--seeds \(count)' goes beyond the highest seed: '--seed' is at most "
+                "'--runs \(count)' goes beyond the highest seed: '--seed' is at most "
                     + "\(highestStart).")
         }
         return (0..<UInt64(count)).map { self + $0 }
@@ -40,6 +40,14 @@ extension UInt64 {
 }
 
 extension Option where Value == Int? {
+    /// Creates the option `--runs`, which is also called `--seeds`.
+    init(runs help: String, in range: ClosedRange<Int> = 1...100_000) {
+        self.init(
+            name: [.customLong("runs"), .customLong("seeds")], parsing: .unconditional,
+            help: ArgumentHelp(help, valueName: "n"),
+            transform: { try OptionText.wholeNumber($0, in: range) })
+    }
+
     /// Creates an option for a whole number within `range`.
     init(_ help: String, in range: ClosedRange<Int>) {
         self.init(

@@ -18,6 +18,11 @@ extension Scenario {
             + "2000 nodes; '--no-probes' has none."
     }
 
+    /// Prints `warnings` on standard error.
+    static func announce(_ warnings: [String]) {
+        for warning in warnings { StandardError.writeLine("gossip-lab: \(warning)") }
+    }
+
     /// Prints the warnings about the settings of `runs`, and their topologies with the first seed.
     static func announceWarnings(of runs: some Sequence<Scenario>) {
         var seen: Set<String> = []

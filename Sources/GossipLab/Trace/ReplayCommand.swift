@@ -34,6 +34,11 @@ struct ReplayCommand: ParsableCommand {
 
     func validate() throws {
         try checkFilesDiffer(inputs: [file])
+        guard !Folder.exists(file) else {
+            throw ValidationError(
+                "'\(file)' is a directory. If it has a run of 'gossip-lab test', 'gossip-tui --replay \(file.shellWord)' plays it, and 'gossip-lab report \(file.shellWord)' prints its results."
+            )
+        }
     }
 
     func run() throws {

@@ -9,15 +9,13 @@ struct TraceCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "trace",
         abstract: "Run one scenario and record every event.",
+        usage: "gossip-lab trace [<name> ...] [<options>]",
         discussion: """
             The default format is NDJSON: the scenario, each event with its time in microseconds, \
             and a last line with the event count and the digest; see docs/reference/traces.md. \
             'gossip-lab replay' checks such a file. The other format is a log with vector clocks \
             for ShiViz, https://bestchai.bitbucket.io/shiviz/, which draws the run as a space-time \
             diagram; it is meant for small clusters and short runs.
-
-            For example: gossip-lab trace --node-count 5 --time-limit 2 --format shiviz --output \
-            run.log
 
             Ctrl-C ends the trace: what was written to stdout then ends with a whole line, and no \
             --output file is made. Exit status: 0 for a whole trace, whether or not the run is \
@@ -43,8 +41,19 @@ struct TraceCommand: ParsableCommand {
     @OptionGroup(title: "Scenario")
     var options: ScenarioOptions
 
-    func validate() throws {
-        let scenario = try options.scenario()
+    @OptionGroup(title: "A session of the dashboard")
+    var repetition: SessionOptions
+
+    /// The scenario is kept, because a pipe can be read only once.
+    private var scenario = Scenario()
+
+    private enum CodingKeys: CodingKey {
+        case output, format, options, repetition
+    }
+
+    mutating func validate() throws {
+        options = try repetition.movingWords(to: options)
+        scenario = try repetition.scriptedScenario(with: options)
         if format == .shiviz && scenario.nodeCount > ShiVizLog.maxNodes {
             throw ValidationError(
                 "'--format shiviz' is for at most \(ShiVizLog.maxNodes) nodes: give a smaller "
@@ -58,7 +67,7 @@ struct TraceCommand: ParsableCommand {
     }
 
     func run() throws {
-        let scenario = try options.scenario()
+        if !repetition.areGiven { Scenario.announce(options.given.warnings(in: [scenario])) }
         Scenario.announceWarnings(of: [scenario])
         switch format {
         case .ndjson: try write(scenario, as: NDJSONTrace(scenario))

@@ -62,7 +62,7 @@ extension DashboardModel {
     /// True if the picture shows the effect of commands.
     var demonstratesCommands: Bool {
         state.mode.traits.demonstratesCommands && state.speed.isWatchable
-            && state.snapshot.answers == nil
+            && state.snapshot.answers == nil && state.snapshot.protocolState.hasValues
             && !clusters.isOver
     }
 

@@ -47,6 +47,8 @@ extension DefaultScenario {
         leavesAntiEntropyOpen && !Setting.antiEntropyNames.contains(where: options.given.contains)
             && !scenario.broadcastProtocol.traits.hasOwnDefaults
             && scenario.broadcastProtocol.traits.ownRepair == nil && !scenario.needsAntiEntropy
+            && !(options.given.contains(Setting.fanout.name)
+                && scenario.broadcastProtocol.rule.fanout == nil)
     }
 
     /// Returns the scenario with the command line's options applied to it. A preset replaces it.

@@ -13,24 +13,11 @@ package func runGossipTUI(tester: (any NodeTester.Type)? = nil) {
 struct GossipTUI: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gossip-tui",
-        abstract: "Watch values spread through a gossiping cluster.",
-        usage: "gossip-tui [<options>], or gossip-tui <subcommand> [<options>]",
+        abstract: "Watch values spread through a gossiping cluster. Press ? for the keys.",
+        usage: "gossip-tui [<name> ... | <subcommand>] [<options>]",
         discussion: """
             Without options, it plays a 14 s intro, which any key skips, and then gives you 25 \
-            nodes to experiment with. Press ? for the keys. The most useful options:
-
-              --topology <name>         grid, line, heap, tree4, total, ...
-              --node-count <n>          the number of nodes (default: 25)
-              --rate <n>                client operations per second
-              --latency <ms>            the mean latency between nodes (default: 100)
-              --loss <0...1>            the share of messages that are lost
-              --batch-interval <time>   send values in batches, such as every 50ms
-              --nemesis <list>          random faults, such as partition,kill
-              --preset <name>           a named scenario, such as maelstrom-grid
-              --protocol <file>         your own protocol, in a Python file
-              --no-intro                skip the intro
-
-            'gossip-tui --help-hidden' and 'man gossip-tui' list all options.
+            nodes to experiment with.
             """,
         version: Release.description,
         subcommands: LeadingCommands.subcommands)
@@ -39,30 +26,38 @@ struct GossipTUI: ParsableCommand {
         case options, repetition, replay, screen, noIntro, output
     }
 
-    @OptionGroup(title: "Scenario", visibility: .inFullHelp) var options: ScenarioOptions
+    @OptionGroup(title: "Scenario") var options: ScenarioOptions
 
-    @OptionGroup(title: "Repeat a run", visibility: .inFullHelp) var repetition: SessionOptions
+    @OptionGroup(title: "Repeat a run") var repetition: SessionOptions
 
     @Option(
         help: ArgumentHelp(
             "Replay a run of 'gossip-tui test' or 'gossip-lab test', such as store/latest.",
-            valueName: "folder", visibility: .inFullHelp), completion: .directory)
+            valueName: "folder"), completion: .directory)
     var replay: String?
 
     /// The session that the options describe; a file may be readable only once.
     private var session: Session?
 
-    @OptionGroup(title: "Screen", visibility: .inFullHelp) var screen: ScreenOptions
+    @OptionGroup(title: "Screen") var screen: ScreenOptions
 
     @Flag(
         help: ArgumentHelp(
-            "Skip the intro. Any scenario option also skips it.", visibility: .inFullHelp))
+            "Skip the intro. Any scenario option also skips it."))
     var noIntro = false
 
-    @OptionGroup(title: "Output without a terminal", visibility: .inFullHelp)
+    @OptionGroup(title: "Output without a terminal")
     var output: PrintOptions
 
     mutating func validate() throws {
+        if let word = repetition.words.first,
+            LeadingCommands.commands.contains(where: { $0.word == word })
+        {
+            throw ValidationError(
+                "'\(word)' comes before its options: gossip-tui \(repetition.words.shellCommand) ..."
+            )
+        }
+        options = try repetition.movingWords(to: options)
         if let replay, repetition.areGiven || !options.given.isEmpty {
             throw ValidationError(
                 "'--replay \(replay)' describes the whole run: leave the other scenario options out."
@@ -86,7 +81,7 @@ struct GossipTUI: ParsableCommand {
         UnoptimizedBuild.handOver(ifLarge: [scenario])
         let defersAntiEntropy = opening.defersAntiEntropy(in: scenario, with: options)
         let run = ClusterRun(defersAntiEntropy ? scenario.withoutAntiEntropy : scenario)
-        let warnings = scenario.warnings
+        let warnings = scenario.warnings + options.given.warnings(in: [scenario])
         if output.print != nil {
             for warning in warnings { StandardError.writeLine("gossip-tui: \(warning)") }
         }
@@ -142,7 +137,8 @@ struct GossipTUI: ParsableCommand {
         """
 
     static func main() {
-        let words = Swift.CommandLine.arguments.dropFirst()
+        var words = Swift.CommandLine.arguments.dropFirst()
+        if words.first == "help", words.count > 1 { words = words.dropFirst() + ["--help"] }
         if words == [LeadingCommands.tester.command.word] {
             StandardError.writeLine(testIntroduction)
             exit(withError: ExitCode.usageError)

@@ -3,6 +3,7 @@ import Drawing
 import Engine
 import Files
 import Formats
+import Text
 
 /// Options for the look of the dashboard and for its configuration file.
 struct ScreenOptions: ParsableArguments {
@@ -119,7 +120,13 @@ struct ScreenOptions: ParsableArguments {
             }
         }
         UnoptimizedBuild.noteStart()
-        let terminal = try orExit {
+        // A copy of the multi-call binary under another name is the dashboard.
+        let name = (Swift.CommandLine.arguments.first ?? "").pathParts.name
+        let start =
+            name.hasPrefix("gossip")
+            ? ""
+            : "the file's name selects the program, so '\(name)' is the dashboard; call it maelstrom-broadcast for the node. For the dashboard, "
+        let terminal = try orExit(start) {
             try Terminal(
                 glyphs: configuration.glyphs, theme: configuration.theme ?? .terminal,
                 wantsColor: theme != nil)

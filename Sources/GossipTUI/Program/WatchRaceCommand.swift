@@ -11,7 +11,7 @@ struct WatchRaceCommand: FirstWordCommand {
         CommandConfiguration(
             commandName: name,
             abstract: "Watch which of two to four clusters spreads values fastest.",
-            usage: "gossip-tui race <a> <b> [<c> [<d>]] [<screen options>] [<scenario options>]",
+            usage: "gossip-tui race <a> <b> [<c> [<d>]] [<options>]",
             discussion: """
                 The same value starts in all at the same moment, in slow motion, and then the next one at another \
                 node. Y shows the tree along which it travels, and P statistics over a thousand values. A contender is the name of a preset, a topology, a protocol, push, pull or push-pull, a protocol file, \
@@ -19,7 +19,7 @@ struct WatchRaceCommand: FirstWordCommand {
                 Options of a scenario outside of quotes are for all. For example: gossip-tui race grid \
                 '--topology tree4 --batch-interval 50ms' --loss 0.01
 
-                'gossip-lab race' compares two with many seeds, without a screen.
+                'gossip-lab race' compares them with many seeds, without a screen.
                 """,
             version: Release.description)
     }
@@ -34,8 +34,8 @@ struct WatchRaceCommand: FirstWordCommand {
     @Argument(
         parsing: .allUnrecognized,
         help: ArgumentHelp(
-            "The contenders, and options of a scenario for all.",
-            valueName: "a b scenario options"),
+            "A topology, a protocol, a preset, a file, or options in quotes. Other options apply to all.",
+            valueName: "contenders"),
         completion: .list(Contenders.names))
     var arguments: [String] = []
 
@@ -47,7 +47,7 @@ struct WatchRaceCommand: FirstWordCommand {
             throw ValidationError("a race has no view '\(view)': choose map, spread or statistics.")
         }
         contenders = try Contenders(
-            arguments, of: "gossip-tui race", allowsNoTimeLimit: true, maxCount: Contenders.maxCount
+            arguments, of: "gossip-tui race", allowsNoTimeLimit: true
         )
     }
 
@@ -66,7 +66,8 @@ struct WatchRaceCommand: FirstWordCommand {
         try screen.openDashboard(on: run, speed: .real, configuration) {
             $0.begin(with: .run(.race(scenarios, names: names)), speed: configuration.speed)
             $0.state.open(configuration.view ?? .map)
-            let remarks = [unused, contenders.ignoredCommandsNote].compactMap(\.self)
+            let remarks =
+                [unused, contenders.ignoredCommandsNote].compactMap(\.self) + contenders.warnings
             guard !remarks.isEmpty else { return }
             $0.showNotice(remarks.joined(separator: "; "), for: DashboardModel.longNoticeDuration)
         }

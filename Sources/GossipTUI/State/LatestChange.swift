@@ -30,7 +30,7 @@ struct LatestChange: Hashable {
         let (run, snapshot) = (history.run, state.snapshot)
         let spreading = snapshot.scenario.broadcastProtocol
         guard case .playground = state.mode, state.realNodes == nil, !state.hasMembership,
-            spreading.traits.goal == nil
+            spreading.traits.goal == nil, snapshot.protocolState.hasValues
         else { return nil }
         var batching = run.scenario.broadcastProtocol.batching
         var latest: (isBatching: Bool, start: Instant)? =

@@ -75,14 +75,15 @@ struct TypedCommand: Sendable {
     /// Completing `topology-format` would keep Tab from finishing `topology`.
     private static let unlisted = ["fault", "topology-format"]
 
-    private static let settings = Setting.all.filter { !unlisted.contains($0.name) }.flatMap {
-        setting in
-        (setting.isFlag ? [setting.name, "no-\(setting.name)"] : [setting.name]).map { name in
-            TypedCommand(
-                name: name, kind: setting.isFlag ? .flag : .option, choices: setting.choices,
-                example: setting.example.isEmpty ? nil : setting.example, action: { _ in nil })
+    private static let settings = (Setting.all + [.fanout]).filter { !unlisted.contains($0.name) }
+        .flatMap {
+            setting in
+            (setting.isFlag ? [setting.name, "no-\(setting.name)"] : [setting.name]).map { name in
+                TypedCommand(
+                    name: name, kind: setting.isFlag ? .flag : .option, choices: setting.choices,
+                    example: setting.example.isEmpty ? nil : setting.example, action: { _ in nil })
+            }
         }
-    }
 
     /// The words after `view` that released versions know.
     private static let formerViews: [String: Action] = [

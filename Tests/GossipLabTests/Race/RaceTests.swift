@@ -168,3 +168,13 @@ import Testing
         #expect([race.a.name, race.b.name] == names)
     }
 }
+
+/// A race of two.
+extension Race {
+    var a: RaceReport.Contender { contenders[0] }
+    var b: RaceReport.Contender { contenders[1] }
+
+    func run(while isWanted: @escaping @Sendable (() -> RunPool.Progress) -> Bool) -> RaceReport {
+        runPairs(while: isWanted)[0]
+    }
+}

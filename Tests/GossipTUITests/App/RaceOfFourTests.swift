@@ -9,7 +9,7 @@ import Testing
 struct RaceOfFourTests {
     /// Returns a race at 80x24 whose first value has reached every node of every cluster.
     private func race(_ words: [String]) throws -> Player {
-        let contenders = try Contenders(words + ["--network", "ideal"], of: "race", maxCount: 4)
+        let contenders = try Contenders(words + ["--network", "ideal"], of: "race")
         var player = Player(ClusterRun(contenders.scenarios[0]), columns: 80, rows: 24)
         let names = Race.names(of: contenders.scenarios, given: contenders.names)
         player.model.begin(with: .run(.race(contenders.scenarios, names: names)))
@@ -101,7 +101,7 @@ struct RaceOfFourTests {
 
     @Test func `A fifth contender is refused`() {
         let error = #expect(throws: (any Error).self) {
-            try Contenders(["grid", "heap", "ring", "line", "star"], of: "race", maxCount: 4)
+            try Contenders(["grid", "heap", "ring", "line", "star"], of: "race")
         }
         #expect(error.map { "\($0)".contains("at most 4 contenders") } == true)
     }

@@ -3,23 +3,12 @@ import Testing
 
 @testable import GossipTUI
 
-/// The manual's pages on the configuration file and the keys.
+/// The manual's page on the configuration file.
 enum ConfigurationExample {
     /// Returns the example file.
     static func text() throws -> String {
         let text = try page("configuration")
         return String(try #require(text.firstMatch(of: /```toml\n(.*?)```/.dotMatchesNewlines())).1)
-    }
-
-    /// Returns the names of all actions in the table of keys.
-    static func actions() throws -> [String] {
-        try page("keys").matches(of: /` \| `([a-z-]+)` \|/).map { String($0.1) }
-    }
-
-    /// Returns the rows of its table of keys: the keys as a person reads them, and their effect.
-    static func keys() throws -> [String] {
-        try page("keys").matches(of: /\| `([^`]*)` \| `[a-z-]+` \| ([^|]*) \|/)
-            .map { "\($0.1): \($0.2)" }
     }
 
     private static func page(_ name: String) throws -> String {

@@ -52,16 +52,6 @@ struct ConfigurationKeysTests {
         #expect(names.allSatisfy { !$0.contains { !"abcdefghijklmnopqrstuvwxyz-".contains($0) } })
     }
 
-    @Test func `The guide names the actions in the order of its table`() throws {
-        #expect(try ConfigurationExample.actions() == KeyTable.watching.compactMap(\.name))
-    }
-
-    @Test func `The guide has the keys of the table`() throws {
-        #expect(
-            try ConfigurationExample.keys()
-                == KeyTable.watching.map { "\($0.label): \($0.summary)" })
-    }
-
     @Test func `Every action can have another key`() throws {
         for name in KeyTable.watching.compactMap(\.name) {
             let keys = try keys("\(name) = \"§\"")

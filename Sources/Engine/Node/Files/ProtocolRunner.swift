@@ -4,6 +4,13 @@ package protocol ProtocolRunner: Sendable {
     func handle(_ event: NodeEvent, at node: inout NodeContext) throws(ProtocolFailure)
         -> NodeEffects
 
+    /// Computes the results of events in advance, so that `handle` has them at once.
+    ///
+    /// The `events` are those that will happen next, unless their handlers set timers or change
+    /// links. Returns the number of them that were computed. A wrong forecast only costs time. No
+    /// other thread may use a copy of the same run meanwhile.
+    func prefetch(_ events: [ExpectedEvent]) -> Int
+
     /// Returns the fields of the node's state.
     func fields(of node: NodeContext) -> [ProtocolField]
 
@@ -12,6 +19,16 @@ package protocol ProtocolRunner: Sendable {
 
     /// Receives the failure that has ended a run of `seed`.
     func report(_ failure: ProtocolFailure, seed: UInt64)
+}
+
+extension ProtocolRunner {
+    package func prefetch(_ events: [ExpectedEvent]) -> Int { 0 }
+}
+
+/// An event that the simulation expects at a node. The node's `state` lacks the events before it.
+package struct ExpectedEvent: Sendable {
+    package let event: NodeEvent
+    package let node: NodeContext
 }
 
 /// The state of a node in its runner's format. It is a value, so a copy of a run can continue.

@@ -23,15 +23,18 @@ struct FileMonitor: ProtocolMonitor {
 
     func report(on cluster: MonitoredCluster) -> ProtocolReport {
         let census = NodeCensus(cluster)
-        var lines = census.summaries.map { summary in
+        var lines = census.summaries.flatMap { summary -> [ProtocolField] in
+            guard summary.count > 0 else {
+                return [
+                    ProtocolField(summary.name, .text("no \(cluster.nodeNoun) has recorded it"))
+                ]
+            }
             let nodes =
-                "at \(summary.count.grouped) of \(cluster.liveCount.grouped(cluster.nodeNoun))"
+                "recorded by \(summary.count.grouped) of \(cluster.liveCount.grouped(cluster.nodeNoun))"
             let text =
                 "mean \(summary.mean.significant(6))  variance \(summary.variance.significant())  "
-                + "min \(summary.range.lowerBound.significant(6))  max \(summary.range.upperBound.significant(6)), \(nodes)"
-            return ProtocolField(
-                summary.name,
-                .text(summary.count == 0 ? "no \(cluster.nodeNoun) has recorded it" : text))
+                + "min \(summary.range.lowerBound.significant(6))  max \(summary.range.upperBound.significant(6))"
+            return [ProtocolField(summary.name, .text(text)), ProtocolField("", .text(nodes))]
         }
         if !census.marks.isEmpty { lines.append(ProtocolField("marks", .text(census.marksText))) }
         return ProtocolReport(metrics: census.metrics, lines: lines)

@@ -129,6 +129,12 @@ struct FileNode: DisseminationStrategy {
         (context.neighbors, context.heldWords) = (host.neighbors, host.values.words)
         context.hasNewConnections = connectionVersion != host.connectionVersion
         if context.hasNewConnections { updateConnections(on: &host) }
+        defer { (context.neighbors, context.heldWords) = ([], []) }
+        if host.isLookingAhead {
+            host.expect(ExpectedEvent(event: event, node: context))
+            context.state.heldWords = context.heldWords
+            return
+        }
         do throws(ProtocolFailure) {
             let effects = try runner.handle(event, at: &context)
             remember(effects)
@@ -149,7 +155,6 @@ struct FileNode: DisseminationStrategy {
             log(failure.printed, on: &host)
             host.stop(after: failure)
         }
-        (context.neighbors, context.heldWords) = ([], [])
     }
 
     // MARK: Effects

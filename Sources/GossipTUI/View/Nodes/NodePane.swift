@@ -115,6 +115,7 @@ struct NodePane: Pane {
         if let answers = snapshot.answers {
             return .label(answers.counts[node.index].grouped("reply", plural: "replies"))
         }
+        guard snapshot.protocolState.hasValues else { return .empty }
         guard snapshot.valueCount > 0 else { return .faint("no values yet") }
         let count = snapshot.valueStates.acceptedCount
         let isDown = snapshot.nodeStates[node.index] == .down

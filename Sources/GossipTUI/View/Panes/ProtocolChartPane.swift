@@ -7,12 +7,14 @@ struct ProtocolChartPane: Pane {
     let chart: ProtocolChart
 
     /// Creates the pane that replaces `kind`; nil if the protocol has no chart for it.
-    init?(replacing kind: PaneKind, in snapshot: ClusterSnapshot) {
-        let state = snapshot.protocolState
-        // Without values, the statistics view has room for the first chart and the third.
+    init?(replacing kind: PaneKind, in screen: DashboardState) {
+        let state = screen.snapshot.protocolState
+        // A single chart beside values leaves their sets in the other views.
+        if state.charts.count == 1, screen.view != .map { return nil }
+        // Without values, the first chart gets the largest pane, and the statistics view has three.
         let panes: [[PaneKind]] =
             state.hasValues
-            ? [[.values], [.latency]] : [[.values, .value], [.latency], [.tradeOff]]
+            ? [[.values], [.latency]] : [[.latency], [.values, .value], [.tradeOff]]
         guard let chart = zip(panes, state.charts).first(where: { $0.0.contains(kind) })?.1 else {
             return nil
         }

@@ -214,11 +214,11 @@ struct Screen {
     }
 
     private func name(of pane: PaneKind) -> String {
-        ProtocolChartPane(replacing: pane, in: state.snapshot)?.name ?? pane.source.name(state)
+        ProtocolChartPane(replacing: pane, in: state)?.name ?? pane.source.name(state)
             ?? pane.name
     }
 
     private func pane(_ kind: PaneKind, in layout: ScreenLayout) -> any Pane {
-        ProtocolChartPane(replacing: kind, in: state.snapshot) ?? kind.source.pane(state, layout)
+        ProtocolChartPane(replacing: kind, in: state) ?? kind.source.pane(state, layout)
     }
 }

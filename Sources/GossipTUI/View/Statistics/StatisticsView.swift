@@ -69,6 +69,7 @@ enum StatisticsView: DashboardView {
 
     static func footer(in state: DashboardState) -> FooterKeys {
         var actions: [Action] = [.view(.next), .cluster(.nextTopology)]
+        guard state.snapshot.protocolState.hasValues else { return FooterKeys(actions: actions) }
         if !state.measuresDeliveries || state.mainPane == .tradeOff {
             actions += [.cluster(.cycleBatchInterval), .front(.toggleSearch)]
         }

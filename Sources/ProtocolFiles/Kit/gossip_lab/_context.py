@@ -106,8 +106,12 @@ class Context:
             peer = self.peer(peer, "send()")
         # An empty batch is a message of values, too.
         is_batch = values is not _ABSENT
-        if is_batch:
-            values = _values(values, "values")
+        # Most handlers send the same values to several peers, and those are checked only once.
+        previous = self.sends[-1][2] if self.sends else None
+        if type(values) is list and values == previous:
+            values = previous
+        elif is_batch:
+            values = self._held_values(values)
         if about is not _ABSENT:
             about = _values(about, "about")
         if numbers is not _ABSENT:
@@ -119,12 +123,6 @@ class Context:
                     "write send(peer, 'push', values=[value])"
                 )
             _check_verb(verb, self.handlers, is_batch and not (about or numbers or data))
-        for value in values:
-            if not self.has(value):
-                raise ProtocolError(
-                    f"send(): n{self.id} does not hold value {value}; about= names a value without "
-                    "carrying it, and other data takes any other name"
-                )
         for value in about:
             if not 0 <= value < self.value_limit:
                 raise ProtocolError(
@@ -136,6 +134,16 @@ class Context:
         self.sends.append((peer, verb, values, about, numbers, encode(data) if data else ""))
         if len(self.sends) > _MAX_EFFECTS:
             raise _too_many("messages")
+
+    def _held_values(self, values: Any) -> list[int]:
+        listed = _values(values, "values")
+        for value in listed:
+            if not self.has(value):
+                raise ProtocolError(
+                    f"send(): n{self.id} does not hold value {value}; about= names a value without "
+                    "carrying it, and other data takes any other name"
+                )
+        return listed
 
     def after(self, seconds: Any, name: Any, arguments: tuple[Any, ...]) -> None:
         if not isinstance(seconds, (float, int, Real)) or not 0 <= float(seconds) <= _LONGEST_DELAY:

@@ -72,7 +72,8 @@ class LiveNode:
         self.event_count = 0
         #: True if the latest event has changed the mark or the links.
         self.has_new_appearance = False
-        self._shown: tuple[str | None, list[Any] | None] = (None, None)
+        #: The mark and the links after the latest event.
+        self.shown: tuple[str | None, list[Any] | None] = (None, None)
 
     def start(self) -> None:
         node, protocol = self.node, type(self.node)
@@ -111,7 +112,7 @@ class LiveNode:
                 f"self.links is a list, set or dict of peers, or None, not {reprlib.repr(links)}"
             )
         shown = (None if mark is None else str(mark), None if links is None else list(links))
-        self.has_new_appearance, self._shown = shown != self._shown, shown
+        self.has_new_appearance, self.shown = shown != self.shown, shown
         if context.listed_neighbors is not None:
             if len(context.listed_neighbors) != context.connections.neighbor_count:
                 raise ProtocolError(f"self.neighbors cannot be changed: {GIVEN['neighbors']}")
@@ -122,7 +123,7 @@ class LiveNode:
 
     def appearance(self) -> tuple[str | None, list[int] | None]:
         """Returns the mark and the links that the map draws."""
-        mark, links = self._shown
+        mark, links = self.shown
         if mark and (
             len(mark) > 1
             or not mark.isprintable()
@@ -142,7 +143,7 @@ class LiveNode:
         fields = fields_of(self.node)
         lasting = [getattr(self.context, name) for name in _LASTING]
         try:
-            stored = self.storage.dump((fields, lasting, self.event_count, self._shown), self.node)
+            stored = self.storage.dump((fields, lasting, self.event_count, self.shown), self.node)
             self.restore(stored)
         except Exception:
             for name, value in fields.items():
@@ -153,7 +154,7 @@ class LiveNode:
 
     def restore(self, stored: bytes) -> None:
         node: Any = self.node
-        fields, lasting, self.event_count, self._shown = self.storage.load(stored, node)
+        fields, lasting, self.event_count, self.shown = self.storage.load(stored, node)
         for name in slot_names(node.__class__):
             if name in fields:
                 setattr(node, name, fields.pop(name))

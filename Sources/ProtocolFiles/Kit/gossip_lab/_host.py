@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import json
+import math
 from typing import Any
 
 from . import _frames
@@ -20,7 +21,7 @@ from ._sets import unstable_order
 # Most mistakes show in the first events of the first nodes, so each of those is checked.
 _FIRST_NODES, _FIRST_EVENTS = 32, 16
 # Later checkpoints are further apart for a larger state, so that their cost per event is constant.
-_SHORTEST_INTERVAL, _BYTES_PER_EVENT = 128, 64
+_SHORTEST_INTERVAL, _BYTES_PER_EVENT = 256, 24
 # The largest state that is compared after a repeated event, in bytes.
 _COMPARED_BYTES = 4_096
 
@@ -56,8 +57,11 @@ class Host:
         self.latest: Slot | None = None
         #: The request whose handlers are running; None between handlers.
         self.running: list[int] | None = None
+        #: True if a batch should end after its present event, because the simulator is waiting.
+        self.is_hurried = False
         self._settings = b"{}"
-        self._verb_numbers = {verb: number for number, verb in enumerate(program.verbs)}
+        #: The effects of the events that have not been answered yet.
+        self.reply = _frames.Reply(program.verbs)
 
     def restore(self, words: list[int], tail: bytes) -> None:
         """Puts a node into a slot, from its settings, its checkpoint and the requests since."""
@@ -77,9 +81,32 @@ class Host:
                     live.sets.rebuild(vars(live.node))
                     live.origin = None
 
-    def handle(self, words: list[int], tail: bytes) -> bytes:
-        """Runs an event, and returns the reply."""
-        live = self.slots[words[1]]
+    def handle(self, batch: list[int], tails: bytes) -> None:
+        """Runs the events of a batch, up to the first that an earlier one may have changed."""
+        end, tail_end, limit = 1, 0, math.inf
+        connection: list[int] | None = None
+        self.is_hurried = False
+        while end < len(batch):
+            tail_start, tail_end = tail_end, tail_end + batch[end]
+            start, end = end + 2, end + 2 + batch[end + 1]
+            words = batch[start:end]
+            if words[0] == CONNECT:
+                connection = words
+                continue
+            if words[2] >= limit:
+                return
+            live = self.slots[words[1]]
+            if connection:
+                connect(live.context, connection)
+                connection = None
+            links = live.shown[1]
+            self._handle(live, words, tails[tail_start:tail_end])
+            if live.context.timers:
+                limit = min(limit, words[2] + min(live.context.timers)[0])
+            if self.is_hurried or live.has_new_appearance and live.shown[1] != links:
+                return
+
+    def _handle(self, live: Slot, words: list[int], tail: bytes) -> None:
         if live.settings != self._settings:
             self._configure(live.settings)
         self._run(live, words, tail)
@@ -97,8 +124,8 @@ class Host:
             live.plan(checkpoint)
         elif fields:
             live.sets.rebuild(fields)
-        printed = self.output.take() if self.output.is_used else []
-        return _frames.effects(live, self._verb_numbers, printed, checkpoint)
+        printed = self.output.take() if self.output.is_used else ()
+        self.reply.add(live, printed, checkpoint)
 
     def _configure(self, settings: bytes) -> None:
         if settings != self._settings:
@@ -119,8 +146,10 @@ class Host:
         context = live.context
         kind, _, microseconds, seed, context.value_limit, held_size = words[:6]
         start = 6 + held_size
-        for place in range(6, start, 2):
-            context.held[words[place]] = words[place + 1]
+        if held_size == 2:
+            context.held[words[6]] = words[7]
+        elif held_size:
+            context.held.update(zip(words[6:start:2], words[7:start:2]))
         context.begin(microseconds, seed)
         if self.program.seed_numpy:
             self.program.seed_numpy(seed % 2**32)

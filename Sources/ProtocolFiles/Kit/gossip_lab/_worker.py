@@ -16,7 +16,7 @@ from typing import Any, BinaryIO, NoReturn
 from . import _frames
 from ._errors import DefinitionError, ProtocolError, is_typo
 from ._fields import field_texts
-from ._host import Host, connect
+from ._host import Host
 from ._node import Node
 from ._output import Output, printable
 from ._program import Program
@@ -82,10 +82,9 @@ class Worker:
             if not self.is_watching:
                 self.set_watchdog(True)
             kind = words[0]
-            if kind <= _frames.STOP:
-                self.write(host.handle(words, tail))
-            elif kind == _frames.CONNECT:
-                connect(host.slots[words[1]].context, words)
+            if kind == _frames.BATCH:
+                host.handle(words, tail)
+                self.write(host.reply.take())
             elif kind == _frames.RESTORE:
                 host.restore(words, tail)
             elif kind == _frames.RELEASE:
@@ -114,6 +113,8 @@ class Worker:
         """
         if self.is_waiting:
             self.set_watchdog(False)
+        elif self.host:
+            self.host.is_hurried = True
         if self.host and (self.host.running is None or self.host.running is not self.watched):
             self.watched = self.host.running
             self.readings.clear()
@@ -179,6 +180,11 @@ class Worker:
                 "fields": [] if self.node is None else field_texts(self.node),
                 "printed": self.output.take(),
             }
+            if self.host and self.host.reply.words:
+                # The simulator takes the events before the failure, and then asks for that one.
+                self.set_watchdog(False)
+                self.write(self.host.reply.take())
+                _frames.read(self.requests)
             self.reply(failure)
         finally:
             os._exit(1)

@@ -37,8 +37,7 @@ extension TestOptions {
         base.seed = .random(in: 0...999_999)
         let given = [
             topology, topologyFormat, rate, timeLimit, latency, latencyDist, latencyMap,
-            linkLatency,
-            nemesis, nemesisInterval, seed, recovery,
+            linkLatency, nemesis.last, nemesisInterval, seed, recovery,
             roundTrip ? try Setting.reader(of: "round-trip")("on") : nil,
         ].compactMap(\.self)
         var scenario = try GivenSettings(given + fault).scenario(base: base, skipsInactive: true)
@@ -48,7 +47,7 @@ extension TestOptions {
         var plan = TestPlan(
             program: try program, names: names, workload: try chosenWorkload(challenge),
             scenario: scenario)
-        plan.arguments = arguments
+        plan.arguments = try protocolArguments + arguments
         plan.topologyFormat = topologyFormat.flatMap { _ in scenario.overlay.metadata.format }
         plan.options = try history.options(challenge)
         plan.availability = try requiredShare ?? (challenge?.isAvailable == true ? 1 : nil)
@@ -70,7 +69,7 @@ extension TestOptions {
         let meaningless = history.given.filter { !known.contains($0) }
         let dashes: Set<Character> = ["‐", "‑", "‒", "–", "—", "―", "−"]
         let mistyped = arguments.filter { $0.first.map(dashes.contains) ?? false }
-        let remarks: [String] = idle.notes + [linkNote, countNote].compactMap(\.self)
+        let remarks: [String] = idle.notes + [linkNote, countNote, nemesisNote].compactMap(\.self)
         return remarks
             + meaningless.map { "'--\($0.rawValue)' has no meaning for this workload." }
             + mistyped.map { word in
@@ -78,6 +77,12 @@ extension TestOptions {
                 return "'\(word)' begins with a typographic dash, so it goes to the nodes as an "
                     + "argument, as in Maelstrom. If you mean the option, type '--\(name)'."
             }
+    }
+
+    private var nemesisNote: String? {
+        nemesis.count < 2
+            ? nil
+            : "only the last '--nemesis' counts, as in Maelstrom. For several kinds of faults, give one list, such as '--nemesis partition,duplicate'."
     }
 
     /// A warning if the only name of a node is a number, which was probably meant as their count.
@@ -132,12 +137,16 @@ extension TestOptions {
 
     private var program: String {
         get throws {
+            if `protocol` != nil, bin == nil { return try Self.ownNode }
             guard let bin else {
                 let suggestion = arguments.first.flatMap { word in
                     ProgramFile(path: word) == .missing
-                        ? nil : ". Did you mean '--bin \(word.shellWord)'?"
+                        ? nil
+                        : ". Did you mean '--\(Self.isProtocolFile(word) ? "protocol" : "bin") \(word.shellWord)'?"
                 }
-                throw ValidationError("name the program with '--bin'\(suggestion ?? ".")")
+                throw ValidationError(
+                    "name the program with '--bin'\(suggestion ?? ", or one of our protocols with '--protocol'.")"
+                )
             }
             let file = ProgramFile(path: bin)
             try checkIsCompiled(bin, file)
@@ -150,6 +159,9 @@ extension TestOptions {
             case .missing:
                 throw ValidationError("'--bin \(bin)' does not exist\(missingProgramAdvice(bin)).")
             case .directory: throw ValidationError("'--bin \(bin)' is a folder: name a program.")
+            case .notExecutable where Self.isProtocolFile(bin):
+                throw ValidationError(
+                    "'\(bin)' is a protocol file: write '--protocol \(bin.shellWord)'.")
             case .notExecutable:
                 throw ValidationError(
                     "'--bin \(bin)' may not be run: type 'chmod +x \(bin.shellWord)' first.")

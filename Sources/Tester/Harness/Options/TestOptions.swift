@@ -23,6 +23,15 @@ package struct TestOptions: ParsableArguments {
     var bin: String?
 
     @Option(
+        text: "name|file",
+        "Test our own node with this protocol or Python file, in place of --bin.",
+        completion: .file())
+    var `protocol`: String?
+
+    @Option(help: ArgumentHelp("A setting of that file; may be repeated.", valueName: "name=value"))
+    var set: [String] = []
+
+    @Option(
         text: "command",
         "A shell command that builds the program first, such as 'go build -o node .'.")
     var build: String?
@@ -109,7 +118,7 @@ package struct TestOptions: ParsableArguments {
             "Random faults: partition, kill, pause, and ours: loss, duplicate, clog.",
             valueName: "list"),
         transform: { try Setting.reader(of: "nemesis")($0.listWords.joined(separator: ",")) })
-    var nemesis: GivenSetting?
+    var nemesis: [GivenSetting] = []
 
     @Option(
         setting: "nemesis-interval", "seconds",

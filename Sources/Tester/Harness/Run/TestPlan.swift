@@ -60,7 +60,11 @@ package struct TestPlan: Sendable {
     /// and tracing its Python processes would only make it too slow to pass.
     package var runsProtocolFile: Bool {
         program.hasSuffix("maelstrom-broadcast")
-            && arguments.contains { $0.prefix { $0 != "=" } == "--protocol" }
+            && zip(arguments, arguments.dropFirst() + [""]).contains { option, next in
+                let words = option.split(separator: "=", maxSplits: 1).map(String.init) + [next]
+                return words[0] == "--protocol" && words.count > 1
+                    && !Setting.isBuiltInProtocol(words[1])
+            }
     }
 
     /// The configuration of the clients.

@@ -24,20 +24,22 @@ package struct Challenge: Sendable {
     package var consistencyModel: String?
 
     /// All challenges.
-    package static let all = [
+    package static let all: [Challenge] = beforeBroadcast + broadcast + afterBroadcast
+
+    private static let beforeBroadcast = [
         Challenge(name: "1", workload: EchoWorkload(), nodeCount: 1, seconds: 10, rate: 5),
         Challenge(
             name: "2", workload: UniqueIDsWorkload(), nodeCount: 3, seconds: 30,
             hasPartitions: true, isAvailable: true),
-        Challenge(name: "3a", workload: broadcast, nodeCount: 1, rate: 10),
-        Challenge(name: "3b", workload: broadcast, nodeCount: 5, rate: 10),
-        Challenge(name: "3c", workload: broadcast, nodeCount: 5, rate: 10, hasPartitions: true),
+    ]
+
+    private static let broadcast = BroadcastChallenge.all.map {
         Challenge(
-            name: "3d", workload: broadcast, nodeCount: 25, rate: 100, latency: 100,
-            limits: .challenge3d),
-        Challenge(
-            name: "3e", workload: broadcast, nodeCount: 25, rate: 100, latency: 100,
-            limits: .challenge3e),
+            name: $0.name, workload: BroadcastWorkload(), nodeCount: $0.nodeCount, rate: $0.rate,
+            latency: $0.latency, hasPartitions: $0.hasPartitions, limits: $0.limits)
+    }
+
+    private static let afterBroadcast = [
         Challenge(
             name: "4", workload: CounterWorkload.growOnly, nodeCount: 3, rate: 100,
             hasPartitions: true),
@@ -49,8 +51,6 @@ package struct Challenge: Sendable {
         transactions("6b", nodeCount: 2, "read-uncommitted", hasPartitions: true),
         transactions("6c", nodeCount: 2, "read-committed", hasPartitions: true),
     ]
-
-    private static let broadcast = BroadcastWorkload()
 
     private static func transactions(
         _ name: String, nodeCount: Int, _ model: String, hasPartitions: Bool = false

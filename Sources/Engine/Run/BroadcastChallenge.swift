@@ -1,0 +1,36 @@
+/// One of the broadcast challenges 3a to 3e, which simulated and real nodes can both take.
+package struct BroadcastChallenge: Sendable {
+    package let name: String
+    package let nodeCount: Int
+    /// Client operations per second.
+    package var rate = 10.0
+    /// The latency between nodes, in milliseconds.
+    package var latency = 0
+    package var hasPartitions = false
+    /// The limits on messages and latency; nil if there are none.
+    package var limits: ChallengeLimits?
+
+    package static let all = [
+        Self(name: "3a", nodeCount: 1), Self(name: "3b", nodeCount: 5),
+        Self(name: "3c", nodeCount: 5, hasPartitions: true),
+        Self(name: "3d", nodeCount: 25, rate: 100, latency: 100, limits: .challenge3d),
+        Self(name: "3e", nodeCount: 25, rate: 100, latency: 100, limits: .challenge3e),
+    ]
+
+    /// Gives `scenario` the challenge's size, clients, latency and partitions.
+    package func apply(to scenario: inout Scenario) {
+        let usual = Scenario()
+        (scenario.nodeCount, scenario.workload, scenario.network) = (
+            nodeCount, usual.workload, usual.network
+        )
+        (scenario.workload.rate, scenario.recovery) = (rate, usual.recovery)
+        scenario.network.latency.meanMilliseconds = latency
+        scenario.nemesis.families = hasPartitions ? [.partition] : []
+    }
+
+    package var rules: ChallengeRules {
+        var required = Scenario()
+        apply(to: &required)
+        return ChallengeRules(required, limits: limits)
+    }
+}

@@ -1,0 +1,17 @@
+/// The commands of a session as a part of its scenario, so that it can be traced and swept.
+package struct Script: Hashable, Sendable {
+    /// The commands as `--do` takes them.
+    package let text: String
+    /// The commands in order. Each follows the events of its instant, unless that is the start.
+    let commands: [(instant: Instant, command: LiveCommand)]
+    /// The time at which the run stops, without final reads; nil if it has its usual end.
+    package let end: Instant?
+
+    package init(_ text: String, commands: [(Instant, LiveCommand)], end: Instant?) {
+        (self.text, self.commands, self.end) = (text, commands, end)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool { left.text == right.text }
+
+    package func hash(into hasher: inout Hasher) { hasher.combine(text) }
+}

@@ -1,0 +1,143 @@
+import Engine
+import Text
+
+/// Advice for an option or a command that does not exist.
+///
+/// The argument parser suggests by spelling alone, and would offer `--do` for `--json`.
+enum CommandHints {
+    /// Our options, each with the names that people try in its place.
+    private static let synonyms: KeyValuePairs<String, String> = [
+        "--node-count": "n nodes size count numNodes num-nodes cluster-size",
+        "--protocol": "p algorithm algo strategy mode", "--topology": "t graph overlay",
+        "--batch-interval": "interval batch batches batching", "--retransmit-mult": "retransmit",
+        "--time-limit": "duration time seconds timeout", "--latency": "latency-ms delay",
+        "--loss": "packet-loss drop drop-rate loss-rate", "--rate": "ops qps load",
+        "--fault": "faults",
+        "--nemesis partition": "partition partitions split",
+        "--nemesis kill": "kill crash crashes churn",
+        "--latency-dist uniform": "jitter", "--gossip-mode push": "anti-entropy gossip repair",
+        "--protocol acked-flood": "ack acks retry retries", "--fanout": "f peers",
+        "--gossip-peers neighbors": "neighbors neighbours", "--rumor-counter": "k counter",
+        "--until-converged": "rounds", "--runs": "repeat repeats trials iterations",
+        "--format json": "json", "--format ndjson": "json ndjson", "--format csv": "csv",
+        "--format dot": "dot",
+        "--output": "o out save", "--svg": "plot chart", "--print 120x40": "headless screenshot",
+        "--bin": "binary program exec cmd", "--d": "D degree", "--d-low": "D_low Dlo",
+        "--d-high": "D_high Dhi",
+        "--d-lazy": "D_lazy", "--d-out": "D_out", "--heartbeat-interval": "heartbeat",
+        "--mcache-len": "history-length", "--mcache-gossip": "history-gossip",
+        "--prune-backoff": "backoff",
+    ]
+
+    /// Commands, each with the words that people try in its place.
+    private static let commands: KeyValuePairs<String, String> = [
+        "PROGRAM race grid heap": "compare diff vs versus race",
+        "gossip-tui lesson": "tutorial learn course teach",
+        "gossip-tui lesson puzzles": "puzzle puzzles",
+        "gossip-lab run": "run simulate sim measure predict",
+        "gossip-tui": "watch show view tui dashboard demo play",
+        "gossip-tui --replay store/latest": "replay",
+        "gossip-lab test --challenge 3b --bin FILE": "check verify maelstrom",
+        "gossip-lab explain 0": "explain why follow",
+        "gossip-lab sweep --topology grid,heap": "sweep plot",
+        "gossip-lab advise --goal 'p99 <= 1s'": "advise tune optimize recommend",
+        "gossip-lab topology heap": "topology graph describe",
+        "gossip-lab bench": "bench benchmark", "PROGRAM --version": "version",
+    ]
+
+    private static func meanings(of word: String, in table: KeyValuePairs<String, String>)
+        -> [String]
+    {
+        table.filter { $0.value.split(separator: " ").contains(word[...]) }.map(\.key)
+    }
+
+    /// Returns the error for the first of `arguments` that is none of the `entries`; nil if all
+    /// exist.
+    ///
+    /// `others` returns the pages of the program's other commands.
+    static func unknownOption(
+        in arguments: [String], among entries: [HelpEntry], others: () -> [HelpPage] = { [] }
+    ) -> String? {
+        var rest = arguments.prefix { $0 != "--" }
+        while let word = rest.popFirst() {
+            let option = String(word.prefix { $0 != "=" })
+            guard option.wholeMatch(of: /--?[A-Za-z][A-Za-z0-9_.-]*/) != nil,
+                !["--help", "--version"].contains(option)
+            else { continue }
+            if let entry = entries.first(where: { $0.names.contains(option) }) {
+                if entry.label.hasSuffix(">"), word == option { _ = rest.popFirst() }
+            } else if !entries.contains(where: { $0.names.contains(String(option.prefix(2))) }) {
+                return "Unknown option '\(option)'."
+                    + (hint(for: option, among: entries, others).map { " " + $0 } ?? "")
+            }
+        }
+        return nil
+    }
+
+    private static func hint(
+        for option: String, among entries: [HelpEntry], _ others: () -> [HelpPage]
+    ) -> String? {
+        let word = String(option.drop { $0 == "-" })
+        let names = entries.filter(\.isShown).flatMap(\.names).filter { $0.hasPrefix("--") }.map {
+            String($0.dropFirst(2))
+        }
+        let byMeaning =
+            meanings(of: word, in: synonyms)
+            + [
+                MemberlistNames.setting(of: word).map { "--" + Setting.usualName(of: $0) },
+                Contenders.names.contains(word)
+                    ? Contenders.option(for: word).map { "\($0) \(word)" } : nil,
+            ].compactMap(\.self)
+        let works = { (text: String) in
+            let words = text.split(separator: " ").map(String.init)
+            return entries.contains {
+                $0.names.contains(words[0])
+                    && (words[0] != "--format" || $0.summary.contains(" " + words[1]))
+            }
+        }
+        if let meant = byMeaning.first(where: works) { return "Did you mean '\(meant)'?" }
+        if let setting = Setting(option: option), [.spreading, .repair].contains(setting.group),
+            names.contains("bin")
+        {
+            return "Options for the node stand at the end, after '--'."
+        }
+        if ["output", "o", "out", "save"].contains(word), names.contains("format") {
+            return "To keep the result, add '> FILE'."
+        }
+        if word.hasPrefix("list") { return list(String(word.dropFirst(5))) }
+        let owners = others().filter { $0.entries.contains { $0.names.contains(option) } }
+        if !owners.isEmpty {
+            return
+                "It is an option of \(owners.prefix(3).map { "'\($0.name)'" }.joined(separator: " and "))."
+        }
+        let longer = names.filter { word.count > 2 && $0.hasPrefix(word) }
+        return (word.nearest(among: names) ?? (longer.count == 1 ? longer[0] : nil)).map {
+            "Did you mean '--\($0)'?"
+        }
+    }
+
+    /// Returns the names of all `presets`, `protocols` or `topologies`; for any other word, all
+    /// three.
+    static func list(_ subject: String = "") -> String {
+        let lists = [
+            ("topologies", Overlay.choices), ("protocols", Setting.protocols.map(\.name)),
+            ("presets", NamedScenario.all.map(\.name)),
+        ]
+        let chosen = lists.filter { $0.0 == subject }
+        return (chosen.isEmpty ? lists : chosen).map {
+            "The \($0) are \($1.joined(separator: ", "))."
+        }.joined(separator: "\n")
+    }
+
+    /// Returns the advice for a first word of `program` that is not among its `names`; nil if there
+    /// is none.
+    static func advice(forCommand word: String, of program: String, names: [String]) -> String? {
+        if ["list", "ls", "presets", "protocols", "topologies"].contains(word) {
+            return ".\n" + list(word)
+        }
+        if let command = meanings(of: word, in: commands).first {
+            return ". Try: \(command.replacing("PROGRAM", with: program))"
+        }
+        return word.nearest(among: names).map { "; did you mean '\($0)'?" }
+    }
+}

@@ -1,0 +1,97 @@
+import ArgumentParser
+package import Engine
+import Text
+
+/// The options that stand for settings of the table. Files store those under their own names.
+extension Setting {
+    /// The settings whose usual option has another name. The help shows only that name.
+    private static let usualNames = ["dissemination": "protocol", "dissemination-fanout": "fanout"]
+
+    /// All options that describe a scenario.
+    static let options = all + [challenge, fanout] + memberlistAliases
+
+    /// `GivenSettings` passes its value to the setting of the protocol in use.
+    package static let fanout = Setting(
+        "fanout", .spreading,
+        """
+        The fan-out of the protocol in use: the random peers per value or round, GossipSub's D, or \
+        a protocol file's setting fanout.
+        """, .wholeNumber(1...999_999), example: "3", get: { _ in nil }, set: { _, _ in })
+
+    static let challenge = Setting(
+        "challenge", .run, isLive: false,
+        "The size, load and faults of a broadcast challenge: 3a, 3b, 3c, 3d or 3e.",
+        .choice(among: BroadcastChallenge.all.map(\.name)) { $0 }, get: { _ in nil },
+        set: { scenario, name in
+            BroadcastChallenge.all.first { $0.name == name }?.apply(to: &scenario)
+        })
+
+    /// The names in memberlist's configuration, which `advise` also takes.
+    private static let memberlistAliases = [
+        (
+            "gossip-nodes",
+            "The number of peers that get each packet of gossip; the same as --fanout."
+        ),
+        (
+            "push-pull-interval",
+            "The time between full exchanges of state. The time between packets of gossip is --batch-interval."
+        ),
+    ].map { name, help in declared(MemberlistNames.setting(of: name) ?? name).alias(name, help) }
+
+    /// Returns the name under which the help and the reports show the setting called `name`.
+    package static func usualName(of name: String) -> String { usualNames[name] ?? name }
+
+    // MARK: Protocols
+
+    /// The names of all built-in protocols, each with its description.
+    static let protocols: [(name: String, summary: String)] =
+        DisseminationRule.all.map { ($0.name, $0.traits.summary) }
+        + Contenders.gossipNames.map { ($0, "only \($0) gossip, with one random peer per round") }
+        + [("swim", "another name for memberlist")]
+
+    /// Returns the choice of the built-in protocol called `name`; nil if there is none.
+    static func builtInProtocol(_ name: String) -> GivenSetting? {
+        if let rule = rule(called: name) {
+            return GivenSetting(name: "dissemination", text: name) {
+                $0.broadcastProtocol.adopt(rule)
+            }
+        }
+        guard let word = Contenders.gossipNames.first(where: { $0.nameKey == name.nameKey }),
+            let settings = Contenders.gossipOptions(called: word).flatMap(GivenSetting.all(in:))
+        else { return nil }
+        return GivenSetting(name: "dissemination", text: name) { scenario in
+            for setting in settings { setting.apply(&scenario) }
+        }
+    }
+
+    /// True if `--protocol` takes `text` as the name of a built-in protocol.
+    package static func isBuiltInProtocol(_ text: String) -> Bool {
+        (try? protocolFile.read(text))?.name == "dissemination"
+    }
+}
+
+extension Scenario {
+    /// Returns the options of this scenario under their usual names.
+    package func usualSpelling(of arguments: [String]) -> [String] {
+        arguments.map { word in
+            if word == "--gossip-interval", broadcastProtocol.rule.probes != nil {
+                return "--push-pull-interval"
+            }
+            return word.hasPrefix("--")
+                ? "--" + Setting.usualName(of: String(word.dropFirst(2))) : word
+        }
+    }
+
+    /// Returns the setting that `--fanout` with this `text` stands for; nil if there is none.
+    func fanoutSetting(_ text: String) throws -> GivenSetting? {
+        if let own = protocolFile?.declarations?.settings.first(where: {
+            $0.name.nameKey == "fanout"
+        }) {
+            return try Setting.assignments.read("\(own.name)=\(text)")
+        }
+        let settings = ["dissemination-fanout", "d", "gossip-fanout"].map(Setting.declared)
+        var given = try settings.first { $0.inactivity(self) == nil }?.read(text)
+        given?.spelling = Setting.fanout.name
+        return given
+    }
+}

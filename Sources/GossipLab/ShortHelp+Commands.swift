@@ -1,0 +1,169 @@
+// The examples and the most common options of each command, which `--help` shows.
+
+import Formats
+
+extension GossipLab: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp([
+            "gossip-lab run heap --challenge 3d",
+            "gossip-lab race grid heap",
+            "gossip-lab sweep --topology grid,heap --batch-interval 0ms,50ms",
+            "gossip-lab test --challenge 3b --bin ./node.py",
+        ])
+    }
+}
+
+extension RunCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp(
+            [
+                "gossip-lab run heap --challenge 3d",
+                "gossip-lab run plumtree --runs 5",
+                "gossip-lab run --protocol push-pull --fanout 3",
+                "gossip-lab run tree4 acked-flood --batch-interval 100ms",
+            ],
+            options: ShortHelp.scenarioOptions + [
+                "time-limit", "challenge", "preset", "runs", "seed", "format",
+            ], takesScenario: true)
+    }
+}
+
+extension SweepCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp(
+            [
+                "gossip-lab sweep --topology grid,heap --batch-interval 0ms..200ms/50ms",
+                "gossip-lab sweep --protocol push-pull --fanout 1..4 --goal 'p99 <= 1s'",
+                "gossip-lab sweep --loss 0,1%,5% --runs 3 --format csv",
+            ],
+            options: ["runs", "goal", "format", "output", "svg", "x-axis", "y-axis", "list-jobs"],
+            takesScenario: true)
+    }
+}
+
+extension RaceCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp(
+            [
+                "gossip-lab race grid heap",
+                "gossip-lab race flood plumtree push-pull --runs 5",
+                "gossip-lab race grid '--topology tree4 --batch-interval 50ms' --loss 1%",
+            ], options: ShortHelp.scenarioOptions + ["runs", "format"], takesScenario: true)
+    }
+}
+
+extension ReportCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp([
+            "gossip-lab report runs.ndjson --goal 'p99 <= 1s'",
+            "gossip-lab report store/latest",
+        ])
+    }
+}
+
+extension TopologyCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp([
+            "gossip-lab topology heap",
+            "gossip-lab topology small-world:4:0.1 --node-count 100 --format dot",
+        ])
+    }
+}
+
+extension LessonCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp([
+            "gossip-lab lesson lesson.md",
+            "gossip-lab lesson lesson.md --handout",
+            "gossip-lab lesson lesson.md --grade solutions.txt",
+        ])
+    }
+}
+
+extension ExplainCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp(
+            [
+                "gossip-lab explain 17 heap",
+                "gossip-lab explain 3 --loss 20%",
+                "gossip-lab explain 3 --trace store/latest",
+            ], options: ShortHelp.scenarioOptions + ["seed", "do", "trace"], takesScenario: true)
+    }
+}
+
+extension TraceCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp(
+            [
+                "gossip-lab trace heap --time-limit 1 --output trace.ndjson",
+                "gossip-lab trace --node-count 5 --time-limit 2 --format shiviz",
+            ], options: ShortHelp.scenarioOptions + ["time-limit", "do", "output", "format"],
+            takesScenario: true)
+    }
+}
+
+extension ReplayCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp([
+            "gossip-lab replay trace.ndjson"
+        ])
+    }
+}
+
+extension BenchCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp([
+            "gossip-lab bench --node-count 10000",
+            "gossip-lab bench --protocol mine.py",
+        ])
+    }
+}
+
+extension TestCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp(
+            [
+                "gossip-lab test --challenge 3b --bin ./node.py",
+                "gossip-lab test --challenge 3c --protocol mine.py",
+                "gossip-lab test -w broadcast --bin ./node.py --node-count 5 --rate 10",
+                "gossip-lab test --challenge 3c --build 'go build -o node' --bin node --watch",
+            ],
+            options: [
+                "challenge", "bin", "protocol", "build", "workload", "node-count", "time-limit",
+                "rate", "latency", "nemesis", "runs", "must-pass", "watch",
+            ])
+    }
+}
+
+extension JudgeCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp(
+            [
+                "gossip-lab judge store/latest",
+                "gossip-lab judge history.edn -w lin-kv",
+            ], options: ["workload", "consistency-models", "explain", "format"])
+    }
+}
+
+extension AdviseCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp(
+            [
+                "gossip-lab advise --node-count 50 --goal 'p99 <= 1s'"
+            ],
+            options: [
+                "goal", "under", "cost", "node-count", "latency", "latency-map", "rate", "protocol",
+                "runs", "format",
+            ], takesScenario: true)
+    }
+}
+
+extension ShrinkCommand: DocumentedCommand {
+    static var shortHelp: ShortHelp {
+        ShortHelp(
+            [
+                "gossip-lab shrink --nemesis partition",
+                "gossip-lab shrink store/latest",
+            ], options: ShortHelp.scenarioOptions + ["store", "stress"], takesScenario: true)
+    }
+}

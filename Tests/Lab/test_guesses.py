@@ -1,0 +1,139 @@
+"""Commands that people guess: they work, or get a hint that works."""
+
+import json
+import re
+import shlex
+import subprocess
+
+import pytest
+from laboratory import output, refusal, run
+
+from programs import DASHBOARD, LABORATORY, NODE, PATIENCE, ROOT
+
+FANOUT = ROOT / "docs/examples/protocols/fanout.py"
+SHORT = ["--time-limit", "1"]
+BURST = ["--rate", "0", "--do", "broadcast n0@1 broadcast n0@1 heap@1.05 end@3"]
+SUBCOMMANDS = "run sweep race report topology lesson explain trace replay bench test judge advise shrink"
+
+
+def report(line, *words):
+    return json.loads(run("run", *shlex.split(line), *words, "--format", "json").stdout)
+
+
+@pytest.mark.parametrize("guess, spelled_out", [
+    ("heap", "--topology heap"),
+    ("--seed 3 tree4 plumtree", "--seed 3 --topology tree4 --dissemination plumtree"),
+    ("blog-heap --runs 2", "--preset blog-heap --seeds 2"),
+    ("--protocol swim --gossip-nodes 2", "--dissemination memberlist --dissemination-fanout 2"),
+    ("--protocol push-pull --fanout 3",
+     "--dissemination none --gossip-mode push-pull --gossip-fanout 3 --gossip-clock synchronous "
+     "--gossip-interval 250ms --strict-rounds"),
+    ("infect-and-die --fanout 2", "--dissemination infect-and-die --dissemination-fanout 2"),
+    ("gossipsub --fanout 4", "--dissemination gossipsub --d 4"),
+    (f"{FANOUT} --fanout 1", f"--protocol {FANOUT} --set fanout=1"),
+    ("--nemesis partition --nemesis duplicate", "--nemesis partition,duplicate"),
+    ("-w broadcast --challenge 3c", "--node-count 5 --rate 10 --latency 0 --nemesis partition"),
+])
+def test_a_guess_gives_the_same_run(guess, spelled_out):
+    assert report(guess, *SHORT) == report(spelled_out, *SHORT)
+
+
+@pytest.mark.parametrize("line", [
+    "heap --challenge 3d", "epidemic", "push-pull --fanout 3 --time-limit 1", "memberlist-lan",
+    "ethereum --node-count 30 --runs 2", "--loss 30% --time-limit 1",
+])
+def test_a_report_begins_with_its_verdict_and_can_be_repeated(line):
+    lines = run("run", *line.split()).stdout.splitlines()
+    (repeat,) = (line for line in lines if line.startswith("repeat"))
+    assert lines[0].split()[0] in ("valid", "INVALID")
+    assert all(len(line) <= 80 for line in lines if line != repeat)
+    again = run(*shlex.split(repeat)[2:])
+    assert again.stderr == "" and set(lines) - {repeat} <= set(again.stdout.splitlines())
+
+
+@pytest.mark.parametrize("line, verdict", [
+    ("heap --challenge 3d", "3d passed"), ("--challenge 3d", "3d not passed"),
+    ("--challenge 3c", "3c not passed"), ("acked-flood --challenge 3c", "3c passed"),
+    ("heap --challenge 3d --node-count 5", "3d not judged"),
+])
+def test_a_challenge_is_judged(line, verdict):
+    assert f"challenge {verdict}" in run("run", *line.split()).stdout
+
+
+@pytest.mark.parametrize("line, part", [
+    ("epidemic --rate 5", "'--rate' has no effect"),
+    ("--rate 7 --value-interval 700ms", "'--rate' has no effect"),
+    ("--gossip-peers neighbors", "'--gossip-peers' has no effect"),
+    ("--no-probes", "'--no-probes' has no effect"),
+    ("gossipsub --flood-publish-limit 1", "'--flood-publish-limit' has no effect"),
+    ("memberlist-lan --gossip-interval 100ms", "push/pull interval"),
+    ("--value-interval 500", "500 seconds"),
+])
+def test_an_option_without_its_effect_gets_a_warning(line, part):
+    ended = run("run", *line.split(), *SHORT)
+    assert ended.returncode in (0, 1) and part in ended.stderr
+
+
+@pytest.mark.parametrize("line", [
+    "run --json", "run --nodes 5", "run -n 5", "run --partition", "run --heap", "run --duration 2",
+    "sweep --csv --runs 1", "race grid heap --trials 2", "topology heap --dot",
+])
+def test_the_hint_for_an_option_works(line):
+    wrong, right = re.search(r"option '(.*?)'. Did you mean '(.*?)'", refusal(*line.split())).groups()
+    assert run(*line.replace(wrong, right).split()).returncode in (0, 1)
+
+
+@pytest.mark.parametrize("line, part", [
+    ("compare grid heap", "gossip-lab race grid heap"), ("presets", "blog-heap"),
+    ("heap", "gossip-lab run heap"), ("run grid heap", "race grid heap"), ("run hepa", "'heap'"),
+    ("run --fanout 3", "--protocol push-pull"), ("replay .", "gossip-tui --replay"),
+    ("judge --challenge 3b --bin node", "'gossip-lab test'"),
+])
+def test_an_error_points_to_the_right_command(line, part):
+    ended = run(*line.split())
+    assert ended.returncode in (2, 254) and part in ended.stderr
+
+
+@pytest.mark.parametrize("command", [
+    [LABORATORY], [DASHBOARD], [NODE], *([LABORATORY, name] for name in SUBCOMMANDS.split()),
+    *([DASHBOARD, name] for name in ("race", "test", "lesson", "wave")),
+], ids=lambda command: " ".join(command).rpartition("/")[2])
+def test_the_help_is_short_and_begins_with_examples(command):
+    short, full = (
+        subprocess.check_output([*command, option], text=True, timeout=PATIENCE).splitlines()
+        for option in ("--help", "--help-all"))
+    assert "EXAMPLES:" in short[:4] and len(short) <= 48
+    assert all(len(line) <= 80 for line in short + full)
+    assert not re.search("--dissemination|--seeds", " ".join(full))
+
+
+def test_a_race_of_three_judges_each_pair():
+    assert output("race", "grid", "heap", "tree4", *SHORT, "--runs", "2").count("verdict") == 3
+
+
+def test_a_session_can_be_traced_explained_and_swept(folder):
+    digest = report("", *BURST)["digest"]
+    (folder / "trace").write_text(output("trace", *BURST))
+    assert digest in output("replay", "trace")
+    assert json.loads(output("sweep", *BURST, "--runs", "1"))["digest"] == digest
+    assert "n0" in output("explain", "2", *BURST)
+    text = output("run", "--do", "heap@0 end@2")
+    assert "heap@0" in text and "--rate 2" in text
+
+
+@pytest.mark.parametrize("words", [
+    ["memberlist-lan", *SHORT], BURST,
+    ["--latency-map", str(ROOT / "docs/examples/three-data-centres.map"), *SHORT],
+])
+def test_the_jobs_of_a_sweep_print_its_lines(words):
+    sweep = ["sweep", *words, "--runs", "2"]
+    jobs = output(*sweep, "--list-jobs").splitlines()
+    assert "".join(run(*shlex.split(job)[1:]).stdout for job in jobs) == output(*sweep)
+
+
+def test_a_report_keeps_two_versions_of_a_file_apart(folder):
+    lines = ""
+    for comment in "# old", "# new":
+        (folder / "p.py").write_text(FANOUT.read_text() + comment)
+        lines += run("run", "p.py", *SHORT, "--format", "ndjson").stdout
+    assert "2 versions of p.py" in output("report", "-", input=lines)

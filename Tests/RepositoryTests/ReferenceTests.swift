@@ -1,0 +1,111 @@
+import ArgumentParser
+import Engine
+import Foundation
+import Harness
+import HarnessUI
+import Testing
+
+@testable import Formats
+@testable import GossipLab
+@testable import GossipTUI
+@testable import MaelstromNode
+
+/// The pages of the manual that are generated from tables. `GOSSIP_RECORD_GOLDEN=1` writes them.
+@Suite struct ReferenceTests {
+    private static let marker = "<!-- ReferenceTests generates the rest of this page. -->\n"
+
+    private static func check(_ name: String, _ parts: [String]) throws {
+        let path = "docs/reference/\(name).md"
+        let text = try SourceFile.read(path).text
+        let end = try #require(text.firstRange(of: marker)).upperBound
+        let expected = "\(text[..<end])\n\(parts.joined(separator: "\n\n"))\n"
+        guard ProcessInfo.processInfo.environment["GOSSIP_RECORD_GOLDEN"] == nil else {
+            return try expected.write(
+                to: SourceFile.root.appending(path: path), atomically: true, encoding: .utf8)
+        }
+        let isCurrent = text == expected
+        #expect(
+            isCurrent,
+            "run 'GOSSIP_RECORD_GOLDEN=1 swift test --filter ReferenceTests' to update \(path)")
+    }
+
+    private static func table(_ heads: [String], _ rows: [[String]]) -> String {
+        ([heads, heads.map { _ in "---" }] + rows)
+            .map {
+                "| " + $0.map { $0.replacing("|", with: "\\|") }.joined(separator: " | ") + " |"
+            }
+            .joined(separator: "\n")
+    }
+
+    private static func table(_ entries: [HelpEntry]) -> String {
+        table(["option", "meaning"], entries.map { ["`\($0.label)`", $0.summary] })
+    }
+
+    @Test func options() throws {
+        var parts =
+            ["## Scenario"]
+            + HelpPage.scenarioSections.flatMap { ["### \($0.title)", Self.table($0.entries)] }
+        let screens: [any FirstWordCommand.Type] = [
+            WatchRaceCommand.self, WatchTestCommand<TestOptions>.self,
+        ]
+        var pages = [GossipTUI.page()]
+        pages += GossipLab.configuration.subcommands.filter { $0.configuration.shouldDisplay }.map {
+            GossipLab.page(of: $0.configuration.commandName)
+        }
+        pages += (screens + LeadingCommands.commands.filter { $0.word == "lesson" }).map {
+            $0.page()
+        }
+        var titles = Set(["Test"])
+        for page in pages + [MaelstromBroadcast.page()] {
+            // The dashboard's subcommands share whole sections.
+            let sections = page.sections.filter {
+                titles.insert($0.title).inserted || !page.name.hasPrefix("gossip-tui ")
+                    || ["Options", "Arguments"].contains($0.title)
+            }
+            let shared =
+                page.takesScenario ? " It also takes the options of a [scenario](#scenario)." : ""
+            parts += [
+                "## \(page.name)", page.configuration.abstract + shared,
+                Self.table(sections.flatMap(\.entries)),
+            ]
+        }
+        try Self.check("options", parts)
+    }
+
+    @Test func presets() throws {
+        let rows = NamedScenario.all.map { preset in
+            let options = preset.scenario.usualSpelling(of: preset.scenario.arguments).shellCommand
+            return ["`\(preset.name)`", preset.summary, "`\(options)`"]
+        }
+        try Self.check(
+            "presets", [Self.table(["preset", "scenario", "options of `gossip-lab run`"], rows)])
+    }
+
+    @Test func keys() throws {
+        let parts = KeyBinding.Group.allCases.flatMap { group -> [String] in
+            let rows = KeyTable.watching.filter { $0.group == group }.map {
+                ["`\($0.label)`", "`\($0.name ?? "")`", $0.summary]
+            }
+            return rows.isEmpty
+                ? [] : ["## \(group.rawValue)", Self.table(["key", "action", "meaning"], rows)]
+        }
+        try Self.check("keys", parts)
+    }
+
+    /// Neighbours with the same definition share a row.
+    @Test func metrics() throws {
+        #expect(Set(Metric.all.map(\.name)).count == Metric.all.count)
+        var rows: [(names: [String], definition: String)] = []
+        for metric in Metric.all {
+            if rows.last?.definition != metric.definition { rows.append(([], metric.definition)) }
+            rows[rows.count - 1].names.append("`\(metric.name)`")
+        }
+        try Self.check(
+            "metrics",
+            [
+                Self.table(
+                    ["metric", "definition"],
+                    rows.map { [$0.names.joined(separator: ", "), $0.definition] })
+            ])
+    }
+}
