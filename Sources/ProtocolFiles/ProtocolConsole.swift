@@ -33,13 +33,16 @@ package enum ProtocolConsole {
     }
 }
 
-extension ProtocolRunner {
-    package func report(_ line: PrintedLine, in scenario: Scenario) {
+extension PythonRunner: PrintingRunner {
+    func report(_ line: PrintedLine, in scenario: Scenario) {
         let run = ProtocolConsole.label.withLock { $0 }.map { "[\($0(scenario))] " } ?? ""
         let seconds = line.instant.sinceStart.inSeconds.fixed(3)
         ProtocolConsole.write("\(run)\(seconds) s \(line.node): \(line.text)", isFatal: false)
     }
 
+}
+
+extension ProtocolRunner {
     package func report(_ failure: ProtocolFailure, seed: UInt64) {
         let text =
             self is AbsentRunner

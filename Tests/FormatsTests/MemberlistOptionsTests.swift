@@ -48,7 +48,7 @@ struct MemberlistOptionsTests {
     }
 
     @Test(arguments: [
-        ("--rejoin-interval 30s", "add '--dissemination memberlist'"),
+        ("--rejoin-interval 30s", "choose '--protocol memberlist'"),
         ("--dissemination memberlist --rejoin-interval 1us", "1ms"),
         (
             "--dissemination memberlist --legacy-memberlist --rejoin-interval 30s",

@@ -99,7 +99,7 @@ import Testing
 
     @Test func `A command leaves out the defaults of its protocol`() throws {
         let arguments = [
-            "--dissemination", "gossipsub", "--d", "4", "--do", "broadcast n0@1 end@2",
+            "--protocol", "gossipsub", "--d", "4", "--do", "broadcast n0@1 end@2",
         ]
         #expect(try Self.session(arguments).arguments == arguments)
     }

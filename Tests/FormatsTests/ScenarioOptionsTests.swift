@@ -137,7 +137,8 @@ import Testing
                 case .texts(let texts): texts.first ?? "none"
                 case .absent: "none"
                 }
-            #expect(Self.default(of: name, in: help) == standard, "of --\(name)")
+            #expect(
+                Self.default(of: Setting.usualName(of: name), in: help) == standard, "of --\(name)")
         }
         for preset in Preset.allCases { #expect(help.contains("\(preset.rawValue): ")) }
         for topology in Topology.allCases { #expect(help.contains(topology.rawValue)) }

@@ -40,24 +40,24 @@ import Testing
         ("--nemesis-interval 0", ["--nemesis-interval", "from 1ms"]),
         ("--seed -1", ["--seed", "18446744073709551615"]),
         ("--dissemination telepathy", ["--dissemination", "flood, infect-and-die, direct, none"]),
-        ("--dissemination hub --node-count 5000", ["--dissemination hub", "at most 4000"]),
-        ("--gossip-mode vectors", ["--gossip-mode vectors", "add '--dissemination direct'"]),
+        ("--dissemination hub --node-count 5000", ["--protocol hub", "at most 4000"]),
+        ("--gossip-mode vectors", ["--gossip-mode vectors", "'--protocol direct'"]),
         ("--dissemination hub --gossip-mode push", ["--gossip-mode", "repairs by itself"]),
         ("--dissemination hub --gossip-interval 1s", ["--gossip-interval", "repairs by itself"]),
-        ("--d 8", ["--d", "add '--dissemination gossipsub'"]),
+        ("--d 8", ["--d", "'--protocol gossipsub'"]),
         ("--preset ethereum --d-low 9", ["--d-low 9", "--d 8"]),
         ("--preset ethereum --mcache-len 2", ["--mcache-gossip 3", "--mcache-len 2"]),
         ("--preset ethereum --batch-interval 5ms", ["--batch-interval", "gossipsub"]),
         ("--preset ethereum --time-limit 5", ["--warm-up 5s", "--time-limit 5"]),
         ("--rest 1s --value-interval 1s", ["--rest", "--value-interval", "leave one out"]),
-        ("--graft-after 1s", ["--graft-after", "add '--dissemination plumtree'"]),
+        ("--graft-after 1s", ["--graft-after", "'--protocol plumtree'"]),
         (
             "--dissemination-fanout 3",
-            ["--dissemination-fanout", "--dissemination infect-and-die"]
+            ["--dissemination-fanout", "--protocol infect-and-die"]
         ),
         (
             "--dissemination none --dissemination-fanout 3",
-            ["--dissemination-fanout", "--dissemination infect-and-die"]
+            ["--dissemination-fanout", "--protocol infect-and-die"]
         ),
         (
             "--dissemination infect-and-die --dissemination-fanout 25",
@@ -69,11 +69,11 @@ import Testing
         ),
         (
             "--dissemination none --batch-interval 5ms",
-            ["--batch-interval", "--dissemination none"]
+            ["--batch-interval", "--protocol none"]
         ),
         (
             "--dissemination none --send-empty-batches",
-            ["--send-empty-batches", "--dissemination none"]
+            ["--send-empty-batches", "--protocol none"]
         ),
         ("--batch-interval 5x", ["--batch-interval", "50ms"]),
         ("--batch-interval -5ms", ["--batch-interval", "50ms"]),
@@ -117,7 +117,7 @@ import Testing
     @Test(arguments: [
         "--preset", "--node-count", "--topology", "--rate", "--time-limit", "--latency",
         "--latency-dist", "--latency-map", "--loss", "--nemesis", "--nemesis-interval", "--fault",
-        "--seed", "--dissemination", "--dissemination-fanout", "--batch-interval", "--gossip-mode",
+        "--seed", "--fanout", "--batch-interval", "--gossip-mode",
         "--gossip-interval", "--gossip-fanout", "--gossip-clock", "--network", "--recovery",
     ])
     func anEmptyValueIsWrongForEveryOption(option: String) throws {

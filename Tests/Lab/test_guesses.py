@@ -13,7 +13,8 @@ from programs import DASHBOARD, LABORATORY, NODE, PATIENCE, ROOT
 FANOUT = ROOT / "docs/examples/protocols/fanout.py"
 SHORT = ["--time-limit", "1"]
 BURST = ["--rate", "0", "--do", "broadcast n0@1 broadcast n0@1 heap@1.05 end@3"]
-SUBCOMMANDS = "run sweep race report topology lesson explain trace replay bench test judge advise shrink"
+SUBCOMMANDS = (
+    "run sweep race report topology lesson explain trace replay bench test judge advise shrink")
 
 
 def report(line, *words):
@@ -79,7 +80,8 @@ def test_an_option_without_its_effect_gets_a_warning(line, part):
     "sweep --csv --runs 1", "race grid heap --trials 2", "topology heap --dot",
 ])
 def test_the_hint_for_an_option_works(line):
-    wrong, right = re.search(r"option '(.*?)'. Did you mean '(.*?)'", refusal(*line.split())).groups()
+    error = refusal(*line.split())
+    wrong, right = re.search(r"option '(.*?)'. Did you mean '(.*?)'", error).groups()
     assert run(*line.replace(wrong, right).split()).returncode in (0, 1)
 
 

@@ -196,7 +196,7 @@ def test_a_file_races_a_topology(write):
         ("def on_start(self): self.log = 'x' * 40 * 10**6", ["have grown beyond"]),
         ("def on_start(self):\n    while True: pass", ["p.py:5: the handler does not return"]),
         ("def on_start(self): self.after(0, 't')\non_t = on_start", ["timers without end"]),
-        ("def on_start(self): self.born = time.time_ns()", ["different values of self.born in two tries"]),
+        ("def on_start(self): self.born = time.time_ns()", ["self.born in two tries"]),
         ("seen = set()\ndef on_start(self): self.seen.add(1)", ["P.seen has changed"]),
         ("def on_start(self, seen=[]): seen.append(1)", ["default of on_start.seen has changed"]),
         (

@@ -7,6 +7,10 @@ package struct KindCounts: Hashable, Sendable {
         package let kind: String
         package fileprivate(set) var messageCount = 0
         package fileprivate(set) var byteCount = 0
+
+        package init(kind: String, messageCount: Int = 0, byteCount: Int = 0) {
+            (self.kind, self.messageCount, self.byteCount) = (kind, messageCount, byteCount)
+        }
     }
 
     package static let push = "push"

@@ -1,4 +1,4 @@
-/// One factory for each value of `--dissemination`, with the defaults of the command line.
+/// One factory for each value of `--protocol`, with the defaults of the command line.
 extension BroadcastProtocol {
     /// Returns flooding: a node forwards a new value to all its neighbours except the sender.
     public static func flood(

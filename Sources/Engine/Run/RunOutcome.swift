@@ -13,8 +13,8 @@ public struct RunOutcome: Hashable, Sendable {
     package var readings = Readings()
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues = [:]
-    /// The traffic by kind of message; empty if the run comes from a file.
-    package private(set) var kinds: [KindCounts.Entry] = []
+    /// The traffic by kind of message.
+    package var kinds: [KindCounts.Entry] = []
 
     /// Creates an outcome. `value` returns each metric that a report has.
     @_disfavoredOverload

@@ -2,13 +2,18 @@
 package struct Script: Hashable, Sendable {
     /// The commands as `--do` takes them.
     package let text: String
-    /// The commands in order. Each follows the events of its instant, unless that is the start.
+    /// The commands in order. Each follows the events of its instant.
     let commands: [(instant: Instant, command: LiveCommand)]
     /// The time at which the run stops, without final reads; nil if it has its usual end.
     package let end: Instant?
 
     package init(_ text: String, commands: [(Instant, LiveCommand)], end: Instant?) {
         (self.text, self.commands, self.end) = (text, commands, end)
+    }
+
+    /// Returns the time of the next command, or of the end; nil if neither follows.
+    func instant(afterCommands count: Int) -> Instant? {
+        count < commands.count ? commands[count].instant : end
     }
 
     package static func == (left: Self, right: Self) -> Bool { left.text == right.text }

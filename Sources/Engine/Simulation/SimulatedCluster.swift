@@ -14,7 +14,7 @@ struct SimulatedCluster: Sendable {
         simulation = Simulation(scenario, isMeasured: isMeasured, isObserved: isObserved)
         nodes = SimulatedNodes(scenario)
         simulation.start(&nodes)
-        followScript(at: .zero)
+        nextCommand = scenario.script?.instant(afterCommands: 0) ?? .distantFuture
     }
 
     var now: Instant { simulation.now }
@@ -59,7 +59,7 @@ struct SimulatedCluster: Sendable {
             if nextCommand < .distantFuture,
                 nextCommand <= min(limit, simulation.convergence.nextSample)
             {
-                followScript(at: nextCommand)
+                followScript()
                 break
             }
             guard simulation.convergence.nextSample < limit,
@@ -100,18 +100,18 @@ struct SimulatedCluster: Sendable {
         )
     }
 
-    /// Gives the script's commands for `instant`, and stops the run if that is its end.
-    private mutating func followScript(at instant: Instant) {
+    /// Gives the script's next command, or stops the run at its end.
+    private mutating func followScript() {
         guard let script = simulation.scenario.script else { return }
-        moveClock(to: instant)
-        for entry in script.commands[commandCount...].prefix(while: { $0.instant <= instant }) {
-            apply(entry.command)
+        moveClock(to: nextCommand)
+        if commandCount < script.commands.count {
+            apply(script.commands[commandCount].command)
             commandCount += 1
+            nextCommand = script.instant(afterCommands: commandCount) ?? .distantFuture
+        } else {
+            // No event marks this end, so that the digest is that of the session.
+            simulation.phase = .finished
         }
-        nextCommand =
-            script.commands[commandCount...].first?.instant ?? script.end ?? .distantFuture
-        // No event marks this end, so that the digest is that of the session.
-        if nextCommand <= instant { simulation.phase = .finished }
     }
 
     /// Tells the nodes of a protocol file that the run is over. A second call does nothing.

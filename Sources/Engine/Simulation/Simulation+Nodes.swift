@@ -103,6 +103,11 @@ extension Simulation {
     }
 }
 
+/// A runner that also wants the lines that its nodes print.
+package protocol PrintingRunner: ProtocolRunner {
+    func report(_ line: PrintedLine, in scenario: Scenario)
+}
+
 extension Simulation: NodeHost {
     var values: ValueSet { holdings.values(at: actingNode) }
 
@@ -183,6 +188,7 @@ extension Simulation: NodeHost {
 
     mutating func log(_ line: PrintedLine) {
         if isObserved { watchLog.record(line) }
-        current.broadcastProtocol.traits.file?.runner.report(line, in: scenario)
+        (current.broadcastProtocol.traits.file?.runner as? any PrintingRunner)?.report(
+            line, in: scenario)
     }
 }

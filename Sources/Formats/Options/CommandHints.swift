@@ -18,7 +18,7 @@ enum CommandHints {
         "--latency-dist uniform": "jitter", "--gossip-mode push": "anti-entropy gossip repair",
         "--protocol acked-flood": "ack acks retry retries", "--fanout": "f peers",
         "--gossip-peers neighbors": "neighbors neighbours", "--rumor-counter": "k counter",
-        "--until-converged": "rounds", "--runs": "repeat repeats trials iterations",
+        "--runs": "repeat repeats trials iterations",
         "--format json": "json", "--format ndjson": "json ndjson", "--format csv": "csv",
         "--format dot": "dot",
         "--output": "o out save", "--svg": "plot chart", "--print 120x40": "headless screenshot",
@@ -85,8 +85,8 @@ enum CommandHints {
             meanings(of: word, in: synonyms)
             + [
                 MemberlistNames.setting(of: word).map { "--" + Setting.usualName(of: $0) },
-                Contenders.names.contains(word)
-                    ? Contenders.option(for: word).map { "\($0) \(word)" } : nil,
+                BareWord.names.contains(word)
+                    ? BareWord.option(for: word).map { "\($0) \(word)" } : nil,
             ].compactMap(\.self)
         let works = { (text: String) in
             let words = text.split(separator: " ").map(String.init)
@@ -104,6 +104,9 @@ enum CommandHints {
         if ["output", "o", "out", "save"].contains(word), names.contains("format") {
             return "To keep the result, add '> FILE'."
         }
+        if entries.contains(where: { $0.label == "<\(word)>" }) {
+            return "Give the \(word) without an option."
+        }
         if word.hasPrefix("list") { return list(String(word.dropFirst(5))) }
         let owners = others().filter { $0.entries.contains { $0.names.contains(option) } }
         if !owners.isEmpty {
@@ -114,6 +117,26 @@ enum CommandHints {
         return (word.nearest(among: names) ?? (longer.count == 1 ? longer[0] : nil)).map {
             "Did you mean '--\($0)'?"
         }
+    }
+
+    /// Returns the advice for a name after the wrong option, or for a list of names; nil if there
+    /// is neither.
+    static func misplacedName(in arguments: [String]) -> String? {
+        for (option, value) in zip(arguments, arguments.dropFirst())
+        where ["--topology", "--protocol", "--preset"].contains(option) {
+            let names = value.split(separator: ",").map(String.init)
+            guard names.allSatisfy(BareWord.names.contains),
+                let right = names.first.flatMap(BareWord.option)
+            else { continue }
+            if right != option {
+                return
+                    "'\(value)' is not a \(option.dropFirst(2)). Did you mean '\(right) \(value)'?"
+            }
+            if names.count > 1, !["sweep", "advise"].contains(arguments[0]) {
+                return "only a sweep takes a list. Try: gossip-lab sweep \(option) \(value)"
+            }
+        }
+        return nil
     }
 
     /// Returns the names of all `presets`, `protocols` or `topologies`; for any other word, all

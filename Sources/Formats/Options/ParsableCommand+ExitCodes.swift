@@ -21,7 +21,7 @@ extension ParsableCommand {
                 var command: any ParsableCommand
                 do {
                     command = try parseAsRoot(arguments)
-                } catch  where exitCode(for: error) == .validationFailure {
+                } catch let error where exitCode(for: error) == .validationFailure {
                     throw InputFailure(explanation(of: error, in: arguments))
                 }
                 try command.run()
@@ -63,8 +63,7 @@ extension ParsableCommand {
         guard !commandNames.isEmpty, let word = arguments.first, !commandNames.contains(word) else {
             return
         }
-        if word.hasPrefix("-") ? Setting(option: word) != nil : Contenders.option(for: word) != nil
-        {
+        if word.hasPrefix("-") ? Setting(option: word) != nil : BareWord.option(for: word) != nil {
             guard needsCommand else { return }
             throw InputFailure(
                 "the subcommand is missing. Try: \(([program, "run"] + arguments).shellCommand)")
@@ -99,7 +98,8 @@ extension ParsableCommand {
                 }
                 return fitting.isEmpty ? others : fitting
             }
-        return "\(unknown ?? text)\n  See '\(own.name) --help' for more information."
+        let misplaced = own.takesScenario ? CommandHints.misplacedName(in: arguments) : nil
+        return "\(unknown ?? misplaced ?? text)\n  See '\(own.name) --help' for more information."
     }
 
     /// Runs `work` as the whole program, and exits as `runAndExit` does.

@@ -55,7 +55,7 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     }
 
     /// Adds an option that the user has typed. Throws a `ValidationError` if it is there already.
-    mutating func add(_ option: String, _ value: String) throws {
+    package mutating func add(_ option: String, _ value: String) throws {
         let new = try Self.parse(reading: [option, value], isTyped: true).given
         if let other = new.values.keys.compactMap({ given.values[$0] }).first {
             throw ValidationError(

@@ -128,7 +128,7 @@ private struct ContenderReader {
             } else if NamedScenario.named(word) != nil {
                 name = word
                 scenario = try Self.scenario(with: ["--preset", word], common)
-            } else if let options = Contenders.gossipOptions(called: word) {
+            } else if let options = BareWord.gossipOptions(called: word) {
                 name = word
                 ownOptions = ["--gossip-mode"]
                 // Options for all contenders override the fan-out and the timing.
@@ -140,11 +140,11 @@ private struct ContenderReader {
                 name = word
                 ownOptions = ["--dissemination", "--protocol"]
                 scenario = try Self.scenario(with: ["--dissemination", word], common)
-            } else if Contenders.isProtocolFile(word) {
+            } else if BareWord.isProtocolFile(word) {
                 ownOptions = ["--protocol"]
                 scenario = try Self.scenario(with: ["--protocol", word], common)
                 name = scenario.protocolFile?.name
-            } else if Contenders.isTopology(word) {
+            } else if BareWord.isTopology(word) {
                 ownOptions = ["--topology"]
                 scenario = try Self.scenario(with: ["--topology", word], common)
                 name = Overlay.named(word) == nil ? scenario.overlay.title : word
@@ -181,10 +181,10 @@ private struct ContenderReader {
             let (presets, topologies) = (NamedScenario.all.map(\.name), Overlay.all.map(\.name))
             throw ValidationError(
                 """
-                '\(path)' is not a contender\(path.suggestion(among: Contenders.names, or: ".")) \
+                '\(path)' is not a contender\(path.suggestion(among: BareWord.names, or: ".")) \
                 It must be a preset (\(presets.joined(separator: ", "))), a topology \
                 (\(topologies.joined(separator: ", "))), push, pull, push-pull, \
-                a protocol (\(Contenders.protocolNames.joined(separator: ", "))), a protocol file (fanout.py), \
+                a protocol (\(BareWord.protocolNames.joined(separator: ", "))), a protocol file (fanout.py), \
                 options in quotes ('--topology tree4 --batch-interval 50ms'), or \
                 a file with a scenario. Reading it as a file failed: \(failure).
                 """)

@@ -8,7 +8,7 @@ package struct SessionOptions: ParsableArguments {
     @Argument(
         help: ArgumentHelp(
             "A topology, a protocol, a preset or a file, such as heap, plumtree or mine.py.",
-            valueName: "name"), completion: .list(Contenders.names))
+            valueName: "name"), completion: .list(BareWord.names))
     package var words: [String] = []
 
     @Option(
@@ -44,7 +44,7 @@ package struct SessionOptions: ParsableArguments {
     package mutating func movingWords(to options: ScenarioOptions) throws -> ScenarioOptions {
         var options = options
         for word in words {
-            switch Contenders.option(for: word) {
+            switch BareWord.option(for: word) {
             case "--scenario" where scenario != nil:
                 throw ValidationError("a run has one scenario: leave '\(word)' out.")
             case "--scenario": scenario = word
@@ -70,7 +70,7 @@ package struct SessionOptions: ParsableArguments {
         if Folder.exists(word) {
             return ". For the folder of a test, try: gossip-tui --replay \(word.shellWord)"
         }
-        return word.suggestion(among: Contenders.names, or: ".\n" + CommandHints.list())
+        return word.suggestion(among: BareWord.names, or: ".\n" + CommandHints.list())
     }
 
     /// Returns the scenario of `options` or of the session, which then follows its commands.

@@ -21,7 +21,8 @@ extension GivenSettings {
             scenario.reasonToIgnore(setting.name)
             ?? (given.isStored ? nil : setting.inactiveReason(in: scenario))
         if let reason { return "'\(given.option)' has no effect here: \(reason)" }
-        if given.option == "--gossip-interval", scenario.broadcastProtocol.rule.probes != nil,
+        if given.option == "--gossip-interval",
+            scenario.usualSpelling(of: [given.option]) != [given.option],
             !contains("batch-interval")
         {
             return "'--gossip-interval' sets memberlist's push/pull interval here, like "

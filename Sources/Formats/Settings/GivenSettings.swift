@@ -189,7 +189,7 @@ package struct GivenSettings: Sendable {
             !spreading.traits.carriesOrigins
         else { return }
         throw ValidationError(
-            "'--gossip-mode vectors' needs messages that name the origin of each value: add "
+            "'--gossip-mode vectors' needs messages that name the origin of each value: choose "
                 + "'--protocol direct', or take 'push-pull-digest'.")
     }
 
@@ -203,7 +203,7 @@ package struct GivenSettings: Sendable {
             }
             if let given = values[setting.name] {
                 throw ValidationError(
-                    "'\(given.option)  \(fanout)' is more than there are other nodes: "
+                    "'\(given.option) \(fanout)' is more than there are other nodes: "
                         + "with '--node-count \(scenario.nodeCount)' it is at most \(highest).")
             }
             try setting.read("\(highest)").apply(&scenario)

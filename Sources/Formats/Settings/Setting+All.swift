@@ -132,7 +132,7 @@ extension Setting {
             set: { $0.broadcastProtocol.rule.fanout = $1 },
             ifAbsent: Inactivity(
                 reason: "no random nodes",
-                advice: "needs random nodes to send to: add '--protocol infect-and-die'.")),
+                advice: "needs random nodes to send to: choose '--protocol infect-and-die'.")),
         Setting(
             "retransmit-mult", .spreading,
             """
@@ -145,7 +145,7 @@ extension Setting {
             set: { $0.broadcastProtocol.rule.multiplier = $1 },
             ifAbsent: Inactivity(
                 reason: "not memberlist",
-                advice: "needs a retransmit queue: add '--protocol memberlist'.")),
+                advice: "needs a retransmit queue: choose '--protocol memberlist'.")),
         Setting(
             "probes", .spreading,
             """
@@ -159,7 +159,7 @@ extension Setting {
             },
             ifAbsent: Inactivity(
                 reason: "not memberlist",
-                advice: "needs memberlist: add '--protocol memberlist'.")),
+                advice: "needs memberlist: choose '--protocol memberlist'.")),
         legacyMemberlist,
         Setting(
             "graft-after", .spreading,
@@ -172,7 +172,7 @@ extension Setting {
             set: { $0.broadcastProtocol.rule.graftTimeout = $1 },
             ifAbsent: Inactivity(
                 reason: "not plumtree",
-                advice: "needs announcements: add '--protocol plumtree'.")),
+                advice: "needs announcements: choose '--protocol plumtree'.")),
         Setting(
             "batch-interval", .spreading,
             "The batch interval for new values; 0ms sends them at once. (default: 0ms)",
@@ -211,7 +211,7 @@ extension Setting {
         set: { $0.broadcastProtocol.rule[DisseminationRule.retryInterval] = $1 },
         ifAbsent: Inactivity(
             reason: "no acknowledgements",
-            advice: "needs acknowledgements: add '--protocol acked-flood'."))
+            advice: "needs acknowledgements: choose '--protocol acked-flood'."))
 
     private static let rules = DisseminationRule.all
 

@@ -34,7 +34,7 @@ extension Setting {
             get: { $0.broadcastProtocol.rule.rumorCounter },
             set: { $0.broadcastProtocol.rule.rumorCounter = $1 },
             ifAbsent: Inactivity(
-                reason: "not rumor", advice: "needs a rumour: add '--protocol rumor'.")),
+                reason: "not rumor", advice: "needs a rumour: choose '--protocol rumor'.")),
     ]
 
     static let peers = [

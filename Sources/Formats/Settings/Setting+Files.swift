@@ -96,8 +96,7 @@ extension GivenSettings {
         guard LineFile.exists(at: given.text) || given.text.contains(where: "./".contains) else {
             let names = Setting.protocols.map(\.name)
             let advice =
-                Contenders.option(for: given.text).map { ": write '\($0) \(given.text)'." }
-                ?? given.text.suggestion(
+                given.text.suggestion(
                     among: names,
                     or: ": give a Python file, or one of \(names.joined(separator: ", ")).")
             throw ValidationError("there is no protocol '\(given.text)'\(advice)")

@@ -89,7 +89,7 @@ extension Setting {
     private static let degrees = ["0", "1", "2", "3", "4", "5", "6", "8", "10", "12", "16", "24"]
 
     private static let notGossipSub = Inactivity(
-        reason: "not gossipsub", advice: "needs GossipSub: add '--protocol gossipsub'.")
+        reason: "not gossipsub", advice: "needs GossipSub: choose '--protocol gossipsub'.")
 
     private static func count(_ key: SettingKey<Int>, _ help: String) -> Setting {
         own(key, help, .wholeNumber(0...2_000), example: "6", steps: degrees)

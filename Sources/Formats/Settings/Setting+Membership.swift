@@ -121,7 +121,7 @@ extension Setting {
 
     private static let noProbes = Inactivity(
         reason: "no probes",
-        advice: "needs nodes that probe each other: add '--protocol memberlist'.")
+        advice: "needs nodes that probe each other: choose '--protocol memberlist'.")
 }
 
 /// A part of Lifeguard that can be switched off.

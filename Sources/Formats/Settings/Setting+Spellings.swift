@@ -46,7 +46,7 @@ extension Setting {
     /// The names of all built-in protocols, each with its description.
     static let protocols: [(name: String, summary: String)] =
         DisseminationRule.all.map { ($0.name, $0.traits.summary) }
-        + Contenders.gossipNames.map { ($0, "only \($0) gossip, with one random peer per round") }
+        + BareWord.gossipNames.map { ($0, "only \($0) gossip, with one random peer per round") }
         + [("swim", "another name for memberlist")]
 
     /// Returns the choice of the built-in protocol called `name`; nil if there is none.
@@ -56,8 +56,8 @@ extension Setting {
                 $0.broadcastProtocol.adopt(rule)
             }
         }
-        guard let word = Contenders.gossipNames.first(where: { $0.nameKey == name.nameKey }),
-            let settings = Contenders.gossipOptions(called: word).flatMap(GivenSetting.all(in:))
+        guard let word = BareWord.gossipNames.first(where: { $0.nameKey == name.nameKey }),
+            let settings = BareWord.gossipOptions(called: word).flatMap(GivenSetting.all(in:))
         else { return nil }
         return GivenSetting(name: "dissemination", text: name) { scenario in
             for setting in settings { setting.apply(&scenario) }

@@ -91,7 +91,7 @@ struct AdviceText {
     private var protocolText: String {
         let rule = usual.broadcastProtocol.rule
         if usual.keepsMemberLists {
-            return "\(rule.name); change it with --dissemination"
+            return "\(rule.name); change it with --protocol"
         }
         return rule.sendsNothing ? "anti-entropy only" : "\(rule.name) (\(rule.traits.summary))"
     }

@@ -19,7 +19,7 @@ struct NamedArguments {
         // The search knows the settings by the names of the table.
         let isExchange =
             Self.value(of: "--protocol", in: arguments).map {
-                $0 == "none" || Contenders.gossipOptions(called: String($0)) != nil
+                $0 == "none" || BareWord.gossipOptions(called: String($0)) != nil
             }
             ?? (Self.value(of: "--gossip-mode", in: arguments) != nil)
         for (index, word) in arguments.enumerated()

@@ -64,7 +64,7 @@ struct ExplainCommand: ParsableCommand {
         // The value may stand before or after the names.
         var words = [first].compactMap(\.self) + repetition.words
         if let index = words.firstIndex(where: {
-            Contenders.option(for: $0) == nil || Int($0) != nil
+            BareWord.option(for: $0) == nil || Int($0) != nil
         }) {
             let word = words.remove(at: index)
             do {

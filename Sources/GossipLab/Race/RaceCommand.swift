@@ -2,7 +2,7 @@ import ArgumentParser
 import Engine
 import Files
 import Formats
-import JSON
+import Maelstrom
 import Search
 
 /// `gossip-lab race`: runs two to four scenarios with the same seeds, and says which is better.

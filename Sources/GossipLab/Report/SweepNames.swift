@@ -205,7 +205,7 @@ struct SweepNames {
                 let hasOwnUnit = name == "bandwidth" || name == "value-size" && text.hasSuffix("B")
                 let needsName =
                     value.quantity != nil && (numericCount > 1 || !value.isDuration) && !hasOwnUnit
-                return needsName ? "\(Setting.usualName(of: name))  \(text)" : text
+                return needsName ? "\(Setting.usualName(of: name)) \(text)" : text
             }
         }
         .joined(separator: ", ")

@@ -3,6 +3,7 @@ import Engine
 import Files
 import Formats
 import Maelstrom
+import ProtocolFiles
 import Text
 
 /// `gossip-lab run`: runs one scenario, once or with many seeds, and reports on it.
@@ -114,7 +115,7 @@ struct RunCommand: ParsableCommand {
         Scenario.announceCost(of: [scenario])
         let line = ProgressLine()
         if let seeds {
-            SweepNames.namePrintedLines(of: [scenario])
+            ProtocolConsole.nameRuns { "seed \($0.seed)" }
             let report = SeriesReport(running: scenario, seedCount: seeds) { progress in
                 line.update { progress().text(count: seeds) }
             }

@@ -95,6 +95,13 @@ struct RunLine {
         }
         outcome = try Self.outcome(in: json, seed: scenario.seed)
         outcome.protocolMetrics = Self.metrics(of: scenario.broadcastProtocol.rule, in: json)
+        if case .object(let kinds)? = json.value(at: Metric.kindsPath) {
+            outcome.kinds = kinds.members.map {
+                KindCounts.Entry(
+                    kind: $0.key, messageCount: $0.value.value(at: "send-count")?.integer ?? 0,
+                    byteCount: $0.value.value(at: "byte-count")?.integer ?? 0)
+            }
+        }
         hasGroups = json.value(at: "groups") != nil
         hasMembership = json.value(at: "membership") != nil
         self.text = text

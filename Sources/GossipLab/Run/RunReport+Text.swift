@@ -20,7 +20,7 @@ extension RunReport {
         head += [advice, Fact(limitOfModelIn: [scenario])].compactMap(\.self)
         let detection = membership.map { [Experiment(scenario).probeTraffic.fact] + $0.facts } ?? []
         let setting =
-            [Fact("scenario", scenario.summary.replacing("seed ", with: "seed ".unbroken))]
+            [Fact("scenario", scenario.summary.brokenAtCommas)]
             + session + [Fact("digest", digest.digestText)]
         let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
         let parts: [[String]] = [

@@ -38,7 +38,13 @@ struct ShrinkCommand: ParsableCommand {
     @OptionGroup(title: "Scenario")
     var options: ScenarioOptions
 
-    func validate() throws {
+    mutating func validate() throws {
+        if let word = log, !LineFile.exists(at: word) || BareWord.isProtocolFile(word), word != "-",
+            let option = BareWord.option(for: word)
+        {
+            try options.add(option, word)
+            log = nil
+        }
         guard log != nil || !options.given.isEmpty else {
             throw ValidationError(
                 "name the folder of a run that failed, such as store/latest, or options of a simulated "

@@ -24,7 +24,7 @@ struct SweepAxis: Equatable {
         // Bare words at the start are short for their options, as in a race.
         var named: [(option: String, list: String)] = []
         while let list = rest.first, !list.hasPrefix("-"),
-            let option = Contenders.option(for: String(list.prefix { $0 != "," })),
+            let option = BareWord.option(for: String(list.prefix { $0 != "," })),
             option != "--scenario"
         {
             named.append((option, rest.removeFirst()))

@@ -29,16 +29,25 @@ struct Fact {
     /// Returns a fact for each of those lines.
     func wrapped(to columns: Int = 80) -> [Fact] {
         // Two spaces separate the figures of a list, and stay.
-let lines = text.replacing("  ", with: Self.nonBreakingSpace + " ").wrapped(to: columns - Self.nameWidth - 1)
+        let lines = text.replacing("  ", with: Self.nonBreakingSpace + " ").wrapped(
+            to: columns - Self.nameWidth - 1)
         return (lines.isEmpty ? [""] : lines).enumerated().map { index, line in
-            Fact(index == 0 ? name : "", line.replacing(Self.nonBreakingSpace, with: " ").trimmingTrailingBlanks)
-}
-}
+            Fact(
+                index == 0 ? name : "",
+                line.replacing(Self.nonBreakingSpace, with: " ").trimmingTrailingBlanks)
+        }
+    }
 }
 
 extension String {
     /// The text with spaces at which the lines of a `Fact` are not broken.
     var unbroken: String { replacing(" ", with: Fact.nonBreakingSpace) }
+
+    /// The text with unbroken parts between its commas, unless they are long.
+    var brokenAtCommas: String {
+        split(separator: ", ").map { $0.count < 60 ? String($0).unbroken : String($0) }.joined(
+            separator: ", ")
+    }
 }
 
 extension [NodeID] {

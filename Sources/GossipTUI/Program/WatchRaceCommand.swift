@@ -36,7 +36,7 @@ struct WatchRaceCommand: FirstWordCommand {
         help: ArgumentHelp(
             "A topology, a protocol, a preset, a file, or options in quotes. Other options apply to all.",
             valueName: "contenders"),
-        completion: .list(Contenders.names))
+        completion: .list(BareWord.names))
     var arguments: [String] = []
 
     /// The contenders from the arguments; a file may be readable only once.
@@ -78,7 +78,7 @@ struct WatchRaceCommand: FirstWordCommand {
         let isCommon = arguments.contains { $0.hasPrefix("--topology") && !$0.contains(" ") }
         let isQuoted = arguments.contains { $0.contains("--topology") && $0.contains(" ") }
         for (scenario, name) in zip(contenders.scenarios, contenders.names) {
-            let isChosen = isCommon || (name.map(Contenders.describesGraph) ?? isQuoted)
+            let isChosen = isCommon || (name.map(BareWord.describesGraph) ?? isQuoted)
             if isChosen, let remark = scenario.unusedTopologyRemark { return remark }
         }
         return nil

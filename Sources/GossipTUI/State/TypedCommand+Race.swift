@@ -29,10 +29,10 @@ extension TypedCommand {
         let hasPreset = words.contains { NamedScenario.named($0) != nil }
         let sharesFile = scenarios.allSatisfy { $0.protocolFile == present.protocolFile }
         var name = sharesFile ? nil : present.protocolFile?.name
-        if words.contains(where: Contenders.protocolNames.contains) {
+        if words.contains(where: BareWord.protocolNames.contains) {
             name = present.broadcastProtocol.rule.name
         }
-        let own = name ?? (hasPreset ? nil : Contenders.name(of: present) ?? present.overlay.title)
+        let own = name ?? (hasPreset ? nil : BareWord.name(of: present) ?? present.overlay.title)
         let given: [String?] = [own] + rivals.map { $0.rival.name }
         return .run(.race(scenarios, names: Race.names(of: scenarios, given: given)))
     }
@@ -47,13 +47,13 @@ extension TypedCommand {
             rival.workload = present.workload
             return (rival, word)
         }
-        if let options = Contenders.gossipOptions(called: word) {
+        if let options = BareWord.gossipOptions(called: word) {
             return (try ScenarioOptions.parse(reading: options).scenario(base: present), word)
         }
-        if Contenders.protocolNames.contains(word) {
+        if BareWord.protocolNames.contains(word) {
             return (try present.changed(by: ["dissemination", word]), word)
         }
-        if Contenders.isProtocolFile(word) {
+        if BareWord.isProtocolFile(word) {
             let rival = try present.changed(by: ["protocol", word])
             return (rival, rival.broadcastProtocol.rule.name)
         }
@@ -61,7 +61,7 @@ extension TypedCommand {
             let rival = try present.changed(by: ["topology", word])
             return (rival, Overlay.named(word) == nil ? rival.overlay.title : word)
         } catch {
-            if Contenders.describesGraph(word) { throw error }
+            if BareWord.describesGraph(word) { throw error }
             throw ValidationError(
                 "'\(word)' is not a rival: name a topology, a preset, a protocol, push, pull, or "
                     + "options such as topology tree4 batch-interval 50ms")

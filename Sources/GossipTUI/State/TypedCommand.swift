@@ -146,7 +146,7 @@ struct TypedCommand: Sendable {
         command("glyphs", choices: GlyphSet.allCases.map(\.rawValue), example: "blocks") {
             .display(.glyphs(try choice($0, of: "set of symbols")))
         },
-        TypedCommand(name: "race", choices: Contenders.names) {
+        TypedCommand(name: "race", choices: BareWord.names) {
             try race(of: $0.scenario, against: $0.words)
         },
         command("select", example: "n3", node: { .selection(.node($0)) }),

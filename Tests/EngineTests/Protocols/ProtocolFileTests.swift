@@ -32,8 +32,6 @@ import Testing
             [ProtocolField("count", .text("\(node.state.checkpoint[0])"))]
         }
 
-        func report(_ line: PrintedLine, in scenario: Scenario) {}
-
         func report(_ failure: ProtocolFailure, seed: UInt64) {}
     }
 

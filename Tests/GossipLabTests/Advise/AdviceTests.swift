@@ -38,7 +38,7 @@ struct AdviceTests {
             "gossip_nodes", "Consul       gossip_lan = { gossip_interval = \"",
             "Mimir, Loki  -memberlist.gossip-interval=", "Alertmanager ",
             "(with up to 7 --cluster.peer options",
-            "Nomad        does not meet the goal (", "repeat       gossip-lab run --seeds 2 ",
+            "Nomad        does not meet the goal (", "repeat       gossip-lab run --runs 2 ",
         ] {
             #expect(text.contains(words), "\(text)")
         }

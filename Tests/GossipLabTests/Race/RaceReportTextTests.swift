@@ -43,10 +43,10 @@ import Testing
             verdict: "heap needs 36 % fewer msgs/op, but grid is faster, by 240 ms in max latency."),
         Case(
             verdict: "no significant difference at 95 %, in msgs/op or in max latency: "
-                + "more '--seeds' may show one."),
+                + "more '--runs' may show one."),
         Case(
             messages: [[20], [13]], latencies: [[800], [560]],
-            verdict: "one seed shows no difference: take '--seeds 2' or more."),
+            verdict: "one seed shows no difference: take '--runs 2' or more."),
         Case(
             messages: [[20, 21], [20, 21]], latencies: [[800, 790], [800, 790]], areEqual: true,
             verdict: "all runs were identical: the difference has no effect here."),
@@ -135,8 +135,8 @@ import Testing
         #expect(rows.contains(["valid", "runs", "3", "3", "0", "-"]))
         #expect(rows.contains(["topology", "grid", "heap"]))
         #expect(text.contains("challenge 3e passed by grid in 0 of 3, by heap in 3 of 3 runs"))
-        #expect(text.contains("\nrepeat A     gossip-lab run --seeds 3 --seed 42\n"))
-        #expect(text.hasSuffix("repeat B     gossip-lab run --seeds 3 --topology heap --seed 42"))
+        #expect(text.contains("\nrepeat A     gossip-lab run --runs 3 --seed 42\n"))
+        #expect(text.hasSuffix("repeat B     gossip-lab run --runs 3 --topology heap --seed 42"))
     }
 
     @Test func longNamesGiveWayToLettersInTheTable() {

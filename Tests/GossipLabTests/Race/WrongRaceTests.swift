@@ -14,7 +14,10 @@ import Testing
         ([], ["two contenders", "there is none", "'--topology tree4 --batch-interval 50ms'"]),
         (["grid"], ["two contenders", "only 'grid'"]),
         (["grid", "--topology=heap"], ["two contenders", "only 'grid'", "outside of quotes"]),
-        (["grid", "heap", "ring"], ["two contenders", "there are 3: 'grid', 'heap', 'ring'"]),
+        (
+            ["grid", "heap", "ring", "line", "star"],
+            ["at most 4 contenders", "there are 5: 'grid', 'heap', 'ring'"]
+        ),
         (
             ["grid", "labyrinth"],
             [
@@ -47,7 +50,7 @@ import Testing
         ),
         (["grid", "heap", "--topology", "ring"], ["'--topology' is for both", "leave it out"]),
         (["--loss 0.1", "--loss=0.2 --rate 50", "--loss=0.3"], ["'--loss' is for both"]),
-        (["grid", "heap", "--seed", "18446744073709551615"], ["'--seeds 20'", "at most"]),
+        (["grid", "heap", "--seed", "18446744073709551615"], ["'--runs 20'", "at most"]),
         (["grid", "heap", "--seeds", "0"], ["--seeds", "from 1 to 100000"]),
         (["grid", "heap", "--format", "csv"], ["--format", "json"]),
     ]

@@ -37,7 +37,7 @@ import Testing
         #expect(lines[4].contains(#/ 8 .* \d+ values, all there \d+ ms later$/#))
         #expect(lines[6].split(separator: " ") == ["group-0", "group-1", "group-2"])
         let text = report.text(repeatedBy: "again", groups: groups)
-        #expect(text.contains("\n\(lines.joined(separator: "\n"))\ndigest "))
+        #expect(text.contains("\n\(lines.joined(separator: "\n"))\nscenario "))
         #expect(
             report.text(repeatedBy: "again").split(separator: "\n").count + 10
                 == text.split(separator: "\n").count)
@@ -73,7 +73,7 @@ import Testing
     @Test func aSeriesSaysWhereTheMetricsOfGroupsAre() throws {
         let scenario = try Self.run(groupCount: 2).0.scenario
         let text = SeriesReport(running: scenario, seedCount: 2) { _ in true }.text
-        #expect(text.contains("a run without --seeds has statistics per group"))
+        #expect(text.contains("a run without --runs has statistics per group"))
         #expect(
             !SeriesReport(running: Scenario(), seedCount: 1) { _ in false }.text
                 .contains("statistics per group"))

@@ -11,6 +11,6 @@ import Testing
         let error = try #require(throws: (any Error).self) {
             try GossipLab.parseAsRoot(["run", "--seeds"] + words)
         }
-        #expect(GossipLab.message(for: error).contains("--seeds"))
+        #expect(GossipLab.message(for: error).contains("--runs"))
     }
 }

@@ -83,7 +83,7 @@ import Text
         #expect(text.contains(/max (79[2-9]|8[01][0-9]) ms/))
         #expect(text.contains("challenge 3d not passed: median"))
         #expect(text.contains("repeat       gossip-lab run --seed 42"))
-        #expect(text.split(separator: "\n").last?.hasPrefix("valid ") == true)
+        #expect(text.split(separator: "\n").first?.hasPrefix("valid ") == true)
     }
 
     @Test func `the text has deliveries, duplicates and kinds, and no latency of missing reads`()
@@ -94,7 +94,7 @@ import Text
         let text = Experiment(try ScenarioOptions.parse(words).scenario()).run().text
         #expect(text.contains("\nby kind      push 8 (8.52 kB)\n"), "\(text)")
         #expect(text.contains("\nduplicates   0.67 per node and value\n"))
-        #expect(text.contains("\ndelivery     mean 100  p50 100  p95 100  p99 100  max 100 ms "))
+        #expect(text.contains("\ndelivery     mean 100  p50 100  p95 100  p99 100  max 100 ms\n"))
         #expect(!text.contains("stable"))
     }
 
@@ -146,7 +146,7 @@ import Text
         var scenario = Self.short(.maelstromGrid)
         scenario.network.loss = 1
         let report = Experiment(scenario).run()
-        let verdict = report.text.split(separator: "\n").last ?? ""
+        let verdict = report.text.split(separator: "\n").first ?? ""
         #expect(verdict.hasPrefix("INVALID "))
         #expect(
             verdict.contains("\(report.propagation.incomplete.count) missing at some node: 0 1"))
@@ -177,7 +177,7 @@ import Text
         let json = try Self.parse(report)
         #expect(json["partial"] as? Bool == true)
         #expect(json["valid?"] as? String == "unknown")
-        #expect(report.text.split(separator: "\n").last?.hasPrefix("PARTIAL ") == true)
+        #expect(report.text.split(separator: "\n").first?.hasPrefix("PARTIAL ") == true)
         #expect(!report.text.contains("challenge 3d"))
     }
 
@@ -188,7 +188,7 @@ import Text
             means: [[7]])
         let text = Experiment(scenario).run().text
         #expect(text.contains(#"run --latency-map inline:my%20dc%27s.map:"#))
-        #expect(text.contains(", 7 ms one way by my dc's.map, "))
+        #expect(text.contains(", 7 ms one way by my dc's.map,"))
         #expect(!text.contains("challenge 3d"))
     }
 }

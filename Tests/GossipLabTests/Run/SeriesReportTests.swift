@@ -94,9 +94,9 @@ import Text
         #expect(text.contains("INVALID      7 of 7 runs: seeds 42 43 44 45 46 …"))
         let lines = text.split(separator: "\n")
         #expect(
-            lines.last
+            lines[1]
                 == "look at one  gossip-lab run --node-count 5 --time-limit 1 --loss 1 --seed 42")
-        #expect(text.contains("gossip-lab run --seeds 7 --node-count 5"))
+        #expect(text.contains("gossip-lab run --runs 7 --node-count 5"))
     }
 
     @Test func intervalsBelowZeroAreWrittenAsSuch() {

@@ -115,7 +115,7 @@ import Testing
         ("--topology grid,", "'--topology grid,' lacks a value"),
         ("--nemesis none;;kill", "'--nemesis none;;kill' lacks a value"),
         ("--nemesis none;_", "lacks a value"),
-        ("grid", "'grid' belongs to no option"),
+        ("grd", "'grd' belongs to no option"),
         ("--topology grid, heap", "lacks a value"),
         ("--topology grid heap", "'heap' belongs to no option"),
         ("--topology", "'--topology' is not an option, or lacks its value"),

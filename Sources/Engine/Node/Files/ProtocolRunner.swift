@@ -14,9 +14,6 @@ package protocol ProtocolRunner: Sendable {
     /// Returns the fields of the node's state.
     func fields(of node: NodeContext) -> [ProtocolField]
 
-    /// Receives a line that a node has printed in a run of `scenario`.
-    func report(_ line: PrintedLine, in scenario: Scenario)
-
     /// Receives the failure that has ended a run of `seed`.
     func report(_ failure: ProtocolFailure, seed: UInt64)
 }

@@ -117,7 +117,7 @@ struct RaceCommentary {
     /// Returns the reason why the cluster `better` is faster if gossip alone spreads the values of
     /// either cluster, so that paths explain nothing; otherwise nil.
     private func gossipReason(_ better: Int, _ worse: Int) -> String? {
-        let modes = [better, worse].map { Contenders.name(of: clusters[$0].scenario) }
+        let modes = [better, worse].map { BareWord.name(of: clusters[$0].scenario) }
         switch (modes[0], modes[1]) {
         case (nil, nil): return nil
         case (nil, _): return "Gossip waits for the next round at every hop."

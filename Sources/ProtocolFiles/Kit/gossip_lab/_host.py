@@ -119,7 +119,7 @@ class Host:
         elif live.origin is not None:
             self._check(live, live.origin, words, tail)
         live.origin = None
-        if live.event_count >= live.due or len(fields) > live.field_count:
+        if (live.event_count >= live.due or len(fields) > live.field_count) and words[0] != STOP:
             checkpoint = live.checkpoint()
             live.plan(checkpoint)
         elif fields:

@@ -61,6 +61,10 @@ class SharedState:
     def _text(self, value: Any, depth: int = 0) -> str:
         """Returns a text that changes with `value`, if that is data or a user's object."""
         kind = type(value)
+        if kind in (list, tuple, dict) and depth < 2:
+            parts = [*value, *value.values()] if kind is dict else value
+            if not ATOMS.issuperset(map(type, parts)):
+                return repr([self._text(part, depth + 1) for part in parts])
         if kind in ATOMS or isinstance(value, _CONTAINERS) or kind.__module__ == "itertools":
             return repr(value)
         if hasattr(kind, "tobytes"):

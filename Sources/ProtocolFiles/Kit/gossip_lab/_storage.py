@@ -1,4 +1,4 @@
-"""The checkpoints of a node: pickles in which the node and the file's constants keep their identity."""
+"""Checkpoints: pickles in which the node and the file's constants keep their identity."""
 
 from __future__ import annotations
 

@@ -10,7 +10,7 @@ extension TestOptions {
     /// them.
     var protocolArguments: [String] {
         get throws {
-            let settings = set.flatMap { ["--set", $0] }
+            let settings = set.flatMap { ["--set", $0] } + (fanout.map { ["--fanout", $0] } ?? [])
             let chosen = `protocol`.map { ["--protocol", $0] } ?? []
             _ = try ScenarioOptions.parse(reading: chosen + settings, isTyped: true).scenario(
                 knowsNodeCount: false)
@@ -42,7 +42,7 @@ extension TestOptions {
     }
 
     static func isProtocolFile(_ path: String) -> Bool {
-        Contenders.isProtocolFile(path)
+        BareWord.isProtocolFile(path)
             && (try? TextFile(path: path).text)?.contains("gossip_lab") == true
     }
 }

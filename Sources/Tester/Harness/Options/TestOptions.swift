@@ -31,6 +31,9 @@ package struct TestOptions: ParsableArguments {
     @Option(help: ArgumentHelp("A setting of that file; may be repeated.", valueName: "name=value"))
     var set: [String] = []
 
+    @Option(text: "n", "The fan-out of that protocol.")
+    var fanout: String?
+
     @Option(
         text: "command",
         "A shell command that builds the program first, such as 'go build -o node .'.")

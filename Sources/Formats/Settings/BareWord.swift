@@ -2,8 +2,8 @@ package import Engine
 import Files
 import JSON
 
-/// The words that name a contender.
-extension Contenders {
+/// The words that name a scenario without an option: in a race, in `run` and on the dashboard.
+package enum BareWord {
     static let gossipNames = ["push", "pull", "push-pull"]
 
     /// The names of the built-in protocols that forward values.
