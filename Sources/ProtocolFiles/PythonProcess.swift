@@ -84,13 +84,14 @@ struct PythonProcess: Sendable {
     }
 
     private func send(_ bytes: [UInt8]) {
-        _ = unsafe kit_process_send(process, bytes, bytes.count)
+        unsafe kit_process_send(process, bytes, bytes.count)
     }
 
     private mutating func read() -> Result<Int, Errno> {
+        guard kit_process_await_reply(process) else { return .failure(.wouldBlock) }
         while true {
             do {
-                return .success(try FileDescriptor(rawValue: process.socket).read(into: &buffer))
+                return .success(try FileDescriptor(rawValue: process.replies).read(into: &buffer))
             } catch {
                 if error != .interrupted { return .failure(error) }
             }

@@ -34,7 +34,7 @@ struct NearestWordTests {
     }
 
     @Test(arguments: [
-        ("--nodes", "'--nodes'. Did you mean '--node-count'?"),
+        ("--count", "'--count'. Did you mean '--node-count'?"),
         ("--los", "'--los'. Did you mean '--loss'?"),
         ("--gossip_interval", "'--gossip_interval'. Did you mean '--batch-interval'?"),
         (

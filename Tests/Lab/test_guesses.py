@@ -22,7 +22,7 @@ def report(line, *words):
 
 
 @pytest.mark.parametrize("guess, spelled_out", [
-    ("heap", "--topology heap"),
+    ("heap --nodes 9", "--topology heap --node-count 9"),
     ("--seed 3 tree4 plumtree", "--seed 3 --topology tree4 --dissemination plumtree"),
     ("blog-heap --runs 2", "--preset blog-heap --seeds 2"),
     ("--protocol swim --gossip-nodes 2", "--dissemination memberlist --dissemination-fanout 2"),
@@ -76,7 +76,7 @@ def test_an_option_without_its_effect_gets_a_warning(line, part):
 
 
 @pytest.mark.parametrize("line", [
-    "run --json", "run --nodes 5", "run -n 5", "run --partition", "run --heap", "run --duration 2",
+    "run --json", "run --delay 5", "run -n 5", "run --partition", "run --heap", "run --duration 2",
     "sweep --csv --runs 1", "race grid heap --trials 2", "topology heap --dot",
 ])
 def test_the_hint_for_an_option_works(line):

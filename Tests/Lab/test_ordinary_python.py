@@ -71,6 +71,7 @@ def test_small_sets_have_the_order_of_version_0_8_0():
     write("""
 def on_start(self):
     self.pending, self.by_peer = set(), {peer: set() for peer in self.neighbors}
+    self.alias = self.pending
     self.after(0.3, "flush")
 def on_value(self, value, sender):
     self.pending.add(value)
@@ -173,6 +174,22 @@ def test_a_mistake_is_refused(statement, part):
 
 
 # The same run every time.
+
+
+@pytest.mark.parametrize("statement, part", [
+    ("if self.now > 5: self.last = time.time_ns()", "two tries"),
+    ("if self.now == 29.75: SEEN.append(1)", "SEEN has changed"),
+])
+def test_a_late_mistake_is_found(statement, part):
+    write(f"""
+def on_start(self):
+    self.last = 0
+    self.on_tick()
+def on_tick(self):
+    self.after(0.25, "tick")
+    {statement}
+""", head="import time\nSEEN = []")
+    refusal("run", *PAIR, says=[part])
 
 
 def test_the_module_random_follows_the_seed_even_while_the_file_loads():

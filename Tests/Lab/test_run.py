@@ -25,7 +25,7 @@ def test_a_run_shows_its_progress_and_ctrl_c_ends_it_with_the_figures_so_far(run
     session.press(CTRL_C)
     session.assert_ends(130)
     assert "million events" not in session.text
-    assert session.row(0).startswith("scenario     grid of 25")
+    assert session.row(0).startswith("PARTIAL")
     assert re.search(r"msgs/op, 5[56]\.\d\d per broadcast", session.text)
     assert re.search(r"PARTIAL      ended after \d+\.\d+ simulated seconds", session.text)
 

@@ -69,7 +69,7 @@ import Text
         ("until 3", "4: put a colon right after 'until'"),
         ("until: 3\nuntil: 4", "5: 'until' is in line 4 already"),
         ("scenario: --topology rnig", "did you mean 'ring'?"),
-        ("scenario: --nodes 5", "4: Unknown option '--nodes'. Did you mean '--node-count'?"),
+        ("scenario: --count 5", "4: Unknown option '--count'. Did you mean '--node-count'?"),
         ("scenario: --bin ./node", "4: Unknown option '--bin'"),
         ("scenario: --node-count 5000", "4: a lesson has at most 2,000 nodes"),
         ("scenario: --do 'heal@1'", "4: put the commands into a line of their own"),

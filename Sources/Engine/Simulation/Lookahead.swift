@@ -15,6 +15,10 @@ struct Lookahead: Sendable {
     mutating func prefetch(
         for cluster: SimulatedCluster, by runner: any ProtocolRunner, until limit: Instant
     ) {
+        guard cluster.simulation.inboxes.allSatisfy({ $0.isBusy }) else {
+            nextAttempt = cluster.eventCount + cluster.nodes.all.count / 16
+            return
+        }
         let (events, eventCounts) = cluster.certainEvents(atMost: wantedCount, until: limit)
         let count = runner.prefetch(events)
         let worthwhileCount = 6 + cluster.nodes.all.count / 32

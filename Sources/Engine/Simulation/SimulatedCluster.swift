@@ -72,11 +72,11 @@ struct SimulatedCluster: Sendable {
     }
 
     /// Returns the next events of a protocol file that no message of theirs can change, each with
-    /// the `eventCount` after it.
+    /// the `eventCount` after it. All inboxes must be busy.
     func certainEvents(atMost count: Int, until limit: Instant) -> (
         events: [ExpectedEvent], eventCounts: [Int]
     ) {
-        guard let span = simulation.lookahead, simulation.inboxes.allSatisfy(\.isBusy),
+        guard let span = simulation.lookahead,
             let start = nextInstant
         else { return ([], []) }
         var (future, eventCounts) = (self, [Int]())
@@ -116,7 +116,7 @@ struct SimulatedCluster: Sendable {
 
     /// Tells the nodes of a protocol file that the run is over. A second call does nothing.
     mutating func stopNodes() {
-        guard simulation.current.broadcastProtocol.traits.file?.declarations?.stops == true else {
+        guard simulation.current.broadcastProtocol.traits.file != nil else {
             return
         }
         for index in nodes.all.indices where simulation.outages.states[index] != .down {

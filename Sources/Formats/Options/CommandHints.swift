@@ -7,7 +7,7 @@ import Text
 enum CommandHints {
     /// Our options, each with the names that people try in its place.
     private static let synonyms: KeyValuePairs<String, String> = [
-        "--node-count": "n nodes size count numNodes num-nodes cluster-size",
+        "--node-count": "n count numNodes num-nodes cluster-size",
         "--protocol": "p algorithm algo strategy mode", "--topology": "t graph overlay",
         "--batch-interval": "interval batch batches batching", "--retransmit-mult": "retransmit",
         "--time-limit": "duration time seconds timeout", "--latency": "latency-ms delay",
@@ -22,7 +22,8 @@ enum CommandHints {
         "--format json": "json", "--format ndjson": "json ndjson", "--format csv": "csv",
         "--format dot": "dot",
         "--output": "o out save", "--svg": "plot chart", "--print 120x40": "headless screenshot",
-        "--bin": "binary program exec cmd", "--d": "D degree", "--d-low": "D_low Dlo",
+        "--bin": "binary program exec cmd", "--d": "D", "--topology random-regular:4": "degree",
+        "--value-size": "payload message-size", "--d-low": "D_low Dlo",
         "--d-high": "D_high Dhi",
         "--d-lazy": "D_lazy", "--d-out": "D_out", "--heartbeat-interval": "heartbeat",
         "--mcache-len": "history-length", "--mcache-gossip": "history-gossip",
@@ -36,7 +37,8 @@ enum CommandHints {
         "gossip-tui lesson puzzles": "puzzle puzzles",
         "gossip-lab run": "run simulate sim measure predict",
         "gossip-tui": "watch show view tui dashboard demo play",
-        "gossip-tui --replay store/latest": "replay",
+        "gossip-tui FILE for a session or a trace, or gossip-tui --replay FOLDER for a test":
+            "replay",
         "gossip-lab test --challenge 3b --bin FILE": "check verify maelstrom",
         "gossip-lab explain 0": "explain why follow",
         "gossip-lab sweep --topology grid,heap": "sweep plot",
@@ -107,6 +109,12 @@ enum CommandHints {
         if entries.contains(where: { $0.label == "<\(word)>" }) {
             return "Give the \(word) without an option."
         }
+        if word == "size", names.contains("value-size") {
+            return "Did you mean '--node-count' or '--value-size'?"
+        }
+        if word == "trace", names.contains("do") {
+            return "To record the events, use 'gossip-lab trace --output FILE'."
+        }
         if word.hasPrefix("list") { return list(String(word.dropFirst(5))) }
         let owners = others().filter { $0.entries.contains { $0.names.contains(option) } }
         if !owners.isEmpty {
@@ -157,6 +165,9 @@ enum CommandHints {
     static func advice(forCommand word: String, of program: String, names: [String]) -> String? {
         if ["list", "ls", "presets", "protocols", "topologies"].contains(word) {
             return ".\n" + list(word)
+        }
+        if ["new", "init", "template"].contains(word) {
+            return ". To write a protocol, copy docs/examples/protocols/flood.py from the manual."
         }
         if let command = meanings(of: word, in: commands).first {
             return ". Try: \(command.replacing("PROGRAM", with: program))"

@@ -70,7 +70,9 @@ package struct SessionOptions: ParsableArguments {
         if Folder.exists(word) {
             return ". For the folder of a test, try: gossip-tui --replay \(word.shellWord)"
         }
-        return word.suggestion(among: BareWord.names, or: ".\n" + CommandHints.list())
+        return word.suggestion(
+            among: BareWord.names,
+            or: ".\n" + CommandHints.list() + "\nAny other protocol can be a Python file.")
     }
 
     /// Returns the scenario of `options` or of the session, which then follows its commands.

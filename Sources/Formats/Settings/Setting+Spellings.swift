@@ -5,10 +5,13 @@ import Text
 /// The options that stand for settings of the table. Files store those under their own names.
 extension Setting {
     /// The settings whose usual option has another name. The help shows only that name.
-    private static let usualNames = ["dissemination": "protocol", "dissemination-fanout": "fanout"]
+    private static let usualNames = [
+        "dissemination": "protocol", "dissemination-fanout": "fanout", "nodes": "node-count",
+    ]
 
     /// All options that describe a scenario.
-    static let options = all + [challenge, fanout] + memberlistAliases
+    static let options =
+        all + [challenge, fanout, declared("node-count").alias("nodes", "")] + memberlistAliases
 
     /// `GivenSettings` passes its value to the setting of the protocol in use.
     package static let fanout = Setting(

@@ -5,7 +5,7 @@ import ProtocolFiles
 import Synchronization
 import Text
 
-/// The speed of a protocol file, beside that of the socket to its Python process.
+/// The speed of a protocol file, beside that of the pipes to its Python process.
 struct ProtocolBenchmark {
     /// A timed part of the benchmark.
     private struct Part {

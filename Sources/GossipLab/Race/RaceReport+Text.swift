@@ -48,7 +48,7 @@ extension RaceReport {
         lines += [
             SeriesReport.row("valid runs", columns.map { "\($0.1.count(where: \.isValid))" }), "",
         ]
-        for pair in pairs {
+        for pair in pairs where first.a.scenario.hasClients {
             let sides = zip(letters, columns).filter { [pair.a, pair.b].contains($1.0) }.map(\.0)
             lines += Fact("verdict " + sides.joined(separator: ", "), pair.verdictText).lines()
         }
@@ -155,7 +155,8 @@ extension RaceReport {
             guard metric.unit != .real else {
                 // Only the user knows if more is better.
                 let numbers = [
-                    comparison.a.mean, comparison.b.mean, comparison.difference.mean,
+                    heats.map(\.a).mean(of: metric).mean, heats.map(\.b).mean(of: metric).mean,
+                    comparison.difference.mean,
                     comparison.difference.marginOfError,
                 ]
                 return Self.row(

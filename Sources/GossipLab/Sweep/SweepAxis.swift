@@ -79,6 +79,11 @@ struct SweepAxis: Equatable {
                     ? String(value.trimmingPrefix { $0 == " " }).trimmingTrailingBlanks
                     : String(value)
             }
+        if let range = text.wholeMatch(of: /([0-9.]+[a-z%]*):([0-9.]+[a-z%]*):([0-9.]+[a-z%]*)/) {
+            throw ValidationError(
+                "a range has two dots, and then its step: write '\(option) \(range.1)..\(range.2)/\(range.3)'."
+            )
+        }
         guard values.allSatisfy({ !$0.isEmpty }) else {
             throw ValidationError("'\(option) \(text)' lacks a value: a list is such as 'a,b,c'.")
         }

@@ -36,7 +36,7 @@ struct ReplayCommand: ParsableCommand {
         try checkFilesDiffer(inputs: [file])
         guard !Folder.exists(file) else {
             throw ValidationError(
-                "'\(file)' is a directory. If it has a run of 'gossip-lab test', 'gossip-tui --replay \(file.shellWord)' plays it, and 'gossip-lab report \(file.shellWord)' prints its results."
+                "'\(file)' is no file from 'gossip-lab trace': it is a directory. If it has a run of 'gossip-lab test', 'gossip-tui --replay \(file.shellWord)' plays it, and 'gossip-lab report \(file.shellWord)' prints its results."
             )
         }
     }

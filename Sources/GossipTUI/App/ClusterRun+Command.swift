@@ -32,7 +32,8 @@ extension ClusterRun {
         if let store { return Self.command(["--replay", store]) }
         if let shortCommand { return shortCommand }
         do {
-            return Self.command(["--scenario", try savedSession()])
+            let file = scenario.protocolFile.map { ["--protocol", $0.path] } ?? []
+            return Self.command(["--scenario", try savedSession()] + file)
         } catch {
             guard let longCommand else { throw error }
             return longCommand

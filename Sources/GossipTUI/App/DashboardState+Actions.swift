@@ -190,10 +190,10 @@ extension DashboardState {
         case .stepBack(nil) where stepsThroughUplink: return stepBackInUplink()
         case .step(let unit):
             (playback, preferences.stepUnit) = (.paused, unit ?? preferences.stepUnit)
-            return whileRunning(.step(preferences.stepUnit))
+            return whileRunning(.step(stepUnit))
         case .stepBack(let unit):
             (playback, preferences.stepUnit) = (.paused, unit ?? preferences.stepUnit)
-            return .stepBack(preferences.stepUnit)
+            return .stepBack(stepUnit)
         case .skip(let span): return seek(to: now + span)
         case .seek(let instant): return seek(to: instant)
         case .goLive:

@@ -76,3 +76,11 @@ extension BroadcastProtocol {
         return replaced
     }
 }
+
+extension DashboardState {
+    /// The unit of a step. Without values there are no waves, so a step ends at the next delivery.
+    var stepUnit: StepUnit {
+        preferences.stepUnit == .wave && !snapshot.protocolState.hasValues
+            ? .delivery : preferences.stepUnit
+    }
+}

@@ -1,4 +1,5 @@
 package import ArgumentParser
+import Files
 
 /// The options of `gossip-tui test`, and the tester that carries them out.
 package protocol NodeTester: ParsableArguments {
@@ -22,13 +23,13 @@ extension NodeTester {
 struct MissingTester: NodeTester {
     @Argument(parsing: .allUnrecognized, help: .hidden) var arguments: [String] = []
 
-    private static var refusal: ValidationError {
-        ValidationError("this build has no tester: use 'scripts/run' or 'swift run gossip-tui'.")
+    private static var refusal: InputFailure {
+        InputFailure("this build has no tester: use 'scripts/run' or 'swift run gossip-tui'.")
     }
 
     var notes: [String] { [] }
 
-    func check() throws { throw Self.refusal }
+    func check() throws {}
 
     func start(storingIn store: String, inRealTime: Bool) throws -> any RealRun {
         throw Self.refusal

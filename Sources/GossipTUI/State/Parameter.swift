@@ -85,7 +85,7 @@ struct Parameter: Hashable {
     // MARK: Text
 
     /// The name in the menu, which is also the word after `:` and the name of the option.
-    var label: String { name }
+    var label: String { Setting.usualName(of: name) }
 
     /// Returns `value` as the menu shows it, with its unit: `2 requests/s`, `0 %`.
     func phrase(for value: String) -> String {

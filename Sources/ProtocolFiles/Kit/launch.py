@@ -1,6 +1,7 @@
-"""The argument of `python -c`: imports the embedded kit from a socket, and starts its worker.
+"""The argument of `python -c`: imports the embedded kit from a pipe, and starts its worker.
 
-The socket is standard input and output. Descriptor 3 closes when the simulator ends.
+Requests come on standard input, and replies go to standard output.
+Descriptor 3 closes when the simulator ends.
 """
 
 import sys
@@ -18,7 +19,7 @@ def main() -> None:
     import os
     import signal
 
-    socket = open(os.dup(0), "rb")
+    requests, replies = open(os.dup(0), "rb"), os.dup(1)
     os.write(1, b"\0")
     for descriptor in range(3):
         os.dup2(os.open(os.devnull, os.O_RDWR), descriptor)
@@ -28,13 +29,13 @@ def main() -> None:
     fcntl.fcntl(3, fcntl.F_SETOWN, os.getpid())
     fcntl.fcntl(3, fcntl.F_SETFL, os.O_ASYNC)
 
-    for name, text in json.loads(socket.readline()):
+    for name, text in json.loads(requests.readline()):
         module = sys.modules.setdefault(name, type(sys)(name))
         module.__package__ = "gossip_lab"
         package = sys.modules.setdefault("gossip_lab", type(sys)("gossip_lab"))
         package.__path__ = []
         exec(compile(text, "<" + name + ">", "exec"), vars(module))
-    importlib.import_module("gossip_lab._worker").Worker(socket).serve()
+    importlib.import_module("gossip_lab._worker").Worker(requests, replies).serve()
 
 
 main()

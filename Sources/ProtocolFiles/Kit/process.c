@@ -2,21 +2,21 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
 #include <pthread.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 extern char **environ;
 
-// Opens a pair of sockets above the descriptors that the child gets.
-static int open_pair(int ends[2]) {
-    if (socketpair(AF_UNIX, SOCK_STREAM, 0, ends) != 0) return errno;
+// Moves two new descriptors above those that the child gets. `result` is that of opening them.
+static int move_up(int result, int ends[2]) {
+    if (result != 0) return errno;
     for (int side = 0; side < 2; side++) {
         const int moved = fcntl(ends[side], F_DUPFD_CLOEXEC, 4);
         close(ends[side]);
@@ -40,13 +40,13 @@ static char **child_environment(void) {
     return variables;
 }
 
-static int spawn(const char *python, int socket, int lifeline, pid_t *id) {
+static int spawn(const char *python, int input, int output, int lifeline, pid_t *id) {
     char **variables = child_environment();
     if (variables == NULL) return ENOMEM;
     posix_spawn_file_actions_t actions;
     posix_spawn_file_actions_init(&actions);
     for (int stream = 0; stream < 3; stream++)
-        posix_spawn_file_actions_adddup2(&actions, socket, stream);
+        posix_spawn_file_actions_adddup2(&actions, stream == 0 ? input : output, stream);
     posix_spawn_file_actions_adddup2(&actions, lifeline, 3);
     // In a group of its own, the process does not get the terminal's Ctrl-C and Ctrl-Z.
     posix_spawnattr_t attributes;
@@ -66,42 +66,59 @@ static int spawn(const char *python, int socket, int lifeline, pid_t *id) {
     return failure;
 }
 
-int kit_process_start(const char *python, int timeout, kit_process *process) {
-    int sockets[2] = {-1, -1}, lifelines[2] = {-1, -1};
-    pid_t id = 0;
-    int failure = open_pair(sockets);
-    if (!failure) failure = open_pair(lifelines);
-    if (!failure) failure = spawn(python, sockets[1], lifelines[1], &id);
-    close(sockets[1]);
-    close(lifelines[1]);
-    if (failure) {
-        close(sockets[0]);
-        close(lifelines[0]);
-        return failure;
-    }
-    const struct timeval limit = {.tv_sec = timeout};
-    setsockopt(sockets[0], SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
-    setsockopt(sockets[0], SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit);
-    *process = (kit_process){.id = id, .socket = sockets[0], .lifeline = lifelines[0]};
-    return 0;
+static void close_descriptors(kit_process process) {
+    close(process.requests);
+    close(process.idle_reader);
+    close(process.replies);
+    close(process.lifeline);
 }
 
-int kit_process_send(kit_process process, const void *bytes, size_t count) {
+int kit_process_start(const char *python, int timeout, kit_process *process) {
+    int requests[2] = {-1, -1}, replies[2] = {-1, -1}, lifelines[2] = {-1, -1};
+    pid_t id = 0;
+    // A round trip through two pipes takes about half the time of one through a socket.
+    int failure = move_up(pipe(requests), requests);
+    if (!failure) failure = move_up(pipe(replies), replies);
+    if (!failure) failure = move_up(socketpair(AF_UNIX, SOCK_STREAM, 0, lifelines), lifelines);
+    if (!failure) failure = spawn(python, requests[0], replies[1], lifelines[1], &id);
+    close(replies[1]);
+    close(lifelines[1]);
+    fcntl(requests[1], F_SETFL, O_NONBLOCK);
+    *process = (kit_process){.id = id,
+                             .requests = requests[1],
+                             .idle_reader = requests[0],
+                             .replies = replies[0],
+                             .lifeline = lifelines[0],
+                             .timeout = timeout};
+    if (failure) close_descriptors(*process);
+    return failure;
+}
+
+void kit_process_send(kit_process process, const void *bytes, size_t count) {
     for (size_t done = 0; done < count;) {
-        const ssize_t sent =
-            send(process.socket, (const char *)bytes + done, count - done, MSG_NOSIGNAL);
-        if (sent < 0 && errno != EINTR) return errno;
-        if (sent > 0) done += (size_t)sent;
+        const ssize_t sent = write(process.requests, (const char *)bytes + done, count - done);
+        if (sent >= 0) {
+            done += (size_t)sent;
+            continue;
+        }
+        if (errno != EAGAIN && errno != EINTR) return;
+        struct pollfd ends[] = {{process.requests, POLLOUT, 0}, {process.replies, POLLIN, 0}};
+        if (poll(ends, 2, 1000 * process.timeout) == 0 || ends[1].revents) return;
     }
-    return 0;
+}
+
+bool kit_process_await_reply(kit_process process) {
+    struct pollfd end = {process.replies, POLLIN, 0};
+    int count = 0;
+    while ((count = poll(&end, 1, 1000 * process.timeout)) < 0 && errno == EINTR) continue;
+    return count > 0;
 }
 
 int kit_process_end(kit_process process) {
     kill(-process.id, SIGKILL);
     int status = 0;
     while (waitpid(process.id, &status, 0) < 0 && errno == EINTR) continue;
-    close(process.socket);
-    close(process.lifeline);
+    close_descriptors(process);
     return WIFSIGNALED(status) && WTERMSIG(status) != SIGKILL ? WTERMSIG(status) : 0;
 }
 

@@ -9,7 +9,7 @@ import Testing
     ])
     func aWrongNumberOfSeedsIsRefused(words: [String]) throws {
         let error = try #require(throws: (any Error).self) {
-            try GossipLab.parseAsRoot(["run", "--seeds"] + words)
+            try GossipLab.parseAsRoot(["run", "--runs"] + words)
         }
         #expect(GossipLab.message(for: error).contains("--runs"))
     }

@@ -133,7 +133,7 @@ import Testing
             "these are 4000000 runs, and a sweep has at most 1000000"
         ),
         ("--seed 18446744073709551615", "beyond the highest seed"),
-        ("--seed 1,2", "'--seeds' counts up from one seed"),
+        ("--seed 1,2", "'--runs' counts up from one seed"),
         ("--help", "'--help' is not an option"),
     ])
     func whatIsNoPlanIsAnErrorThatNamesTheOption(line: String, reason: String) {

@@ -193,7 +193,7 @@ import Text
     @Test func aClickChoosesTheLineAndOneBesideTheMenuClosesIt() throws {
         var state = state()
         let lines = render(state).text.split(separator: "\n")
-        let row = try #require(lines.firstIndex { $0.contains("dissemination ") })
+        let row = try #require(lines.firstIndex { $0.contains("protocol ") })
         let menu = state.menuArea.column + 3
         func click(_ column: Int, _ row: Int) -> [Key] {
             [

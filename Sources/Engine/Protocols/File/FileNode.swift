@@ -66,7 +66,8 @@ struct FileNode: DisseminationStrategy {
     }
 
     mutating func stop(on host: inout some NodeHost) {
-        if isRunning, declarations.stops { handle(.stop, on: &host) }
+        // One node always stops, so that the runner can make its last checks.
+        if isRunning, declarations.stops || context.id == NodeID(0) { handle(.stop, on: &host) }
         isRunning = false
     }
 

@@ -111,7 +111,9 @@ class LiveNode:
             raise ProtocolError(
                 f"self.links is a list, set or dict of peers, or None, not {reprlib.repr(links)}"
             )
-        shown = (None if mark is None else str(mark), None if links is None else list(links))
+        if mark is not None and not isinstance(mark, str):
+            mark = str(mark)
+        shown = (mark, None if links is None else list(links))
         self.has_new_appearance, self.shown = shown != self.shown, shown
         if context.listed_neighbors is not None:
             if len(context.listed_neighbors) != context.connections.neighbor_count:

@@ -42,7 +42,11 @@ class Slot(LiveNode):
         interval = max(_SHORTEST_INTERVAL, len(checkpoint) // _BYTES_PER_EVENT)
         # The exact size of a pickle differs between processes, and rounding hides that.
         interval = 1 << interval.bit_length() - 1
-        self.due = self.event_count + (1 if is_early and is_first else interval)
+        if is_first:
+            # The distance grows gradually, and differently at each node, to leave no gap.
+            growing = self.event_count * (8 + self.context.id) // 24
+            interval = 1 if is_early else min(interval, growing)
+        self.due = self.event_count + interval
         self.origin = checkpoint if is_first or not is_early else None
         self.field_count = len(vars(self.node))
 
@@ -115,7 +119,7 @@ class Host:
             # It is not repeated, because it may close a file.
             if live.context.sends or live.context.timers:
                 self.output.warn("the run is over, so messages and timers of on_stop are dropped")
-            self.program.shared.check()
+            self.program.shared.check(is_thorough=live.context.id == 0)
         elif live.origin is not None:
             self._check(live, live.origin, words, tail)
         live.origin = None
@@ -163,7 +167,7 @@ class Host:
             live.fire(self.program.verbs[words[start]], words[start + 1])
         elif kind == START:
             live.start()
-        else:
+        elif self.program.stops:
             live.node.on_stop()
         live.end_event()
         self.running = None

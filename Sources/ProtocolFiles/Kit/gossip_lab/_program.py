@@ -23,8 +23,8 @@ from ._storage import Storage, classes_of
 _VERB_LISTS = ("reliable_verbs", "repair_verbs")
 # The flags of a code object whose call only creates an object.
 _DEFERRED = 0x20 | 0x80 | 0x200
-# A call of numpy's global generator.
-_NUMPY_RANDOM = r"(?m)^[^#\n]*\b(np|numpy)\.random\.(?!default_rng)[a-z_]+\("
+# A use of numpy's global generator.
+_NUMPY_RANDOM = r"(?m)^[^#\n]*\b(np|numpy)\.random(\.| import )(?!default_rng)[a-z]"
 
 
 class Program:
@@ -66,6 +66,13 @@ class Program:
         )
         self.shared = SharedState(sources.modules)
         self.storage = Storage(sources.modules)
+        #: True if `on_stop` is for the end of the run, and not for a verb or a timer.
+        self.stops = (
+            "stop" in self.handlers
+            and takes(self.protocol.on_stop, 1)
+            and "stop" not in self._literal_arguments("after", "send")
+            and not any(isinstance(text, str) and text == "stop" for text in self.storage.constants)
+        )
 
     def description(self) -> dict[str, Any]:
         """Returns what the simulator needs to know without running a node."""
@@ -84,10 +91,7 @@ class Program:
             "class": self.protocol.__name__ if self._is_one_of_several else "",
             "records": [name for name in records if re.fullmatch(RECORD_NAME, name)],
             "starts": self._starts,
-            # A verb or a timer may be called "stop", and then the handler is theirs.
-            "stops": "stop" in self.handlers
-            and takes(self.protocol.on_stop, 1)
-            and "stop" not in self._literal_arguments("after", "send"),
+            "stops": self.stops,
             "spreads": "on_value" in self._owners or ".has(" in "".join(texts.values()),
             "depends_on_seed": self._depends_on_seed,
             "python": "{}.{}".format(*sys.version_info),

@@ -12,11 +12,16 @@ import sys
 from types import FunctionType, MethodType, ModuleType
 from typing import Any
 
+from ._fields import fields_of
 from ._message import ATOMS
 from ._node import Node
 
 # The size of the largest small field. An element counts once, and a container ten times.
 _SMALL = 1_000
+# The size up to which a field without sets may yet get one.
+_TINY = 20
+# The `id` of each object that was visited and, for a set, the containers and keys that lead to it.
+_Places = dict[int, list[tuple[Any, Any]]]
 _OPAQUE = (Node, type, enum.Enum, FunctionType, MethodType, ModuleType)
 _reference_count = getattr(sys, "getrefcount", lambda value: 0)
 
@@ -33,55 +38,70 @@ class SetRebuilder:
         self._skipped: tuple[str, ...] = ()
 
     def rebuild(self, fields: dict[str, Any]) -> None:
-        visited: set[int] = set()
-        for name in fields:
-            if type(fields[name]) not in ATOMS and name not in self._skipped:
+        places: _Places = {}
+        for name, value in fields.items():
+            if type(value) not in ATOMS and name not in self._skipped:
                 self._room, self._may_hold_sets = _SMALL, False
-                self._visit(fields, name, visited)
-                if self._room < 0 or not self._may_hold_sets:
+                self._visit(fields, name, places)
+                if self._room < (0 if self._may_hold_sets else _SMALL - _TINY):
                     self._skipped += (name,)
+        # This reference would be counted.
+        value = None
+        for references in places.values():
+            if references:
+                _rebuild(references)
 
-    def _visit(self, parent: Any, key: Any, visited: set[int]) -> None:
-        is_replaceable = _reference_count(parent[key]) == 2 and not isinstance(parent, tuple)
+    def _visit(self, parent: Any, key: Any, places: _Places) -> None:
         value = parent[key]
-        if id(value) in visited or id(value) in self._constants:
-            self._may_hold_sets = True
-            return
-        if not is_replaceable:
-            visited.add(id(value))
-        kind = type(value)
-        if kind is set or kind is frozenset:
+        if isinstance(value, (set, frozenset)):
             self._room -= 10 + len(value)
             self._may_hold_sets = True
-            if self._room < 0:
-                return
-            elements = list(value)
-            # Only a new set forgets where `pop` has stopped, but a shared one must stay shared.
-            if is_replaceable:
-                parent[key] = kind(elements)
-            elif kind is set:
-                value.clear()
-                value.update(elements)
+            if self._room >= 0:
+                places.setdefault(id(value), []).append((parent, key))
             return
-        parts = _parts(value)
+        parts = None if id(value) in places or id(value) in self._constants else _parts(value)
         if parts is None:
             return
+        places[id(value)] = []
         self._room -= 10 + len(parts)
         self._may_hold_sets |= not parts
-        for place in list(parts) if isinstance(parts, dict) else range(len(parts)):
+        for place, part in parts.items() if isinstance(parts, dict) else enumerate(parts):
             if self._room < 0:
                 return
-            if type(parts[place]) not in ATOMS:
-                self._visit(parts, place, visited)
+            if type(part) not in ATOMS:
+                self._visit(parts, place, places)
+
+
+def _rebuild(references: list[tuple[Any, Any]]) -> None:
+    """Rebuilds the set that each of these containers has under its key."""
+    parent, key = references[0]
+    is_replaceable = _reference_count(parent[key]) == len(references) + 1
+    value = parent[key]
+    kind, elements = type(value), list(value)
+    for parent, _ in references:
+        is_replaceable &= not isinstance(parent, tuple)
+    # Only a new set forgets where `pop` has stopped, but it must replace all references.
+    if is_replaceable and kind in (set, frozenset):
+        value = kind(elements)
+        for parent, key in references:
+            parent[key] = value
+    elif isinstance(value, set):
+        set.clear(value)
+        set.update(value, elements)
 
 
 def _parts(value: Any) -> Any:
     """Returns the dict or sequence of a value's parts; None if it has none that are data."""
+    kind: Any = type(value)
     if isinstance(value, (dict, list, tuple, collections.deque)):
         # A subclass may do anything when it is read, as a cache does.
-        is_standard = type(value).__module__ in ("builtins", "collections")
+        is_standard = kind.__module__ in ("builtins", "collections")
         return value if is_standard or isinstance(value, tuple) else None
-    return None if isinstance(value, _OPAQUE) else getattr(value, "__dict__", None)
+    if isinstance(value, _OPAQUE):
+        return None
+    if getattr(kind, "__slots__", None):
+        return tuple(fields_of(value).values())
+    return getattr(value, "__dict__", None)
 
 
 def unstable_order(value: Any, depth: int = 0) -> str | None:
@@ -106,6 +126,6 @@ def _unstable_hash(element: Any) -> str | None:
     if kind.__hash__ is object.__hash__:
         return f"the hash of a {kind.__name__} is its address"
     if hasattr(element, "__dataclass_fields__"):
-        element = tuple(part for part in (_parts(element) or {}).values() if part is None)
+        element = tuple(part for part in fields_of(element).values() if part is None)
     parts = element if isinstance(element, (tuple, frozenset)) else ()
     return next(filter(None, map(_unstable_hash, parts)), None)

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 import collections
+import enum
+import functools
 from types import FunctionType, ModuleType, SimpleNamespace
 from typing import Any
 
 from ._errors import ProtocolError
+from ._fields import fields_of
 from ._message import ATOMS
 from ._storage import classes_of
 
-_CONTAINERS = (list, tuple, dict, set, bytearray, collections.deque)
+_PRINTABLE = (list, tuple, dict, set, bytearray, collections.deque, enum.Enum)
 # The length of text above which a variable is compared less and less often.
 _LARGE = 4_000
 
@@ -24,10 +27,10 @@ class SharedState:
         self._texts = {name: self._text(value) for name, value in self._variables().items()}
         self._check_count = 0
 
-    def check(self) -> None:
-        """Raises an error if a variable has changed."""
+    def check(self, is_thorough: bool = False) -> None:
+        """Raises an error if a variable has changed. `is_thorough` includes the large ones."""
         self._check_count += 1
-        is_thorough = self._check_count & (self._check_count - 1) == 0
+        is_thorough |= self._check_count & (self._check_count - 1) == 0
         has_imported = len(self._modules) > self._module_count
         self._module_count = len(self._modules)
         for name, value in self._variables().items():
@@ -44,11 +47,13 @@ class SharedState:
     def _variables(self) -> dict[str, Any]:
         variables = {}
         for module in self._modules:
-            spaces: list[Any] = [module, *classes_of(module)]
+            # An enum caches its members.
+            classes = (kind for kind in classes_of(module) if not issubclass(kind, enum.Enum))
+            spaces: list[Any] = [module, *classes]
             for space in spaces:
                 prefix = "" if space is module else space.__name__ + "."
                 for name, value in vars(space).items():
-                    if name.startswith("__") or name == "_value2member_map_":
+                    if name.startswith("__"):
                         continue
                     if not isinstance(value, FunctionType):
                         variables[prefix + name] = value
@@ -65,12 +70,16 @@ class SharedState:
             parts = [*value, *value.values()] if kind is dict else value
             if not ATOMS.issuperset(map(type, parts)):
                 return repr([self._text(part, depth + 1) for part in parts])
-        if kind in ATOMS or isinstance(value, _CONTAINERS) or kind.__module__ == "itertools":
+        if kind in ATOMS or isinstance(value, _PRINTABLE) or kind.__module__ == "itertools":
             return repr(value)
         if hasattr(kind, "tobytes"):
             return str(value.tobytes().hex())
         is_own = any(kind.__module__ == module.__name__ for module in self._modules)
         if depth > 2 or not (is_own or kind is SimpleNamespace):
             return ""
-        fields = getattr(value, "__dict__", {})
-        return repr({name: self._text(field, depth + 1) for name, field in fields.items()})
+        texts = {
+            name: self._text(field, depth + 1)
+            for name, field in fields_of(value).items()
+            if not isinstance(getattr(kind, name, None), functools.cached_property)
+        }
+        return repr(texts)

@@ -32,8 +32,8 @@ class Storage:
 
     def __init__(self, modules: Iterable[ModuleType]) -> None:
         # The objects that are stored as their index. The index -1 stands for the node.
-        self._constants = list(_constants(list(modules)))
-        self.indices = {id(constant): index for index, constant in enumerate(self._constants)}
+        self.constants = list(_constants(list(modules)))
+        self.indices = {id(constant): index for index, constant in enumerate(self.constants)}
 
     def dump(self, state: Any, node: Node) -> bytes:
         stream, limit = io.BytesIO(), sys.getrecursionlimit()
@@ -47,7 +47,7 @@ class Storage:
         return stream.getvalue()
 
     def load(self, stored: bytes, node: Node) -> Any:
-        return _Unpickler(stored, [*self._constants, node]).load()
+        return _Unpickler(stored, [*self.constants, node]).load()
 
     def check(self, value: Any, name: str, node: Node) -> None:
         """Raises an error that calls `value` by `name`, unless it survives a checkpoint."""

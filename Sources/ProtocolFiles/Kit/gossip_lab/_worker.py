@@ -29,10 +29,10 @@ _NO_DEBUGGER = (
 
 
 class Worker:
-    """Answers the requests on a socket."""
+    """Answers the requests of the simulator."""
 
-    def __init__(self, requests: BinaryIO) -> None:
-        self.requests = requests
+    def __init__(self, requests: BinaryIO, replies: int) -> None:
+        self.requests, self.replies = requests, replies
         self.output = Output()
         #: None while the file loads.
         self.host: Host | None = None
@@ -100,7 +100,7 @@ class Worker:
 
     def write(self, frame: bytes) -> None:
         while frame:
-            frame = frame[os.write(self.requests.fileno(), frame) :]
+            frame = frame[os.write(self.replies, frame) :]
 
     def set_watchdog(self, is_on: bool) -> None:
         self.is_watching = is_on

@@ -1,6 +1,7 @@
 #ifndef CPROTOCOLKIT_H
 #define CPROTOCOLKIT_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -17,24 +18,30 @@ const unsigned char *kit_launcher_text(void);
 // A Python process that runs the launcher.
 typedef struct {
     int id;
-    // Its standard input, output and error.
-    int socket;
+    // The pipe to its standard input. We keep its other end open too, which prevents SIGPIPE.
+    int requests, idle_reader;
+    // The pipe from its standard output and error.
+    int replies;
     // A descriptor whose closing ends the process, also if we crash.
     int lifeline;
+    // The longest wait for it, in seconds.
+    int timeout;
 } kit_process;
 
-// Starts `python`, which is looked up in PATH unless it has a slash. Receiving from the process
-// fails with EAGAIN after `timeout` seconds. Returns 0 or an error number. Calls must not overlap,
-// or a process could inherit another's lifeline.
+// Starts `python`, which is looked up in PATH unless it has a slash. Returns 0 or an error number.
+// Calls must not overlap, or a process could inherit another's lifeline.
 int kit_process_start(const char *python, int timeout, kit_process *process);
 
-// Sends all bytes. Returns 0 or an error number.
-int kit_process_send(kit_process process, const void *bytes, size_t count);
+// Sends all bytes, unless the process fails meanwhile, which its reply then shows.
+void kit_process_send(kit_process process, const void *bytes, size_t count);
+
+// Waits until `replies` can be read. Returns false after the time-out.
+bool kit_process_await_reply(kit_process process);
 
 // Ends the process and its children, and waits for it. Returns the signal that had ended it, or 0.
 int kit_process_end(kit_process process);
 
-/// Returns a number that tells the calling thread from the others.
+// Returns a number that tells the calling thread from the others.
 uintptr_t kit_current_thread(void);
 
 #endif
