@@ -23,12 +23,13 @@ struct Frame: Equatable {
 
     mutating func append(list: some Collection<Int>) {
         words.append(list.count)
-        words += list
+        for word in list { words.append(word) }
     }
 
     /// Returns the request with events and connections, which has one reply.
-    static func batch(_ frames: some Sequence<Frame>) -> Frame {
+    static func batch(_ frames: [Frame]) -> Frame {
         var batch = Frame(words: [Kind.batch.rawValue])
+        batch.words.reserveCapacity(16 * frames.count)
         for frame in frames {
             batch.append(frame.tail.count)
             batch.append(list: frame.words)

@@ -99,13 +99,16 @@ extension NodeEffects {
     init(_ reply: inout Reply, verbs: [String], checkpoint: inout [UInt8]) {
         self.init()
         let verb = { (index: Int) in verbs.indices.contains(index) ? verbs[index] : "" }
-        sends = reply.list { reply in
-            let (destination, name) = (NodeID(reply.word()), verb(reply.word()))
+        for _ in 0..<max(0, reply.word()) {
+            let (destinations, name) = (reply.list { NodeID($0.word()) }, verb(reply.word()))
             let values = reply.list { ValueID($0.word()) }
             let control = ControlMessage(
                 name, naming: reply.list { ValueID($0.word()) }, numbers: reply.list { $0.word() },
                 data: Array(reply.data()))
-            return Send(control, carrying: values, to: destination)
+            sends.reserveCapacity(destinations.count)
+            for destination in destinations {
+                sends.append(Send(control, carrying: values, to: destination))
+            }
         }
         timers = reply.list { reply in
             let delay = TimeSpan.microseconds(Int64(reply.word()))

@@ -23,8 +23,11 @@ _LONGEST_DELAY = 1e9
 # The variance of the variances of several runs must fit into a float.
 _LARGEST_RECORD = 1e60
 _MAX_EFFECTS = 200_000
+# Up to this many neighbours are kept as one list.
+_MAX_LISTED = 64
 # The default of the lists of `Node.send`. Python has only one empty tuple.
 _ABSENT = ()
+_Send = tuple[list[int], str, Any, Any, Any, str]
 
 
 class Connections(NamedTuple):
@@ -60,13 +63,17 @@ class Context:
         self, runs: tuple[Sequence[int], ...], disconnected: Iterable[int], value_size: int
     ) -> None:
         count = sum(map(len, runs))
+        if count <= _MAX_LISTED:
+            runs = ([peer for run in runs for peer in run],)
         self.connections = Connections(runs, count, frozenset(disconnected), value_size)
 
     def begin(self, microseconds: int, seed: int) -> None:
         """Prepares for the next event."""
         self.now = microseconds / 1e6
-        #: The receiver, verb, values, named values, numbers and encoded data of each message.
-        self.sends: list[tuple[int, str, Any, Any, Any, str]] = []
+        #: The receivers, verb, values, named values, numbers and encoded data of each message.
+        self.sends: list[_Send] = []
+        #: The latest of the `sends` if it has nothing but values, and otherwise None.
+        self.latest_push: _Send | None = None
         #: The delay in microseconds, the name, and the key of the arguments of each new timer.
         self.timers: list[tuple[int, str, int]] = []
         self.records: dict[str, float] = {}
@@ -104,14 +111,22 @@ class Context:
     ) -> None:
         if type(peer) is not int or not 0 <= peer < self.node_count:
             peer = self.peer(peer, "send()")
+        # Most handlers send the same values to several peers, and those are checked only once.
+        push = self.latest_push
+        if push and verb is push[1] and about is numbers is _ABSENT and not data:
+            if type(values) is list and values == push[2]:
+                push[0].append(peer)
+                if len(push[0]) > _MAX_EFFECTS:
+                    raise _too_many("messages")
+                return
         # An empty batch is a message of values, too.
         is_batch = values is not _ABSENT
-        # Most handlers send the same values to several peers, and those are checked only once.
-        previous = self.sends[-1][2] if self.sends else None
-        if type(values) is list and values == previous:
-            values = previous
-        elif is_batch:
-            values = self._held_values(values)
+        if is_batch:
+            values = values[:] if type(values) is list else _listed(values, "values")
+            for value in values:
+                if type(value) is not int or not self.held.get(value >> 6, 0) >> (value & 63) & 1:
+                    values = self._held_values(values)
+                    break
         if about is not _ABSENT:
             about = _values(about, "about")
         if numbers is not _ABSENT:
@@ -131,7 +146,9 @@ class Context:
                 )
         if data and data.pop("sender", self.id) != self.id:
             raise ProtocolError("send(): every message has a sender already: write origin=")
-        self.sends.append((peer, verb, values, about, numbers, encode(data) if data else ""))
+        send = ([peer], verb, values, about, numbers, encode(data) if data else "")
+        self.sends.append(send)
+        self.latest_push = None if about or numbers or data else send
         if len(self.sends) > _MAX_EFFECTS:
             raise _too_many("messages")
 

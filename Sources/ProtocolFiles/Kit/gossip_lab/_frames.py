@@ -59,8 +59,10 @@ class Reply:
         # This may raise an error, so it comes before anything is added.
         appearance = live.appearance() if live.has_new_appearance else None
         words.append(len(context.sends))
-        for peer, verb, values, about, numbers, data in context.sends:
-            words += (peer, verbs.get(verb, -1), len(values))
+        for peers, verb, values, about, numbers, data in context.sends:
+            words.append(len(peers))
+            words += peers
+            words += (verbs.get(verb, -1), len(values))
             words += values
             if about or numbers or data:
                 numbers = encode_numbers(numbers)

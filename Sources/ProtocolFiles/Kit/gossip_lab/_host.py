@@ -233,7 +233,8 @@ def connect(context: Context, words: list[int]) -> None:
 def _results(live: Slot) -> str:
     # As text, because a NaN differs from itself.
     context = live.context
-    return repr([context.sends, context.timers, context.records, live.appearance()])
+    sends = [(peer, *send[1:]) for send in context.sends for peer in send[0]]
+    return repr([sends, context.timers, context.records, live.appearance()])
 
 
 def _differing_field(live: Slot, twin: Slot) -> str | None:

@@ -38,6 +38,8 @@ class SetRebuilder:
         self._skipped: tuple[str, ...] = ()
 
     def rebuild(self, fields: dict[str, Any]) -> None:
+        if len(fields) == len(self._skipped):
+            return
         places: _Places = {}
         for name, value in fields.items():
             if type(value) not in ATOMS and name not in self._skipped:

@@ -5,6 +5,7 @@ The first request names the file. After a failure, the process ends.
 
 from __future__ import annotations
 
+import gc
 import json
 import os
 import signal
@@ -70,6 +71,8 @@ class Worker:
             program = Program(path, self.sources, seed=words[0])
             self.host = Host(program, self.output)
             self.reply(program.description())
+            # Events make little cyclic garbage, and a collection visits the state of all nodes.
+            gc.set_threshold(20_000)
             self.answer_requests(self.host)
         except BaseException as error:
             self.fail(*self.explain(error))

@@ -182,9 +182,10 @@ class Driver(Generic[_Protocol]):
         records = {**self.records, **context.records}
         self.records = {name: number for name, number in records.items() if not math.isnan(number)}
         sent = []
-        for peer, verb, values, about, numbers, text in context.sends:
-            message = received(self._id, list(values), list(about), list(numbers), text)
-            sent.append(Sent(peer, verb, *message[1:], data=vars(message)))
+        for peers, verb, values, about, numbers, text in context.sends:
+            for peer in peers:
+                message = received(self._id, list(values), list(about), list(numbers), text)
+                sent.append(Sent(peer, verb, *message[1:], data=vars(message)))
         self.sent += sent
         return sent
 
