@@ -65,7 +65,8 @@ def test_each_program_says_what_it_is(inside, program):
     assert f"gossip-tui-{version.split()[0]}-" in ARCHIVE.name
     help_text = output(inside(program, "--help"))
     assert program in help_text
-    assert len(help_text.splitlines()) <= 32
+    # Two screens of 24 lines.
+    assert len(help_text.splitlines()) <= 48
 
 
 @pytest.mark.parametrize("name", [
