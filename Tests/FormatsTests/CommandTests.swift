@@ -21,7 +21,7 @@ import Testing
         #expect(try Self.scenario("--fault", text).faults.map { "\($0)" } == ["cut n3|n7 at 5s"])
         let session = try Session.script(text, in: .opening)
         #expect(session.lines == ["cut n3|n7"])
-        #expect(session.entries.map(\.moment.instant) == [.zero + .seconds(5)])
+        #expect(session.entries.map(\.moment.instant) == [Instant.zero + .seconds(5)])
     }
 
     @Test(arguments: [

@@ -142,10 +142,10 @@ struct RecordedClusterTests {
         recording.append(
             [
                 .init(.invoked(broadcast), at: .zero),
-                .init(.learned(node, value, from: nil), at: .zero + .seconds(1)),
-                .init(.invoked(read), at: .zero + .seconds(2)),
-                .init(.completed(read), at: .zero + .seconds(2), answer: .values([value])),
-            ], until: .zero + .seconds(3))
+                .init(.learned(node, value, from: nil), at: Instant.zero + .seconds(1)),
+                .init(.invoked(read), at: Instant.zero + .seconds(2)),
+                .init(.completed(read), at: Instant.zero + .seconds(2), answer: .values([value])),
+            ], until: Instant.zero + .seconds(3))
         var history = RunHistory(recording)
         history.seek(to: .zero + .seconds(1))
         #expect(history.run.spreads(of: 0..<1)[0].presumedHolders == NodeSet([node]))

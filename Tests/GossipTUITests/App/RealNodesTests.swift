@@ -144,7 +144,7 @@ struct RealNodesTests {
     @Test func mistakesAreMarkedOnTheTimeLine() throws {
         var state = state()
         state.timeline.end = .zero + .seconds(10)
-        state.timeline.mistakes = [.zero + .seconds(5)]
+        state.timeline.mistakes = [Instant.zero + .seconds(5)]
         let line = try #require(render(state).text.split(separator: "\n").dropLast().last)
         let index = try #require(line.firstIndex(of: "!"))
         let share =

@@ -8,7 +8,9 @@ enum ConfigurationExample {
     /// Returns the example file.
     static func text() throws -> String {
         let text = try page("configuration")
-        return String(try #require(text.firstMatch(of: /```toml\n(.*?)```/.dotMatchesNewlines())).1)
+        // Swift 6.2 crashes on backticks between bare slashes.
+        let block = #/```toml\n(.*?)```/#.dotMatchesNewlines()
+        return String(try #require(text.firstMatch(of: block)).1)
     }
 
     private static func page(_ name: String) throws -> String {

@@ -5,11 +5,14 @@ import Testing
 
 struct MessageInternerTests {
     /// Values for each of the interner's tables, including values at their boundaries.
-    private static let values: [JSONValue] =
-        [0, 1, -1, .number(JSONNumber(validated: "-0")), .number(JSONNumber(validated: "1.0"))]
-        + [1 << 20 - 1, 1 << 20, Int.max, Int.min].map { JSONValue($0) }
-        + [.number(JSONNumber(validated: "9223372036854775808"))]
-        + [nil, true, "", "1", "a\n\"é", [], [1, 2], [:], ["b": 1, "a": [nil]]]
+    private static let values: [JSONValue] = {
+        let integers: [Int] = [0, 1, -1, 1 << 20 - 1, 1 << 20, .max, .min]
+        let numbers = ["-0", "1.0", "9223372036854775808"].map { JSONNumber(validated: $0) }
+        let others: [JSONValue] = [
+            nil, true, "", "1", "a\n\"é", [], [1, 2], [:], ["b": 1, "a": [nil]],
+        ]
+        return integers.map { JSONValue($0) } + numbers.map(JSONValue.number) + others
+    }()
 
     @Test func `every value has a number of its own, which leads back to it`() {
         var interner = MessageInterner()
