@@ -20,9 +20,11 @@ struct HistoryFile: ~Copyable {
 
     /// Opens the file at `path`, or the history in the folder at `path`.
     init(path: String) throws(InputFailure) {
-        self.path = Self.names.map { "\(path)/\($0)" }.first { LineFile.exists(at: $0) } ?? path
+        let found: String =
+            Self.names.map { "\(path)/\($0)" }.first { LineFile.exists(at: $0) } ?? path
+        let reader: LineReader
         do {
-            reader = try LineReader(path: self.path)
+            reader = try LineReader(path: found)
         } catch {
             guard error.isMissing, let log = Self.log(beside: path) else {
                 throw Self.unreadable(path, error)
@@ -30,6 +32,12 @@ struct HistoryFile: ~Copyable {
             throw InputFailure(
                 "'\(path)' does not exist; a history over 256 MB is not written: give '\(log)'.")
         }
+        self.init(reader, path: found)
+    }
+
+    private init(_ reader: consuming LineReader, path: String) {
+        self.reader = reader
+        self.path = path
     }
 
     /// Returns the path of the log of `gossip-lab test` beside a history; nil if there is none.

@@ -16,12 +16,12 @@ struct NumberedLines: ~Copyable {
 
     /// Opens the file at `path`.
     init(path: String) throws(InputFailure) {
-        self.path = path
         do {
             reader = try LineReader(path: path)
         } catch {
             throw Self.unreadable(path, error)
         }
+        self.path = path
     }
 
     /// Returns the next line, or the start of one that is longer than `longest` bytes; nil at the

@@ -33,6 +33,13 @@ struct TraceFile: ~Copyable {
         try lines.check(
             first, is: origin.form(of: start, like: first, except: origin.ignoredKeys),
             advice: advice)
+        self.init(lines, of: scenario, origin: origin, python: python, advice: advice)
+    }
+
+    private init(
+        _ lines: consuming NumberedLines, of scenario: Scenario, origin: Origin, python: String?,
+        advice: String
+    ) {
         self.scenario = scenario
         self.origin = origin
         self.advice = origin.difference?.advice ?? advice

@@ -16,12 +16,18 @@ struct Recorder: ~Copyable {
     private(set) var failure: SystemFailure?
 
     init(path: String) throws(SystemFailure) {
-        isPicture = path.hasSuffix(".svg")
+        let isPicture: Bool = path.hasSuffix(".svg")
         guard isPicture || path.hasSuffix(".cast") else {
             throw SystemFailure("its name must end in .svg or .cast")
         }
-        file = try AtomicFile(
+        let file: AtomicFile = try AtomicFile(
             path: path, inPlaceOf: [isPicture ? ScreenSVG.kind : Asciicast.kind])
+        self.init(file, isPicture: isPicture)
+    }
+
+    private init(_ file: consuming AtomicFile, isPicture: Bool) {
+        self.file = file
+        self.isPicture = isPicture
     }
 
     /// Records a screen. `time` is in seconds since the start.

@@ -219,11 +219,13 @@ private struct ProcessReaper: ~Copyable {
 
     /// Starts the reaper. Throws if the system does not allow another process.
     init(name: String) throws(ProgramFailure) {
-        mark = "GOSSIP_RUN=\(name)"
+        let mark: String = "GOSSIP_RUN=\(name)"
         var line: Int32 = -1
-        process = unsafe guard_start(mark, &line)
+        let process: pid_t = unsafe guard_start(mark, &line)
         guard process > 0 else { throw ProgramFailure(code: errno) }
+        self.process = process
         self.line = line
+        self.mark = mark
     }
 
     /// Records that the program at `nodeIndex` now has this process group; 0 for none.
