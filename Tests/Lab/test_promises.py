@@ -3,6 +3,7 @@
 import csv
 import json
 import pathlib
+import re
 import shlex
 import shutil
 
@@ -12,9 +13,9 @@ from laboratory import output, refusal, run
 from programs import ROOT
 
 STORED = ROOT / "Tests/PromisesTests/Stored"
-V6, V7, V8 = STORED / "0.6.0", STORED / "0.7.0", STORED / "0.8.0"
+V6, V7, V8, V9 = (STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9))
 EXPECTED = {
-    release: json.loads((release / "expected.json").read_text()) for release in (V6, V7, V8)}
+    release: json.loads((release / "expected.json").read_text()) for release in (V6, V7, V8, V9)}
 RUNS = {**EXPECTED[V7]["generators"], **EXPECTED[V8]["generators"], **EXPECTED[V8]["latencies"]}
 OLD_SWEEP = [
     "sweep", "--preset", "memberlist-lan", "--node-count", "10,20",
@@ -62,16 +63,16 @@ def lines_of(path):
 
 @pytest.mark.parametrize("name", sorted(
     f"{release.name}/{path.name}" for release in EXPECTED
-    for pattern in ("report-*.json", "session*.json", "sweep.ndjson", "sweep-p*", "trace*.ndjson")
-    for path in release.glob(pattern) if path.name != "report-seeds.json"))
+    for pattern in ("report-*.json", "session*.json", "sweep.ndjson", "sweep-p*json", "trace*json")
+    for path in release.glob(pattern) if path.name not in ("report-seeds.json", "report-runs.json")))
 def test_a_stored_run_is_the_same_again(name):
-    code = ["--protocol", "protocol.py"] if "protocol" in name else []
-    text = output("replay", STORED / name, *code, cwd=V8 if code else None)
+    code = [f"--protocol={file}.py" for file in ("protocol", "mean") if file in name]
+    text = output("replay", STORED / name, *code, cwd=(STORED / name).parent if code else None)
     assert "as in the file" in text and "not compared" not in text
 
 
-def test_a_report_on_many_seeds_is_the_same_again():
-    path = V6 / "report-seeds.json"
+@pytest.mark.parametrize("path", [V6 / "report-seeds.json", V9 / "report-runs.json"], ids=str)
+def test_a_report_on_many_seeds_is_the_same_again(path):
     stored = json.loads(path.read_text())
     again = as_released(report("--scenario", path, "--seeds", "3"), stored)
     assert without(again, "version", "engine") == without(stored, "version", "engine")
@@ -117,13 +118,31 @@ def test_a_lesson_has_its_chapters_answers_and_scores(path):
 
 
 @for_each("tables")
-def test_a_table_of_a_lesson_keeps_its_cells(path, expected):
-    assert_keeps_cells(path, run(*expected.split(), cwd=path.parent).stdout)
+def test_a_table_keeps_its_cells(path, expected):
+    assert_keeps_cells(path, run(*shlex.split(expected), cwd=path.parent).stdout)
 
 
-@pytest.mark.parametrize("name", ["gossipsub", "protocol"])
-def test_a_trace_is_explained_without_other_files(name):
-    assert "value 0" in run("explain", "0", "--trace", V8 / f"trace-{name}.ndjson").stdout
+@pytest.mark.parametrize("path", sorted([*V8.glob("trace-*"), *V9.glob("trace-*")]), ids=str)
+def test_a_trace_is_explained_without_other_files(path):
+    assert "value 0" in run("explain", "0", "--trace", path).stdout
+
+
+@pytest.mark.parametrize("line", EXPECTED[V9]["lines"])
+def test_a_command_line_gives_its_figures(line):
+    expected = EXPECTED[V9]["lines"][line]
+    assert as_released(report(*shlex.split(line)[1:], cwd=V9), expected) == expected
+
+
+@pytest.mark.parametrize("line, verdict", EXPECTED[V9]["verdicts"].items())
+def test_a_run_keeps_its_verdict(line, verdict):
+    assert verdict in " ".join(run(*line.split(), cwd=V9).stdout.lower().split())
+
+
+def test_a_race_keeps_its_members():
+    stored = json.loads((V9 / "race.json").read_text())
+    text = run(*EXPECTED[V9]["race"].split(), "--format", "json").stdout
+    text = re.sub(r'"version": ?"[^"]*"', '"version": "0.9.0"', text)
+    assert as_released(json.loads(text), stored) == stored
 
 
 def test_a_solution_under_an_earlier_rule_is_recognized():
@@ -139,7 +158,8 @@ def test_solutions_have_their_grades(path, expected):
     assert_keeps_cells(path.parent / expected["grades"], text)
 
 
-@pytest.mark.parametrize("release, options", [(V6, ["--legacy-memberlist"]), (V7, []), (V8, [])])
+@pytest.mark.parametrize(
+    "release, options", [(V6, ["--legacy-memberlist"]), (V7, []), (V8, []), (V9, [])])
 def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options):
     shutil.copy(V7 / "towns.txt", ".")
     words = shlex.split((release / "sweep.txt").read_text())[1:]

@@ -66,10 +66,11 @@ import Testing
         #expect(done.map(\.isCorrect) == [true, false] && done.last?.best == "link n0 n4")
     }
 
-    @Test func `The table of a GossipSub session keeps its cells`() throws {
+    @Test(arguments: ["0.8.0/session-gossipsub", "0.9.0/session-partition"])
+    func `The table of a session keeps its cells`(name: String) throws {
         let run = ClusterRun(
-            try StoredFile.session(at: StoredFile.path("0.8.0/session-gossipsub.json")))
-        let stored = try StoredFile.text("0.8.0/session-gossipsub.csv").split(separator: "\n")
+            try StoredFile.session(at: StoredFile.path("\(name).json")))
+        let stored = try StoredFile.text("\(name).csv").split(separator: "\n")
         let lines = MetricsTable(run.stretches).text.split(separator: "\n")
         #expect(lines.count == stored.count)
         for (line, old) in zip(lines, stored) { #expect(line.hasPrefix(old)) }

@@ -132,7 +132,8 @@ import Testing
         "0.6.0/session", "0.6.0/session-short", "0.6.0/session-membership", "0.6.0/session-switch",
         "0.6.0/session-shared", "0.7.0/session", "0.7.0/session-graph", "0.7.0/session-membership",
         "0.7.0/session-epidemic", "0.8.0/session-gossipsub", "0.8.0/session-latencies",
-        "0.8.0/session-switch",
+        "0.8.0/session-switch", "0.9.0/session-acked", "0.9.0/session-batches",
+        "0.9.0/session-partition",
     ])
     func aSessionSinceEngine3OpensWithItsDigest(name: String) throws {
         let session = try StoredFile.session(at: StoredFile.path("\(name).json"))
@@ -172,6 +173,12 @@ import Testing
         #expect(
             try configuration.scenario?.scenario(with: .parse([])).workload.valueSize == 128_000)
         #expect(configuration.keys.label(for: .view(.toggleSpread)) == "Ctrl-Y")
+    }
+
+    @Test func aConfigurationWithAChallengeIsRead() throws {
+        let configuration = try Configuration(path: StoredFile.path("0.9.0/config.toml"))
+        let scenario = try configuration.scenario?.scenario(with: .parse([]))
+        #expect(scenario?.broadcastProtocol.rule.name == "acked-flood" && scenario?.nodeCount == 5)
     }
 
     @Test func theConfigurationIsRead() throws {
