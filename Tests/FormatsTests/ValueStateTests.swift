@@ -43,7 +43,7 @@ import Testing
 
     @Test(arguments: protocols)
     func `A state keeps its promise under random faults`(options: [String]) throws {
-        var checkedCount = 0
+        var counts: [ValueState: Int] = [:]
         for (seed, variant) in Self.variants.enumerated() {
             let base = "--node-count 9 --rate 0 --time-limit 60 --seed \(seed) \(variant)"
             guard let scenario = try? Self.scenario(base, options) else { continue }
@@ -61,16 +61,24 @@ import Testing
                 let fault = faults[random.integer(below: faults.count)]
                 hasCrashed = hasCrashed || fault.hasPrefix("kill")
                 run.apply(try LiveCommand(line: fault, over: scenario))
-                checkedCount += check(&run, hasCrashed: hasCrashed, "\(base), after \(fault)")
+                for state in check(&run, hasCrashed: hasCrashed, "\(base), after \(fault)") {
+                    counts[state, default: 0] += 1
+                }
             }
         }
-        #expect(checkedCount > 0)
+        let states = counts.keys
+        #expect(states.contains(.complete) && states.contains(.inFlight), "\(counts)")
+        #expect(states.contains { $0.isStranded }, "\(counts)")
+        // Only the plans of a protocol file cannot be seen.
+        #expect(options[0] == "--protocol" || !states.contains(.unknown), "\(counts)")
     }
 
-    /// Runs for three seconds without commands, and returns the number of states that it saw.
-    private func check(_ run: inout WatchedRun, hasCrashed: Bool, _ comment: Comment) -> Int {
+    /// Runs for three seconds without commands, and returns the states that it saw.
+    private func check(_ run: inout WatchedRun, hasCrashed: Bool, _ comment: Comment)
+        -> [ValueState]
+    {
         var stopped: [ValueID: Int] = [:]
-        var count = 0
+        var states: [ValueState] = []
         for _ in 0..<40 {
             let snapshot = run.snapshot(newest: 100)
             let traffic = snapshot.statistics.traffic
@@ -84,11 +92,11 @@ import Testing
                 if case .lost = state {
                     #expect(hasCrashed || traffic.cutCount + traffic.lostCount > 0, comment)
                 }
-                count += 1
+                states.append(state)
             }
             run.run(until: run.now + .milliseconds(75))
         }
-        return count
+        return states
     }
 
     @Test(arguments: ["--latency 2000", "--batch-interval 1500ms"])

@@ -14,7 +14,7 @@ def test_a_change_in_the_past_keeps_the_earlier_run(dashboard):
     session.wait_for("finished  0:30.00")
     session.press(":seek 5s" + ENTER)
     session.wait_for("0:05.00 of 0:30.00")
-    session.press(":latency 50" + ENTER)
+    session.press("i")
     session.wait_for("the earlier run stays")
     session.wait_for("▶ live")
     session.press(" ")

@@ -50,7 +50,18 @@ struct ClusterSnapshotTests {
         var counts: [Int: Int] = [:]
         inFaultyClusters(delivery) { cluster, snapshot, moment in
             let held = (0..<9).map { cluster.values(at: NodeID($0)) }
-            let stuck = snapshot.valueStates.incomplete.filter(\.state.isStranded).map(\.value)
+            // A value is stranded if no message and no pending batch will take it to a new node.
+            let stuck = snapshot.recentValues.map(\.value).filter { value in
+                let isInFlight = snapshot.messages.contains {
+                    $0.fate == .arrives && $0.content.values.contains(value)
+                        && !held[$0.destination.index].contains(value)
+                }
+                let isInBatch = cluster.nodes.all.contains { node in
+                    snapshot.nodeStates[node.id.index] == .running
+                        && node.pending.contains { $0.value == value }
+                }
+                return !isInFlight && !isInBatch
+            }
             let expected = held.indices.filter { index in
                 snapshot.nodeStates[index] != .down
                     && !stuck.allSatisfy { held[index].contains($0) }

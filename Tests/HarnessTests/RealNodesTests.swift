@@ -14,13 +14,15 @@ struct RealNodesTests {
     private func state(
         _ change: (inout RealNodes) -> Void = { _ in }, isRecording: Bool = false
     ) -> DashboardState {
+        var scenario = Scenario()
+        scenario.nodeCount = 5
         var state = DashboardState(
-            snapshot: .example(.grid, nodeCount: 5), columns: 120, rows: 40)
+            snapshot: WatchedRun(scenario).snapshot(newest: 1), columns: 120, rows: 40)
         var nodes = RealNodes(
             title: ["challenge 3c", "node.py"], isRecording: isRecording)
         nodes.names = ["n0", "n1", "n2", "n3", "n4"]
         change(&nodes)
-        state.playground.realNodes = nodes
+        state.mode = .playground(PlaygroundMode(realNodes: nodes))
         return state
     }
 
@@ -63,10 +65,13 @@ struct RealNodesTests {
         #expect(live.apply(.time(.stopAtMistake)) == nil && live.stopsAtMistake)
         #expect(live.wordsAfterStop.hasSuffix(": . steps, space resumes"))
         #expect(live.apply(.time(.stopAtMistake)) == nil && !live.stopsAtMistake)
-        live.playground.realNodes?.realTimeReason = "--real-time asks for it"
+        live = state {
+            $0.isPaced = true
+            $0.realTimeReason = "--real-time asks for it"
+        }
         #expect(live.apply(.time(.stopAtMistake)) == nil && !live.stopsAtMistake)
         #expect(live.notice?.hasPrefix("the nodes cannot stop") == true)
-        live.playground.realNodes = nil
+        live.mode = .playground(PlaygroundMode())
         #expect(live.apply(.time(.stopAtMistake)) == nil && !live.stopsAtMistake)
         #expect(!live.activeBindings.map(\.action).contains(.time(.stopAtMistake)))
     }
@@ -186,7 +191,9 @@ struct RealNodesTests {
         var history = RunHistory(recording)
         history.seek(to: .zero + .seconds(1))
         let pane = AnswersPane(snapshot: history.run.snapshot(newest: 1))
-        let text = drawn(pane, columns: 60, rows: 25).text
+        var canvas = Canvas(columns: 60, rows: 25)
+        pane.draw(on: &canvas, in: canvas.bounds)
+        let text = canvas.text
         #expect(text.contains("3 of 5, -2"))
         #expect(text.contains("n2   5 of 5  1 reply"))
     }
