@@ -120,6 +120,10 @@ struct Driver {
         precondition(
             periods.compactMap(\.deliveries.maximum).max() == report.deliveries.maximum,
             "the slowest delivery differs")
+        precondition(
+            periods.map(\.traffic.serverSendCount).reduce(0, +) == report.traffic.serverSendCount,
+            "a message is in no period, or in two")
+        auditComparison(with: replay)
         // A change, even at time 0, starts a period without the messages of earlier values.
         if !history.entries.contains(where: {
             if case .change = $0.liveCommand { true } else { false }
@@ -132,6 +136,33 @@ struct Driver {
         precondition(
             periods.contains { $0.propagation.maximum ?? .zero >= slowest },
             "the slowest value is in no period")
+    }
+
+    /// Compares the periods of the answer and the histograms with the single arrivals of `replay`.
+    private func auditComparison(with replay: WatchedRun) {
+        // A node that has crashed may get a value twice, which is one delivery.
+        let hasOutages = (0..<replay.scenario.nodeCount).contains {
+            !replay.faultLog.outages(of: NodeID($0)).isEmpty
+        }
+        guard let comparison = shown.latestChange.comparison, !hasOutages else { return }
+
+        for side in [comparison.before, comparison.since]
+        where side != model.clusters.first.predecessor {
+            let values = replay.spreads(of: side.period.values)
+            let paths = values.compactMap { replay.arrivals(of: $0.value) }
+            guard paths.count == values.count else { continue }
+
+            let latencies = paths.flatMap { path in
+                path.arrivals.dropFirst().map { $0.at - path.acceptedAt }
+            }
+            let deliveries = side.period.deliveries
+            precondition(
+                deliveries.count == latencies.count && deliveries.maximum == latencies.max(),
+                "a histogram differs from the values of its period")
+            precondition(
+                paths.allSatisfy { $0.acceptedAt >= side.period.start },
+                "a period has a value from before its start")
+        }
     }
 
     private mutating func press(_ keys: [Key]) {

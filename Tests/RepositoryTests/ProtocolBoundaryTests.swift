@@ -68,7 +68,12 @@ import Testing
             guard !isException(file) else { continue }
             let code = file.code
             let used = members.intersection(file.words).filter { member in
-                prefixes.contains { code.contains($0 + member) }
+                // The trait `floods` is not the rule `flood`.
+                prefixes.contains {
+                    code.ranges(of: $0 + member).contains {
+                        code[$0.upperBound...].first?.isLetter != true
+                    }
+                }
             }
             let quoted = names.intersection(code.split(separator: "\"").map(String.init))
             let allowed = Self.allowedNames[file.parts.last ?? ""] ?? []

@@ -9,19 +9,35 @@ extension ClusterSnapshot {
         recentValues.last { $0.value == value }
     }
 
+    /// The direction in which messages still pass between the two sides of a one-way cut; nil for
+    /// any other cut.
+    package var openDirection: (from: Int, to: Int)? {
+        guard !blockedLinks.isEmpty, let other = sides.firstIndex(of: 1).map(NodeID.init),
+            !sides.contains(2)
+        else { return nil }
+        if !blockedLinks.contains(from: NodeID(0), to: other) { return (0, 1) }
+        return blockedLinks.contains(from: other, to: NodeID(0)) ? nil : (1, 0)
+    }
+
     /// Returns the nodes that have a value or can still get it despite the current cuts.
     package func audience(of spread: ValueSpread) -> NodeSet {
         let nodes = neighbors.indices.lazy.map(NodeID.init)
+        // A message that was under way at the cut may still arrive.
+        let receivers = valueStates.incomplete.last { $0.value == spread.value }?.receivers
+        let holders = spread.holders.union(receivers ?? NodeSet())
+
         // Random peer selection reaches every node on the same side of a partition.
         let spreading = scenario.broadcastProtocol
         let repairsOffLinks = spreading.repairsLosses && !spreading.gossipsWithNeighbors
         let leavesLinks = ignoresLinks || repairsOffLinks || runsProtocolFile
         if leavesLinks || hasImplicitLinks || blockedLinks.isEmpty {
-            let reached = Set(spread.holders.map { sides[$0.index] })
+            var reached = Set(holders.map { sides[$0.index] })
+            if let open = openDirection, reached.contains(open.from) { reached.insert(open.to) }
             return NodeSet(nodes.filter { reached.contains(sides[$0.index]) })
         }
-        var reached = spread.holders
-        var next = Array(spread.holders)
+
+        var reached = holders
+        var next = Array(holders)
         while let node = next.popLast() {
             for neighbor in neighbors[node.index]
             where !reached.contains(neighbor) && !blockedLinks.contains(from: node, to: neighbor) {

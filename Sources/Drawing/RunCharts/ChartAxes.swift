@@ -27,13 +27,23 @@ struct ChartAxes {
             if row < plot.rows { canvas[line, plot.row + row] = Cell(glyph: "┤", style: .frame) }
             canvas.write(label, column: line - label.columns, row: plot.row + row, style: .label)
         }
-        let end = plot.endColumn - unit.columns - 1
-        canvas.write(unit, column: end + 1, row: bottom + 1, style: .label)
-        var free = line
-        for (column, label) in horizontal {
-            let start = plot.column + column - (label.columns - 1) / 2
+        Self.drawLabels(
+            horizontal, ending: .label(unit), on: &canvas, in: plot.line(bottom + 1 - plot.row))
+    }
+
+    /// Draws the labels of a horizontal axis in `line`, and `ending` at its right end.
+    static func drawLabels(
+        _ labels: [(column: Int, label: String)], ending: StyledText, on canvas: inout Canvas,
+        in line: Rect
+    ) {
+        let end = line.endColumn - ending.columns - 1
+        canvas.write(ending, column: end + 1, row: line.row, width: ending.columns)
+
+        var free = line.column - 1
+        for (column, label) in labels {
+            let start = line.column + column - (label.columns - 1) / 2
             guard start >= free, start + label.columns <= end else { continue }
-            canvas.write(label, column: start, row: bottom + 1, style: .label)
+            canvas.write(label, column: start, row: line.row, style: .label)
             free = start + label.columns + 1
         }
     }

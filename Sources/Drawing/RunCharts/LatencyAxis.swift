@@ -63,7 +63,7 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         barColumns = max(1, min(widestBar, columns / Self.bars(upTo: maximum, each: bar)))
         barCount = max(1, columns / barColumns)
 
-        let labelColumns = (bar * barCount).grouped.columns + 2
+        let labelColumns = (bar * (barCount - 1)).grouped.columns + 2
         var tick = bar
         while tick % bar != 0 || tick / bar * barColumns < labelColumns {
             tick = Self.nextRoundNumber(than: tick)

@@ -76,9 +76,11 @@ package struct LatencyChart {
         let rough = axis(columns: max(1, area.columns - 3))
         let countColumns =
             growth == nil ? max(2, (rough.bars(of: latencies).max() ?? 0).grouped.columns) : 3
+        // In a small chart, gaps between the bars matter more than a vertical axis.
+        let margin = isCompact && area.columns < 34 ? 0 : countColumns + 1
         let plot = Rect(
-            column: area.column + countColumns + 1, row: area.row + top,
-            columns: max(1, area.columns - countColumns - 1),
+            column: area.column + margin, row: area.row + top,
+            columns: max(1, area.columns - margin),
             rows: max(0, area.rows - top - (isCompact ? 1 : 2)))
         let axis = axis(columns: plot.columns)
         let bars = axis.bars(of: latencies)
@@ -91,9 +93,14 @@ package struct LatencyChart {
             axis.column(at: tick).map { ($0, tick.grouped) }
         }
         let peakLabel = growth == nil ? peak.grouped : Self.abbreviated(peak)
-        ChartAxes(plot: plot, hasBaseLine: !isCompact).draw(
-            vertical: [(0, peakLabel)] + (isCompact ? [] : [(plot.rows, "0")]), horizontal: ticks,
-            unit: axis.unit, on: &canvas)
+        if margin == 0 {
+            ChartAxes.drawLabels(ticks, ending: .label(axis.unit), on: &canvas, in: area.lowest(1))
+        } else {
+            ChartAxes(plot: plot, hasBaseLine: !isCompact).draw(
+                vertical: [(0, peakLabel)] + (isCompact ? [] : [(plot.rows, "0")]),
+                horizontal: ticks,
+                unit: axis.unit, on: &canvas)
+        }
         if drawsComparison {
             StepOutline(heights: comparisonBars, peak: peak, barColumns: axis.barColumns)
                 .draw(on: &canvas, in: plot)
@@ -106,8 +113,17 @@ package struct LatencyChart {
         let heading = isCompact ? "" : noun
         canvas.write(heading, column: area.column, row: area.row, style: .label)
         guard hasLimits else { return }
+        drawLimits(
+            on: &canvas, along: axis, over: plot, namesFrom: area.column + heading.columns + 1)
+    }
+
+    /// Draws the challenges' limits, and above the plot their names, from a column on.
+    func drawLimits(
+        on canvas: inout Canvas, along axis: some LatencyAxis, over plot: Rect,
+        namesFrom column: Int
+    ) {
         let marks = ChallengeLimits.all.flatMap { self.marks(for: $0, along: axis, over: plot) }
-        draw(marks, on: &canvas, over: plot, from: area.column + heading.columns + 1)
+        draw(marks, on: &canvas, over: plot, from: column)
     }
 
     /// Returns a count in three cells: `840`, `12k`, `.4M`.
@@ -120,7 +136,8 @@ package struct LatencyChart {
         }
     }
 
-    private func axis(columns: Int) -> any LatencyAxis {
+    /// Returns an axis that covers the latencies and the comparison.
+    func axis(columns: Int) -> any LatencyAxis {
         let both = [latencies, comparison]
         let longest = both.compactMap { $0?.maximum }.max() ?? .zero
         let maximum = growth?.end(covering: longest) ?? longest

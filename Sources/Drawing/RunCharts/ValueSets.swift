@@ -7,6 +7,8 @@ package struct ValueSets {
     struct Entry {
         let ranges: ArraySlice<HeldRange>
         let values: ClosedRange<Int>
+        /// The number of values if the entry has only some of `values`; otherwise nil.
+        fileprivate(set) var gatheredCount: Int?
 
         /// Creates an entry of at least one range.
         init(_ ranges: ArraySlice<HeldRange>) {
@@ -23,6 +25,11 @@ package struct ValueSets {
 
         /// Returns the numbers of the values, or only the last number if `columns` are too few.
         func label(within columns: Int = .max) -> String {
+            if let gatheredCount, gatheredCount < values.count {
+                let words = gatheredCount.grouped("value")
+                return words.columns <= columns ? words : "\(gatheredCount)x"
+            }
+
             let whole = ValueSets.text(of: values)
             return whole.columns <= columns || values.count == 1 ? whole : "…\(values.upperBound)"
         }
@@ -37,6 +44,8 @@ package struct ValueSets {
     package var selected: ValueID?
     /// The value that the map follows, which is not folded either; nil for none.
     package var focus: ValueID?
+    /// The values that only one side of a partition holds, as an entry for each side.
+    private var sideEntries: [Entry] = []
 
     /// The largest number of newest values that are unfolded to fill spare room.
     private static let maxUnfolded = 12
@@ -67,6 +76,7 @@ package struct ValueSets {
     func entries(atMost count: Int) -> [Entry] {
         let shown = shownRanges(filling: count)
         guard shown.count > count else { return shown.indices.map { Entry(shown[$0...$0]) } }
+        if let entries = entriesBySide(of: shown, atMost: count) { return entries }
         guard count > 1 else { return count == 1 ? [Entry(shown[...])] : [] }
         let head = shown[0].holders.count >= liveCount ? 1 : 0
         var singles = shown.count - (count - head - 1)..<shown.count
@@ -144,20 +154,51 @@ package struct ValueSets {
     }
 }
 
-extension [HeldRange] {
-    /// Returns the `count` values that any of `nodes` holds, such as `0-1 3`; nil if they do not
-    /// fit or are not all listed.
-    package func text(heldBy nodes: NodeSet, count: Int, within columns: Int) -> String? {
-        var held: [ClosedRange<Int>] = []
-        for range in self where held.count < columns && !range.holders.intersection(nodes).isEmpty {
-            if let joined = held.last?.joined(with: range.values) {
-                held[held.count - 1] = joined
-            } else {
-                held.append(range.values)
+// MARK: Partitions
+
+extension ValueSets {
+    /// Gathers the values that a partition in two keeps on one side.
+    package mutating func gatherSides(in snapshot: ClusterSnapshot) {
+        let sides = snapshot.sides
+        guard !snapshot.blockedLinks.isEmpty, sides.max() == 1 else { return }
+        let first = NodeSet(sides.indices.filter { sides[$0] == 0 }.map(NodeID.init))
+
+        var groups: [[ValueStates.Entry]] = [[], []]
+        for entry in snapshot.valueStates.incomplete where entry.state.isStranded {
+            let count = entry.holders.intersection(first).count
+            if count == 0 {
+                groups[1].append(entry)
+            } else if count == entry.holders.count {
+                groups[0].append(entry)
             }
         }
-        let text = held.isEmpty ? "none" : held.map(ValueSets.text).joined(separator: " ")
-        return text.count <= columns && held.map(\.count).reduce(0, +) == count ? text : nil
+        sideEntries = groups.compactMap(Entry.init(gathering:))
     }
 
+    /// Returns a row for the values of each side, after the values that all nodes hold and before
+    /// the newest values; nil if there are no sides, or too few rows.
+    private func entriesBySide(of shown: [HeldRange], atMost count: Int) -> [Entry]? {
+        guard end == nil, selected == nil, sideEntries.contains(where: { $0.gatheredCount != nil }),
+            sideEntries.count <= count
+        else { return nil }
+        let hasHead = sideEntries.count < count && shown[0].holders.count >= liveCount
+        let entries = (hasHead ? [Entry(shown[0...0])] : []) + sideEntries
+
+        let last = sideEntries.map(\.values.upperBound).reduce(0, max)
+        let newer = shown.indices.filter { shown[$0].values.lowerBound > last }
+        return entries + newer.suffix(count - entries.count).map { Entry(shown[$0...$0]) }
+    }
+}
+
+extension ValueSets.Entry {
+    /// Creates one entry for values that need not be consecutive; nil if there are none.
+    fileprivate init?(gathering entries: [ValueStates.Entry]) {
+        guard let first = entries.first, let last = entries.last else { return nil }
+        let values = first.value.index...last.value.index
+        // These two sets tell whether a node has all, some or none of the values.
+        let withAll = entries.reduce(first.holders) { $0.intersection($1.holders) }
+        let withAny = entries.reduce(first.holders) { $0.union($1.holders) }
+        self.init([withAll, withAny].map { HeldRange(values: values, holders: $0) }[...])
+        gatheredCount = entries.count > 1 ? entries.count : nil
+    }
 }

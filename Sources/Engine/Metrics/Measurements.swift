@@ -8,33 +8,20 @@ public struct Measurements: Sendable {
     package private(set) var disturbances = Disturbances()
 
     private(set) var faults = FaultLog()
-    private(set) var recovery: PartitionRecovery?
-    var periods = PeriodRule()
+    var periods: PeriodLog
 
     /// The payload size of a value in bytes, in addition to its number.
     private let valueSize: Int
-    private(set) var deliveries = DeliveryLatencies()
+    private var deliveries = DeliveryLatencies()
     private var checker: SetFullChecker
     private var sendRate = SendRate()
-    /// The counts when topology, protocol, network or rate last changed.
-    private var trafficBefore = TrafficCounts()
-    /// The counts since then of messages that only disseminate older values.
-    private var olderTraffic = TrafficCounts()
     /// The redundant copies of the whole run, up to the newest broadcast.
     private var earlierRedundantCount = 0
-    private var since = Instant.zero
-    private var valueCountBefore = 0
     /// The number of the first value accepted since the last change that may be incomplete; all
     /// earlier ones since then are complete.
     private var firstOpenValue = 0
     /// The number of crashes; each may change the records of all values.
     private var crashCount = 0
-    /// An empty histogram. It is exact if the run can be watched.
-    private let noLatencies: LatencyHistogram
-    private var propagation: LatencyHistogram
-    private var stable: LatencyHistogram
-    /// The value with the longest propagation latency.
-    private var slowestComplete: ValueID?
 
     /// Creates measurements for a cluster of `nodeCount` nodes.
     public init(nodeCount: Int) { self.init(nodeCount: nodeCount, keepsHolders: true) }
@@ -43,8 +30,7 @@ public struct Measurements: Sendable {
     /// owner must track which nodes they are.
     init(nodeCount: Int, keepsHolders: Bool, valueSize: Int = 0) {
         self.valueSize = valueSize
-        noLatencies = LatencyHistogram(isExact: keepsHolders)
-        (propagation, stable) = (noLatencies, noLatencies)
+        periods = PeriodLog(isWatched: keepsHolders)
         ledger = SpreadLedger(nodeCount: nodeCount, keepsHolders: keepsHolders)
         checker = SetFullChecker(nodeCount: nodeCount)
     }
@@ -60,19 +46,37 @@ public struct Measurements: Sendable {
 
     /// Returns the statistics at `now` since topology, protocol, network or rate last changed.
     package func statistics(at now: Instant) -> RunFigures {
-        let oldest = ledger.firstIncomplete(from: firstOpenValue)
-        let oldestAge = oldest.map { now - $0.acceptedAt }
+        var statistics = statistics(of: periods.current, openFrom: firstOpenValue, at: now)
+        statistics.traffic = traffic.since(periods.endedTraffic)
+        statistics.sentPerQuarterSecond = sendRate.wholeQuarters(at: now)
+        return statistics
+    }
+
+    /// Returns the statistics at `now` of an earlier period.
+    func statistics(of ended: PeriodLog.Ended, at now: Instant) -> RunFigures {
+        var statistics = statistics(of: ended.period, openFrom: ledger.firstOpen, at: now)
+        statistics.traffic = ended.traffic
+        statistics.sentPerQuarterSecond = ended.sentPerQuarterSecond
+        return statistics
+    }
+
+    /// Returns the statistics of the values of `period`. Those before `firstOpen` are complete.
+    private func statistics(of period: RunPeriod, openFrom firstOpen: Int, at now: Instant)
+        -> RunFigures
+    {
         var statistics = RunFigures(
-            since: since, traffic: traffic.since(trafficBefore).since(olderTraffic),
-            propagation: propagation, stable: stable,
-            oldestIncompleteAge: oldestAge,
-            sentPerQuarterSecond: sendRate.wholeQuarters(at: now))
-        (statistics.deliveries, statistics.nodeCount) = (deliveries.sinceChange, participantCount)
-        statistics.incompleteCount =
-            oldest == nil ? 0 : ledger.incompleteCount(from: firstOpenValue)
-        statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(from: valueCountBefore)
-        statistics.slowestValue =
-            oldestAge ?? .zero > propagation.maximum ?? .zero ? oldest?.value : slowestComplete
+            since: period.start, propagation: period.propagation, stable: period.stable)
+        statistics.deliveries = period.deliveries
+        statistics.nodeCount = participantCount
+        statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(among: period.values)
+        statistics.slowestValue = period.slowest?.value
+
+        let open = period.values.clamped(to: firstOpen..<Int.max)
+        guard let oldest = ledger.firstIncomplete(among: open) else { return statistics }
+        let age = now - oldest.acceptedAt
+        statistics.oldestIncompleteAge = age
+        statistics.incompleteCount = ledger.incompleteCount(among: open)
+        if age > period.slowest?.latency ?? .zero { statistics.slowestValue = oldest.value }
         return statistics
     }
 
@@ -98,7 +102,8 @@ public struct Measurements: Sendable {
                 dueCount -= times.count { crash.start <= $0 && $0 < crash.end }
             }
         }
-        return dueCount > 0 ? min(1, Double(deliveries.dueCount) / Double(dueCount)) : nil
+        let deliveredCount = periods.deliveries.count - deliveries.catchUpCount
+        return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
     }
 
     /// Returns the number of values whose records are not shared with `previous`, an earlier state.
@@ -131,21 +136,36 @@ public struct Measurements: Sendable {
     @inline(__always)
     mutating func record(_ spread: RelayCounts, of value: ValueID, at instant: Instant) {
         traffic.count(spread, of: value, size: valueSize)
-        if value.index < valueCountBefore {
-            olderTraffic.count(spread, of: value, size: valueSize)
-        }
+        periods.attribute(to: value) { [valueSize] in $0.count(spread, of: value, size: valueSize) }
         if spread.sentCount > 0 { sendRate.record(spread.sentCount, at: instant) }
         guard spread.usefulCount > 0 else { return }
-        if crashCount == 0 { deliveries.record(spread.usefulCount, of: value, at: instant) }
+        if crashCount == 0 {
+            let latency = deliveries.latency(of: value, at: instant)
+            periods.recordDeliveries(spread.usefulCount, of: value, after: latency, at: instant)
+        }
         if let latency = ledger.learn(value, count: spread.usefulCount, instant: instant) {
-            complete(value, after: latency)
+            complete(value, after: latency, at: instant)
         }
     }
 
     @inline(__always)
     mutating func noteLearning(of value: ValueID, at node: NodeID, instant: Instant) {
         checker.learn(value, at: node)
-        if crashCount > 0 { deliveries.learn(value, at: node, instant: instant, faults) }
+        if crashCount > 0 { recordDelivery(of: value, to: node, at: instant) }
+    }
+
+    private mutating func recordDelivery(of value: ValueID, to node: NodeID, at instant: Instant) {
+        guard let latency = deliveries.learn(value, at: node, instant: instant, faults) else {
+            return
+        }
+        periods.recordDeliveries(1, of: value, after: latency, at: instant)
+    }
+
+    /// Counts a message in the whole run and in its period.
+    @inline(__always)
+    private mutating func count(_ content: Message.Content, _ add: (inout TrafficCounts) -> Void) {
+        add(&traffic)
+        periods.attribute(content, add)
     }
 
     mutating func countSent(
@@ -154,28 +174,22 @@ public struct Measurements: Sendable {
     ) {
         sendRate.record(at: instant)
         let bytes = content.byteCount(from: source, to: destination, valueSize: valueSize)
-        traffic.countSent(content, bytes: bytes)
-        if isLeftOver(content) { olderTraffic.countSent(content, bytes: bytes) }
+        count(content) { $0.countSent(content, bytes: bytes) }
     }
 
     mutating func countDelivered(_ content: Message.Content) {
         let copies = content.valueCount
-        traffic.serverReceiveCount += 1
-        traffic.deliveredCopies += copies
-        if isLeftOver(content) {
-            olderTraffic.serverReceiveCount += 1
-            olderTraffic.deliveredCopies += copies
+        count(content) {
+            $0.serverReceiveCount += 1
+            $0.deliveredCopies += copies
         }
     }
 
     private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
         disturbances.record(event)
-        if case .cut(let links) = event {
-            let isPartitioned = recovery != nil && recovery?.valueCount == nil
-            if isPartitioned && links.isEmpty { recovery?.valueCount = ledger.valueCount }
-            if !isPartitioned && !links.isEmpty {
-                recovery = PartitionRecovery(usualLatency: propagation.quantile(0.5))
-            }
+        switch event {
+        case .dropped, .cut, .impaired, .nodes: periods.noteFault(at: instant)
+        default: break
         }
         switch event {
         // `crash` records it, since the simulation also calls that directly.
@@ -187,17 +201,13 @@ public struct Measurements: Sendable {
         switch event {
         case .sent, .delivered, .learned: preconditionFailure("`fold` must handle \(event)")
         case .dropped(let message, .cut):
-            traffic.cutCount += 1
-            if isLeftOver(message.content) { olderTraffic.cutCount += 1 }
+            count(message.content) { $0.cutCount += 1 }
         case .dropped(let message, .lost):
-            traffic.lostCount += 1
-            if isLeftOver(message.content) { olderTraffic.lostCount += 1 }
+            count(message.content) { $0.lostCount += 1 }
         case .dropped(let message, .down):
-            traffic.downCount += 1
-            if isLeftOver(message.content) { olderTraffic.downCount += 1 }
+            count(message.content) { $0.downCount += 1 }
         case .duplicated(let message):
-            traffic.duplicateCount += 1
-            if isLeftOver(message.content) { olderTraffic.duplicateCount += 1 }
+            count(message.content) { $0.duplicateCount += 1 }
         case .invoked(let operation):
             invoke(operation, at: instant)
         case .completed(let operation):
@@ -210,27 +220,17 @@ public struct Measurements: Sendable {
             traffic.replyCount += 1
             checker.skip()
         case .changed(let change):
-            if periods.begins(with: change) { resetStatistics(at: instant) }
+            periods.record(change, at: instant, totals: (ledger.valueCount, traffic, sendRate))
+            firstOpenValue = max(firstOpenValue, periods.firstValue)
+        case .cut(let links):
+            periods.recordCut(of: links, at: instant, valueCount: ledger.valueCount)
         case .nodes(let nodes, .killed):
             crash(nodes, at: instant)
         case .nodes(let nodes, .restarted):
             ledger.restart(nodes)
-            firstOpenValue = valueCountBefore
-        case .nodes, .believed, .cut, .impaired, .entered:
+            firstOpenValue = periods.firstValue
+        case .nodes, .believed, .impaired, .entered:
             break
-        }
-    }
-
-    /// True if a message only disseminates values accepted before the last change. Such messages
-    /// are also counted in `olderTraffic`.
-    @inline(__always)
-    private func isLeftOver(_ message: Message.Content) -> Bool {
-        guard valueCountBefore > 0 else { return false }
-        return switch message.payload {
-        case .one(let value): value.index < valueCountBefore
-        case .batch(let values):
-            !values.isEmpty && values.allSatisfy { $0.index < valueCountBefore }
-        default: false
         }
     }
 
@@ -251,12 +251,12 @@ public struct Measurements: Sendable {
     ) {
         if source != nil {
             traffic.usefulCopies += 1
-            if value.index < valueCountBefore { olderTraffic.usefulCopies += 1 }
+            periods.attribute(to: value) { $0.usefulCopies += 1 }
         }
         checker.learn(value, at: node)
-        deliveries.learn(value, at: node, instant: instant, faults)
+        recordDelivery(of: value, to: node, at: instant)
         if let latency = ledger.learn(value, at: node, instant: instant) {
-            complete(value, after: latency)
+            complete(value, after: latency, at: instant)
         }
     }
 
@@ -267,41 +267,27 @@ public struct Measurements: Sendable {
         crashCount += 1
         faults.record(.nodes(nodes, .killed), at: instant)
         disturbances.hasFaults = true
+        periods.noteFault(at: instant)
         for node in nodes {
             deliveries.crash(node, holding: holdings?.values(at: node) ?? ledger.values(at: node))
         }
         checker.crash(nodes, holders: holdings?.holders ?? ledger.holders)
         for (value, latency) in ledger.crash(nodes, at: instant, holdings) {
-            complete(value, after: latency)
+            complete(value, after: latency, at: instant)
         }
     }
 
-    private mutating func complete(_ value: ValueID, after latency: TimeSpan) {
+    private mutating func complete(_ value: ValueID, after latency: TimeSpan, at instant: Instant) {
         while firstOpenValue < ledger.valueCount, ledger.isComplete(ValueID(firstOpenValue)) {
             firstOpenValue += 1
         }
-        if recovery != nil, case let start = ledger.spread(of: value).acceptedAt {
-            recovery?.complete(value, acceptedAt: start, after: latency)
-        }
-        if slowestComplete == nil || latency > propagation.maximum ?? .zero {
-            slowestComplete = value
-        }
-        propagation.record(latency)
-        // Maelstrom's report rounds down to whole milliseconds.
-        stable.record(.milliseconds(checker.stableLatency(ofComplete: value).microseconds / 1_000))
-    }
 
-    /// Resets the statistics after a change. The messages of earlier values are excluded, but
-    /// a latency counts in the period in which it ends.
-    private mutating func resetStatistics(at instant: Instant) {
-        trafficBefore = traffic
-        deliveries.reset()
-        since = instant
-        olderTraffic = TrafficCounts()
-        valueCountBefore = ledger.valueCount
-        firstOpenValue = ledger.valueCount
-        (propagation, stable) = (noLatencies, noLatencies)
-        slowestComplete = nil
+        // Maelstrom's report rounds down to whole milliseconds.
+        let stable = TimeSpan.milliseconds(
+            checker.stableLatency(ofComplete: value).microseconds / 1_000)
+        periods.record(
+            RunPeriod.Completion(value: value, latency: latency), stableLatency: stable, at: instant
+        )
     }
 }
 
@@ -314,7 +300,7 @@ public struct RunFigures: Hashable, Sendable {
     /// older values.
     public var traffic = TrafficCounts()
     /// The times from accepting a value until every live node held it for the first time, for each
-    /// value that has got that far since then.
+    /// value accepted since then that has got that far.
     public var propagation = LatencyHistogram()
     /// The times from accepting a value until each other node had it.
     package var deliveries = LatencyHistogram()

@@ -1,18 +1,33 @@
-/// The progress of a cluster after its latest partition.
+/// The values before and since the latest partition, and their progress after it has healed.
 package struct PartitionRecovery: Hashable, Sendable {
-    /// The median propagation latency before the partition; nil if no value was complete.
-    package let usualLatency: TimeSpan?
+    /// The values from the last change of settings up to the partition.
+    package internal(set) var before: RunPeriod
+    /// The values since the start of the partition, including those after its end.
+    package internal(set) var since: RunPeriod
     /// The number of values at the end of the partition; nil while it lasts.
-    package var valueCount: Int?
+    package internal(set) var valueCount: Int?
     /// The time at which the latest of those values became complete, if that was after the end.
     package private(set) var latestCompletion: Instant?
-    /// The slowest of the values that became complete after the end, and its latency.
-    package private(set) var slowestValue: ValueID?
-    package private(set) var longestLatency = TimeSpan.zero
+    /// The slowest of the values that became complete after the end.
+    package private(set) var slowest: RunPeriod.Completion?
 
-    mutating func complete(_ value: ValueID, acceptedAt: Instant, after latency: TimeSpan) {
-        guard value.index < valueCount ?? 0 else { return }
-        latestCompletion = max(latestCompletion ?? .zero, acceptedAt + latency)
-        if latency > longestLatency { (slowestValue, longestLatency) = (value, latency) }
+    /// Divides `period` at a partition that begins when the run has `valueCount` values.
+    init(dividing period: RunPeriod, at instant: Instant, valueCount: Int) {
+        before = period
+        before.end(valueCount: valueCount)
+        since = RunPeriod(
+            of: period.scenario, start: instant, firstValue: valueCount, isExact: true)
+    }
+
+    /// Changes the period of `value`, unless the value is older than both periods.
+    mutating func updatePeriod(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
+        if before.values.contains(value.index) { update(&before) }
+        if since.values.contains(value.index) { update(&since) }
+    }
+
+    mutating func record(_ completion: RunPeriod.Completion, at instant: Instant) {
+        guard completion.value.index < valueCount ?? 0 else { return }
+        latestCompletion = instant
+        if completion.latency > slowest?.latency ?? .zero { slowest = completion }
     }
 }

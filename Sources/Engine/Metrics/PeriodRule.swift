@@ -2,12 +2,16 @@
 ///
 /// Adding anti-entropy to a protocol does not: a partition switches it on, and the cost of that
 /// partition belongs beside the latencies before it.
-struct PeriodRule: Sendable {
+package struct PeriodRule: Sendable {
     /// The protocol in force; nil if it is not known.
     var broadcastProtocol: BroadcastProtocol?
 
+    package init(broadcastProtocol: BroadcastProtocol? = nil) {
+        self.broadcastProtocol = broadcastProtocol
+    }
+
     /// Records `change`, and returns true if a new period begins with it.
-    mutating func begins(with change: LiveChange) -> Bool {
+    package mutating func begins(with change: LiveChange) -> Bool {
         switch change {
         case .nemesis: return false
         case .overlay, .network, .rate: return true

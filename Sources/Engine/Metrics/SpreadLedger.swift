@@ -166,10 +166,10 @@ extension SpreadLedger {
         return entry.latency.map { entry.acceptedAt + $0 <= end } ?? false
     }
 
-    /// Returns the number of accepted values, from number `start` on; nil if all nodes are live.
-    func countIfAnyNodeIsDown(from start: Int) -> Int? {
+    /// Returns the number of accepted `values`; nil if all nodes are live.
+    func countIfAnyNodeIsDown(among values: Range<Int>) -> Int? {
         guard liveCount < nodeCount else { return nil }
-        return (min(start, entries.count)..<entries.count).count { entries[$0].origin != nil }
+        return values.clamped(to: 0..<entries.count).count { entries[$0].origin != nil }
     }
 
     /// The latencies of all values that every live node has held at some time, ascending.
@@ -230,14 +230,14 @@ extension SpreadLedger {
             holders: entry.holders)
     }
 
-    /// Returns the number of accepted values, from number `start` on, that some live node lacks.
-    func incompleteCount(from start: Int) -> Int {
-        (min(start, entries.count)..<entries.count).count(where: isIncomplete)
+    /// Returns the number of accepted `values` that some live node lacks.
+    func incompleteCount(among values: Range<Int>) -> Int {
+        values.clamped(to: 0..<entries.count).count(where: isIncomplete)
     }
 
-    /// Returns the first accepted value, from number `start` on, that some live node lacks.
-    func firstIncomplete(from start: Int) -> (value: ValueID, acceptedAt: Instant)? {
-        (min(start, entries.count)..<entries.count).first(where: isIncomplete)
+    /// Returns the first of the accepted `values` that some live node lacks.
+    func firstIncomplete(among values: Range<Int>) -> (value: ValueID, acceptedAt: Instant)? {
+        values.clamped(to: 0..<entries.count).first(where: isIncomplete)
             .map { (ValueID($0), entries[$0].acceptedAt) }
     }
 

@@ -8,7 +8,7 @@ package struct ValueStates: Hashable, Sendable {
         package let holders: NodeSet
         package var state: ValueState
         /// The nodes to which a message is bringing it.
-        var receivers = NodeSet()
+        package internal(set) var receivers = NodeSet()
 
         package init(_ value: ValueID, holders: NodeSet, state: ValueState = .unknown) {
             self.value = value
@@ -50,6 +50,13 @@ package struct ValueStates: Hashable, Sendable {
             parts[part].intersection(entry.holders.union(entry.receivers)).isEmpty
         else { return entry.state }
         return .blocked(by: obstacles[part])
+    }
+
+    /// Returns the number of live nodes that faults keep from a value, which may still be spreading
+    /// among the others.
+    package func blockedCount(of entry: Entry) -> Int {
+        let reached = entry.holders.union(entry.receivers)
+        return parts.reduce(0) { $0 + ($1.intersection(reached).isEmpty ? $1.count : 0) }
     }
 
     /// Returns the values that a live node lacks, ascending.

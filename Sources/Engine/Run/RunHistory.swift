@@ -56,6 +56,8 @@ public struct RunHistory: Sendable {
     public private(set) var entries: [Entry] = []
     /// The number of commands carried out in `run`.
     private var commandCount = 0
+    /// Those commands.
+    package var appliedEntries: ArraySlice<Entry> { entries.prefix(commandCount) }
     /// The checkpoints in order of time; the first one is the start.
     private var checkpoints: [Checkpoint]
     /// The minimum simulated time between checkpoints.

@@ -86,9 +86,9 @@ public struct RunReport: Sendable {
         isPartial = phase != .finished
         duration = now.sinceStart
         traffic = measurements.traffic
-        deliveries = measurements.deliveries.all
+        deliveries = measurements.periods.deliveries
         self.workload = workload ?? measurements.workload
-        missingCount = ledger.incompleteCount(from: 0)
+        missingCount = ledger.incompleteCount(among: 0..<Int.max)
         let latencies = ledger.latencies
         let judgedCount = scenario.judgesLiveNodes ? max(1, ledger.liveCount) : ledger.nodeCount
         propagation = Propagation(

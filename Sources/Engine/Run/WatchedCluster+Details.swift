@@ -16,12 +16,14 @@ extension WatchedCluster {
         let ledger = measurements.ledger
         // The last nodes to learn a value forward it with their next batch.
         let end = now - (current.broadcastProtocol.batching.interval ?? .zero)
+        let isCut = measurements.faults.cuts.last?.period.end == .distantFuture
         var cost = watchLog.costs.mean(
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished
         ) { value in
-            ledger.hasArrived(value, from: start, by: end).map {
-                $0 || states.state(of: value).hasStopped
-            }
+            // A value that a fault holds up keeps costing messages, which must not be left out.
+            let state = states.state(of: value)
+            let isHeldUp = state.isStranded || (state == .unknown && isCut)
+            return ledger.hasArrived(value, from: start, by: end).map { $0 || isHeldUp }
         }
         if phase == .operating, !current.workload.isConcurrent, traffic.broadcastCount > 1 {
             let count = max(0, traffic.redundantCopies - measurements.newestRedundantCount)

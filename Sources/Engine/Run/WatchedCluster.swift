@@ -19,8 +19,6 @@ protocol WatchedCluster: Sendable {
     /// Entry i holds the nodes that node i sends to.
     var neighbors: [[NodeID]] { get }
     var valueStates: ValueStates { get }
-    /// The recorded stretches before the latest change, oldest first.
-    var previousStretches: [WatchedRun.Stretch] { get }
 
     /// Runs the next event. Returns false if there is none at `limit` or before.
     mutating func step(until limit: Instant) -> Bool
@@ -43,7 +41,6 @@ extension SimulatedCluster: WatchedCluster {
     var measurements: Measurements { simulation.measurements }
     var watchLog: WatchLog { simulation.watchLog }
     var neighbors: [[NodeID]] { simulation.neighborLists }
-    var previousStretches: [WatchedRun.Stretch] { [] }
     var valueStates: ValueStates { valueStates(inFlight: nil) }
 
     func spread(of value: ValueID) -> ValueSpread {

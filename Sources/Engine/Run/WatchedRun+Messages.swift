@@ -51,7 +51,7 @@ extension WatchedRun {
     package var faultLog: FaultLog { cluster.measurements.faults }
 
     /// Nil if no link was ever cut.
-    package var recovery: PartitionRecovery? { cluster.measurements.recovery }
+    package var recovery: PartitionRecovery? { cluster.measurements.periods.recovery }
 
     /// Returns the present or the latest busy period of a node's uplink.
     package func uplink(of node: NodeID) -> Uplink {

@@ -40,13 +40,11 @@ public struct WatchedRun: Sendable {
         public let scenario: Scenario
         /// The end of the stretch. Its start is `figures.since`.
         public let end: Instant
-        /// The statistics at the end of the stretch, as in a snapshot.
+        /// The statistics of its values, including what arrived or was sent after its end.
         package let statistics: RunFigures
     }
 
     private(set) var cluster: any WatchedCluster
-    /// The stretches before the latest change, oldest first.
-    private var previousStretches: [Stretch] = []
 
     /// Creates a cluster at the start of `scenario`.
     public init(_ scenario: Scenario) {
@@ -145,32 +143,7 @@ public struct WatchedRun: Sendable {
     /// Carries out a command at once; does nothing if the run is over.
     @_disfavoredOverload
     package mutating func apply(_ command: LiveCommand) {
-        if case .change(let change) = command, phase != .finished {
-            previousStretches.end(with: change, stretch)
-        }
         cluster.apply(command)
-    }
-
-    /// The stretch since the latest change.
-    private var stretch: Stretch {
-        Stretch(
-            scenario: currentScenario, end: now, statistics: cluster.statistics)
-    }
-
-    /// The run so far in stretches, oldest first.
-    public var stretches: [Stretch] { previousStretches + cluster.previousStretches + [stretch] }
-
-    /// The latest stretch in which values were delivered under another topology, protocol or
-    /// network; nil if there is none.
-    package var previousStretch: Stretch? {
-        let present = currentScenario
-        return (previousStretches + cluster.previousStretches).last { stretch in
-            let past = stretch.scenario
-            let isSame =
-                past.overlay == present.overlay && past.network == present.network
-                && past.broadcastProtocol == present.broadcastProtocol
-            return !isSame && stretch.statistics.deliveries.count > 0
-        }
     }
 
     /// The report on the run so far.
@@ -194,38 +167,6 @@ public struct WatchedRun: Sendable {
     /// Returns the visible state of the cluster, with the spread of the `newest` values.
     public func snapshot(newest: Int) -> ClusterSnapshot {
         cluster.snapshot(newest: newest)
-    }
-
-    /// Returns the time that a single value takes from `origin` to every node of `scenario`,
-    /// without faults or anti-entropy. Nil if that is more than 30 s, or takes too many events to
-    /// simulate during a key press.
-    package static func baselineLatency(
-        in scenario: Scenario, from origin: NodeID
-    ) -> TimeSpan? {
-        let size = scenario.workload.valueSize
-        var scenario = scenario
-        scenario.workload = Workload()
-        scenario.workload.valueSize = size
-        (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
-        (scenario.nemesis, scenario.faults, scenario.network.loss) = (Nemesis(), [], 0)
-        if !scenario.broadcastProtocol.rule.sendsNothing {
-            scenario.broadcastProtocol.antiEntropy = nil
-        }
-        var run = WatchedRun(scenario)
-        run.apply(.broadcast(at: origin))
-        var stepsLeft = 5_000_000
-        while run.now < .zero + .seconds(30) {
-            let next = run.now + .milliseconds(100)
-            while stepsLeft > 0, run.step(until: next) { stepsLeft -= 1 }
-            guard stepsLeft > 0 else { return nil }
-            run.run(until: next)
-            if let path = run.arrivals(of: ValueID(0)), let last = path.arrivals.last,
-                path.arrivals.count >= scenario.nodeCount
-            {
-                return last.at - path.acceptedAt
-            }
-        }
-        return nil
     }
 
     /// The number of times that a node has learned a value, from a client or another node.
@@ -294,15 +235,5 @@ public struct WatchedRun: Sendable {
         arrivals?.messageCount = cluster.watchLog.costs.carrierCount(of: value)
         arrivals?.redundantCounts = cluster.watchLog.redundancy[value]
         return arrivals
-    }
-}
-
-extension [WatchedRun.Stretch] {
-    /// Adds `stretch`, if `change` ends it.
-    mutating func end(with change: LiveChange, _ stretch: WatchedRun.Stretch) {
-        var periods = PeriodRule(broadcastProtocol: stretch.scenario.broadcastProtocol)
-        guard periods.begins(with: change) else { return }
-        // Several changes may come at the same time.
-        if stretch.end > stretch.statistics.since { append(stretch) }
     }
 }

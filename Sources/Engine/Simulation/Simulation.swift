@@ -154,8 +154,8 @@ struct Simulation: Sendable {
         pacer = isLive ? nil : ValuePacer(scenario)
         faultRandom = RandomStream(seed: scenario.seed, purpose: .faults)
         timelines = NemesisTimeline.timelines(of: scenario.nemesis)
-        measurements.periods.broadcastProtocol = scenario.broadcastProtocol
-        watchLog.periods = measurements.periods
+        measurements.periods.begin(scenario)
+        watchLog.periods = PeriodRule(broadcastProtocol: scenario.broadcastProtocol)
         buildLinks()
     }
 

@@ -11,7 +11,9 @@ extension Scenario {
 
     /// The warnings about settings that do not take effect as given.
     package var settingWarnings: [String] {
-        [broadcastProtocol.traits.adjustment?(broadcastProtocol.rule)].compactMap(\.self)
+        let isolations = faults.filter { $0.share == nil }.map { $0.fault.isolationNote(in: self) }
+        return ([broadcastProtocol.traits.adjustment?(broadcastProtocol.rule)] + isolations)
+            .compactMap(\.self)
     }
 
     /// The warnings about the topology's file, its edits, and a graph that is not connected.

@@ -62,7 +62,19 @@ extension Scenario {
         return origin.map { .broadcast(at: $0) } ?? broadcastInTheMiddle
     }
 
-    /// The same at the node with the middle number, whatever the faults. Without clients, a
+    /// The broadcast that starts a new run on the dashboard. A flood of one value at a time starts
+    /// in the corner of a grid, because the middle is the grid's best case.
+    ///
+    /// A `--do` line keeps the `firstBroadcast` unless it names another origin.
+    package var openingBroadcast: LiveCommand? {
+        let isPlainGrid = overlay == .grid && broadcastProtocol.rule.floods && faults.isEmpty
+        guard firstBroadcast != nil, isPlainGrid, workload.rest != nil else {
+            return firstBroadcast
+        }
+        return .broadcast(at: NodeID(0))
+    }
+
+    /// The `firstBroadcast` at the middle node, whatever the faults. Without clients, a
     /// protocol file that ignores values gets none.
     var broadcastInTheMiddle: LiveCommand? {
         let isIgnored =

@@ -25,16 +25,19 @@ extension Session {
             + (commands.isEmpty ? [] : ["--do", commands.joined(separator: " ")])
     }
 
-    /// The commands and the end with their times, without the first broadcast of an endless run;
-    /// nil if that is missing.
+    /// The commands and the end with their times. Of the first broadcast of an endless run, only an
+    /// unusual origin is given. Nil if that broadcast is missing.
     package var timedLines: [String]? {
         var commands = zip(entries, lines).map { "\($1)@\($0.moment.instant.inSeconds)" }
         if let first = scenario.firstBroadcast {
             // The scenes of a lesson begin in another way.
-            guard let entry = entries.first, entry.liveCommand == first,
+            guard let entry = entries.first, case .broadcast(let origin) = entry.liveCommand,
                 entry.moment.instant == .zero
             else { return nil }
             commands.removeFirst()
+            if entry.liveCommand != first {
+                commands.insert("\(Self.originPrefix)\(origin)", at: 0)
+            }
         }
         return commands + (end.map { ["end@\($0.instant.inSeconds)"] } ?? [])
     }
@@ -67,6 +70,38 @@ extension Session {
 
     /// The word before the first command that lifts the time limit of a preset.
     private static let endless = "endless"
+    /// The start of the word after that, which names the node of the first broadcast: `origin=n0`.
+    private static let originPrefix = "origin="
+
+    /// Returns the node that a word such as `origin=n0` names; nil for any other kind of word.
+    private static func origin(named word: String, in scenario: Scenario) throws -> NodeID? {
+        guard word.hasPrefix(originPrefix) else { return nil }
+        guard scenario.firstBroadcast != nil else {
+            throw ValidationError(
+                "'\(word)' needs a run that begins with a value: write 'broadcast n0@0' instead")
+        }
+
+        let name = word.dropFirst(originPrefix.count)
+        guard name.first == "n", let index = Int(digits: name.dropFirst()),
+            index < scenario.nodeCount
+        else {
+            throw ValidationError(
+                "'\(word)' must name a node from n0 to n\(scenario.nodeCount - 1), such as origin=n0"
+            )
+        }
+        return NodeID(index)
+    }
+
+    /// Returns the broadcast that starts an endless run at `origin` or, if that is nil, at the
+    /// usual node. `isEarlier` is true for a line that an earlier version may have printed.
+    private static func opening(of scenario: Scenario, at origin: NodeID?, isEarlier: Bool)
+        -> [RunHistory.Entry]
+    {
+        guard var command = isEarlier ? scenario.broadcastInTheMiddle : scenario.firstBroadcast
+        else { return [] }
+        if let origin, origin.index < scenario.nodeCount { command = .broadcast(at: origin) }
+        return [RunHistory.Entry(moment: .start, command: command)]
+    }
 
     /// Creates a session of `scenario` from the text of `--do`. Without an `end`, the session is
     /// open-ended.
@@ -84,6 +119,9 @@ extension Session {
             scenario.workload.timeLimit = nil
             words.removeFirst()
         }
+        let origin = try words.first.flatMap { try Self.origin(named: $0.text, in: scenario) }
+        if origin != nil { words.removeFirst() }
+
         let series = try TimedText.series(words.text)
         let hasNewOptions =
             Setting.sinceEngine4.contains(where: given.contains)
@@ -95,11 +133,7 @@ extension Session {
             scenario.broadcastProtocol = scenario.broadcastProtocol.withoutProbes
         }
         if engine.hasLegacyMemberlist && !hasNewOptions { scenario.makeLegacy() }
-        let opening = { (scenario: Scenario) in
-            [isEarlier ? scenario.broadcastInTheMiddle : scenario.firstBroadcast]
-                .compactMap(\.self).map { RunHistory.Entry(moment: .start, command: $0) }
-        }
-        var entries = opening(scenario)
+        var entries = Self.opening(of: scenario, at: origin, isEarlier: isEarlier)
         var end: WatchedRun.Moment?
         var live = scenario
         var last = Instant.zero
@@ -127,7 +161,7 @@ extension Session {
                 resized.nodeCount != live.nodeCount
             {
                 (scenario, live) = (resized, resized)
-                entries = opening(scenario)
+                entries = Self.opening(of: scenario, at: origin, isEarlier: isEarlier)
                 continue
             }
             for typed in try LiveCommand.commands(with: effect, of: line, over: live) {

@@ -34,6 +34,11 @@ package struct Session: Hashable {
         self.engine = engine
     }
 
+    /// The `remark`, and a note on a command that may not do what was meant.
+    package var notes: [String] {
+        [remark, entries.map(\.liveCommand).isolationNote(in: scenario)].compactMap(\.self)
+    }
+
     /// A warning that the run may differ from the one that was saved; otherwise nil.
     package var remark: String? {
         if hasChangedProtocol, let file = scenario.protocolFile {

@@ -106,7 +106,7 @@ struct RunCommand: ParsableCommand {
 
     func run() throws {
         if session == nil { Scenario.announce(options.given.warnings(in: [scenario])) }
-        if let remark = session?.remark { StandardError.writeLine("gossip-lab: \(remark)") }
+        for note in session?.notes ?? [] { StandardError.writeLine("gossip-lab: \(note)") }
         if options.given.contains("topology") {
             Scenario.announceUnusedTopology(in: [scenario])
         }

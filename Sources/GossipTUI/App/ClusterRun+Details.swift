@@ -48,9 +48,6 @@ extension ClusterRun {
         details.previousCut = details.arrivals.map(cut) ?? .none
         details.membership = run.membership
         details.heldRanges = run.heldRanges(limit: ValuesBrowser.maxDepth)
-        details.previousLatencies = run.previousStretch.flatMap {
-            LatencyComparison($0, before: run.currentScenario)
-        }
         details.earlierRun = replaced.map { previous, statistics, fork in
             EarlierRun(
                 fork: fork, end: previous.now, statistics: statistics,

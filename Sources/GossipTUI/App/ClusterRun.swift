@@ -24,6 +24,13 @@ struct ClusterRun: Sendable {
     /// The times at which a race has started values.
     private var raceTimes: Set<Instant> = []
 
+    /// The last period of the run that this run replaced, to get another topology or other batches.
+    @Indirect private(set) var predecessor: ComparedPeriod?
+    /// The change whose comparison the user has closed.
+    var closedChange: LatestChange.ID?
+    /// The commands that real nodes were given. Their history has only the effects.
+    private var sentCommands: [RunHistory.Entry] = []
+
     /// Starts a scene of the lesson.
     init(_ scene: Chapter.Scene) {
         history = RunHistory(scene.scenario)
@@ -33,7 +40,7 @@ struct ClusterRun: Sendable {
     /// Starts a scenario.
     init(_ scenario: Scenario) {
         history = RunHistory(scenario)
-        if let broadcast = scenario.firstBroadcast { history.apply(broadcast) }
+        if let broadcast = scenario.openingBroadcast { history.apply(broadcast) }
     }
 
     /// Restores a saved session at its end.
@@ -53,8 +60,16 @@ struct ClusterRun: Sendable {
         if let nodes { return ClusterRun(nodes.restarted(as: scenario)) }
         var previous = self.scenario
         previous.seed = scenario.seed
-        guard !cues.isEmpty, previous == scenario else { return ClusterRun(scenario) }
-        return ClusterRun(Chapter.Scene(name: "", scenario: scenario, cues: cues))
+        if !cues.isEmpty, previous == scenario {
+            return ClusterRun(Chapter.Scene(name: "", scenario: scenario, cues: cues))
+        }
+
+        var next = ClusterRun(scenario)
+        let isVariation =
+            previous.overlay.unseeded != scenario.overlay.unseeded
+            || previous.broadcastProtocol.batching != scenario.broadcastProtocol.batching
+        if isVariation { next.predecessor = finalPeriod }
+        return next
     }
 
     /// The file that defines the protocol at the start; nil for a built-in protocol.
@@ -201,13 +216,22 @@ struct ClusterRun: Sendable {
     }
 
     /// True if the user has given a command.
-    var hasUserCommands: Bool {
-        let first = scenario.firstBroadcast
-        return history.entries.contains { entry in
-            !(entry.moment.instant == .zero && entry.liveCommand == first)
-                && !raceTimes.contains(entry.moment.instant)
-                && !cues.contains { $0.isApplied(by: entry) }
+    var hasUserCommands: Bool { history.entries.contains(where: isByUser) }
+
+    /// Returns false for the first broadcast, and for the commands of a race or a scene.
+    func isByUser(_ entry: RunHistory.Entry) -> Bool {
+        if case .broadcast = entry.liveCommand, entry.moment.instant == .zero,
+            entry == history.entries.first, history.run.scenario.firstBroadcast != nil
+        {
+            return false
         }
+        return !raceTimes.contains(entry.moment.instant)
+            && !cues.contains { $0.isApplied(by: entry) }
+    }
+
+    /// The commands up to the moment shown.
+    var pastCommands: ArraySlice<RunHistory.Entry> {
+        nodes == nil ? history.appliedEntries : sentCommands.prefix { $0.moment.instant <= now }
     }
 
     /// Runs to the next event of this kind, to `limit` or to the next cue; true if the event
@@ -282,6 +306,7 @@ struct ClusterRun: Sendable {
     mutating func apply(_ command: LiveCommand) -> Bool {
         if let nodes {
             nodes.apply(command)
+            sentCommands.append(RunHistory.Entry(moment: history.run.moment, command: command))
             return false
         }
         unfinished = nil

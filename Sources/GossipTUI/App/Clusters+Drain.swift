@@ -12,28 +12,49 @@ extension Clusters {
     /// the rest of the run. Returns nil if the cluster cannot be drained.
     mutating func drain() -> (resumption: [LiveCommand], isFork: Bool)? {
         settle()
-        var snapshot = first.snapshot(columns: 0)
-        let (workload, spreading) = (
-            snapshot.scenario.workload, snapshot.scenario.broadcastProtocol
-        )
-        guard !spreading.repairsLosses, spreading.traits.goal == nil, !snapshot.ignoresLinks,
-            !snapshot.valueStates.incomplete.isEmpty
+        let snapshot = first.snapshot(columns: 0)
+        let workload = snapshot.scenario.workload
+        let spreading = snapshot.scenario.broadcastProtocol
+        // Anti-entropy would repair an interrupted flood, but only seconds later.
+        let dependsOnLinks = spreading.rule.floods || !spreading.repairsLosses
+        guard dependsOnLinks, spreading.traits.goal == nil, !snapshot.ignoresLinks,
+            !snapshot.valueStates.incomplete.isEmpty || awaitsRequest(in: snapshot)
         else { return ([], false) }
         guard snapshot.scenario.nodeCount <= Self.drainLimit.nodeCount else {
             return snapshot.isSpreading ? nil : ([], false)
         }
         // Clients that send one value at a time wait anyway, and a rate would end an interval.
-        let stopsClients = !workload.isPaced && workload.rate > 0
-        let isFork = stopsClients && apply(.change(.rate(0)))
-        let step = max(.milliseconds(1), min(.milliseconds(50), workload.rest ?? .seconds(1)))
-        for _ in 0..<Self.drainLimit.stepCount where !isOver {
-            advance(to: now + step)
-            snapshot = first.snapshot(columns: 0)
-            if snapshot.isSpreading { continue }
-            if isOver || snapshot.waitsForPausedNode { break }
-            return (stopsClients ? [.change(.rate(workload.rate))] : [], isFork)
+        guard !workload.isPaced, workload.rate > 0 else {
+            return waitForValues(stepLimit: Self.drainLimit.stepCount) ? ([], false) : nil
         }
-        return nil
+        // A light load soon has a gap, which saves two commands in a shared line.
+        var patient = self
+        if workload.valueRate <= 1, first.history.isLive, patient.waitForValues(stepLimit: 40) {
+            self = patient
+            return ([], false)
+        }
+
+        let isFork = apply(.change(.rate(0)))
+        return waitForValues(stepLimit: Self.drainLimit.stepCount)
+            ? ([.change(.rate(workload.rate))], isFork) : nil
+    }
+
+    /// Runs in steps of up to 50 ms until no value is spreading. Returns false if that fails.
+    private mutating func waitForValues(stepLimit: Int) -> Bool {
+        let step = max(
+            .milliseconds(1), min(.milliseconds(50), first.scenario.workload.rest ?? .seconds(1)))
+        for _ in 0..<stepLimit where !isOver {
+            advance(to: now + step)
+            let snapshot = first.snapshot(columns: 0)
+            if snapshot.isSpreading || awaitsRequest(in: snapshot) { continue }
+            return !isOver && !snapshot.waitsForPausedNode
+        }
+        return false
+    }
+
+    /// Returns true if a request is about to reach its node. A stopped node may never take it.
+    private func awaitsRequest(in snapshot: ClusterSnapshot) -> Bool {
+        first.history.run.hasOpenRequests && snapshot.nodeStates.allSatisfy { $0 == .running }
     }
 }
 

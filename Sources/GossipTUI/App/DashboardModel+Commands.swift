@@ -8,13 +8,9 @@ extension DashboardModel {
     mutating func apply(_ commands: [LiveCommand]) {
         state.mode.behavior.noteCommand(in: &state)
         clusters.reachRoundTime(of: state)
-        state.closedChange = nil
         var commands = commands
         var isFork = startAntiEntropy(for: &commands)
-        // A paused picture stays where it is for a link that is only added.
-        if commands.changeTopology, state.isSingleSimulation,
-            state.playback != .paused || !onlyAddLinks(commands)
-        {
+        if needsDrain(before: commands) {
             var drained = clusters
             if let result = drained.drain() {
                 clusters = drained
@@ -24,12 +20,32 @@ extension DashboardModel {
         }
         let previous = clusters.first.snapshot(columns: state.columns)
         for command in commands where clusters.apply(command) { isFork = true }
-        giveFeedback(on: commands, after: previous)
+        demonstrate(commands, after: previous)
+        if let note = commands.isolationNote(in: previous.scenario) {
+            showNotice(
+                [state.notice, note].compactMap(\.self).joined(separator: "; "),
+                for: Self.longNoticeDuration)
+        }
+
         guard isFork else { return }
         state.sessionEnd = nil
         state.notice? +=
             clusters.rivals.isEmpty
             ? "; the earlier run stays in the charts" : "; later events are gone"
+    }
+
+    /// Returns true if the values in flight should arrive before `commands` take effect.
+    private func needsDrain(before commands: [LiveCommand]) -> Bool {
+        guard state.isSingleSimulation else { return false }
+        // A paused picture stays where it is for a link that is only added.
+        if commands.changeTopology { return state.playback != .paused || !onlyAddLinks(commands) }
+
+        // Batches lose nothing, but a value that met both intervals would be typical of neither.
+        let present = clusters.first.scenario
+        var changed = present
+        for case .change(let change) in commands { change.apply(to: &changed) }
+        return changed.broadcastProtocol.batching != present.broadcastProtocol.batching
+            && present.workload.isPaced && state.playback != .paused && demonstratesCommands
     }
 
     /// Returns true if the topology of `commands` has all links of the present topology.

@@ -12,7 +12,7 @@ extension DashboardModel {
         guard new.edits != old.edits || new.unseeded != old.unseeded else { return }
         updateState()
         guard new.base.unseeded == old.base.unseeded else {
-            if demonstratesCommands { demonstrateComparison() }
+            if demonstratesCommands { demonstrateTopology() }
             return
         }
         let origin = previous.snapshot.spread(of: previous.shownValue)?.origin

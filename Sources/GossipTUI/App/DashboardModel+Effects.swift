@@ -68,6 +68,7 @@ extension DashboardModel {
         case .commands(let commands): apply(commands)
         case .message(let effect): execute(effect, from: previous)
         case .hideEarlierRun: clusters.first.hideEarlierRun()
+        case .closeComparison(let change): clusters.first.closedChange = change
         case .restart(let scenario): restart(as: scenario, after: previous)
         case .start(let scenes): clusters = Clusters(scenes)
         case .replay(let files): if !replay(with: files) { state.notice = nil }

@@ -80,6 +80,8 @@ extension DashboardModel {
         }
         guard let replayed else { return false }
         (clusters, pace) = (replayed, SpeedMeter())
+        // The run before the new code is the comparison now.
+        if let change = state.latestChange.comparison?.id { clusters.first.closedChange = change }
         state.noteReplay(with: files)
         return true
     }

@@ -72,7 +72,8 @@ extension DashboardModel {
         case .message(.alter(let command)):
             let move = try byLink(command)
             return .move { try $0.attempt($1, applying: .message(move)) }
-        case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .start, .replay,
+        case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
+            .start, .replay,
             .endRace,
             .openLesson, .showMinimalRun, .popRun, .export, .saveTopology:
             return nil

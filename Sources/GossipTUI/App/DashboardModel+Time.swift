@@ -140,7 +140,9 @@ extension DashboardModel {
         }
         if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
             readingEnd = clock.now + readingTime
-            if let notice = stop.notice { showNotice(notice, for: readingTime) }
+            // A notice that is still being read, such as the first keys, has priority.
+            let isFree = noticeDeadline.map { $0 < clock.now + Self.noticeDuration } ?? true
+            if let notice = stop.notice, isFree { showNotice(notice, for: readingTime) }
             return
         }
         // Real nodes are never slower than their own time.

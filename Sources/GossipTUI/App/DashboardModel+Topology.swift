@@ -29,15 +29,17 @@ extension DashboardModel {
         let needsVerdict = isJudged && !hasOwnFaults
         // Nodes that choose their own links have taken them from the topology at their start.
         let needsStart = state.snapshot.hasChosenLinks
-        guard needsVerdict || !isBatching && (needsStart || state.isOver || trial.drain() == nil)
+        // Anti-entropy repairs what a flood misses.
+        let mayLoseValues = !isBatching && !state.snapshot.scenario.broadcastProtocol.repairsLosses
+        guard
+            needsVerdict || (!isBatching && (needsStart || state.isOver))
+                || (mayLoseValues && trial.drain() == nil)
         else {
             return effect
         }
         let playback = state.playback
         state.resetKeepingChoices(nodeCount: scenario.nodeCount)
         if playback == .paused && !clusters.isOver { state.playback = .paused }
-        state.wasRestartedForBatching = isBatching
-        if isBatching { state.topologies.closeComparison() }
         let subject = isBatching ? state.notice ?? "batches" : "topology \(scenario.overlay.title)"
         let reason = needsVerdict ? ", for its own verdict" : ""
         state.notice =

@@ -4,21 +4,21 @@ import Engine
 extension DashboardState {
     /// Takes the latest snapshot and details from the clusters.
     mutating func updateState(from clusters: Clusters) {
-        let (previous, columns) = (snapshot.now, columns)
-        // Under load, the value of a command stays in the picture while many newer ones begin.
-        let held = feedback.flatMap { $0.value == focus ? $0.value : nil }
-        let depth = held.map { min(snapshot.valueCount - $0.index + 32, 512) } ?? 0
-        snapshot = clusters.first.snapshot(columns: max(columns, depth))
+        let previous = snapshot.now
+        let demonstration = latestChange.demonstration
+        snapshot = clusters.first.snapshot(columns: max(columns, demonstrationDepth))
         updateMode(from: clusters)
-        latestChange = LatestChange(in: clusters.first.history, for: self)
+        if clusters.rivals.isEmpty { topologies.update(from: clusters.first.history) }
+        latestChange = ChangeSurvey(of: clusters.first, for: self).change
         show(clusters.failure ?? (view == .statistics ? clusters.trial?.failure : nil))
         // While playback is paused, a change of speed must not change the picture.
         if playback != .paused || snapshot.now != previous || focus == nil {
             pictureSpeed = speed
-            moveFocus()
+            moveFocus(after: demonstration)
         }
         if selectedValue == nil { focus = mode.behavior.focus(in: self) }
         if selectedValue != nil && !isValuePinned { selectedValue = focus ?? selectedValue }
+
         details = clusters.first.details(for: self)
         let printed = clusters.first.printedEntries(among: details.entries, for: self)
         if printed != fileStatus.printed { fileStatus.printed = printed }
@@ -30,13 +30,18 @@ extension DashboardState {
             }
             details.rivalPreviousCuts.append(arrivals.map(rival.cut) ?? .none)
         }
-        if clusters.rivals.isEmpty { topologies.update(from: clusters.first.history) }
+
         updateForecasts(from: clusters)
         timeline = clusters.timeline
-        if comparedCluster != nil, let origin = snapshot.spread(of: shownValue)?.origin {
-            let scenario = snapshot.scenario
-            previousCluster?.compare(with: scenario, from: origin)
-        }
+    }
+
+    /// The number of newest values that the snapshot needs for the demonstration. Under load, its
+    /// value stays in the picture while many newer values begin.
+    private var demonstrationDepth: Int {
+        guard let shown = latestChange.demonstration, let value = shown.value,
+            value == focus || shown.isBeingRepaired
+        else { return 0 }
+        return min(snapshot.valueCount - value.index + 128, 512)
     }
 
     /// Shows the `failure` of a protocol file, or none. A new failure selects its node.
@@ -61,7 +66,8 @@ extension DashboardState {
             guard !rivals.isEmpty else { break }
             let runs = clusters.all
             racing.race.rivals = rivals
-            racing.race.course.follow([snapshot] + rivals) { side, value in
+            let cutTimes = clusters.first.history.run.faultLog.cuts.map(\.period.start)
+            racing.race.course.follow([snapshot] + rivals, cutTimes: cutTimes) { side, value in
                 runs[side].arrivals(of: value)
             }
             mode = .race(racing)
@@ -82,12 +88,8 @@ extension DashboardState {
         return racing.race.course.nextOrigin(in: snapshot)
     }
 
-    /// Moves the focus to the value that shows the latest command's effect, and then from value to
-    /// value.
-    private mutating func moveFocus() {
-        let snapshot = snapshot
-        if let feedback, snapshot.now < feedback.start { self.feedback = nil }
-        if feedback?.find(in: snapshot) == true { focus = feedback?.value }
+    /// Moves the focus to the value of a new demonstration, and then from value to value.
+    private mutating func moveFocus(after previous: LatestChange.Demonstration?) {
         // The final picture of a run always has a value in focus, as has a lesson's only value.
         let isTaught = mode.traits.isNarrated && snapshot.valueCount == 1
         guard speed.isWatchable || isTaught || snapshot.phase == .finished, awaitedValue == nil
@@ -95,15 +97,21 @@ extension DashboardState {
             focus = nil
             return
         }
-        if feedback == nil, let repaired = snapshot.spread(of: explainedChange?.repairedValue) {
-            return focus = repaired.value
+
+        if let shown = latestChange.demonstration, let spread = snapshot.spread(of: shown.value) {
+            let isNew = shown != previous || focus == nil
+            let age = snapshot.now - max(shown.start, spread.acceptedAt)
+            if shown.isBeingRepaired || (isNew && age < LatestChange.Demonstration.timeout) {
+                focus = spread.value
+            }
         }
+
+        let shown = latestChange.demonstration.flatMap { $0.value == focus ? $0 : nil }
         let path = details.arrivals.flatMap { $0.value == focus ? $0 : nil }
-        let isResult = feedback.map { $0.isComparison && $0.value == focus } ?? false
+        let rest = shown?.isResult == true ? LatestChange.Demonstration.readingTime : .seconds(1)
         let rule = Focus(
             snapshot: snapshot, lastArrival: path?.arrivals.last?.at,
-            rest: speed.clusterTime(of: isResult ? Feedback.readingTime : .seconds(1)),
-            asked: feedback.flatMap { $0.value == focus ? $0.start : nil })
+            rest: speed.clusterTime(of: rest), asked: shown?.start)
         focus = rule.following(focus)
     }
 }

@@ -38,9 +38,8 @@ extension DashboardState {
 
     /// Discards everything that was derived from the runs before they got these protocol `files`.
     mutating func noteReplay(with files: [ProtocolFile?]) {
-        (feedback, previousCluster, spread.forecasts) = (nil, nil, [])
+        spread.forecasts = []
         (fileStatus.failure, logBrowser) = (nil, LogBrowser(filter: logBrowser.filter))
-        topologies.closeComparison()
         _ = deselectMessage()
         guard case .race(var racing) = mode else {
             mode = .playground(PlaygroundMode())

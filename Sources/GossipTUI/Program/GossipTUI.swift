@@ -113,8 +113,8 @@ struct GossipTUI: ParsableCommand {
         if isExported { try repetition.check(session, against: run.session.digest) }
         let speed: Speed =
             isExported || !session.isRecorded || options.presetWasGiven ? .real : .opening
-        if output.print != nil, let remark = session.remark {
-            StandardError.writeLine("gossip-tui: \(remark)")
+        if output.print != nil {
+            for note in session.notes { StandardError.writeLine("gossip-tui: \(note)") }
         }
         // A session may end between two events of the same instant.
         let moment =
@@ -125,7 +125,7 @@ struct GossipTUI: ParsableCommand {
         try screen.openDashboard(on: run, speed: speed, configuration) {
             $0.state.playback = isExported ? .paused : .playing
             $0.state.sessionEnd = isExported ? nil : session.end?.instant
-            $0.hint([session.remark].compactMap(\.self))
+            $0.hint(session.notes)
         }
     }
 

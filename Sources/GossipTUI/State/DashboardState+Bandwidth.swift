@@ -7,7 +7,8 @@ extension DashboardState {
 
     /// True if the map has the uplink of the selected node beside it.
     var hasUplinkBesideMap: Bool {
-        mainPane == .uplink || hasUplinks && marksSelection && !showsSpread && !comparesTopologies
+        mainPane == .uplink
+            || (hasUplinks && marksSelection && !showsSpread && latestChange.topologies == nil)
     }
 
     /// True if the keys for steps move from copy to copy in the uplink. A step length that the user

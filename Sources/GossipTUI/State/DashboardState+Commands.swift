@@ -127,15 +127,18 @@ extension DashboardState {
             by: commands, notice: "topology \(next.title)\(remark)" + renamingNote(for: next))
     }
 
-    /// Cycles from immediate sending through longer and longer batches.
+    /// Cycles from immediate sending through longer and longer batches, beginning with the
+    /// article's 50 ms. The shortest interval comes last.
     private mutating func cycleBatchInterval() -> Effect? {
         if let inactiveReason = inactiveReason(of: .batchInterval) {
             return refuse("batches have no effect: \(inactiveReason)")
         }
-        let ladder: [TimeSpan] = [20, 50, 100, 200, 500].map { .milliseconds($0) }
+        let ladder: [TimeSpan] = [50, 100, 200, 500].map { .milliseconds($0) }
+        let shortest = TimeSpan.milliseconds(20)
         var next = snapshot.scenario.broadcastProtocol
-        let longer = ladder.first { $0 > next.batching.interval ?? .zero }
-        let interval = longer ?? (next.traits.alwaysBatches ? ladder.first : nil)
+        let present = next.batching.interval ?? .zero
+        let isAtEnd = present == shortest && !next.traits.alwaysBatches
+        let interval = isAtEnd ? nil : ladder.first { $0 > present } ?? shortest
         if case .every(_, let sendsEmpty) = next.batching { sendsEmptyBatches = sendsEmpty }
         next.batching = interval.map { .every($0, sendsEmpty: sendsEmptyBatches) } ?? .eager
         let commands: [LiveCommand] = [.change(.broadcastProtocol(next))]

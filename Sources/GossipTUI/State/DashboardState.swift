@@ -71,15 +71,7 @@ struct DashboardState: Hashable {
     @Indirect var front = ParetoSearch()
     /// The value that the cluster's picture follows; nil for none.
     var focus: ValueID?
-    /// The value that shows the effect of the user's latest command; nil if there is none.
-    var feedback: Feedback?
-    /// The cluster before its latest change; nil if there was none.
-    @Indirect var previousCluster: PreviousCluster?
-    @Indirect var latestChange: LatestChange?
-    /// The time of the change whose explanation the user has closed.
-    var closedChange: Instant?
-    /// True if this run replaced another because the user changed the batches.
-    var wasRestartedForBatching = false
+    @Indirect var latestChange = LatestChange()
     /// The topologies that the user has tried.
     @Indirect var topologies = TopologyTable()
     /// True if the first fault that loses values switches anti-entropy on; false once the user has
@@ -102,13 +94,19 @@ struct DashboardState: Hashable {
     /// Resets everything that belongs to the previous run. The next one has `nodeCount` nodes.
     mutating func reset(nodeCount: Int) {
         selectedNode = NodeID(min(selectedNode.index, nodeCount - 1))
-        (drag, linkStart) = (Drag(), nil)
-        (selectedValue, focus) = (nil, nil)
-        (latestChange, closedChange, wasRestartedForBatching) = (nil, nil, false)
+        drag = Drag()
+        linkStart = nil
+        selectedValue = nil
+        focus = nil
         views.reset(nodeCount: nodeCount)
-        (morph, sessionEnd, feedback, previousCluster) = (nil, nil, nil, nil)
+
+        latestChange = LatestChange()
+        topologies = TopologyTable()
+        defersAntiEntropy = false
+
         mode = .playground(PlaygroundMode(realNodes: realNodes))
-        (topologies, defersAntiEntropy) = (TopologyTable(), false)
+        morph = nil
+        sessionEnd = nil
         playback = .playing
         keepPace()
     }

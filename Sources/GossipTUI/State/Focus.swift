@@ -41,60 +41,38 @@ struct Focus {
     }
 }
 
-/// The value that shows the effect of the user's latest command.
-struct Feedback: Hashable {
-    /// The time of the command.
-    let start: Instant
-    /// The number of values before the command.
-    let previousCount: Int
-    /// The node at which the value begins; nil for any.
-    var node: NodeID?
-    /// The value; nil until it has begun.
-    var value: ValueID?
-    /// True if the value belongs to a comparison: of topologies, or of a repair with a usual value.
-    var isComparison = false
-
-    /// The wall time for which the finished picture of a comparison stays.
+extension LatestChange.Demonstration {
+    /// The wall time for which the finished picture of a result stays.
     static let readingTime = TimeSpan.seconds(6)
-    /// The longest time for which the picture waits for the value.
-    private static let timeout = TimeSpan.seconds(1)
-
-    /// True if the value is about to begin.
-    func isAwaited(at now: Instant) -> Bool { value == nil && now < start + Self.timeout }
-
-    /// Finds the value if it has begun. Returns true if it has just been found.
-    mutating func find(in snapshot: ClusterSnapshot) -> Bool {
-        guard value == nil else { return false }
-        value =
-            snapshot.recentValues.first { spread in
-                spread.value.index >= previousCount && spread.acceptedAt >= start
-                    && node.map { $0 == spread.origin } ?? true
-            }?.value
-        return value != nil
-    }
+    /// The longest time for which the picture waits for the value, or turns to it.
+    static let timeout = TimeSpan.seconds(1)
 }
 
 extension DashboardState {
-    /// The moment at which the clock waits, so that the finished picture of a comparison can be
-    /// read before the next value begins; nil if there is none ahead.
+    /// The moment at which the clock waits, so that the finished picture of a result can be read
+    /// before the next value begins; nil if there is none ahead. A replay does not wait.
     var readingStop: PlaybackStop? {
-        guard let feedback, feedback.isComparison, snapshot.scenario.workload.rate > 0,
-            let rest = snapshot.scenario.workload.rest,
-            snapshot.spread(of: feedback.value)?.holderCount ?? 0 >= snapshot.liveCount,
-            let path = details.arrivals, path.value == feedback.value, let last = path.arrivals.last
+        guard let shown = latestChange.demonstration, shown.isResult, !isPast, sessionEnd == nil,
+            snapshot.scenario.workload.rate > 0, let rest = snapshot.scenario.workload.rest,
+            snapshot.spread(of: shown.value)?.holderCount ?? 0 >= snapshot.liveCount,
+            let path = details.arrivals, path.value == shown.value, let last = path.arrivals.last
         else { return nil }
+
         let instant = last.at + .microseconds(rest.microseconds * 4 / 5)
         guard snapshot.now < instant else { return nil }
         return PlaybackStop(
-            instant: instant, readingTime: .microseconds(Feedback.readingTime.microseconds),
+            instant: instant,
+            readingTime: .microseconds(LatestChange.Demonstration.readingTime.microseconds),
             notice: "the clock waits for a few seconds")
     }
 
     /// The value that the user has asked for while its node has not accepted it yet; nil otherwise.
     var awaitedValue: ValueSpread? {
-        guard let feedback, feedback.isAwaited(at: snapshot.now) else { return nil }
+        guard let shown = latestChange.demonstration, shown.value == nil, let origin = shown.origin,
+            snapshot.now < shown.start + LatestChange.Demonstration.timeout
+        else { return nil }
         return ValueSpread(
-            value: ValueID(snapshot.valueCount), origin: feedback.node ?? selectedNode,
-            acceptedAt: snapshot.now, holders: NodeSet())
+            value: ValueID(snapshot.valueCount), origin: origin, acceptedAt: snapshot.now,
+            holders: NodeSet())
     }
 }

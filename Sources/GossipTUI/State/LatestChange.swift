@@ -1,88 +1,85 @@
-import Drawing
 import Engine
 
-/// The user's latest change of the cluster, if it is a partition, its end, or batching. The
-/// `TopologyTable` has the changes of topology.
+/// The effect of the user's latest change of the cluster.
+///
+/// `ChangeSurvey` derives it from the history, so a rewound or replayed run has the same. The
+/// answer, the histogram and the map only show it.
 struct LatestChange: Hashable {
     enum Kind: Hashable {
+        case topology(TopologyComparison)
         case partition
         case healing(Healing)
-        case batching(BatchingTrial)
+        /// Another batch interval. A cluster that is too large has no trials.
+        case batching(Trials?)
+        /// Any other setting. The histograms are its whole answer.
+        case settings
+    }
+
+    /// The place of a change in its run.
+    struct ID: Hashable {
+        let start: Instant
+        /// The number of commands up to the change, which tells simultaneous changes apart.
+        let commandCount: Int
+    }
+
+    /// The kind of change, with the values that were broadcast before and since.
+    struct Comparison: Hashable {
+        let id: ID
+        @Indirect var kind: Kind
+        @Indirect var before: ComparedPeriod
+        @Indirect var since: ComparedPeriod
     }
 
     struct Healing: Hashable {
-        let recovery: PartitionRecovery
         /// The values from before the healing that some node still lacks.
         let pending: ValueStates
-        /// The path of the slowest of those values; nil if none was missing, or it is too old.
-        let arrivals: ValueArrivals?
-        /// The arrival with which that value got across the healed cut; nil if it has not yet.
+        /// The time at which the last of them reached its last node; nil if none has.
+        let latestCompletion: Instant?
+        /// The value that has waited longest; nil if none was missing.
+        let value: ValueSpread?
+        /// Its time to the last node; nil while some node lacks it.
+        let latency: TimeSpan?
+        /// The arrival with which it got across the healed cut; nil if there is none.
         let crossing: ValueArrivals.Arrival?
     }
 
-    let kind: Kind
-    let start: Instant
+    /// The messages of two trials with the same requests, at the previous and the present interval.
+    struct Trials: Hashable {
+        let before: TrafficCounts
+        let now: TrafficCounts
+    }
 
-    private static let trials = Cache<Scenario, BatchingTrial?>()
+    /// The value that shows the effect of the change, or that the user has broadcast since.
+    struct Demonstration: Hashable {
+        /// The time of the command.
+        let start: Instant
+        /// The node at which the value was requested; nil for a value of the clients.
+        var origin: NodeID?
+        /// Nil until a node has accepted the value.
+        var value: ValueID?
+        /// True if its finished picture is a result, which stays long enough to be read.
+        var isResult = false
+        /// True while a repair is bringing it to the nodes that missed it.
+        var isBeingRepaired = false
+    }
 
-    /// Finds the change that `state` should explain at the moment that `history` shows.
-    init?(in history: RunHistory, for state: DashboardState) {
-        let (run, snapshot) = (history.run, state.snapshot)
-        let spreading = snapshot.scenario.broadcastProtocol
-        guard case .playground = state.mode, state.realNodes == nil, !state.hasMembership,
-            spreading.traits.goal == nil, snapshot.protocolState.hasValues
-        else { return nil }
-        var batching = run.scenario.broadcastProtocol.batching
-        var latest: (isBatching: Bool, start: Instant)? =
-            state.wasRestartedForBatching ? (true, .zero) : nil
-        for entry in history.entries where entry.moment <= run.moment {
-            switch entry.liveCommand {
-            case .broadcast, .message, .change(.rate): break
-            case .change(.broadcastProtocol(let next)):
-                if next.batching != batching { latest = (true, entry.moment.instant) }
-                batching = next.batching
-            case .heal, .healLinks: latest = (false, entry.moment.instant)
-            default: latest = entry.liveCommand.cutsLinks ? (false, entry.moment.instant) : nil
-            }
-        }
-        guard let latest else { return nil }
-        if latest.isBatching {
-            guard batching != .eager, !spreading.traits.alwaysBatches,
-                let trial = Self.trials.value(
-                    for: snapshot.scenario, compute: { BatchingTrial(snapshot.scenario) })
-            else { return nil }
-            (kind, start) = (.batching(trial), latest.start)
-        } else if let cut = run.faultLog.cuts.last, snapshot.sides.contains(1) {
-            (kind, start) = (.partition, cut.period.start)
-        } else if let cut = run.faultLog.cuts.last, cut.period.end >= latest.start,
-            let recovery = run.recovery, let count = recovery.valueCount
-        {
-            let pending = Array(snapshot.valueStates.incomplete.prefix { $0.value.index < count })
-            let value = [recovery.slowestValue, pending.first?.value].compactMap(\.self).min()
-            let arrivals = value.flatMap(run.arrivals)
-            let crossing = arrivals?.arrivals.first {
-                $0.at >= cut.period.end
-                    && cut.links.contains(from: $0.source ?? $0.node, to: $0.node)
-            }
-            let healing = Healing(
-                recovery: recovery, pending: ValueStates(pending), arrivals: arrivals,
-                crossing: crossing)
-            (kind, start) = (.healing(healing), cut.period.end)
-        } else {
-            return nil
+    /// Nil if nothing has changed, if the change has no comparison, or if the user has closed it.
+    var comparison: Comparison?
+    var demonstration: Demonstration?
+
+    /// True if the map has an answer beside it.
+    var hasAnswer: Bool {
+        switch comparison?.kind {
+        case .topology?, .partition?, .healing?, .batching?: true
+        case .settings?, nil: false
         }
     }
 
-    /// The stranded value that is being repaired; nil if there is none.
-    var repairedValue: ValueID? {
-        guard case .healing(let healing) = kind, let value = healing.arrivals?.value else {
-            return nil
-        }
-        return healing.pending.state(of: value).isUnderWay ? value : nil
+    /// The two topologies, if those are compared.
+    var topologies: TopologyComparison? {
+        if case .topology(let topologies)? = comparison?.kind { topologies } else { nil }
     }
-}
 
-extension DashboardState {
-    /// The change that the pane beside the map explains, until the user closes it.
-    var explainedChange: LatestChange? { latestChange?.start == closedChange ? nil : latestChange }
+    /// True if two batch intervals are compared.
+    var comparesBatches: Bool { if case .batching? = comparison?.kind { true } else { false } }
 }

@@ -14,6 +14,8 @@ struct RaceCourse: Hashable {
         let origin: NodeID
         let start: Instant
         fileprivate(set) var runs: [Run]
+        /// True if links were cut while the value spread. Luck then decides, so it is not scored.
+        fileprivate(set) var isInterrupted = false
     }
 
     /// The spread of a value through one cluster.
@@ -76,7 +78,8 @@ struct RaceCourse: Hashable {
 
     /// Updates the heats from all clusters. `arrivals` returns the path of a value on one side.
     mutating func follow(
-        _ clusters: [ClusterSnapshot], _ arrivals: (Int, ValueID) -> ValueArrivals?
+        _ clusters: [ClusterSnapshot], cutTimes: [Instant] = [],
+        _ arrivals: (Int, ValueID) -> ValueArrivals?
     ) {
         let count = clusters[0].valueCount
         heats.removeAll { $0.value.index >= count }
@@ -96,6 +99,11 @@ struct RaceCourse: Hashable {
                     run.roundCount = path.round(at: path.acceptedAt + run.latest, length: length)
                 }
                 heats[index].runs[side] = run
+            }
+            let heat = heats[index]
+            let firstFinish = heat.runs.compactMap(\.time).min().map { heat.start + $0 }
+            heats[index].isInterrupted = cutTimes.contains {
+                heat.start < $0 && $0 < firstFinish ?? .distantFuture
             }
         }
     }
@@ -141,7 +149,7 @@ struct RaceCourse: Hashable {
 
     /// Returns a cluster's slowest finished run; nil if no value has reached all its nodes.
     func slowestRun(of side: Int) -> Run? {
-        heats.lazy.map { $0.runs[side] }.filter { $0.time != nil }
+        heats.lazy.filter { !$0.isInterrupted }.map { $0.runs[side] }.filter { $0.time != nil }
             .max { ($0.elapsed, $0.hopCount) < ($1.elapsed, $1.hopCount) }
     }
 
@@ -173,7 +181,7 @@ extension RaceCourse.Heat {
 
     /// Returns the clusters that were first, within the margin of a tie; empty if that is open.
     func leaders(at now: Instant) -> [Int] {
-        guard let best = runs.compactMap(\.time).min() else { return [] }
+        guard !isInterrupted, let best = runs.compactMap(\.time).min() else { return [] }
         let close = runs.indices.filter { side in
             let time = runs[side].time ?? max(now - start, runs[side].latest)
             return time <= best || RaceCourse.areTied(time, best)

@@ -45,8 +45,6 @@ struct RunDetails: Hashable {
     var rivalMemberships: [MembershipMatrix?] = []
     /// The run before the user changed its past; nil if there is none.
     var earlierRun: EarlierRun?
-    /// The latencies before the latest change of settings; nil if there are none.
-    var previousLatencies: LatencyComparison?
     /// The holders of all values, ascending; nil if unknown.
     var heldRanges: [HeldRange]?
     /// The membership lists of all nodes; nil if they run no failure detector.

@@ -27,16 +27,16 @@ struct TopologyComparison: Hashable {
     private(set) var winner: Side
     private(set) var loser: Side
 
-    /// Compares two rows under the settings of `scenario`. The floods start at `origin` or, if it
-    /// is nil, at the first of `worstOrigins`. O(n + links).
+    /// Compares two rows under the settings of `scenario`. The floods start at the loser's worst
+    /// origin among those that are `usable`. O(n + links).
     init(
-        _ one: TopologyTable.Row, _ other: TopologyTable.Row, from origin: NodeID?,
-        in scenario: Scenario
+        _ one: TopologyTable.Row, _ other: TopologyTable.Row, in scenario: Scenario,
+        usable: (NodeID) -> Bool
     ) {
         let sides = [one, other].map { Side(overlay: $0.overlay, profile: $0.profile) }
         (winner, loser) =
             sides[0].rank <= sides[1].rank ? (sides[0], sides[1]) : (sides[1], sides[0])
-        guard one.nodeCount == other.nodeCount, let origin = origin ?? worstOrigins().first,
+        guard one.nodeCount == other.nodeCount, let origin = worstOrigins(where: usable).first,
             origin.index < one.nodeCount, !loser.profile.floods.isEmpty
         else { return }
         let front = { (overlay: Overlay) -> (FloodProfile.Flood?, [Int]) in
@@ -68,7 +68,7 @@ struct TopologyComparison: Hashable {
     var isTie: Bool { winner.rank.0 == loser.rank.0 }
 
     /// Returns the origins from which the loser is slowest, of those that are `usable`; ascending.
-    func worstOrigins(where usable: (NodeID) -> Bool = { _ in true }) -> [NodeID] {
+    private func worstOrigins(where usable: (NodeID) -> Bool) -> [NodeID] {
         let floods = loser.profile.floods.filter { usable($0.origin) }
         let longest = floods.map(\.length).max()
         return floods.filter { $0.length == longest }.map(\.origin)

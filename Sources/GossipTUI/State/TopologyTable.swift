@@ -25,20 +25,8 @@ struct TopologyTable: Hashable {
 
     /// The rows in the order in which they were first tried; empty until there are two.
     private(set) var rows: [Row] = []
-    /// The index of the present topology's row, and of the row to compare it with.
+    /// The index of the present topology's row.
     private(set) var current: Int?
-    private(set) var previous: Int?
-
-    /// These two rows compared; nil if there are not two.
-    private(set) var comparison: TopologyComparison?
-    /// True if the latest change of the cluster was to its topology, and the user has not closed
-    /// the comparison since.
-    var isComparing: Bool { comparison != nil && isLatestChange && !isClosed }
-
-    private var isLatestChange = true
-    private var isClosed = false
-    /// The topology before the present topology, even if it belonged to an earlier run.
-    private var previousOverlay: Overlay?
     /// The latest graph that the user has loaded or edited.
     private(set) var own: Overlay?
     private var tried: [Overlay] = []
@@ -51,16 +39,9 @@ struct TopologyTable: Hashable {
 
     /// Adds the topologies of the run up to the moment that `history` shows.
     mutating func update(from history: RunHistory) {
-        let (scenario, moment) = (history.run.currentScenario, history.run.moment)
-        var path = [history.run.scenario.overlay]
-        isLatestChange = true
-        for entry in history.entries where entry.moment <= moment {
-            if let overlay = entry.liveCommand.overlay { path.append(overlay) }
-            if case .broadcast = entry.liveCommand { continue }
-            if case .change(.rate) = entry.liveCommand { continue }
-            isLatestChange = entry.liveCommand.overlay != nil
-        }
-        update(path: path + [scenario.overlay], in: scenario)
+        let scenario = history.run.currentScenario
+        let changes = history.appliedEntries.compactMap(\.liveCommand.overlay)
+        update(path: [history.run.scenario.overlay] + changes + [scenario.overlay], in: scenario)
     }
 
     /// Adds the topologies in `path`, the last of which is that of `scenario`.
@@ -72,8 +53,8 @@ struct TopologyTable: Hashable {
             batchInterval: scenario.broadcastProtocol.batching.interval)
         guard present != conditions || path != self.path else { return }
         let known = present == conditions ? rows : []
-        if path.last != self.path.last { (previousOverlay, isClosed) = (self.path.last, false) }
-        (conditions, self.path) = (present, path)
+        conditions = present
+        self.path = path
         for overlay in path.map(\.unseeded)
         where !Scenario.topologyOrder.contains(overlay) || overlay == own?.base.unseeded {
             own = overlay
@@ -101,22 +82,31 @@ struct TopologyTable: Hashable {
                     profile: FloodProfile(variant))
         }
         current = rows.firstIndex { $0.overlay == scenario.overlay }
-        let visited = ([previousOverlay].compactMap(\.self) + path).compactMap { overlay in
-            rows.firstIndex { $0.overlay == overlay.seeded(scenario.seed) }
+    }
+
+    private struct Pairing: Equatable {
+        let rows: [Row]
+        let scenario: Scenario
+        let nodeStates: [NodeState]
+    }
+
+    private static let comparisons = Cache<Pairing, TopologyComparison>()
+
+    /// Compares the topology of `snapshot` with the `previous` topology or, if it is edited, with
+    /// its benchmark. Returns nil if the table lacks either.
+    func comparison(with previous: Overlay, in snapshot: ClusterSnapshot) -> TopologyComparison? {
+        let row = rows.firstIndex { $0.overlay.unseeded == previous.unseeded }
+        guard let current, let other = benchmark ?? row, other != current else { return nil }
+
+        let states = snapshot.nodeStates
+        let pairing = Pairing(
+            rows: [rows[current], rows[other]], scenario: snapshot.scenario, nodeStates: states)
+        return Self.comparisons.value(for: pairing) {
+            TopologyComparison(rows[current], rows[other], in: snapshot.scenario) {
+                $0.index < states.count && states[$0.index] == .running
+            }
         }
-        previous = benchmark ?? (Array(rows.indices) + visited).last { $0 != current }
-        compare(from: nil, in: scenario)
     }
-
-    /// Compares the present and the previous topology from `origin`; nil for the worst origin.
-    mutating func compare(from origin: NodeID?, in scenario: Scenario) {
-        guard let current, let previous else { return comparison = nil }
-        guard origin == nil || origin != comparison?.origin else { return }
-        comparison = TopologyComparison(rows[current], rows[previous], from: origin, in: scenario)
-    }
-
-    /// Takes the comparison off the map until the topology changes again.
-    mutating func closeComparison() { isClosed = true }
 
     /// For an edited topology, the fastest unedited row that it beats, or else the slowest that
     /// beats it; nil if there is neither.
@@ -142,10 +132,7 @@ extension LiveCommand {
     var overlay: Overlay? { if case .change(let change) = self { change.overlay } else { nil } }
 }
 
-extension DashboardState {
-    /// True if the map has a comparison of topologies beside it.
-    var comparesTopologies: Bool {
-        topologies.isComparing && !snapshot.ignoresLinks && !snapshot.hasChosenLinks
-            && snapshot.answers == nil && !snapshot.ignoresTopology
-    }
+extension ClusterSnapshot {
+    /// True if values travel over the links of the scenario's topology.
+    var followsTopology: Bool { !ignoresLinks && !hasChosenLinks && !ignoresTopology }
 }

@@ -87,8 +87,8 @@ struct DeliveryMetricsTests {
         run.run(until: .zero + .seconds(1))
         let duplicates: Double = 11 * 10 / 12
         #expect(run.report.deliveries.count == 22)
-        // The late deliveries of the first value count in the period in which they happen.
-        #expect(run.stretches.map(\.statistics.deliveries.count) == [2, 20])
+        // The late deliveries of the first value count in the period of its broadcast.
+        #expect(run.stretches.map(\.statistics.deliveries.count) == [11, 11])
         #expect(run.snapshot(newest: 0)[.duplicatesPerNode] == duplicates)
     }
 

@@ -105,7 +105,7 @@ struct DashboardStateTests {
             state.snapshot = run.snapshot(columns: 80)
             seen.append(state.snapshot.scenario.broadcastProtocol.batching.interval)
         }
-        let ladder: [TimeSpan?] = [20, 50, 100, 200, 500].map { .milliseconds($0) }
+        let ladder: [TimeSpan?] = [50, 100, 200, 500, 20].map { .milliseconds($0) }
         #expect(seen == ladder + [nil])
     }
 

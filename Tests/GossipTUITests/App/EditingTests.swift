@@ -36,7 +36,8 @@ struct EditingTests {
         #expect(!render(player.state).cells(styled: .addedLink).isEmpty)
         point(.release, at: 24, &player)
         #expect(player.state.snapshot.overlay.name == "grid+n0-n24")
-        #expect(player.state.linkDraft == nil && player.state.feedback != nil)
+        #expect(
+            player.state.linkDraft == nil && player.state.latestChange.demonstration?.origin != nil)
         drag(24, 0, &player)
         #expect(player.state.snapshot.overlay == .grid)
         drag(0, 1, &player)
@@ -57,15 +58,19 @@ struct EditingTests {
     @Test func `The value after an edit shows its benefit, and rewinding ends the comparison`() {
         var player = self.player()
         player.type("link n0 n24")
-        #expect(player.state.feedback?.node == NodeID(0))
+        #expect(player.state.latestChange.demonstration?.origin == NodeID(0))
         player.wait(5)
-        let times: [TimeSpan] = player.state.comparedCluster?.times.compactMap(\.self) ?? []
+        let times: [TimeSpan] =
+            player.state.latestChange.topologies?.sides.compactMap { $0.profile.floods.first?.time }
+            ?? []
         #expect(times.count == 2 && times[0] < .milliseconds(500) && times[1] > .milliseconds(700))
         player.type("link n4 n20")
-        #expect(player.state.feedback?.node == NodeID(4) && player.state.comparedCluster != nil)
+        #expect(
+            player.state.latestChange.demonstration?.origin == NodeID(4)
+                && player.state.latestChange.topologies != nil)
         player.type("seek 0.05")
-        #expect(player.state.comparedCluster == nil)
-        #expect(!render(player.state).text.contains("would take"))
+        #expect(player.state.latestChange.topologies == nil)
+        #expect(!render(player.state).text.contains("beats"))
     }
 
     @Test func `A change of topology says if it renames nodes`() {
@@ -97,7 +102,9 @@ struct EditingTests {
         let origin = try #require(player.value?.origin)
         player.press("A")
         #expect(player.state.snapshot.neighbors.last == [NodeID(12)])
-        #expect(player.state.selectedNode == NodeID(25) && player.state.feedback?.node == origin)
+        #expect(
+            player.state.selectedNode == NodeID(25)
+                && player.state.latestChange.demonstration?.origin == origin)
         #expect(player.state.topologies.rows.first?.profile.linkCount == 40)
         #expect(player.state.topologies.rows.last?.profile.linkCount == 41)
         player.type("select n3")

@@ -15,32 +15,29 @@ struct LatestChangeTests {
     }
 
     private static func expect(_ phrases: String..., on player: Player) throws {
-        let frame = try #require(ScreenLayout(player.state).frame(of: .comparison))
-        let text = render(player.state).text.split(
-            separator: "\n", omittingEmptySubsequences: false)[frame.row..<frame.endRow]
-            .flatMap { $0.dropFirst(frame.column).split { " │■".contains($0) } }.joined(
-                separator: " ")
+        let text = try player.text(of: .comparison)
         for phrase in phrases { #expect(text.contains(phrase)) }
     }
 
-    @Test(arguments: [(80, 24), (120, 40)])
+    @Test(arguments: [(80, 24), (120, 40), (200, 55)])
     func `The three keys answer in one pane, and move no other`(columns: Int, rows: Int) throws {
         var player = Self.player(columns: columns, rows: rows)
+        let frames = ScreenLayout(player.state).slots.map(\.frame)
         player.press("t")
-        let slots = ScreenLayout(player.state).slots
         try Self.expect("heap beats grid", "2 4 8 10", on: player)
         player.press("p")
         player.play(to: player.now + .milliseconds(1_400))
         try Self.expect(
-            "partitioned for 1.4 s", "No message crosses the cut.", "anti-entropy", on: player)
-        #expect(ScreenLayout(player.state).slots == slots && player.state.shows(.values))
+            "partitioned for 1.4 s", "left 15 of 15 right 0 of 10", on: player)
+        #expect(
+            ScreenLayout(player.state).slots.map(\.frame) == frames && player.state.shows(.values))
         player.press("p")
         #expect(try #require(player.value).holderCount < 25)
         player.play(to: player.now + .seconds(6))
         try Self.expect("agreed after", "by anti-entropy", on: player)
         player.press("i")
-        try Self.expect("batches every 20 ms", "messages per value", on: player)
-        #expect(ScreenLayout(player.state).slots == slots)
+        try Self.expect("batches save messages", "messages per value", "50 ms", on: player)
+        #expect(ScreenLayout(player.state).slots.map(\.frame) == frames)
         #expect(render(player.state).text.contains(/8 (values )?at a time/))
         player.press(.escape)
         #expect(!player.state.shows(.comparison))
@@ -56,23 +53,32 @@ struct LatestChangeTests {
         try Self.expect("lost at a cut", "never", ":gossip-mode push", on: player)
     }
 
-    @Test func `Batches save messages, and cost at most their interval at each hop`() throws {
+    @Test func `The trials of two batch intervals get the same requests`() throws {
         var scenario = Scenario.playground.withoutAntiEntropy
+        let unbatched = try #require(BatchingTrial.traffic(in: scenario))
         scenario.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: false)
-        let trial = try #require(BatchingTrial(scenario))
-        #expect(trial.unbatched.traffic.broadcastCount == trial.batched.traffic.broadcastCount)
+        let batched = try #require(BatchingTrial.traffic(in: scenario))
         #expect(
-            trial.unbatched.traffic.messagesPerBroadcast == 56
-                && trial.unbatched.maxLatency == .milliseconds(800))
-        #expect(trial.batched.traffic.serverSendCount * 3 < trial.unbatched.traffic.serverSendCount)
-        #expect((801...1_220).contains(trial.batched.maxLatency.inMilliseconds))
+            unbatched.broadcastCount == batched.broadcastCount
+                && unbatched.messagesPerBroadcast == 56)
+        #expect(batched.serverSendCount * 3 < unbatched.serverSendCount)
+    }
+
+    @Test(arguments: ["t", "p", "i"] as [Key])
+    func `A closed answer stays closed until the next change`(key: Key) {
+        var player = Self.player()
+        for key in [key, .escape, "b"] { player.press(key) }
+        player.wait(10)
+        #expect(!player.state.shows(.comparison))
+        player.press(key)
+        #expect(player.state.shows(.comparison))
     }
 
     @Test func `Keys alone reach the results of the article`() {
         var player = Self.player()
         let steps: [(keys: [Key], verdict: String)] = [
             ([.enter, .up, .right, .escape], "3d NOT PASSED"), (["t"], "3d PASSED"),
-            (["i", "i"], "3e PASSED"),
+            (["i"], "3e PASSED"),
         ]
         for step in steps {
             for key in step.keys { player.press(key) }

@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Formats
+import Testing
 
 @testable import GossipTUI
 
@@ -36,6 +37,21 @@ struct Player {
 
     /// The value on the map; nil for none.
     var value: ValueSpread? { state.snapshot.spread(of: state.shownValue) }
+
+    /// Returns the lines of a pane with its title, without borders and bars.
+    func lines(of pane: PaneKind) throws -> [String] {
+        let frame = try #require(ScreenLayout(state).frame(of: pane))
+        let rows = render(state).text.split(separator: "\n", omittingEmptySubsequences: false)
+        return rows[frame.row..<frame.endRow - 1].map { row in
+            row.dropFirst(frame.column).prefix(frame.columns).split { " │─╭╮├┤■".contains($0) }
+                .joined(separator: " ")
+        }
+    }
+
+    /// Returns the words of a pane on one line.
+    func text(of pane: PaneKind) throws -> String {
+        try lines(of: pane).filter { !$0.isEmpty }.joined(separator: " ")
+    }
 
     mutating func press(_ key: Key) {
         model.press(key)

@@ -133,15 +133,18 @@ import Text
         #expect(run.details(for: state).earlierRun == nil)
     }
 
-    @Test func anUnfinishedFirstValueLeavesNoOutline() {
-        for (milliseconds, hasOutline) in [(Int64(250), false), (950, true)] {
+    @Test func anUnfinishedFirstValueEndsInItsOwnHistogram() {
+        for milliseconds: Int64 in [250, 950] {
             var run = ClusterRun(.playground)
             run.advance(to: .zero + .milliseconds(milliseconds))
             var batched = run.scenario.broadcastProtocol
             batched.batching = .every(.milliseconds(50), sendsEmpty: false)
             _ = run.apply(.change(.broadcastProtocol(batched)))
-            let state = DashboardState(snapshot: run.snapshot(columns: 80), columns: 80, rows: 24)
-            #expect((run.details(for: state).previousLatencies != nil) == hasOutline)
+            run.advance(to: seconds(3))
+            let before = Player(run).state.latestChange.comparison?.before
+            #expect(
+                before?.period.deliveries.count == 24 * (before?.valueCount ?? 0)
+                    && before?.period.values.contains(0) == true)
         }
     }
 

@@ -17,16 +17,6 @@ struct TopologyComparisonTests {
         return Player(scenario, columns: size.0, rows: size.1)
     }
 
-    /// The words of the comparison on the screen, on one line.
-    private static func text(of player: Player) throws -> String {
-        let frame = try #require(ScreenLayout(player.state).frame(of: .comparison))
-        return render(player.state).text.split(separator: "\n", omittingEmptySubsequences: false)[
-            frame.row..<frame.endRow
-        ]
-        .flatMap { $0.dropFirst(frame.column).split { " │─╭╮├┤".contains($0) } }.joined(
-            separator: " ")
-    }
-
     /// Lets time pass until the value on the map has reached every node.
     private static func finish(_ player: inout Player) -> TimeSpan? {
         for _ in 0..<200 where player.value?.holderCount != player.state.snapshot.liveCount {
@@ -38,7 +28,7 @@ struct TopologyComparisonTests {
     @Test(arguments: 0..<12)
     func `At any moment and with any seed, the screen proves that the heap wins`(trial: Int) throws
     {
-        var player = Self.player(seed: UInt64(trial), size: trial % 2 == 0 ? (100, 30) : (120, 40))
+        var player = Self.player(seed: UInt64(trial), size: trial % 2 == 0 ? (80, 24) : (120, 40))
         player.play(to: .zero + .milliseconds(Int64(trial * trial) * 37))
         if trial % 3 == 2 { player.press(" ") }
         player.press("t")
@@ -47,15 +37,16 @@ struct TopologyComparisonTests {
         #expect(player.state.snapshot.recentValues.allSatisfy { $0.holderCount == 25 })
         // The argument stays while values from other origins spread.
         for _ in 0..<3 {
-            let text = try Self.text(of: player)
+            let text = try player.text(of: .comparison)
             for words in [
-                "heap beats grid", "400 500 600 700 800", "★ grid wins only from its middle, n12",
-                "from n0, grid's worst origin", "heap 2 4 8 10", "grid 2 3 4 5 4 3 2 1",
+                "heap beats grid", "worst origin grid 800 ms heap 500 ms", "from n0",
+                "heap 2 4 8 10", "grid 2 3 4 5 4 3 2 1",
             ] {
                 #expect(text.contains(words), "\(text)")
             }
-            let screen = render(player.state).text
-            #expect(!screen.contains("would take") && !screen.contains("╭╮ grid"), "\(screen)")
+            let histograms = try player.text(of: .latency)
+            #expect(
+                histograms.contains(/grid.* max 800 ms.* heap.* max [45]00 ms/), "\(histograms)")
             player.wait(22)
         }
     }
@@ -66,10 +57,10 @@ struct TopologyComparisonTests {
     {
         let order = Scenario.topologyOrder.filter { $0.nodeCounts.contains(16) }
         let (old, new) = (order[index % order.count], order[(index * 5 + 3) % order.count])
-        var player = Self.player(old, seed: UInt64(index), size: (100, 30)) { $0.nodeCount = 16 }
+        var player = Self.player(old, seed: UInt64(index), size: (80, 24)) { $0.nodeCount = 16 }
         player.play(to: .zero + .milliseconds(130 * Int64(index)))
         player.model.perform(.cluster(.commands([.change(.overlay(new))])))
-        guard let comparison = player.state.topologies.comparison, let origin = comparison.origin
+        guard let comparison = player.state.latestChange.topologies, let origin = comparison.origin
         else {
             let rows = player.state.topologies.rows
             return #expect(old == new || rows.contains { $0.profile.diameter == nil })
@@ -81,13 +72,16 @@ struct TopologyComparisonTests {
         #expect(abs(time.inMilliseconds - 100 * Double(present.front.count)) < 30)
         #expect(comparison.sides.allSatisfy { $0.front.reduce(1, +) == 16 })
         #expect(comparison.winner.front.count <= comparison.loser.front.count)
-        // Wherever the dots favour the loser, a sentence says so.
+        #expect(try player.text(of: .comparison).contains("worst origin"))
+
+        // A large screen has a dot for each origin. Wherever they favour the loser, it says so.
+        player.state.display.columns = 200
+        player.state.display.rows = 60
         let hops = comparison.sides.map(\.profile.eccentricities)
-        let text = try Self.text(of: player)
+        let text = try player.text(of: .comparison)
         #expect(
             zip(hops[0], hops[1]).contains { $1 < $0 }
                 == text.contains("\(comparison.loser.overlay.title) wins "), "\(text)")
-        #expect(text.contains("worst origin"), "\(text)")
     }
 
     @Test func `The way back to the grid has the same verdict`() throws {
@@ -95,7 +89,7 @@ struct TopologyComparisonTests {
         player.press("T")
         let time = try #require(Self.finish(&player))
         #expect(abs(time.inMilliseconds - 800) < 15)
-        #expect(try Self.text(of: player).hasPrefix("heap beats grid"))
+        #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
     }
 
     @Test func `The clock waits before the next value, so that the picture can be read`() throws {
@@ -137,7 +131,7 @@ struct TopologyComparisonTests {
         player.press("t")
         let value = try #require(player.value)
         #expect([0, 4, 20, 24].contains(value.origin.index) && player.state.hasPreviousRun)
-        #expect(try Self.text(of: player).hasPrefix("heap beats grid"))
+        #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
         player.play(to: .zero + .seconds(60))
         var scenario = Preset.maelstromGrid.scenario
         scenario.overlay = .heap
@@ -155,9 +149,9 @@ struct TopologyComparisonTests {
         var player = Self.player(size: (80, 24))
         player.type(line)
         player.press("t")
-        let text = try Self.text(of: player)
+        let text = try player.text(of: .comparison)
         #expect(text.contains(cause), "\(text)")
-        #expect(player.state.topologies.comparison?.origin == NodeID(line == "kill n0" ? 4 : 0))
+        #expect(player.state.latestChange.topologies?.origin == NodeID(line == "kill n0" ? 4 : 0))
     }
 
     @Test func `Esc and other experiments bring the usual panes back`() {
@@ -174,7 +168,7 @@ struct TopologyComparisonTests {
     @Test func `The plot has every origin once, at any width`() throws {
         var player = Self.player(.line)
         player.model.perform(.cluster(.commands([.change(.overlay(.heap))])))
-        let comparison = try #require(player.state.topologies.comparison)
+        let comparison = try #require(player.state.latestChange.topologies)
         for columns in 20...70 {
             let plot = try #require(
                 OriginPlot(comparison, present: .heap, glyphs: .ascii, columns: columns))

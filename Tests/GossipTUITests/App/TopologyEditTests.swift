@@ -12,7 +12,7 @@ struct TopologyEditTests {
         let valueCount = player.state.snapshot.valueCount
         player.type("link n0 n24")
         #expect(player.state.snapshot.neighbors[0].contains(NodeID(24)))
-        #expect(player.state.feedback?.previousCount == valueCount)
+        #expect(player.state.latestChange.comparison?.before.valueCount == valueCount)
         player.play(to: .zero + .seconds(2))
         player.type("seek 0.5")
         #expect(player.state.snapshot.overlay == .grid)
@@ -24,7 +24,7 @@ struct TopologyEditTests {
         player.type("link n0 n24")
         player.type("link n20 n4")
         let line = player.clusters.first.session.arguments?.last ?? ""
-        #expect(line.contains("link n0 n24@0") && line.contains("link n4 n20@0"), "\(line)")
+        #expect(line.contains("link n0 n24@0") && line.contains("link n4 n20@1"), "\(line)")
     }
 
     @Test func aRemovedNodeStartsARunThatCanBeUndone() {

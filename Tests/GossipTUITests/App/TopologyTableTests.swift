@@ -89,7 +89,8 @@ struct TopologyTableTests {
         let player = player(pressing: ["t", "t", "T"])
         let replay = Player(ClusterRun(player.clusters.first.session))
         #expect(replay.state.topologies.rows == player.state.topologies.rows)
-        #expect(replay.state.topologies.current == 1 && replay.state.topologies.previous == 2)
+        #expect(replay.state.topologies.current == 1)
+        #expect(replay.state.latestChange.topologies?.sides.map(\.overlay) == [.heap, .ring])
     }
 
     @Test func `A large graph is searched from a few origins only`() {

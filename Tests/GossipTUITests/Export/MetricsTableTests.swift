@@ -1,3 +1,4 @@
+import Drawing
 import Engine
 import Files
 import Formats
@@ -31,7 +32,7 @@ struct MetricsTableTests {
         return lines.dropFirst().map { Dictionary(uniqueKeysWithValues: zip(lines[0], $0)) }
     }
 
-    @Test func eachStretchHasTheStatisticsThatTheScreenShowed() {
+    @Test func eachStretchHasTheStatisticsOfItsOwnValues() {
         let (run, statistics) = Self.run([
             .change(.topology(.heap)), .heal, .change(.rate(20)), .change(.nemesis(Nemesis())),
         ])
@@ -41,11 +42,20 @@ struct MetricsTableTests {
         #expect(rows.map { $0["topology"] } == ["grid", "heap", "heap"])
         #expect(rows.map { $0["rate"] } == ["100", "100", "20"])
         #expect(rows.count == statistics.count)
+        var messageCount = 0.0
         for (row, shown) in zip(rows, statistics) {
-            #expect(row["servers.msgs-per-op"] == shown.traffic.messagesPerOperation?.plain)
-            let median = shown.propagation.quantile(0.5)?.inMilliseconds
-            #expect(median != nil && row["propagation.latencies.0.5"] == median?.plain)
+            let cost = row["servers.msgs-per-op"].flatMap { Double($0) } ?? 0
+            messageCount += cost * Double(shown.traffic.operationCount)
+
+            let end = row["end-seconds"].flatMap { Int64($0) } ?? 0
+            let values = run.history.run.spreads(of: 0..<Int.max).filter {
+                $0.holderCount == 25
+                    && (shown.since..<Instant.zero + .seconds(end)).contains($0.acceptedAt)
+            }
+            let times = values.compactMap { run.arrivals(of: $0.value)?.duration }.sorted()
+            #expect(row["propagation.latencies.0.5"] == times[times.count / 2].inMilliseconds.plain)
         }
+        #expect(Int(messageCount.rounded()) == run.report.traffic.serverSendCount)
     }
 
     /// Programs may find a column by its place, so new ones come last.

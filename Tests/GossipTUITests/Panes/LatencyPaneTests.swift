@@ -92,11 +92,7 @@ import Testing
     }
 
     private static func picture(of run: WatchedRun) -> Canvas {
-        var pane = LatencyPane(snapshot: run.snapshot(newest: 9))
-        pane.previous = run.previousStretch.flatMap {
-            LatencyComparison($0, before: run.currentScenario)
-        }
-        return drawn(pane, columns: 30, rows: 7)
+        drawn(LatencyPane(snapshot: run.snapshot(newest: 9)), columns: 30, rows: 7)
     }
 
     @Test func `Each hop of the first value adds a bar, and the axis stays`() {
@@ -107,23 +103,10 @@ import Testing
             #expect(run.snapshot(newest: 0).statistics.deliveries.count == count)
             let canvas = Self.picture(of: run)
             #expect((0..<30).count { canvas[$0, 4].style == .bar } == 2 * hop)
-            axes.formUnion(canvas.text.split(separator: "\n").filter { $0.contains(" 0 ") })
+            axes.formUnion(canvas.text.split(separator: "\n").filter { $0.hasPrefix(" 0 ") })
         }
         #expect(axes.count == 1)
         #expect(Self.picture(of: run).text.hasSuffix("median 300 p95 400 max 400"))
-    }
-
-    @Test func `The previous settings stay as a labelled outline, but another topology does not`() {
-        var run = Self.grid()
-        run.run(until: .zero + .seconds(1))
-        var (other, batched) = (run, run.currentScenario.broadcastProtocol)
-        batched.batching = .every(.milliseconds(50), sendsEmpty: false)
-        run.apply(LiveCommand.change(.broadcastProtocol(batched)))
-        #expect(run.snapshot(newest: 0).statistics.deliveries.count == 0)
-        let text = Self.picture(of: run).text
-        #expect(text.contains("╭─") && text.contains("╭╮ unbatched"), "\(text)")
-        other.apply(.change(.overlay(.heap)))
-        #expect(!Self.picture(of: other).text.contains("╭╮"))
     }
 
     @Test func `A node that recovers a value after a crash adds no sample`() {

@@ -73,12 +73,12 @@ import Testing
         var snapshot = Scene.busy()
         snapshot.statistics.traffic.repairSendCount = 12_810
         let text = { drawn(pane($0), columns: 44, rows: MetricsPane.rows).text }
-        #expect(text(snapshot).contains("15 to spread + 13 to repair"))
+        #expect(text(snapshot).contains("15.0 to spread + 12.8 to repair"))
         var rumor = snapshot
         rumor.scenario.broadcastProtocol = .rumor()
         #expect(Cost(rumor)?.parts == nil, "feedback repairs nothing")
         snapshot.statistics.propagation = LatencyHistogram()
-        #expect(text(snapshot).contains("15 to spread"), "many operations are enough")
+        #expect(text(snapshot).contains("15.0 to spread"), "many operations are enough")
         (snapshot.statistics.traffic.readCount, snapshot.statistics.traffic.broadcastCount) = (2, 2)
         #expect(text(snapshot).contains("messages per operation: –"))
         snapshot.phase = .finished

@@ -28,7 +28,8 @@ import Text
     @Test(arguments: [(80, 24), (120, 40)])
     func `The first screen explains its terms, and has each figure once`(columns: Int, rows: Int) {
         var player = Player(Scenario.playground.withoutAntiEntropy, columns: columns, rows: rows)
-        player.play(to: .zero + .milliseconds(1_750))
+        // The third value is halfway.
+        player.play(to: .zero + .milliseconds(2_150))
         let text = render(player.state).text
         for words in ["flood: forward", "x0.25 speed", "timeline", "▷ redundant", "· lacks"] {
             #expect(text.contains(words), "\(words) in \(text)")

@@ -70,8 +70,8 @@ import Testing
             let layout = ScreenLayout(columns: columns, rows: rows, content)
             #expect(layout.frame(of: .cluster) == map)
             let least: [(PaneKind, Int)] = [
-                (.cluster, 14), (.latency, 5), isComparing ? (.comparison, 7) : (.values, 4),
-                (.values, 3),
+                (.cluster, 14), (.latency, 7), (isComparing ? .comparison : .statistics, 5),
+                (.values, 4),
             ]
             for (pane, paneRows) in least {
                 let area = PaneFrame.inside(of: try #require(layout.frame(of: pane)))
@@ -80,10 +80,10 @@ import Testing
         }
     }
 
-    @Test func `The headline needs room to spare, and advice is always shown`() {
+    @Test func `The headline holds the place of the answer, and advice is always shown`() {
         var content = ScreenLayout.Content(nodeCount: 25)
         #expect(ScreenLayout(columns: 120, rows: 40, content).shows(.statistics))
-        #expect(!ScreenLayout(columns: 80, rows: 24, content).shows(.statistics))
+        #expect(ScreenLayout(columns: 80, rows: 24, content).shows(.statistics))
         (content.outcomeRows, content.verdictRows, content.hasAdvice) = (1, 11, true)
         for (columns, rows) in Self.sizes where columns >= 30 && rows >= 16 {
             let layout = ScreenLayout(columns: columns, rows: rows, content)

@@ -118,7 +118,8 @@ extension Metric {
         "msgs/value", .number, "messages per value", of: .valueCosts,
         path: messagesPerBroadcast.path,
         "The same without the values that are still spreading, and their messages, once some value "
-            + "has arrived. A batch counts towards its first value; an empty batch and "
+            + "has arrived. A value that a fault holds up is not spreading. "
+            + "A batch counts towards its first value; an empty batch and "
             + "anti-entropy count towards the newest. At the end of a run, it equals "
             + "`msgs/broadcast`.",
         .statistics { $0.valueCost?.messageCount ?? $0.traffic.messagesPerBroadcast })

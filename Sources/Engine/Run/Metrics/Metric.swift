@@ -109,9 +109,4 @@ extension ClusterSnapshot {
         statistics.valueCost == nil ? nil : self[metric]
     }
 
-    /// Returns a quantile of the latencies as the screen shows it. After a fault, it may be the
-    /// time of a repair, which is no whole number of hops.
-    package func nominalTime(_ quantile: TimeSpan) -> TimeSpan {
-        disturbances.hasFaults ? quantile : scenario.nominalTime(quantile)
-    }
 }

@@ -15,7 +15,6 @@ struct RecordedCluster: WatchedCluster {
     private(set) var phase = RunPhase.operating
     private(set) var measurements: Measurements
     private(set) var watchLog: WatchLog
-    private(set) var previousStretches: [WatchedRun.Stretch] = []
     private var nodeStates: [NodeState]
     private var blockedLinks = BlockedLinks.none
     /// The faults of links other than cuts.
@@ -36,6 +35,7 @@ struct RecordedCluster: WatchedCluster {
         self.recording = recording
         current = recording.scenario
         measurements = Measurements(nodeCount: nodeCount)
+        measurements.periods.begin(current)
         watchLog = WatchLog(nodeCount: nodeCount)
         nodeStates = Array(repeating: .running, count: nodeCount)
         links = UsedLinks(
@@ -121,14 +121,10 @@ struct RecordedCluster: WatchedCluster {
     }
 
     private mutating func begin(_ change: LiveChange) {
-        previousStretches.end(
-            with: change,
-            WatchedRun.Stretch(
-                scenario: current, end: now,
-                statistics: statistics))
         change.apply(to: &current)
         if change.overlay != nil {
-            if previousStretches.count == 1 { hasIgnoredTopology = !links.areTold }
+            let isFirstTopology = measurements.periods.ended.allSatisfy { $0.change.overlay == nil }
+            if isFirstTopology { hasIgnoredTopology = !links.areTold }
             links = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
         }
     }

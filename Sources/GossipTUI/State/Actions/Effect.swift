@@ -19,6 +19,8 @@ enum Effect: Hashable {
     case message(MessageEffect)
     /// Removes the run before the latest change in the past from the charts.
     case hideEarlierRun
+    /// Takes the comparison of a change off the screen.
+    case closeComparison(LatestChange.ID)
 
     // MARK: Other runs
 
@@ -50,7 +52,8 @@ enum Effect: Hashable {
         switch self {
         case .restart, .start, .replay, .openLesson, .showMinimalRun: true
         case .commands: isPast
-        case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .endRace, .puzzle,
+        case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
+            .endRace, .puzzle,
             .popRun, .export, .saveTopology, .share:
             false
         }

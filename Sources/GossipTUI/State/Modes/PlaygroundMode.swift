@@ -13,14 +13,7 @@ struct PlaygroundMode: ModeBehavior, Hashable {
     }
 
     func close(in state: inout DashboardState) -> Effect? {
-        if let change = state.explainedChange {
-            state.closedChange = change.start
-            return nil
-        }
-        guard !state.comparesTopologies else {
-            state.topologies.closeComparison()
-            return nil
-        }
+        if let comparison = state.latestChange.comparison { return .closeComparison(comparison.id) }
         if state.hasUplinkBesideMap {
             state.marksSelection = false
             return nil

@@ -13,11 +13,13 @@ import Text
 struct TopologiesPane: Pane {
     let table: TopologyTable
     let snapshot: ClusterSnapshot
-    /// False if another pane has the verdict.
-    let hasVerdict: Bool
+    /// The topologies of the latest change; nil if that changed something else.
+    let comparison: TopologyComparison?
 
-    init(_ state: DashboardState, hasVerdict: Bool = true) {
-        (table, snapshot, self.hasVerdict) = (state.topologies, state.snapshot, hasVerdict)
+    init(_ state: DashboardState) {
+        table = state.topologies
+        snapshot = state.snapshot
+        comparison = state.latestChange.topologies
     }
 
     private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
@@ -32,14 +34,18 @@ struct TopologiesPane: Pane {
 
     /// The verdict on the present and the previous topology, longest first.
     private var verdicts: [String] {
-        guard hasVerdict, let comparison = table.comparison else { return [] }
+        if snapshot.ignoresLinks {
+            return [
+                "This protocol does not use the links; a flood would.", "The links are not used.",
+            ]
+        }
         if snapshot.hasChosenLinks {
             return [
                 "These figures are for a flood; the nodes choose their own links.",
                 "Figures for a flood.",
             ]
         }
-        return TopologyVerdict(comparison: comparison, snapshot: snapshot).texts
+        return comparison.map { TopologyVerdict(comparison: $0, snapshot: snapshot).texts } ?? []
     }
 
     /// Returns the rows for the heading, the table and the verdict; 0 if there is no table.
@@ -47,7 +53,7 @@ struct TopologiesPane: Pane {
         table.isShown ? 1 + table.rows.count + verdictRows : 0
     }
 
-    static let verdictRows = 3
+    private static let verdictRows = 3
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard table.isShown else {
@@ -77,7 +83,9 @@ struct TopologiesPane: Pane {
 
     /// Returns the indices of `count` rows in order: the two that are compared, and the newest.
     private func shownRows(count: Int) -> [Int] {
-        let compared = [table.current, table.previous].compactMap(\.self)
+        let rival = comparison?.sides.first { $0.overlay != snapshot.scenario.overlay }
+        let previous = table.rows.firstIndex { $0.overlay == rival?.overlay }
+        let compared = [table.current, previous].compactMap(\.self)
         let others = table.rows.indices.reversed().filter { !compared.contains($0) }
         return (compared + others).prefix(count).sorted()
     }

@@ -8,12 +8,10 @@ struct TopologyVerdict: Equatable {
     let comparison: TopologyComparison
     let scenario: Scenario
     let names: NodeNames
-    private let ignoresLinks: Bool
     private let hasFaults: Bool
 
     init(comparison: TopologyComparison, snapshot: ClusterSnapshot) {
         (self.comparison, scenario, names) = (comparison, snapshot.scenario, snapshot.names)
-        ignoresLinks = snapshot.ignoresLinks || snapshot.ignoresTopology
         hasFaults =
             scenario.network.loss > 0 || !snapshot.faults.isEmpty || !snapshot.blockedLinks.isEmpty
             || snapshot.liveCount < scenario.nodeCount
@@ -42,12 +40,8 @@ struct TopologyVerdict: Equatable {
         return ["\(results[0]) \(long)", "\(short) \(long)", "\(short) \(brief)"] + results
     }
 
-    private var result: [String] {
-        guard !ignoresLinks else {
-            return [
-                "This protocol does not use the links; a flood would.", "The links are not used.",
-            ]
-        }
+    /// The result with its reason.
+    var result: [String] {
         guard let hops = winner.profile.diameter, let time = winner.profile.worstLatency else {
             return ["Neither \(first) nor \(second) links all nodes.", "Both are disconnected."]
         }
@@ -92,7 +86,7 @@ struct TopologyVerdict: Equatable {
     /// link belongs.
     var remainingGap: [String] {
         let present = scenario.overlay
-        guard loser.overlay == present, !present.edits.isEmpty, countsHops, !ignoresLinks,
+        guard loser.overlay == present, !present.edits.isEmpty, countsHops,
             let longest = loser.profile.hops?.longest
         else { return [] }
         let (one, other) = (names[longest.origin], names[longest.farthest])
@@ -105,7 +99,7 @@ struct TopologyVerdict: Equatable {
     /// The origins from which the loser is faster.
     var exception: [String] {
         let floods = loser.profile.floods
-        let exceptions = ignoresLinks ? [] : comparison.exceptions()
+        let exceptions = comparison.exceptions()
         guard let best = exceptions.min(by: { $0.own.length < $1.own.length }) else { return [] }
         let ownNames = loser.overlay.nodeNames
         let node = (ownNames.list.isEmpty ? names : ownNames)[best.own.origin]
@@ -169,28 +163,26 @@ struct TopologyVerdict: Equatable {
         return ["\(start) (\(hops)), so the gain is at the last node.", "\(start)."]
     }
 
-    /// The parts of the run that the computed times leave out.
+    /// The parts of the run that the computed figures leave out.
     var caveat: [String] {
         let (spreading, network) = (scenario.broadcastProtocol, scenario.network)
+        guard spreading.rule.floods else {
+            return [
+                "Computed for a flood, not for \(spreading.rule.name).", "Computed for a flood.",
+            ]
+        }
+
         let causes: [(isPresent: Bool, name: String)] = [
-            (
-                spreading.rule.name != Scenario.opening.broadcastProtocol.rule.name,
-                spreading.rule.name
-            ),
             (hasFaults, "faults"), (spreading.antiEntropy != nil, "anti-entropy"),
-            (spreading.batching != .eager, "batches"),
+            (countsHops && spreading.batching != .eager, "batches"),
             (network.latency.distribution != .constant, "random latencies"),
             (!countsHops && network.delivery == .maelstrom, "head-of-line blocking"),
             (network.hasBandwidthLimit, "bandwidth"),
         ]
         let present = causes.filter(\.isPresent).map(\.name)
         guard let main = present.first else { return [] }
-        let wait = spreading.batching == .eager ? "" : ", with the longest wait for each batch"
-        let list = present.joined(separator: ", ")
         return [
-            "These times are computed for a flood\(wait). The run differs (\(list)).",
-            "Computed for a flood; the run differs (\(list)).",
-            "Times vary with \(main).",
+            "Computed without \(present.joined(separator: " or ")).", "Computed without \(main).",
         ]
     }
 }

@@ -27,11 +27,10 @@ extension DashboardState {
             let path = details.finishedArrivals,
             path.arrivals.count >= snapshot.liveCount
         else { return nil }
-        let time = path.nominalDuration(in: snapshot.scenario)
-        let notes = [comparison(with: time, of: path), route(of: path, taking: time)]
+        let time = snapshot.nominalDuration(of: path)
         var headline = ProtocolState.Headline(
             "time to the last node, value \(path.value)", time.reading.number, time.reading.unit,
-            notes: notes.compactMap(\.self))
+            notes: [route(of: path, taking: time)])
         headline.value = path.value
         return headline
     }
@@ -43,28 +42,6 @@ extension DashboardState {
             return hops
         }
         return "\(hops); max \(longest.readingText)"
-    }
-
-    /// The time that the shown value would take with the settings before the latest change; nil
-    /// after a change to another topology, which is compared from all origins instead.
-    private var previousTime: String? {
-        guard let previous = comparedCluster,
-            previous.scenario.overlay.base == snapshot.scenario.overlay.base
-        else { return nil }
-        return previous.times[1].map { "\(previous.words) would take \($0.readingText)" }
-    }
-
-    /// Returns `previousTime` if it is about the origin of `path`, unless anti-entropy made that
-    /// value clearly faster, so that its time says little about the settings.
-    private func comparison(with time: TimeSpan, of path: ValueArrivals) -> String? {
-        guard let previous = comparedCluster, previous.origin == path.origin else { return nil }
-        // With batches, the time also depends on the moment at which a value begins.
-        let isEager = snapshot.scenario.broadcastProtocol.batching == .eager
-        guard snapshot.scenario.broadcastProtocol.repair?.scope == .allValues,
-            let usual = previous.times[0], time * 20 < usual * (isEager ? 19 : 16),
-            path.arrivals.contains(where: { $0.kind.map { $0 != .dissemination } ?? false })
-        else { return previousTime }
-        return "anti-entropy took a short cut"
     }
 
     /// The longest time to the last node since the last change. It is as measured where limits
@@ -83,8 +60,8 @@ extension DashboardState {
                 heading, notes: ["Some values have not reached all nodes."])
         }
         guard let time = longestTime?.reading else {
-            let notes = ["Shown once a value has reached every node.", previousTime]
-            return ProtocolState.Headline(heading, notes: notes.compactMap(\.self))
+            return ProtocolState.Headline(
+                heading, notes: ["Shown once a value has reached every node."])
         }
         let values = statistics.propagation.count.grouped("value")
         let note =
@@ -92,6 +69,6 @@ extension DashboardState {
             ? "the slowest of \(values)" : "of the \(values) that reached all"
         return ProtocolState.Headline(
             "max \(heading)", time.number, time.unit,
-            notes: [previousTime, note].compactMap(\.self))
+            notes: [note])
     }
 }

@@ -22,16 +22,7 @@ enum MapView: DashboardView {
                 keys: state.keys)
         },
         PaneSource(.uplink) { state, _ in UplinkPane(state) },
-        PaneSource(.comparison) { state, layout in
-            if let change = state.explainedChange { return BarsPane(change, in: state) }
-            guard let comparison = state.topologies.comparison else { return TopologiesPane(state) }
-            let verdict = TopologyVerdict(comparison: comparison, snapshot: state.snapshot)
-            let isBrief = layout.frame(of: .comparison).map {
-                $0.inner.rows < ComparisonPane.minRows || state.preferences.isForProjector
-            }
-            if isBrief == true, let bars = BarsPane(verdict, in: state) { return bars }
-            return ComparisonPane(verdict: verdict, glyphs: state.glyphs)
-        },
+        PaneSource(.comparison) { state, _ in ComparisonPane(state) },
         PaneSource(.minimalRun) { state, _ in
             guard case .minimalRun(let mode) = state.mode else { return LogPane(state) }
             return MinimalRunPane(run: mode.run, now: state.now, isOver: state.phase == .finished)

@@ -55,7 +55,9 @@ struct MetricsPane: Pane {
         }
         canvas.write(lines, in: area)
         let costCount = min(cost.count, area.rows - lines.count)
-        canvas.write(cost, in: area.lowest(max(0, costCount)))
+        canvas.write(
+            cost,
+            in: area.highest(max(Self.rows + 1, lines.count + costCount)).lowest(max(0, costCount)))
     }
 
     /// Returns the cost of a value or, for the challenges, of an operation, and its parts.

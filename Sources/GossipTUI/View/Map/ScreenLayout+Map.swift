@@ -74,7 +74,28 @@ extension ScreenLayout {
             let keyRows = rest >= 22 ? 13 : rest
             return [(.values, keyRows), (.latency, replyRows), (.log, rest - keyRows - 1)]
         }
-        if content.hasComparison { return panesWithComparison(height: height) }
+        // The answer to a key takes the place of the first pane, so that no pane moves.
+        var panes =
+            content.hasPath || content.hasProtocolCharts
+            ? panesOfProtocol(height: height) : usualPanes(height: height)
+        if content.hasComparison, let first = panes.firstIndex(where: { $0.1 > 0 }) {
+            panes[first].0 = .comparison
+        }
+        return panes
+    }
+
+    /// Returns the result, the value sets, and a latency pane with room for two histograms.
+    private func usualPanes(height: Int) -> [(PaneKind, Int)] {
+        let rows = height - 2
+        let values = rows < 15 ? 2 : max(4, rows / 5)
+        // Rows beyond those of a screen of 40 go first to large digits and the plot of origins.
+        let wanted = rows <= 33 ? min(9, rows / 3 + 1) : min(20, max(9, rows - 27))
+        let top = max(3, min(wanted, rows - values - Self.legibleRows))
+        return [(.statistics, top), (.values, values), (.latency, rows - top - values)]
+    }
+
+    /// Returns the panes if the path of a value or the protocol's charts need the room.
+    private func panesOfProtocol(height: Int) -> [(PaneKind, Int)] {
         var spare = height + 1
         /// Returns as many `rows` as are spare, and one more for the pane's edge; 0 for no pane.
         func take(_ rows: ClosedRange<Int>) -> Int {
@@ -87,7 +108,7 @@ extension ScreenLayout {
             let more = rows > 0 ? max(0, min(spare, limit - rows)) : 0
             (rows, spare) = (rows + more, spare - more)
         }
-        let (tableRows, hasPath) = (content.topologyRows, content.hasPath)
+        let hasPath = content.hasPath
         var latency = take(4...4)
         // The path is worth a smaller histogram, and value sets of only the newest value.
         var path = hasPath ? take(PathPane.rows.least...PathPane.rows.usual) : 0
@@ -95,38 +116,19 @@ extension ScreenLayout {
         grow(&latency, to: Self.legibleRows + 1)
         if !hasPath { values = take(3...5) }
         let top = take(MetricsPane.rows...MetricsPane.rows)
-        var table = tableRows > 0 ? take(4...min(tableRows, 7)) : 0
         grow(&path, to: PathPane.rows.usual + 2)
         if hasPath { grow(&values, to: 3) }
         grow(&path, to: PathPane.rows.usual + 4)
         grow(&latency, to: 12)
         grow(&values, to: 8)
-        grow(&table, to: tableRows)
         // The value sets get a heading and a row for each node, if there is room for all.
         if values + spare >= content.nodeCount + 2 { grow(&values, to: content.nodeCount + 2) }
         grow(&latency, to: 18)
         grow(&values, to: height)
         grow(&latency, to: height)
         return [
-            (.statistics, top), (.path, path), (.topologies, table),
+            (.statistics, top), (.path, path),
             (.values, values), (.latency, latency),
-        ]
-    }
-
-    /// Returns the panes around a comparison. Their rows do not depend on what is compared.
-    private func panesWithComparison(height: Int) -> [(PaneKind, Int)] {
-        let top =
-            height < 25
-            ? min(BarsPane.minRows, height - 8) : min(26, max(ComparisonPane.minRows, height - 15))
-        let rest = height - top - 2
-        let values = min(max(4, (rest + 1) / 3), rest - (rest > 8 ? 6 : 4))
-        // With two topologies, the table would repeat the comparison.
-        let wanted = min(
-            content.topologyRows - TopologiesPane.verdictRows, top - ComparisonPane.minRows - 1)
-        let table = wanted > 3 ? wanted : 0
-        return [
-            (.comparison, table > 0 ? top - table - 1 : top), (.topologies, table),
-            (.values, values), (.latency, rest - values),
         ]
     }
 
@@ -159,14 +161,10 @@ extension ScreenLayout {
         var clusterRows = body.rows - asLines.count - 2
         var below: [(PaneKind, Int)] = []
         var preferredRows: [(PaneKind, Int)] = [
-            (.values, Self.legibleRows), (.latency, Self.legibleRows + 1), (.traffic, 4),
-            (lastLine, 5),
+            (.latency, Self.legibleRows), (.values, 4), (lastLine, 5), (.traffic, 4),
         ]
-        if lastLine == .comparison {
-            preferredRows = [(.comparison, BarsPane.minRows), (.latency, 6), (.values, 4)]
-        }
-        if lastLine == .path {
-            preferredRows = [(.path, PathPane.rows.usual), (.latency, 6), (.values, 4)]
+        if content.hasPath {
+            preferredRows = [(lastLine, PathPane.rows.usual), (.latency, 6), (.values, 4)]
         }
         for (pane, paneRows) in preferredRows where clusterRows - paneRows >= 14 {
             clusterRows -= paneRows

@@ -51,6 +51,7 @@ struct ValuesPane: Pane {
         let all = ranges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
         var sets = ValueSets(all, liveCount: snapshot.liveCount)
         (sets.end, sets.selected, sets.focus) = (end, selected, focus)
+        sets.gatherSides(in: snapshot)
         return sets
     }
 

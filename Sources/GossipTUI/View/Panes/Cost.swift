@@ -8,16 +8,19 @@ struct Cost {
     /// The part of the total that anti-entropy accounts for; 0 if that is unknown.
     let repair: Double
 
-    /// The sample size that suffices: complete values or, if values are lost or the workload has
-    /// none, operations.
+    /// The sample size that suffices: values that have spread as far as they can, or else
+    /// operations.
     private static let enough = (values: 3, operations: 50)
 
     /// Creates the cost of a run; nil at the start, when most messages for the first values have
     /// not been sent yet.
     init?(_ run: ClusterSnapshot) {
         let traffic = run.statistics.traffic
+        let settledCount =
+            run.statistics.propagation.count
+            + min(run.statistics.incompleteCount, run.missingValues.reduce(0) { $0 + $1.count })
         guard let total = traffic.messagesPerOperation,
-            run.phase == .finished || run.statistics.propagation.count >= Self.enough.values
+            run.phase == .finished || settledCount >= Self.enough.values
                 || traffic.operationCount >= Self.enough.operations
         else { return nil }
         self.total = total
@@ -29,13 +32,20 @@ struct Cost {
     }
 
     /// The total: `27.8`, `1,944`.
-    var text: String { total < 100 ? total.withOneDecimal : total.whole }
+    var text: String { number(total) }
 
-    /// The breakdown, `28 to spread + 13 to repair`; nil without anti-entropy traffic.
+    private var hasDecimal: Bool { total < 100 }
+
+    private func number(_ part: Double) -> String { hasDecimal ? part.withOneDecimal : part.whole }
+
+    /// The breakdown, `15.5 to spread + 0.4 to repair`; nil without anti-entropy traffic.
     var parts: String? {
-        let number = { (part: Double) in part < 10 ? part.withOneDecimal : part.whole }
-        return repair > 0
-            ? "\(number(total - repair)) to spread + \(number(repair)) to repair" : nil
+        guard repair > 0 else { return nil }
+        // The parts are rounded first, so that they add up to the total as it is shown.
+        let scale: Double = hasDecimal ? 10 : 1
+        let repairs = (repair * scale).rounded()
+        let others = (total * scale).rounded() - repairs
+        return "\(number(others / scale)) to spread + \(number(repairs / scale)) to repair"
     }
 }
 

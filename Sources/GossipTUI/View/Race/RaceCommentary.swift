@@ -63,6 +63,12 @@ struct RaceCommentary {
         guard let heat = heats.last else {
             return ["The same value is about to start in \(everyone).", question]
         }
+        if heat.isInterrupted {
+            return [
+                "This round is not scored: the cut came while the value spread.",
+                "A message already under way can still arrive.", stop(of: heat) ?? "",
+            ]
+        }
         if let stop = stop(of: heat) { return [stop] }
         if let upset = upset(in: heat) { return [upset] }
         let origin = clusters[0].names[heat.origin]
@@ -77,7 +83,8 @@ struct RaceCommentary {
 
     /// Each cluster's slowest run among the finished heats; nil before the first result.
     private var slowest: [RaceCourse.Run]? {
-        heats.contains(where: \.isOver) ? clusters.indices.compactMap(course.slowestRun) : nil
+        heats.contains { $0.isOver && !$0.isInterrupted }
+            ? clusters.indices.compactMap(course.slowestRun) : nil
     }
 
     /// The clusters by their maximum latency, lowest first; empty until a heat has finished.

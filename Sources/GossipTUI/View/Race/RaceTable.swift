@@ -138,7 +138,9 @@ struct RaceTable {
             guard let value = snapshot[metric] else { return nil }
             guard metric.isTime else { return value * metric.scale }
             let measured = TimeSpan.microseconds(Int64((value * 1_000).rounded()))
-            let nominal = snapshot.nominalTime(measured).inMilliseconds
+            // After a fault, it may be the time of a repair, which is no whole number of hops.
+            guard !snapshot.disturbances.hasFaults else { return value }
+            let nominal = snapshot.scenario.nominalTime(measured).inMilliseconds
             // Reads come at any time, so a stable latency has only the jitter that exceeds a hop.
             return [.stable(0.5), .stable(1)].contains(metric) ? min(value, nominal) : nominal
         }

@@ -64,11 +64,11 @@ struct Header {
             if rule.roundInterval != nil { selections.append(Array(phrases[..<index]) + [name]) }
         }
         // The gain of batches depends on the load.
-        if case .batching? = state.explainedChange?.kind {
+        if state.latestChange.comparesBatches {
             let essentials = phrases.filter {
                 [.topology, .dissemination, .load].contains($0.topic)
             }
-            // The pane's title has the batches.
+            // The answer beside the map has the batches.
             selections.insert(
                 contentsOf: [essentials, essentials.filter { $0.topic != .dissemination }], at: 1)
         }

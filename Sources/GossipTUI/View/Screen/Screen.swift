@@ -17,7 +17,7 @@ func render(_ state: DashboardState) -> Canvas { Screen(state: state).canvas }
 /// ╭ cluster ────────────────────────────────╮╭ values ──────────────────╮
 /// │                                         ││                          │
 /// │                                         │├ latency ─────────────────┤
-/// ├ topologies ─────────────────────────────┤│                          │
+/// ├ challenge ──────────────────────────────┤│                          │
 /// │                                         ││                          │
 /// ╰─[map] messages  nodes  statistics  log ─╯╰─ 12 in flight · 56/value ╯
 ///  a notice  ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┃▶ live
@@ -104,9 +104,10 @@ struct Screen {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
         layout.viewBar?.draw(on: &canvas)
         if let edge = counterEdge(in: layout) {
-            // In a challenge, the statistics have the cost of an operation instead.
-            let showsCost =
-                !layout.shows(.statistics) || ChallengeLimits.areMeant(for: state.snapshot.scenario)
+            // A pane has the cost of a value, except that a challenge counts per operation.
+            let hasCost =
+                layout.shows(.statistics) && !ChallengeLimits.areMeant(for: state.snapshot.scenario)
+            let showsCost = !hasCost && !state.latestChange.comparesBatches
             TrafficCounter(snapshot: state.snapshot, showsCost: showsCost).draw(
                 on: &canvas, in: edge)
         }
@@ -182,7 +183,7 @@ struct Screen {
         if let layout {
             let isFinished = focus.map { $0.holderCount >= state.snapshot.liveCount } ?? false
             let time =
-                isFinished ? pane.arrivals?.nominalDuration(in: state.snapshot.scenario) : nil
+                isFinished ? pane.arrivals.map(state.snapshot.nominalDuration) : nil
             pane.countsMessages = counterEdge(in: layout) == nil
             let path = layout.shows(.path) ? state.details.path : nil
             let isExplained = path.map { $0.value == focus?.value && !$0.isChosen } ?? false

@@ -62,6 +62,8 @@ struct ScreenLayout: Hashable {
         var topologyRows = 0
         /// True if the map has the effect of the latest change beside it.
         var hasComparison = false
+        /// True if charts of the protocol take the place of the value sets or the histogram.
+        var hasProtocolCharts = false
         /// True if the nodes keep member lists.
         var hasMembership = false
         /// True if the path to the last node has a pane.
@@ -117,12 +119,10 @@ struct ScreenLayout: Hashable {
         )
         content.hasUplinks = state.hasUplinks
         content.hasUplinkBesideMap = state.hasUplinkBesideMap
-        content.topologyRows = TopologiesPane.rows(for: state.topologies)
-        content.hasComparison = state.comparesTopologies || state.explainedChange != nil
-        if state.view == .map, state.explainedChange != nil || !state.snapshot.blockedLinks.isEmpty
-        {
-            content.topologyRows = 0
-        }
+        content.topologyRows =
+            state.snapshot.ignoresTopology ? 0 : TopologiesPane.rows(for: state.topologies)
+        content.hasComparison = state.latestChange.hasAnswer
+        content.hasProtocolCharts = !state.snapshot.protocolState.charts.isEmpty
         switch state.mode {
         case .intro, .playground: break
         case .minimalRun: content.filling = .minimalRun

@@ -44,7 +44,8 @@ extension DashboardState {
         var state = self
         (state.snapshot, state.details) = (moved[0], earlier.details)
         (state.focus, state.selectedValue) = (earlier.focus, earlier.selectedValue)
-        (state.feedback, state.spread) = (earlier.feedback, earlier.spread)
+        state.latestChange = earlier.latestChange
+        state.spread = earlier.spread
         if case .race = mode, case .race(var race) = earlier.mode {
             race.race.rivals = Array(moved.dropFirst())
             state.mode = .race(race)

@@ -25,7 +25,8 @@ struct TrafficCounter {
             let short = .label("messages: ") + count + .label(" now, ") + .metric(cost)
             choices =
                 [
-                    long + .label(" messages per value"), short + .label(" per value"),
+                    long + .label(cost == "1" ? " message per value" : " messages per value"),
+                    short + .label(" per value"),
                     long + .label("/value"),
                 ] + choices
         }

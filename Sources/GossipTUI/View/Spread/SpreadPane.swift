@@ -45,8 +45,7 @@ struct SpreadPane: Pane {
     private static func rival(from origin: NodeID, in state: DashboardState)
         -> (name: String, depth: Int)?
     {
-        guard state.comparesTopologies, state.rivals.isEmpty,
-            let sides = state.topologies.comparison?.sides,
+        guard let sides = state.latestChange.topologies?.sides,
             let other = sides.first(where: { $0.overlay != state.snapshot.overlay }),
             let flood = other.profile.floods.first(where: { $0.origin == origin })
         else { return nil }

@@ -32,9 +32,11 @@ struct ChallengePane: Pane {
                 let cause = excess.cause(in: snapshot.scenario, messagesPerBroadcast: cost)
                 guard excess.metric != .messagesPerOperation,
                     !snapshot.scenario.broadcastProtocol.rule.floods,
-                    let most = snapshot.valueStates.groups.first, case .waiting = most.state
+                    let most = snapshot.valueStates.groups.first(where: {
+                        $0.state.isUnderWay && !$0.state.isMoving
+                    })
                 else { return (limits.shortName, cause) }
-                return (limits.shortName, "\(cause) Now \(most.text).")
+                return (limits.shortName, "Values are held back: now \(most.text).")
             }
         guard let first = causes.first else {
             if verdicts[0].gaps.contains(.unmeasured), let most = snapshot.valueStates.groups.first

@@ -2,14 +2,14 @@ import Drawing
 import Engine
 import Text
 
-/// The live histogram of latencies, in front of the outline of the previous configuration.
+/// The live histogram of latencies, in front of the outline of a run that it has replaced.
 ///
 /// ```
 ///   8┤     ██╭─────╮
 ///    │  ╭██─██ ██  ╰──╮
 ///     0    200   400   600   ms
 ///  median 300  p95 400  max 400 ms
-///  ╭╮ grid  median 400  max 800 ms
+///  ╭╮ earlier  median 400  max 800 ms
 /// ```
 struct LatencyPane: Pane {
     let snapshot: ClusterSnapshot
@@ -20,8 +20,6 @@ struct LatencyPane: Pane {
     var isJudged = false
     /// The measure that the user has chosen; nil for the standard measure.
     var chosenMeasure: LatencyMeasure?
-    /// The latencies before the latest change; nil if there are none.
-    var previous: LatencyComparison?
     /// True to show only the median and the maximum of the histogram's own measure.
     var isBrief = false
     /// True beside a lesson's text, whose `median` is neither the stable median nor the median of
@@ -37,8 +35,7 @@ struct LatencyPane: Pane {
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        let notes = [measure.descriptions[0] + snapshot.statistics.sinceNote] + measure.descriptions
-        return notes.map { "latency ── \($0)" }.first { $0.columns <= columns } ?? "latency"
+        measure.title(within: columns, note: snapshot.statistics.sinceNote)
     }
 
     func summary(within columns: Int) -> StyledText {
@@ -74,11 +71,11 @@ struct LatencyPane: Pane {
         let shown = Array(lines.prefix(area.rows - smallest.rows))
         var chart = LatencyChart(
             latencies: latencies, hasLimits: areLimitsMeant && measure == .stable, scale: scale,
-            comparison: comparison?.latencies)
+            comparison: comparison)
         chart.growth = LatencyChart.Growth(
-            expectedLatency: expectedLatency,
+            expectedLatency: snapshot.scenario.expectedLatency,
             samplesPerValue: measure == .delivery ? snapshot.scenario.nodeCount - 1 : 1)
-        if measure != .stable { chart.growth?.hop = constantHop }
+        if measure != .stable { chart.growth?.hop = snapshot.scenario.constantHop }
         chart.noun = measure == .delivery ? "deliveries" : "values"
         chart.draw(on: &canvas, in: area.highest(area.rows - shown.count))
         canvas.write(shown, in: area.lowest(shown.count))
@@ -88,26 +85,6 @@ struct LatencyPane: Pane {
         let since = snapshot.statistics.since > .zero ? " since the last change" : ""
         return "No value\(since) has reached every node"
             + (snapshot.phase == .finished ? "." : " yet.")
-    }
-
-    /// The time that the axis covers from the start.
-    private var expectedLatency: TimeSpan {
-        let scenario = snapshot.scenario
-        let isInstant =
-            scenario.network.meanLatencies.upperBound == .zero
-            && scenario.broadcastProtocol.batching == .eager
-        return isInstant ? .milliseconds(8) : ArrivalMap.expectedTime(in: scenario)
-    }
-
-    /// The time of each hop; zero if it varies.
-    private var constantHop: TimeSpan {
-        let (network, batching) = (
-            snapshot.scenario.network, snapshot.scenario.broadcastProtocol.batching
-        )
-        guard network.latency.distribution == .constant, network.hasEqualLinks,
-            batching == .eager, !snapshot.scenario.hasSlowSenders
-        else { return .zero }
-        return network.latency.mean
     }
 
     /// True if times are shown without jitter. Stable latencies are estimates, and not multiples of
@@ -120,13 +97,8 @@ struct LatencyPane: Pane {
 
     private var areLimitsMeant: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
 
-    /// The latencies of the outline: those of the earlier run, or else those before the latest
-    /// change. Nil if there are none.
-    private var comparison: (name: String, latencies: LatencyHistogram)? {
-        if let earlierRun { return ("earlier", earlierRun.statistics.latencies(measure)) }
-        guard let previous, previous.statistics.latencies(measure).count > 0 else { return nil }
-        return (previous.name, previous.statistics.latencies(measure))
-    }
+    /// The latencies of the outline; nil if there is no earlier run.
+    private var comparison: LatencyHistogram? { earlierRun?.statistics.latencies(measure) }
 
     /// Returns the lines below the chart, the most important first.
     private func lines(width: Int) -> [StyledText] {
@@ -139,11 +111,11 @@ struct LatencyPane: Pane {
                 ? quantiles([], of: latencies) : line(.label(name), latencies, width: width)
         ]
         if let comparison {
-            let title = Self.outline(comparison.name)
-            let hint = StyledText.label(earlierRun == nil ? "" : ", Esc hides")
+            let title = Self.outline("earlier")
+            let hint = StyledText.label(", Esc hides")
             let choices: [StyledText] = [
-                line(title, comparison.latencies, width: width - hint.columns) + hint,
-                line(title, comparison.latencies, width: width),
+                line(title, comparison, width: width - hint.columns) + hint,
+                line(title, comparison, width: width),
             ]
             lines.append(choices.first { $0.columns <= width } ?? title)
         }
@@ -228,12 +200,8 @@ extension LatencyPane {
             snapshot: state.snapshot, scale: state.preferences.latencyScale,
             earlierRun: state.details.earlierRun, isJudged: state.realNodes?.verdict != nil,
             chosenMeasure: state.preferences.latencyMeasure,
-            previous: state.details.previousLatencies, isBrief: state.view == .map,
+            isBrief: state.view == .map,
             isNarrated: state.mode.traits.isNarrated, measuresDeliveries: state.measuresDeliveries)
-        // Topologies are compared from all origins, and a histogram may have seen only a few.
-        if state.comparesTopologies { earlierRun = nil }
-        // Batches are compared under the same load, which the period before need not have had.
-        if case .batching? = state.explainedChange?.kind, state.view == .map { previous = nil }
     }
 }
 
@@ -248,4 +216,30 @@ extension ClusterSnapshot {
 extension RunFigures {
     /// The suffix of a title if the statistics were reset by a change: `, since 1:12`.
     var sinceNote: String { since > .zero ? ", since \(since.briefClock)" : "" }
+}
+
+extension LatencyMeasure {
+    /// Returns the longest title of a histogram that fits, with `note` if there is room.
+    func title(within columns: Int, note: String = "") -> String {
+        let subjects = [descriptions[0] + note] + descriptions
+        return subjects.map { "latency ── \($0)" }.first { $0.columns <= columns } ?? "latency"
+    }
+}
+
+/// The axis of a histogram.
+extension Scenario {
+    /// The time that the axis covers from the start.
+    var expectedLatency: TimeSpan {
+        let isInstant =
+            network.meanLatencies.upperBound == .zero && broadcastProtocol.batching == .eager
+        return isInstant ? .milliseconds(8) : ArrivalMap.expectedTime(in: self)
+    }
+
+    /// The time of each hop; zero if it varies.
+    var constantHop: TimeSpan {
+        guard network.latency.distribution == .constant, network.hasEqualLinks,
+            broadcastProtocol.batching == .eager, !hasSlowSenders
+        else { return .zero }
+        return network.latency.mean
+    }
 }

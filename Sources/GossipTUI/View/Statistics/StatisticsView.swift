@@ -8,11 +8,11 @@ enum StatisticsView: DashboardView {
     static let panes = [
         // Workloads that broadcast no values have only replies to show.
         PaneSource(.latency, name: { $0.snapshot.answers == nil ? nil : "replies" }) { state, _ in
-            if state.snapshot.answers == nil {
-                LatencyPane(state)
-            } else {
-                AnswersPane(snapshot: state.snapshot)
+            guard state.snapshot.answers == nil else {
+                return AnswersPane(snapshot: state.snapshot)
             }
+            if let periods = PeriodsPane(state) { return periods }
+            return LatencyPane(state)
         },
         PaneSource(.traffic) { state, _ in
             TrafficPane(snapshot: state.snapshot, measuresDeliveries: state.measuresDeliveries)
@@ -23,7 +23,7 @@ enum StatisticsView: DashboardView {
             }
             return VerdictPane(nodes: nodes, keys: state.keys)
         },
-        PaneSource(.topologies) { TopologiesPane($0, hasVerdict: !$1.shows(.comparison)) },
+        PaneSource(.topologies) { state, _ in TopologiesPane(state) },
         PaneSource(.value) { state, _ in
             ValuePane(
                 snapshot: state.snapshot, value: state.shownValue,

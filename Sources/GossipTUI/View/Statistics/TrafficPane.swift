@@ -7,7 +7,7 @@ import Text
 /// ```
 ///  27.8 messages per operation   1,015 lost
 ///  ▕██████████████┃█████░░┃░░░░░░░▏ 20 and 30 allowed
-///  15 to spread + 13 to repair   43 % useful
+///  14.6 to spread + 13.2 to repair   43 % useful
 ///  2,781/s ▂▃▅▅▆▅▅▆▇▆▅▅▅▆▅
 /// ```
 struct TrafficPane: Pane {

@@ -1,13 +1,13 @@
 import Engine
-import Formats
 import TestSupport
 import Testing
 
 @testable import Drawing
+@testable import Formats
 @testable import GossipTUI
 
 /// Each key gets its answer at once.
-struct FeedbackTests {
+struct DemonstrationTests {
     /// A line, a ring and a large grid have more steps than others, and nothing holds a value up.
     @Test(arguments: [(Overlay.line, 25), (.ring, 40), (.grid, 400)])
     func noNodeIsLateBecauseItIsFarAway(topology: Overlay, nodeCount: Int) {
@@ -68,7 +68,7 @@ struct FeedbackTests {
         let stopped = try #require(player.value)
         #expect(stopped.holderCount == 15)
         #expect(
-            render(player.state).text.contains("n0-n9 lack value \(stopped.value)."))
+            try player.text(of: .comparison).contains("value \(stopped.value) n0-n9 0 of 10"))
         #expect(player.state.headline.value != stopped.value)
         player.press("p")
         #expect(player.value?.value == stopped.value)
@@ -110,29 +110,25 @@ struct FeedbackTests {
         #expect(player.state.snapshot.recentValues.contains { $0.holderCount == 25 })
     }
 
-    /// Every value is compared with the same one without batches, where a hop takes 100 ms.
-    @Test func valuesAreComparedWithTheSameOnesBeforeAChangeOfSettings() throws {
-        var scenario = Scenario.playground
-        scenario.broadcastProtocol.antiEntropy = nil
-        var player = Player(scenario)
-        player.wait(18)
-        player.press("i")
-        player.press(.escape)
-        var origins: Set<NodeID> = []
-        for _ in 0..<200 {
-            player.wait(2)
-            let headline = player.state.headline
-            guard let value = player.value, headline.value == value.value else { continue }
-            let (row, column) = value.origin.index.quotientAndRemainder(dividingBy: 5)
-            let hops: Int = max(row, 4 - row) + max(column, 4 - column)
-            let time = 100 * hops
-            #expect(headline.notes.first == "without batches, it would take \(time) ms")
-            origins.insert(value.origin)
+    @Test func theOpeningStartsInTheCornerAndItsCommandRepeatsIt() throws {
+        var player = Player(Scenario.playground.withoutAntiEntropy)
+        player.wait(34)
+        #expect(player.value?.origin == NodeID(0) && player.state.headline.number == "800")
+        #expect(player.state.readingStop != nil && !player.clusters.first.hasUserCommands)
+
+        player.press("t")
+        player.wait(10)
+        let session = player.clusters.first.session
+        let line = try #require(session.arguments?.last)
+        #expect(line.hasPrefix("origin=n0 heap@"))
+        #expect(try Session(doing: line, in: session.scenario).history.run.digest == session.digest)
+        #expect(
+            try Session(doing: "end@1", in: session.scenario).entries.map(\.liveCommand) == [
+                .broadcast(at: NodeID(12))
+            ])
+        #expect(throws: (any Error).self) {
+            try Session(doing: "origin=n25 end@1", in: session.scenario)
         }
-        #expect(origins.count > 2)
-        player.type("line")
-        player.wait(5)
-        #expect(!player.state.headline.notes.contains { $0.contains("would take") })
     }
 
     @Test func theTwoKeysOfEarlierVersionsStillCutAndHeal() {
@@ -165,7 +161,9 @@ struct FeedbackTests {
         #expect(player.clusters.first.history.entries.isEmpty)
         player.wait(2)
         #expect(
-            player.value.map { $0.acceptedAt >= player.state.feedback?.start ?? .distantFuture }
+            player.value.map {
+                $0.acceptedAt >= player.state.latestChange.demonstration?.start ?? .distantFuture
+            }
                 ?? false)
     }
 
@@ -173,7 +171,8 @@ struct FeedbackTests {
         var player = Player()
         player.wait(10)
         #expect(player.state.followed == nil)
-        player.wait(8)
+        // From the corner, the first value takes 3.2 s at this speed.
+        player.wait(24)
         #expect(player.state.followed?.value == player.value?.value)
     }
 

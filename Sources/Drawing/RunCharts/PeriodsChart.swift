@@ -1,0 +1,125 @@
+package import Engine
+import Text
+
+/// The histograms of two periods, one above the other, on one axis.
+///
+/// ```
+///  before the cut       max 400 ms
+///     ▂▂ ▄▄ ▇▇ ██
+///  since the cut     10 still wait
+///     ▂▂ ▄▄ ▇▇                  ██
+///  0    200   400   600    waiting
+/// ```
+///
+/// A bar is a share of its own period, so a long period does not dwarf a short one. What a fault
+/// has held up has a column of its own, so that the axis stays.
+package struct PeriodsChart {
+    package struct Period {
+        let heading: StyledText
+        let latencies: LatencyHistogram
+        /// The samples that are late or still wait.
+        let heldUpCount: Int
+        /// The number of samples once all values of the period have arrived.
+        let total: Int
+
+        package init(
+            heading: StyledText, latencies: LatencyHistogram, heldUpCount: Int, expectedCount: Int
+        ) {
+            self.heading = heading
+            self.latencies = latencies
+            self.heldUpCount = heldUpCount
+            total = max(1, expectedCount, latencies.count + heldUpCount)
+        }
+
+        /// Returns `count` in millionths of the period, rounded up so that one sample is visible.
+        fileprivate func share(of count: Int) -> Int { (count * 1_000_000 + total - 1) / total }
+    }
+
+    package static let smallest = (columns: 20, rows: 5)
+
+    private let periods: [Period]
+    /// The chart of the present period alone, which supplies the axis and the limits.
+    private var present: LatencyChart
+    /// The label of the column for samples that are held up.
+    package var heldUpLabel = ""
+    /// True to mark the challenges' limits in the present period.
+    package var hasLimits = false
+
+    package init(before: Period, now: Period, scale: LatencyScale, growth: LatencyChart.Growth) {
+        periods = [before, now]
+        present = LatencyChart(latencies: now.latencies, scale: scale, comparison: before.latencies)
+        present.growth = growth
+    }
+
+    /// The horizontal and the vertical scale of both histograms.
+    private struct Scales {
+        let axis: any LatencyAxis
+        /// The share that fills a histogram's height.
+        let peak: Int
+    }
+
+    private static let heldUpColumns = 3
+
+    package func draw(on canvas: inout Canvas, in area: Rect) {
+        let axis = present.axis(columns: area.columns - Self.heldUpColumns)
+        let highest = periods.map { max(axis.bars(of: $0.latencies).max() ?? 0, $0.heldUpCount) }
+        let scales = Scales(
+            axis: axis, peak: zip(periods, highest).map { $0.share(of: $1) }.reduce(1, max))
+
+        let rows = (area.rows - 1) / 2
+        drawPeriod(0, on: &canvas, in: area.highest(rows), scales)
+        drawPeriod(1, on: &canvas, in: area.lowest(rows + 1).highest(rows), scales)
+        drawLabels(of: axis, on: &canvas, in: area.lowest(1))
+    }
+
+    private func drawPeriod(_ index: Int, on canvas: inout Canvas, in area: Rect, _ scales: Scales)
+    {
+        let period = periods[index]
+        canvas.writeLine(period.heading, in: area)
+
+        // A tall histogram has a base line, and a row for the numbers above its bars.
+        let isTall = area.rows >= 7
+        let plot = area.droppingRows(1).inset(columns: 0, rows: isTall ? 1 : 0)
+        if isTall { canvas.fill(area.lowest(1), with: Cell(glyph: "▔", style: .frame)) }
+
+        // The bars of a single value count nodes. Other counts would not match the heights of
+        // shares.
+        let step = scales.axis.barColumns
+        let hasCounts =
+            isTall && !hasLimits && period.total == present.growth?.samplesPerValue
+            && "\(period.total)".count < min(step, Self.heldUpColumns + 1)
+        func drawBar(_ count: Int, in place: Rect, style: Style) {
+            guard count > 0 else { return }
+            ColumnChart(
+                heights: [period.share(of: count)], peak: scales.peak, barColumns: place.columns
+            )
+            .draw(on: &canvas, in: place, style: style)
+            guard hasCounts,
+                let top = place.rowRange.first(where: { canvas[place.column, $0] != .blank })
+            else { return }
+            canvas.write(.label("\(count)"), centeredIn: place.line(top - place.row - 1))
+        }
+
+        for (bar, count) in scales.axis.bars(of: period.latencies).enumerated() {
+            let place = plot.droppingColumns(bar * step).leftmost(step > 2 ? step - 1 : step)
+            drawBar(count, in: place, style: index == 0 ? .faint : .bar)
+        }
+        drawBar(
+            period.heldUpCount, in: plot.droppingColumns(plot.columns - Self.heldUpColumns),
+            style: .partlyInformed)
+
+        // Without their names, the lines would be a riddle.
+        if hasLimits, isTall, index == 1 {
+            present.drawLimits(on: &canvas, along: scales.axis, over: plot, namesFrom: plot.column)
+        }
+    }
+
+    private func drawLabels(of axis: any LatencyAxis, on canvas: inout Canvas, in line: Rect) {
+        let isHeldUp = periods.contains { $0.heldUpCount > 0 }
+        let ticks = axis.ticks.compactMap { tick in axis.column(at: tick).map { ($0, tick.grouped) }
+        }
+        ChartAxes.drawLabels(
+            ticks, ending: isHeldUp ? StyledText(heldUpLabel, .partlyInformed) : .label(axis.unit),
+            on: &canvas, in: line)
+    }
+}

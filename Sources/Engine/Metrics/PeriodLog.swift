@@ -1,0 +1,150 @@
+/// The periods of a run between its changes of settings. Every latency and every message is in
+/// exactly one of them.
+struct PeriodLog: Sendable {
+    /// A period that a change has ended.
+    struct Ended: Sendable {
+        var period: RunPeriod
+        let end: Instant
+        /// The change that ended it.
+        let change: LiveChange
+        /// The messages of the period, and later messages that only disseminate its values.
+        var traffic: TrafficCounts
+        /// The message rate at its end, as in `RunFigures`.
+        let sentPerQuarterSecond: [Int]
+    }
+
+    /// The earlier periods, oldest first.
+    private(set) var ended: [Ended] = []
+    private(set) var current: RunPeriod
+    /// The latest partition; nil if there was none, or if the run is not watched.
+    @Indirect private(set) var recovery: PartitionRecovery?
+
+    private let isWatched: Bool
+    private var rule = PeriodRule()
+    /// The traffic of all earlier periods together.
+    private(set) var endedTraffic = TrafficCounts()
+    /// The time of the latest dropped message, or start or end of a fault.
+    private var latestFault: Instant?
+
+    init(isWatched: Bool) {
+        self.isWatched = isWatched
+        current = RunPeriod(of: Scenario(), start: .zero, firstValue: 0, isExact: isWatched)
+    }
+
+    /// Sets the scenario with which the run begins.
+    mutating func begin(_ scenario: Scenario) {
+        current.scenario = scenario
+        rule.broadcastProtocol = scenario.broadcastProtocol
+    }
+
+    /// The number of the first value of the current period.
+    var firstValue: Int { current.values.lowerBound }
+
+    /// The deliveries of the whole run.
+    var deliveries: LatencyHistogram {
+        ended.reduce(current.deliveries) { $1.period.deliveries.adding($0) }
+    }
+
+    // MARK: Changes and faults
+
+    /// Records `change`, which may begin a period. `totals` are those of the whole run.
+    mutating func record(
+        _ change: LiveChange, at instant: Instant,
+        totals: (valueCount: Int, traffic: TrafficCounts, rate: SendRate)
+    ) {
+        if rule.begins(with: change) {
+            current.end(valueCount: totals.valueCount)
+            ended.append(
+                Ended(
+                    period: current, end: instant, change: change,
+                    traffic: totals.traffic.since(endedTraffic),
+                    sentPerQuarterSecond: totals.rate.wholeQuarters(at: instant)))
+            endedTraffic = totals.traffic
+            current = RunPeriod(
+                of: current.scenario, start: instant, firstValue: totals.valueCount,
+                isExact: isWatched)
+        }
+
+        change.apply(to: &current.scenario)
+        let scenario = current.scenario
+        recovery?.since.scenario = scenario
+    }
+
+    mutating func noteFault(at instant: Instant) { latestFault = instant }
+
+    /// Records that exactly `links` are blocked now, when the run has `valueCount` values.
+    mutating func recordCut(of links: BlockedLinks, at instant: Instant, valueCount: Int) {
+        guard isWatched else { return }
+        let wasPartitioned = recovery != nil && recovery?.valueCount == nil
+        if wasPartitioned && links.isEmpty {
+            recovery?.valueCount = valueCount
+        } else if !wasPartitioned && !links.isEmpty {
+            recovery = PartitionRecovery(dividing: current, at: instant, valueCount: valueCount)
+        }
+    }
+
+    // MARK: Values and messages
+
+    /// Records that `count` nodes got `value` at `instant`.
+    @inline(__always)
+    mutating func recordDeliveries(
+        _ count: Int, of value: ValueID, after latency: TimeSpan, at instant: Instant
+    ) {
+        let isDisturbed = isDisturbed(value, since: instant - latency)
+        updatePeriods(of: value) {
+            $0.recordDeliveries(count, after: latency, isDisturbed: isDisturbed)
+        }
+    }
+
+    /// Records that a value has reached every live node at `instant`.
+    mutating func record(
+        _ completion: RunPeriod.Completion, stableLatency: TimeSpan, at instant: Instant
+    ) {
+        let isDisturbed = isDisturbed(completion.value, since: instant - completion.latency)
+        updatePeriods(of: completion.value) {
+            $0.record(completion, stableLatency: stableLatency, isDisturbed: isDisturbed)
+        }
+        recovery?.record(completion, at: instant)
+    }
+
+    /// Moves a message into the period of its newest value, if it only disseminates values of
+    /// earlier periods. `count` adds the message to some counts.
+    @inline(__always)
+    mutating func attribute(_ content: Message.Content, _ count: (inout TrafficCounts) -> Void) {
+        guard firstValue > 0 else { return }
+        switch content.payload {
+        case .one(let value): attribute(to: value, count)
+        case .batch(let values): if let newest = values.max() { attribute(to: newest, count) }
+        case .all, .difference, .digest: break
+        }
+    }
+
+    /// Moves what `count` adds into the period of `value`, if that period has ended.
+    @inline(__always)
+    mutating func attribute(to value: ValueID, _ count: (inout TrafficCounts) -> Void) {
+        guard value.index < firstValue, let index = endedIndex(of: value) else { return }
+        count(&ended[index].traffic)
+        count(&endedTraffic)
+    }
+
+    @inline(__always)
+    private mutating func updatePeriods(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
+        if value.index >= firstValue {
+            update(&current)
+        } else if let index = endedIndex(of: value) {
+            update(&ended[index].period)
+        }
+        if isWatched { recovery?.updatePeriod(of: value, update) }
+    }
+
+    @inline(never)
+    private func endedIndex(of value: ValueID) -> Int? {
+        ended.lastIndex { $0.period.values.contains(value.index) }
+    }
+
+    /// Returns true if there was a fault or a change since `value` was accepted at `start`.
+    @inline(__always)
+    private func isDisturbed(_ value: ValueID, since start: Instant) -> Bool {
+        value.index < firstValue || latestFault.map { $0 >= start } == true
+    }
+}

@@ -1,0 +1,67 @@
+/// The parts of a run between its changes of topology, protocol, network or rate.
+extension WatchedRun {
+    private var periods: PeriodLog { cluster.measurements.periods }
+
+    /// The run so far in stretches, oldest first.
+    public var stretches: [Stretch] {
+        let earlier = periods.ended.filter { !$0.isEmpty }.map { ended in
+            Stretch(
+                scenario: ended.period.scenario, end: ended.end,
+                statistics: cluster.measurements.statistics(of: ended, at: now))
+        }
+        return earlier + [
+            Stretch(scenario: currentScenario, end: now, statistics: cluster.statistics)
+        ]
+    }
+
+    /// The period since the latest change.
+    package var currentPeriod: RunPeriod { periods.current }
+
+    /// The latest change of topology, protocol or network, with its time and the period before it;
+    /// nil if there was none.
+    ///
+    /// That period is neither the instant between two simultaneous changes, nor a pause for which
+    /// the clients were stopped.
+    package var latestSettingsChange: (change: LiveChange, at: Instant, before: RunPeriod)? {
+        let ended = periods.ended
+        guard let last = ended.lastIndex(where: { $0.change.rate == nil }) else { return nil }
+
+        let first = (0...last).last { index in
+            let isPause =
+                index > 0 && ended[index - 1].change.rate == 0 && currentScenario.workload.rate > 0
+            return !ended[index].isEmpty && !isPause
+        }
+        // A request that was under way can become a value during the pause.
+        var before = ended[first ?? last].period
+        for pause in ended[(first ?? last)...last].dropFirst() { before.append(pause.period) }
+        return (ended[last].change, ended[last].end, before)
+    }
+
+    /// Ends the current period, gives its values `time` to arrive, and returns it. Clients at a
+    /// rate go on, since their reads measure the stable latencies.
+    package mutating func finishPeriod(within time: TimeSpan) -> RunPeriod {
+        let index = periods.ended.count
+        let workload = currentScenario.workload
+        apply(LiveCommand.change(.rate(workload.isConcurrent ? workload.rate : 0)))
+        run(until: now + time)
+        return index < periods.ended.count ? periods.ended[index].period : periods.current
+    }
+
+    /// True if a client waits for the reply to a request.
+    package var hasOpenRequests: Bool {
+        let traffic = cluster.measurements.traffic
+        return traffic.operationCount > traffic.replyCount + traffic.timeOutCount
+    }
+}
+
+extension PeriodLog.Ended {
+    /// True if nothing happened in the period, because it ended as soon as it began.
+    fileprivate var isEmpty: Bool {
+        end == period.start && period.values.isEmpty && traffic.serverSendCount == 0
+    }
+}
+
+extension LiveChange {
+    /// The rate that the change sets; nil if it sets something else.
+    fileprivate var rate: Double? { if case .rate(let rate) = self { rate } else { nil } }
+}

@@ -1,0 +1,225 @@
+import Drawing
+import Engine
+import Formats
+
+/// Derives the `LatestChange` from the history of a run. It is the only place that decides what the
+/// last key did.
+///
+/// A comparison opens with its change, and stays until the next change or fault, or until the user
+/// closes it. Broadcasts, the rate and switching anti-entropy on leave it as it is.
+struct ChangeSurvey {
+    private typealias Comparison = LatestChange.Comparison
+    private typealias Demonstration = LatestChange.Demonstration
+
+    private enum Subject {
+        case settings
+        case links
+        /// Another fault, or its end. It has no comparison.
+        case fault
+    }
+
+    private static let trials = Cache<Scenario, TrafficCounts?>()
+
+    @Indirect private var cluster: ClusterRun
+    @Indirect private var state: DashboardState
+    /// The commands up to the moment shown.
+    private let commands: ArraySlice<RunHistory.Entry>
+    /// The subject of the latest change, and the number of commands up to it.
+    private var latest = (subject: Subject.settings, commandCount: 0)
+
+    private var run: WatchedRun { cluster.history.run }
+    private var snapshot: ClusterSnapshot { state.snapshot }
+
+    /// Creates the survey of `cluster`. The snapshot and the topologies of `state` must be its own.
+    init(of cluster: ClusterRun, for state: DashboardState) {
+        self.cluster = cluster
+        self.state = state
+        commands = cluster.pastCommands
+
+        var periods = PeriodRule(broadcastProtocol: cluster.history.run.scenario.broadcastProtocol)
+        for (count, entry) in zip(1..., commands) {
+            switch entry.liveCommand {
+            case .broadcast, .message, .change(.rate): break
+            case .change(let change):
+                if periods.begins(with: change) { latest = (.settings, count) }
+            case .heal, .healLinks: latest = (.links, count)
+            case .partition, .strike, .restart, .resume:
+                latest = (entry.liveCommand.cutsLinks ? .links : .fault, count)
+            }
+        }
+    }
+
+    var change: LatestChange {
+        guard state.rivals.isEmpty, snapshot.answers == nil else { return LatestChange() }
+        let comparison: Comparison? =
+            switch latest.subject {
+            case .settings: comparisonOfSettings
+            case .links: comparisonOfPartition
+            case .fault: nil
+            }
+
+        let isOpen =
+            comparison?.id != cluster.closedChange && (latest.subject == .settings || isAboutValues)
+        return LatestChange(
+            comparison: isOpen ? comparison : nil, demonstration: demonstration(of: comparison))
+    }
+
+    /// True if the user plays with simulated nodes that only spread values. Other clusters have a
+    /// result of their own, which matters more than the effect of a partition or of batches.
+    private var isAboutValues: Bool {
+        guard case .playground = state.mode else { return false }
+        return state.realNodes == nil && !state.hasMembership && snapshot.protocolState.hasValues
+            && snapshot.scenario.broadcastProtocol.traits.goal == nil
+    }
+
+    private func id(at start: Instant) -> LatestChange.ID {
+        LatestChange.ID(start: start, commandCount: latest.commandCount)
+    }
+
+    // MARK: Settings
+
+    private var comparisonOfSettings: Comparison? {
+        let change = run.latestSettingsChange
+        let earlier = change.map { ComparedPeriod($0.before, of: run, snapshot) }
+        guard let before = earlier ?? cluster.predecessor else { return nil }
+        return Comparison(
+            id: id(at: change?.at ?? .zero), kind: kind(after: before.scenario, by: change?.change),
+            before: before, since: cluster.currentPeriod(in: snapshot))
+    }
+
+    /// Returns the main difference from the `old` settings. `change` is nil for a restart.
+    private func kind(after old: Scenario, by change: LiveChange?) -> LatestChange.Kind {
+        let spreading = snapshot.scenario.broadcastProtocol
+        let hasOtherBatches =
+            old.broadcastProtocol.batching.interval != spreading.batching.interval
+            && old.broadcastProtocol.rule == spreading.rule && !spreading.traits.alwaysBatches
+        if hasOtherBatches, change?.overlay == nil, isAboutValues {
+            return .batching(trials(after: old))
+        }
+
+        guard old.overlay != snapshot.scenario.overlay, snapshot.followsTopology,
+            let topologies = state.topologies.comparison(with: old.overlay, in: snapshot)
+        else { return .settings }
+        return .topology(topologies)
+    }
+
+    private func trials(after old: Scenario) -> LatestChange.Trials? {
+        func traffic(in scenario: Scenario) -> TrafficCounts? {
+            Self.trials.value(for: scenario) { BatchingTrial.traffic(in: scenario) }
+        }
+        var previous = snapshot.scenario
+        previous.broadcastProtocol.batching = old.broadcastProtocol.batching
+        guard let before = traffic(in: previous), let now = traffic(in: snapshot.scenario) else {
+            return nil
+        }
+        return LatestChange.Trials(before: before, now: now)
+    }
+
+    // MARK: Partitions
+
+    private var comparisonOfPartition: Comparison? {
+        guard let recovery = run.recovery, let cut = run.faultLog.cuts.last else { return nil }
+        let commandTime = commands[latest.commandCount - 1].moment.instant
+        let isPartitioned = snapshot.sides.contains(1)
+        let isHealed = recovery.valueCount != nil && cut.period.end >= commandTime
+        guard isPartitioned || isHealed else { return nil }
+
+        // A detour is not late while it fits the map's scale, or the settings at the time of the
+        // cut.
+        let leeway = max(
+            ArrivalMap.expectedTime(in: snapshot.scenario),
+            recovery.before.scenario.longestUsualLatency)
+        return Comparison(
+            id: id(at: isPartitioned ? cut.period.start : cut.period.end),
+            kind: isPartitioned
+                ? .partition : .healing(healing(of: cut.links, at: cut.period.end, recovery)),
+            before: ComparedPeriod(recovery.before, of: run, snapshot),
+            since: ComparedPeriod(
+                recovery.since, of: run, snapshot, leeway: leeway))
+    }
+
+    private func healing(of links: BlockedLinks, at end: Instant, _ recovery: PartitionRecovery)
+        -> LatestChange.Healing
+    {
+        let pending = snapshot.valueStates.incomplete.prefix {
+            $0.value.index < recovery.valueCount ?? 0
+        }
+        let value = [recovery.slowest?.value, pending.first?.value].compactMap(\.self).min()
+        let crossing = value.flatMap(run.arrivals)?.arrivals.first {
+            $0.at >= end && links.contains(from: $0.source ?? $0.node, to: $0.node)
+        }
+        return LatestChange.Healing(
+            pending: ValueStates(Array(pending)), latestCompletion: recovery.latestCompletion,
+            value: value.flatMap { run.spreads(of: $0.index..<$0.index + 1).first },
+            latency: value == recovery.slowest?.value ? recovery.slowest?.latency : nil,
+            crossing: crossing)
+    }
+
+    // MARK: The value to follow
+
+    private func demonstration(of comparison: Comparison?) -> Demonstration? {
+        guard state.mode.traits.demonstratesCommands else { return nil }
+        guard let comparison else { return latestBroadcast ?? opening }
+        let start = comparison.id.start
+
+        switch comparison.kind {
+        case .topology(let topologies):
+            var shown =
+                latestBroadcast
+                ?? Demonstration(
+                    start: start, value: values(since: start, from: topologies.origin).first)
+            let isEdit = comparison.before.scenario.overlay.base == snapshot.scenario.overlay.base
+            shown.isResult = shown.start == start && !isEdit
+            return shown
+        case .healing(let healing):
+            guard latestBroadcast == nil, let value = healing.value?.value else {
+                return latestBroadcast
+            }
+            return Demonstration(
+                start: start, value: value, isResult: true,
+                isBeingRepaired: healing.pending.state(of: value).isUnderWay)
+        case .partition, .batching, .settings:
+            return latestBroadcast
+                ?? Demonstration(start: start, value: values(since: start, from: nil).first)
+        }
+    }
+
+    /// The first value of an untouched grid in slow motion. Its picture stays for a while, since
+    /// the next topology is compared with it.
+    private var opening: Demonstration? {
+        let scenario = run.scenario
+        guard commands.count == 1, !state.speed.isReal,
+            scenario.openingBroadcast != scenario.firstBroadcast,
+            commands.first?.liveCommand == scenario.openingBroadcast
+        else { return nil }
+        return Demonstration(start: .zero, value: ValueID(0), isResult: true)
+    }
+
+    /// The value of the user's latest broadcast; nil if there was none since the change.
+    private var latestBroadcast: Demonstration? {
+        for entry in commands.dropFirst(latest.commandCount).reversed() {
+            guard case .broadcast(let origin) = entry.liveCommand, cluster.isByUser(entry) else {
+                continue
+            }
+            let start = entry.moment.instant
+            // While the clock is paused, a node can get several values at the same instant.
+            let count = commands.count {
+                $0.moment.instant == start && $0.liveCommand == entry.liveCommand
+            }
+            let value = values(since: start, from: origin).dropFirst(count - 1).first
+            return Demonstration(start: start, origin: origin, value: value)
+        }
+        return nil
+    }
+
+    /// Returns the values that began at `origin`, or anywhere, from `start` on. Returns none once
+    /// the first of them may be too old for the map.
+    private func values(since start: Instant, from origin: NodeID?) -> [ValueID] {
+        guard let oldest = snapshot.recentValues.first,
+            oldest.acceptedAt < start || oldest.value.index == 0
+        else { return [] }
+        return snapshot.recentValues.filter {
+            $0.acceptedAt >= start && $0.origin == origin ?? $0.origin
+        }.map(\.value)
+    }
+}

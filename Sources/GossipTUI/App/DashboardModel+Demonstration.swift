@@ -1,0 +1,149 @@
+import Drawing
+import Engine
+import Formats
+
+/// Broadcasting a value that shows the effect of a command.
+///
+/// The broadcast is an ordinary recorded command, so replays do not depend on these rules, and
+/// `ChangeSurvey` finds its value in the history.
+extension DashboardModel {
+    /// Starts a value that shows the effect of `commands`, which have just changed the first
+    /// cluster. `previous` is that cluster's snapshot before the commands.
+    mutating func demonstrate(_ commands: [LiveCommand], after previous: ClusterSnapshot) {
+        guard demonstratesCommands else { return }
+        if case .broadcast? = commands.last { return turnToDemonstration() }
+        let usualOrigin = previous.spread(of: state.shownValue)?.origin ?? state.selectedNode
+        updateState()
+        let present = state.snapshot
+
+        if present.overlay.base != previous.overlay.base, demonstrateTopology() {
+            if !state.hasOutcome, present.names == previous.names { announceWorstOrigin() }
+        } else if present.blockedLinks != previous.blockedLinks {
+            let isCut = commands.contains(where: \.cutsLinks)
+            // After healing, the values that were held up are the demonstration.
+            let needsValue = isCut || present.valueStates.incomplete.isEmpty
+            startValue(at: needsValue ? (isCut ? present : previous).nodeBesideCut : nil)
+        } else if present.scenario.spreadsDifferently(from: previous.scenario) {
+            startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin)
+        }
+    }
+
+    /// True if the picture shows the effect of commands.
+    var demonstratesCommands: Bool {
+        state.mode.traits.demonstratesCommands && state.speed.isWatchable
+            && state.snapshot.answers == nil && state.snapshot.protocolState.hasValues
+            && !clusters.isOver
+    }
+
+    /// Shows a value from the worst origin of the slower of the compared topologies. Returns false
+    /// if there is no such origin.
+    @discardableResult
+    mutating func demonstrateTopology() -> Bool {
+        guard let origin = state.latestChange.topologies?.origin else { return false }
+        if state.hasOutcome, state.realNodes == nil { clusters.skipToValue(from: origin) }
+        startValue(at: origin)
+        return true
+    }
+
+    private mutating func announceWorstOrigin() {
+        guard let topologies = state.latestChange.topologies, topologies.isFromWorstOrigin,
+            let origin = topologies.origin
+        else { return }
+        state.notice =
+            "topology \(state.snapshot.overlay.title): a value starts at "
+            + "\(state.snapshot.names[origin]), \(topologies.worstOriginPhrase)"
+    }
+
+    /// Broadcasts at `node`, if there is one, and turns the map to the demonstration.
+    private mutating func startValue(at node: NodeID?) {
+        // A judged run must not get extra requests, and real nodes have their own clients.
+        if !state.hasOutcome, let origin = node.flatMap(state.snapshot.running) {
+            _ = clusters.apply(.broadcast(at: origin))
+        }
+        turnToDemonstration()
+    }
+
+    /// Lets go of the value on the map, even if the user has selected it.
+    private mutating func turnToDemonstration() {
+        clusters.settle()
+        state.focus = nil
+        state.valuesBrowser.end = nil
+        if state.isValuePinned { state.selectedValue = nil }
+        state.isValuePinned = false
+    }
+}
+
+extension Clusters {
+    /// Runs until a client's value begins at `origin`, for 2 s at most.
+    fileprivate mutating func skipToValue(from origin: NodeID) {
+        let count = first.snapshot(columns: 0).valueCount
+        for _ in 0..<200 {
+            advance(to: now + .milliseconds(10))
+            let values = first.history.run.spreads(of: count..<Int.max)
+            if values.contains(where: { $0.origin == origin }) { return }
+        }
+    }
+}
+
+extension Scenario {
+    /// Returns true if the scenarios differ in a way that can affect latency.
+    fileprivate func spreadsDifferently(from other: Scenario) -> Bool {
+        overlay != other.overlay || broadcastProtocol != other.broadcastProtocol
+            || network != other.network
+    }
+}
+
+extension ClusterSnapshot {
+    /// Returns `node` if it is running, or else the first running node; nil if no node is running.
+    fileprivate func running(_ node: NodeID) -> NodeID? {
+        nodeStates[node.index] == .running
+            ? node : nodeStates.firstIndex(of: .running).map(NodeID.init)
+    }
+
+    /// Returns the running node whose distance to the farthest node an edit of links has changed
+    /// most, preferably an end of such a link; nil if no link was edited since `previous`.
+    fileprivate func nodeMostAffected(byEditOf previous: ClusterSnapshot) -> NodeID? {
+        guard overlay.base == previous.overlay.base, overlay.edits != previous.overlay.edits,
+            neighbors.count == previous.neighbors.count, !ignoresLinks
+        else { return nil }
+        // In a large graph, a search from every node would take too long.
+        let hops: [[Int]] = [scenario, previous.scenario].map {
+            $0.nodeCount <= 400 ? FloodProfile($0).eccentricities : []
+        }
+        let changes: [Int] = zip(hops[0], hops[1]).map { abs($0 - $1) }
+        let rank = { (index: Int) -> (Int, Int) in
+            let isEnd = self.neighbors[index] != previous.neighbors[index]
+            return (index < changes.count ? changes[index] : 0, isEnd ? 1 : 0)
+        }
+        let running = neighbors.indices.filter { nodeStates[$0] == .running }
+        return running.max { rank($0) < rank($1) }.map { NodeID($0) }
+    }
+
+    /// The running node next to the partition whose flood reaches most of its largest side; failing
+    /// that, any running node. Nil if no node is running.
+    fileprivate var nodeBesideCut: NodeID? {
+        let sizes = Dictionary(grouping: sides.indices, by: { sides[$0] }).mapValues(\.count)
+        let largest = sizes.max { ($0.value, $1.key) < ($1.value, $0.key) }?.key
+        var ends = NodeSet()
+        for (source, receivers) in zip(neighbors.indices.lazy.map(NodeID.init), neighbors) {
+            for receiver in receivers where blockedLinks.contains(from: source, to: receiver) {
+                ends.insert(source)
+                ends.insert(receiver)
+            }
+        }
+        let nodes = ends.map(\.index).filter { sides[$0] == largest && nodeStates[$0] == .running }
+
+        // With one-way links, a node may reach few others even on its own side.
+        var search = BreadthFirstSearch(
+            neighbors.indices.map { index in
+                neighbors[index].filter { !blockedLinks.contains(from: NodeID(index), to: $0) }
+            })
+        let candidates = (nodes[(nodes.count / 2)...] + nodes[..<(nodes.count / 2)]).prefix(25).map(
+            NodeID.init)
+        let reaches: [Int] = candidates.map { origin in
+            _ = search.run(from: origin)
+            return search.reachedCount
+        }
+        return zip(candidates, reaches).max { $0.1 < $1.1 }?.0 ?? running(NodeID(0))
+    }
+}

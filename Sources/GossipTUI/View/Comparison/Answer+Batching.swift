@@ -1,0 +1,84 @@
+import Drawing
+import Engine
+import Formats
+import Text
+
+/// The answer to a change of the batch interval. The bars are its gain, and the histograms its
+/// cost.
+extension Answer {
+    mutating func compareBatches(
+        after change: LatestChange.Comparison, _ trials: LatestChange.Trials?
+    ) {
+        let scenario = change.since.scenario
+        if let interval = scenario.broadcastProtocol.batching.interval?.spaced {
+            titles = ["batches every \(interval)"]
+            reasons = [
+                [
+                    "Values wait up to \(interval) at each hop, and leave together.",
+                    "Each hop waits up to \(interval).",
+                ]
+            ]
+        } else {
+            titles = ["no batches"]
+            reasons = [
+                [
+                    "Each value leaves at once, in messages of its own.",
+                    "Each value leaves at once.",
+                ]
+            ]
+        }
+        guard let trials else { return }
+
+        let isChallenge = ChallengeLimits.areMeant(for: scenario)
+        func bar(_ traffic: TrafficCounts, of scenario: Scenario, style: Style) -> Bar {
+            let cost =
+                (isChallenge ? traffic.messagesPerOperation : traffic.messagesPerBroadcast) ?? 0
+            return Bar(
+                label: scenario.batchLabel, length: cost,
+                number: isChallenge || cost < 10 ? cost.withOneDecimal : cost.whole, style: style)
+        }
+        let before = bar(trials.before, of: change.before.scenario, style: .faint)
+        let now = bar(trials.now, of: scenario, style: .bar)
+        quantity = "messages per \(isChallenge ? "operation" : "value")"
+        basis = .trial
+        bars = [before, now]
+        result = (now.number, "messages, not \(before.number)")
+
+        let wasUnbatched = change.before.scenario.broadcastProtocol.batching == .eager
+        if wasUnbatched, now.length < before.length, now.number != before.number {
+            titles = ["batches save messages"]
+        }
+        // The trial includes the idle time at the end, so with empty batches it has the article's
+        // 16.
+        if !scenario.broadcastProtocol.batching.sendsEmpty {
+            reasons.append(scenario.remarkOnArticle)
+        }
+        remarks = [["The trial gives both the same requests, without faults."]]
+    }
+}
+
+extension Scenario {
+    /// The batch interval as the label of a bar.
+    var batchLabel: String { broadcastProtocol.batching.interval?.spaced ?? "without" }
+
+    /// The reason why the article's batched heap has another cost than the screen, in several
+    /// lengths; empty for any other cluster.
+    var remarkOnArticle: [String] {
+        let article = NamedScenario.blogHeapBatched.scenario
+        let batching = broadcastProtocol.batching
+        guard overlay == article.overlay, broadcastProtocol.rule.floods,
+            batching.interval == article.broadcastProtocol.batching.interval,
+            ChallengeLimits.areMeant(for: self)
+        else { return [] }
+
+        return batching.sendsEmpty
+            ? [
+                "The article's 16 includes the empty batches after the last request.",
+                "article: 16, with the idle time at the end",
+            ]
+            : [
+                "The article has 16, because it also sends empty batches.",
+                "article: 16, as it sends empty batches too", "article: 16 with empty batches",
+            ]
+    }
+}

@@ -1,0 +1,181 @@
+import Drawing
+import Engine
+import Formats
+import Text
+
+/// The answers to a partition and to its end.
+extension Answer {
+    // MARK: The partition
+
+    /// Shows how far the value on the map has got on each side.
+    mutating func explainPartition(_ change: LatestChange.Comparison, in state: DashboardState) {
+        let snapshot = state.snapshot
+        titles = ["partitioned for \((snapshot.now - change.id.start).inSeconds.withOneDecimal) s"]
+        let spread =
+            state.awaitedValue ?? snapshot.spread(of: state.shownValue)
+            ?? snapshot.recentValues.last
+        let sides = PartitionSides(state, origin: spread?.origin ?? NodeID(0))
+        reasons = [Self.rule(of: sides, in: snapshot)]
+        if change.before.backlog.deliveryCount + change.since.backlog.deliveryCount > 0 {
+            remarks = [Self.remedy(in: state)]
+        }
+        guard let spread else { return }
+
+        quantity = "nodes that have value \(spread.value)"
+        result = (spread.holderCount.grouped, "of \(snapshot.liveCount.grouped) nodes")
+        fullLength = 1
+        bars = sides.inReadingOrder.map { side in
+            let count = side.nodes.intersection(spread.holders).count
+            return Bar(
+                label: side.name, length: Double(count) / Double(max(1, side.nodes.count)),
+                number: count.grouped, unit: "of \(side.nodes.count.grouped)")
+        }
+        if let exception = Self.exception(for: spread, on: sides, cutAt: change.id.start, in: state)
+        {
+            reasons[0] = exception
+        }
+    }
+
+    private static func rule(of sides: PartitionSides, in snapshot: ClusterSnapshot) -> [String] {
+        if let open = snapshot.openDirection {
+            let direction = "from \(sides.both[open.to].name) to \(sides.both[open.from].name)"
+            return ["The cut drops messages only \(direction).", "Cut only \(direction)."]
+        }
+
+        let parts = sides.count == 2 ? "the sides" : "\(sides.count.grouped) sides"
+        let drops = "The cut drops messages between \(parts)."
+        let floods = snapshot.scenario.broadcastProtocol.rule.floods
+        return (floods ? ["\(drops) The flood does not send them again."] : []) + [
+            drops, "The cut drops messages.",
+        ]
+    }
+
+    /// Returns the reason why the value is not simply on the side of its origin; nil if it is.
+    private static func exception(
+        for spread: ValueSpread, on sides: PartitionSides, cutAt start: Instant,
+        in state: DashboardState
+    ) -> [String]? {
+        let snapshot = state.snapshot
+        guard snapshot.openDirection == nil else { return nil }
+        let entry = snapshot.valueStates.incomplete.first { $0.value == spread.value }
+        let reached = spread.holders.union(entry?.receivers ?? NodeSet())
+
+        if spread.acceptedAt <= start, !sides.far.nodes.intersection(reached).isEmpty {
+            let wasAcross = state.shownArrivals[0]?.arrivals.contains {
+                $0.at <= start && sides.far.nodes.contains($0.node)
+            }
+            return wasAcross == false
+                ? [
+                    "The cut drops new messages, but a message already under way still arrives.",
+                    "A message already under way still arrives.",
+                ]
+                : [
+                    "Value \(spread.value) set out before the cut, which drops new messages.",
+                    "It set out before the cut.",
+                ]
+        }
+
+        let missedCount =
+            sides.home.nodes.count - sides.home.nodes.intersection(spread.holders).count
+        let isOnlyCut = snapshot.faults.count == 1 && snapshot.scenario.network.loss == 0
+        guard missedCount > 0, entry?.state.isStranded == true, isOnlyCut,
+            spread.acceptedAt >= start,
+            snapshot.scenario.broadcastProtocol.rule.floods
+        else { return nil }
+        let nodes = missedCount.grouped("node")
+        return [
+            "On its own side, it has missed \(nodes): all paths there cross the cut.",
+            "The cut also blocks all paths to \(nodes) on its side.",
+        ]
+    }
+
+    private static func remedy(in state: DashboardState) -> [String] {
+        let spreading = state.snapshot.scenario.broadcastProtocol
+        guard let survives = spreading.survivesPartitions else { return [] }
+        guard survives, let name = spreading.repair?.name else {
+            return [
+                "Healing alone may not repair this; :gossip-mode push would.",
+                "To repair: :gossip-mode push",
+            ]
+        }
+        return ["After healing, \(name) will bring each side what it has missed."]
+    }
+
+    // MARK: The healing
+
+    /// Compares the value that has waited longest with the slowest value that met no fault.
+    mutating func explain(
+        _ healing: LatestChange.Healing, after change: LatestChange.Comparison,
+        in snapshot: ClusterSnapshot
+    ) {
+        if !healing.pending.incomplete.isEmpty {
+            titles = ["healed \((snapshot.now - change.id.start).inSeconds.withOneDecimal) s ago"]
+            let groups = healing.pending.groups.map { "\($0.text)." }
+            let count = healing.pending.incomplete.count.grouped("value is", plural: "values are")
+            reasons = [[groups.joined(separator: " "), "\(count) missing."]]
+            if let advice = snapshot.repairAdvice {
+                reasons.append([advice, "To repair: :gossip-mode push"])
+            }
+        } else if let end = healing.latestCompletion {
+            let time = end - change.id.start
+            let agreed = "agreed after \(time.readingText)"
+            titles = [
+                "healed: all \(snapshot.liveCount.grouped) \(agreed)", "healed: \(agreed)", agreed,
+            ]
+            result = (time.reading.number, "\(time.reading.unit) to agree")
+        } else {
+            titles = ["healed"]
+            reasons = [["No node had missed a value."]]
+        }
+        guard let spread = healing.value else { return }
+
+        quantity = "time to the last node"
+        let undisturbed = [change.before, change.since].lazy.compactMap { side -> Bar? in
+            guard let usual = side.period.slowestUndisturbed, usual.value != spread.value else {
+                return nil
+            }
+            return Self.bar(
+                of: usual.value, snapshot.nominalTime(usual.latency, under: side.scenario),
+                style: .faint)
+        }
+        bars = Array(undisturbed.prefix(1)) + [Self.bar(of: spread, in: healing, snapshot)]
+        reasons.append(Self.story(of: healing, in: snapshot))
+    }
+
+    private static func bar(of value: ValueID, _ time: TimeSpan, style: Style) -> Bar {
+        Bar(
+            label: "value \(value)", length: time.inSeconds, number: time.wholeMilliseconds,
+            unit: "ms", style: style)
+    }
+
+    /// Returns the bar of the value that was held up. It grows while the value waits.
+    private static func bar(
+        of spread: ValueSpread, in healing: LatestChange.Healing, _ snapshot: ClusterSnapshot
+    ) -> Bar {
+        if let latency = healing.latency {
+            return bar(of: spread.value, snapshot.nominalTime(latency), style: .partlyInformed)
+        }
+        let age = snapshot.now - spread.acceptedAt
+        let isLost = healing.pending.state(of: spread.value).hasStopped
+        return Bar(
+            label: "value \(spread.value)", length: age.inSeconds,
+            number: isLost ? "never" : "> \(age.wholeMilliseconds) ms", style: .partlyInformed)
+    }
+
+    /// Returns how the value got across; nothing if it has not yet.
+    private static func story(of healing: LatestChange.Healing, in snapshot: ClusterSnapshot)
+        -> [String]
+    {
+        guard let value = healing.value?.value else { return [] }
+        guard let crossing = healing.crossing, let source = crossing.source else {
+            return healing.latency == nil
+                ? [] : ["Value \(value) reached its last node after the healing."]
+        }
+
+        let repair =
+            crossing.kind == .dissemination ? nil : snapshot.scenario.broadcastProtocol.repair
+        let means = "by \(repair?.name ?? "forwarding")"
+        let ends = "\(snapshot.names[source]) to \(snapshot.names[crossing.node])"
+        return ["Value \(value) got across \(means), from \(ends).", "\(ends) \(means)."]
+    }
+}

@@ -1,0 +1,192 @@
+import Drawing
+import Engine
+import Text
+
+/// The live histogram after a change: the values from before it above the values since.
+struct PeriodsPane: Pane {
+    private let comparison: LatestChange.Comparison
+    @Indirect private var snapshot: ClusterSnapshot
+    private let measure: LatencyMeasure
+    private let scale: LatencyScale
+    /// The percentiles beside each maximum, as far as there is room.
+    private let percents: [Int]
+
+    /// Nil if there is no change to compare, or if the user has changed the past. The run that it
+    /// replaced is then the comparison, except for topologies.
+    init?(_ state: DashboardState) {
+        guard let comparison = state.latestChange.comparison,
+            state.details.earlierRun == nil || state.latestChange.topologies != nil
+        else { return nil }
+        self.comparison = comparison
+        snapshot = state.snapshot
+        measure = state.latencyMeasure
+        scale = state.preferences.latencyScale
+
+        // Beside the map, the last node is the subject, unless a challenge limits the median.
+        let isDetailed = state.view != .map && !state.mode.traits.isNarrated
+        percents = isDetailed ? [50, 95, 99] : measure == .stable ? [50] : []
+    }
+
+    var title: String { title(within: .max) }
+
+    func title(within columns: Int) -> String { measure.title(within: columns) }
+
+    func summary(within columns: Int) -> StyledText {
+        let parts = [true, false].map { isNow -> StyledText in
+            .label("\(names(isNow: isNow).last ?? ""): ")
+                + (figures(isNow: isNow).first { $0.columns < columns / 2 } ?? figures(isNow: isNow)
+                    .last ?? .empty)
+        }
+        return .joining(parts, within: columns)
+    }
+
+    func draw(on canvas: inout Canvas, in area: Rect) {
+        guard area.rows >= PeriodsChart.smallest.rows, area.columns >= PeriodsChart.smallest.columns
+        else {
+            return canvas.write(
+                [false, true].map { heading(isNow: $0, within: area.columns) }, in: area)
+        }
+
+        // The axis begins as that of a flood without batches, so that `i` does not change it.
+        var unbatched = snapshot.scenario
+        unbatched.broadcastProtocol.batching = .eager
+        var growth = LatencyChart.Growth(
+            expectedLatency: unbatched.expectedLatency,
+            samplesPerValue: measure == .delivery ? unbatched.nodeCount - 1 : 1)
+        if measure != .stable, comparison.before.scenario.network == unbatched.network {
+            growth.hop = unbatched.constantHop
+        }
+
+        var chart = PeriodsChart(
+            before: bars(isNow: false, columns: area.columns),
+            now: bars(isNow: true, columns: area.columns), scale: scale, growth: growth)
+        chart.heldUpLabel = heldUpLabel
+        chart.hasLimits =
+            measure == .stable && ChallengeLimits.areMeant(for: snapshot.scenario)
+            && !comparison.since.isHeldUp
+        chart.draw(on: &canvas, in: area)
+    }
+
+    private func side(isNow: Bool) -> ComparedPeriod {
+        isNow ? comparison.since : comparison.before
+    }
+
+    private func bars(isNow: Bool, columns: Int) -> PeriodsChart.Period {
+        let side = side(isNow: isNow)
+        return PeriodsChart.Period(
+            heading: heading(isNow: isNow, within: columns), latencies: side.timely(measure),
+            heldUpCount: side.heldUpCount(measure),
+            expectedCount: measure == .delivery
+                ? side.valueCount * (side.scenario.nodeCount - 1) : 0)
+    }
+
+    private var heldUpLabel: String {
+        let sides = [comparison.before, comparison.since]
+        let waiting = sides.filter { $0.waitingCount(measure) > 0 }
+        if waiting.isEmpty { return "late" }
+        if sides.contains(where: { $0.lateCount(measure) > 0 }) { return "held up" }
+        return waiting.allSatisfy(\.backlog.hasStopped) ? "missing" : "waiting"
+    }
+
+    // MARK: Headings
+
+    private var isAboutPartition: Bool {
+        switch comparison.kind {
+        case .partition, .healing: true
+        case .topology, .batching, .settings: false
+        }
+    }
+
+    /// Returns the name of a period on the left, and its figures on the right.
+    private func heading(isNow: Bool, within columns: Int) -> StyledText {
+        let names = names(isNow: isNow)
+        let figures = figures(isNow: isNow)
+        let shortestName = names.last ?? ""
+        let figure =
+            figures.first { shortestName.columns + $0.columns < columns } ?? figures.last ?? .empty
+
+        let room = max(0, columns - figure.columns - 1)
+        let name = names.first { $0.columns < room } ?? shortestName.shortened(to: room)
+        return StyledText(name, isNow ? .bar : .comparison).padded(to: room + 1) + figure
+    }
+
+    /// Returns the names of a period, longest first.
+    private func names(isNow: Bool) -> [String] {
+        let side = side(isNow: isNow)
+        var settings = side.scenario.differences(from: self.side(isNow: !isNow).scenario)
+        if isAboutPartition {
+            settings = isNow ? ["since the cut", "since"] : ["before the cut", "before"]
+        } else if settings.isEmpty {
+            settings = [isNow ? "now" : "before"]
+        }
+
+        let counted = "\(settings[0]), \(side.valueCount.grouped("value"))"
+        let hasSameNodes =
+            side.scenario.overlay.nodeNames.list == snapshot.scenario.overlay.nodeNames.list
+            && side.scenario.nodeCount == snapshot.scenario.nodeCount
+        guard let origin = side.origin, hasSameNodes else { return [counted] + settings }
+        let place = "from \(snapshot.names[origin])"
+        return ["\(counted) \(place)", isAboutPartition ? counted : "\(settings[0]), \(place)"]
+            + settings
+    }
+
+    /// Returns the figures of a period, longest first.
+    private func figures(isNow: Bool) -> [StyledText] {
+        let side = side(isNow: isNow)
+        // Late deliveries are the result of a partition, but say nothing about a setting.
+        let includesLate = isAboutPartition && isNow
+        let latencies = includesLate ? side.period.latencies(measure) : side.timely(measure)
+        let separator = StyledText.label(includesLate ? ", " : " + ")
+        let notes = heldUpNotes(of: side).map { StyledText($0, .partlyInformed) }
+        guard latencies.count > 0 else { return notes }
+
+        func quantile(_ percent: Int) -> StyledText {
+            let measured = latencies.quantile(Double(percent) / 100) ?? .zero
+            let time =
+                measure == .stable ? measured : snapshot.nominalTime(measured, under: side.scenario)
+            let name = percent == 50 ? "median" : percent == 100 ? "max" : "p\(percent)"
+            return .label("\(name) ") + .metric(time.wholeMilliseconds)
+        }
+        let quantiles = percents.map(quantile)
+        let maximum = quantile(100) + .label(" ms")
+        let times = (0...quantiles.count).reversed().map {
+            StyledText.joining(quantiles.prefix($0) + [maximum])
+        }
+        guard let shortestNote = notes.last else { return times }
+
+        // In the end, the label of the column must explain the number.
+        let count = StyledText(side.heldUpCount(measure).grouped, .partlyInformed)
+        return times.flatMap { time in notes.map { time + separator + $0 } }
+            + [shortestNote, count].map { quantile(100) + separator + $0 }
+    }
+
+    /// Returns the words for the samples in the extra column, longest first.
+    private func heldUpNotes(of side: ComparedPeriod) -> [String] {
+        let lateCount = side.lateCount(measure)
+        let count = side.waitingCount(measure)
+        guard count > 0 else { return lateCount > 0 ? ["\(lateCount.grouped) late"] : [] }
+
+        let waiting = "\(count.grouped) \(side.backlog.hasStopped ? "missing" : "waiting")"
+        guard lateCount > 0 else { return [waiting] }
+        return ["\(lateCount.grouped) late, \(waiting)", "\((lateCount + count).grouped) held up"]
+    }
+}
+
+extension Scenario {
+    /// Returns the settings in which `other` differs, in a long and a short form; empty if they
+    /// have no name.
+    fileprivate func differences(from other: Scenario) -> [String] {
+        var parts: [(long: String, short: String)] = []
+        if overlay.title != other.overlay.title { parts.append((overlay.title, overlay.title)) }
+
+        let rule = broadcastProtocol.rule.name
+        let interval = broadcastProtocol.batching.interval
+        if rule != other.broadcastProtocol.rule.name {
+            parts.append((rule, rule))
+        } else if interval != other.broadcastProtocol.batching.interval {
+            parts.append((interval.map { "\($0.spaced) batches" } ?? "without batches", batchLabel))
+        }
+        return parts.isEmpty
+            ? [] : [parts.map(\.long), parts.map(\.short)].map { $0.joined(separator: ", ") }
+    }
+}

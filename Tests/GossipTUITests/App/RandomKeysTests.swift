@@ -1,0 +1,281 @@
+import Drawing
+import Engine
+import Formats
+import TestSupport
+import Testing
+
+@testable import GossipTUI
+
+/// `t`, `p` and `i` in random order and at random times. The answer and both histograms are read
+/// from the screen, and compared with a replay.
+struct RandomKeysTests {
+    enum Load: CaseIterable {
+        case idle
+        case busy
+        /// A judged run, which starts again after `t` and `i`.
+        case challenge
+
+        var scenario: Scenario {
+            guard self != .challenge else { return Preset.maelstromGrid.scenario }
+            var scenario = (self == .idle ? Scenario.playground : .opening).withoutAntiEntropy
+            if self == .busy { scenario.workload.rate = 30 }
+            return scenario
+        }
+
+        /// The outcomes that must occur. Nothing repairs a partition of the challenge's preset.
+        var outcomes: Set<String> {
+            let common: Set = ["hops", "batches", "partition", "healing", "held up"]
+            return common.union(self == .challenge ? ["new run"] : ["bound", "agreed", "late"])
+        }
+    }
+
+    @Test(arguments: Load.allCases)
+    func `The answer and both histograms agree with a replay`(load: Load) throws {
+        var counts: [String: Int] = [:]
+        for seed in UInt64(0)..<(LongTests.areWanted ? 40 : 8) {
+            for outcome in try play(load, seed: seed) { counts[outcome, default: 0] += 1 }
+        }
+        #expect(load.outcomes.subtracting(counts.keys) == [], "\(counts)")
+    }
+
+    /// Presses some keys, checks the screen twice after each, and returns the outcomes.
+    private func play(_ load: Load, seed: UInt64) throws -> [String] {
+        var random = RandomStream(seed: seed, purpose: .faults)
+        let size = [(80, 24), (120, 40), (160, 50)][Int(seed % 3)]
+        var player = Player(load.scenario.seeded(seed), columns: size.0, rows: size.1)
+        player.state.defersAntiEntropy = load != .challenge
+        player.state.preferences.latencyMeasure = .delivery
+        player.play(to: .zero + .milliseconds(Int64(1 + random.integer(below: 2_000))))
+        let frames = ScreenLayout(player.state).slots.map(\.frame)
+
+        var outcomes: [String] = []
+        for _ in 0..<6 where player.state.phase == .operating {
+            let key: Key = ["t", "p", "p", "i"][random.integer(below: 4)]
+            let earlier = player.clusters.first.session
+            player.press(key)
+            for limit in [400, [300, 1_500, 4_000][random.integer(below: 3)]] {
+                player.play(to: player.now + .milliseconds(Int64(1 + random.integer(below: limit))))
+                guard player.state.phase == .operating else { break }
+                var audit = try Audit(player, seed: seed)
+                try audit.check(after: key, earlier: earlier)
+                #expect(ScreenLayout(player.state).slots.map(\.frame) == frames)
+                outcomes += audit.outcomes
+            }
+        }
+        return outcomes
+    }
+}
+
+/// The comparison of one screen with the replay of its session.
+private struct Audit {
+    let player: Player
+    let replay: ReplayedRun
+    let canvas: Canvas
+    let answer: String
+    let note: Comment
+    var outcomes: [String] = []
+
+    init(_ player: Player, seed: UInt64) throws {
+        let session = player.clusters.first.session
+        self.player = player
+        replay = ReplayedRun(session)
+        canvas = render(player.state)
+        answer = try player.text(of: .comparison).replacing(",", with: "")
+        note =
+            "seed \(seed), --do '\((session.timedLines ?? []).joined(separator: " "))'\n\(canvas.text)"
+    }
+
+    mutating func check(after key: Key, earlier: Session) throws {
+        if key == "p" {
+            let cut = try #require(replay.cut)
+            try checkHistogram(0, of: replay.part(from: cut.settings, to: cut.mark))
+            try checkHistogram(1, of: replay.part(from: cut.mark), includesLate: true)
+            return try player.state.snapshot.blockedLinks.isEmpty
+                ? checkHealing() : checkPartition(cut.links)
+        }
+
+        if replay.previous == nil { outcomes.append("new run") }
+        let parts = [replay.previous ?? ReplayedRun(earlier).finished, replay.present]
+        let maxima = [try checkHistogram(0, of: parts[0]), try checkHistogram(1, of: parts[1])]
+        try key == "t" ? checkTopologies(parts, maxima) : checkBatches(parts)
+    }
+
+    /// Returns the number that `pattern` captures in `text`.
+    private func number(_ pattern: Regex<(Substring, Substring)>, in text: String) -> Double? {
+        text.replacing(",", with: "").firstMatch(of: pattern).flatMap { Double($0.1) }
+    }
+
+    /// Returns true if only rounding and jitter separate a time on the screen from the measurement.
+    private func isClose(_ shown: Double?, to measured: TimeSpan?) -> Bool {
+        guard let shown, let exact = measured?.inMilliseconds else {
+            return shown == nil && measured == nil
+        }
+        return abs(shown - exact) <= (Int(shown) % 100 == 0 ? 5 + shown / 50 : 0.5)
+    }
+
+    // MARK: Histograms
+
+    /// Checks the upper or the lower histogram, and returns the maximum in its heading.
+    @discardableResult
+    private mutating func checkHistogram(
+        _ index: Int, of part: ReplayedRun.Part, includesLate: Bool = false
+    ) throws -> Double {
+        let comparison = try #require(player.state.latestChange.comparison)
+        let shown = index == 0 ? comparison.before : comparison.since
+        var expected = LatencyHistogram()
+        for latency in part.latencies { expected.record(latency) }
+        let hasSameDeliveries = shown.period.deliveries == expected
+        #expect(hasSameDeliveries, note)
+
+        let timely = part.latencies.sorted().dropLast(shown.lateCount(.delivery))
+        let late = part.latencies.sorted().dropFirst(timely.count)
+        #expect(includesLate || timely.last?.inMilliseconds ?? 0 < part.bound * 1.04 + 10, note)
+        #expect(late.first?.inMilliseconds ?? .infinity > part.bound, note)
+        if !late.isEmpty { outcomes.append("late") }
+
+        let pane = PaneFrame.inside(
+            of: try #require(ScreenLayout(player.state).frame(of: .latency)))
+        let height = (pane.rows - 1) / 2
+        let area = (index == 0 ? pane : pane.lowest(height + 1)).highest(height)
+        let heading = text(in: area)
+        let maximum = number(/max (\d+)/, in: heading)
+        #expect(isClose(maximum, to: includesLate ? part.latencies.max() : timely.last), note)
+
+        let heldUpCount = [
+            /(\d+) late/, /(\d+) (?:waiting|missing|held up)/, /max \d+ (?:\+ )?(\d+)$/,
+        ].reduce(0) {
+            $0 + Int(number($1, in: heading) ?? 0)
+        }
+        let overdue = part.paths.filter { replay.run.now - $0.acceptedAt > shown.lateAfter }
+        let least = ReplayedRun.Part(scenario: part.scenario, paths: overdue).missingCount
+        #expect((least...part.missingCount).contains(heldUpCount - late.count), note)
+        if heldUpCount > late.count { outcomes.append("held up") }
+
+        try checkBars(in: area, above: pane.lowest(1), timely: timely, isHeldUp: heldUpCount > 0)
+        checkCaption(of: part, maximum: late.isEmpty || includesLate ? maximum : nil)
+        return maximum ?? 0
+    }
+
+    private func text(in line: Rect) -> String {
+        (line.column..<line.endColumn).map { String(canvas[$0, line.row].glyph) }.joined()
+    }
+
+    /// Checks that the bars begin and end above the right places of the axis.
+    private func checkBars(
+        in area: Rect, above labels: Rect, timely: ArraySlice<TimeSpan>, isHeldUp: Bool
+    ) throws {
+        let filled = (0..<area.columns).filter { column in
+            (area.row..<area.endRow).contains {
+                "▁▂▃▄▅▆▇█".unicodeScalars.contains(canvas[area.column + column, $0].glyph)
+            }
+        }
+        let bars = filled.filter { $0 < area.columns - 3 }
+        #expect(
+            filled.contains(area.columns - 1) == isHeldUp && bars.isEmpty == timely.isEmpty, note)
+
+        let axis = text(in: labels)
+        let ticks = axis.matches(of: /[\d,]+/).map { match in
+            (
+                column: axis[..<match.range.lowerBound].count + (match.0.count - 1) / 2,
+                time: number(/(\d+)/, in: String(match.0)) ?? 0
+            )
+        }
+        try #require(ticks.count > 1, note)
+        let scale = Double(ticks[1].column - ticks[0].column) / ticks[1].time
+        for case (let column?, let latency?) in [
+            (bars.first, timely.first), (bars.last, timely.last),
+        ] {
+            let distance = Double(column - ticks[0].column) - latency.inMilliseconds * scale
+            #expect(abs(distance) <= Double(area.columns) / 8, note)
+        }
+    }
+
+    /// Checks that the value on the map does not exceed the maximum of its period.
+    private func checkCaption(of part: ReplayedRun.Part, maximum: Double?) {
+        guard let maximum,
+            part.paths.contains(where: { $0.arrivals == player.state.details.arrivals?.arrivals })
+        else { return }
+        #expect(number(/know value \d+ after (\d+) ms/, in: canvas.text) ?? 0 <= maximum, note)
+    }
+
+    // MARK: Answers
+
+    private mutating func checkTopologies(_ parts: [ReplayedRun.Part], _ maxima: [Double]) {
+        let isInHops = answer.contains(/origin \w+ \d+ hop/)
+        outcomes.append(isInHops ? "hops" : "bound")
+        for (part, maximum) in zip(parts, maxima) {
+            let figure = isInHops ? "\(part.diameter) hop" : "\(Int(part.bound)) ms"
+            #expect(answer.contains("\(part.scenario.overlay.title) \(figure)"), note)
+            #expect(isInHops || maximum <= part.bound, note)
+        }
+        let names = parts.sorted { $0.diameter < $1.diameter }.map(\.scenario.overlay.title)
+        #expect(answer.hasPrefix("\(names[0]) beats \(names[1])"), note)
+
+        // The key lets a value arrive first, unless it has met the cut or the run has restarted.
+        guard replay.previous != nil, player.state.snapshot.blockedLinks.isEmpty else { return }
+        for path in parts[0].paths where path.acceptedAt >= replay.healing?.instant ?? .zero {
+            #expect(
+                path.arrivals.count == 25
+                    && path.arrivals[24].at <= replay.settings.last?.instant ?? .zero, note)
+        }
+    }
+
+    private mutating func checkBatches(_ parts: [ReplayedRun.Part]) throws {
+        outcomes.append("batches")
+        let bars = try player.lines(of: .comparison)[2...3]
+        for (part, bar) in zip(parts, bars) {
+            var scenario = replay.run.currentScenario
+            scenario.broadcastProtocol.batching = part.scenario.broadcastProtocol.batching
+            let interval = scenario.broadcastProtocol.batching.interval
+            #expect(
+                bar.hasPrefix(interval.map { "\(Int($0.inMilliseconds)) ms" } ?? "without"), note)
+
+            // Paced clients send bursts only to nodes that batch, so their plain runs are no
+            // trials.
+            guard !scenario.workload.isPaced else { continue }
+            scenario.workload.timeLimit = .seconds(20)
+            let traffic = Experiment(scenario).run().traffic
+            let cost =
+                player.state.hasOutcome
+                ? traffic.messagesPerOperation : traffic.messagesPerBroadcast
+            #expect(abs((number(/([\d.]+)$/, in: bar) ?? 0) - (cost ?? 0)) <= 0.5, note)
+        }
+        #expect(answer.contains("trial") && !answer.contains("worst"), note)
+        #expect(!canvas.text.contains(/\d (messages )?per value/), note)
+    }
+
+    private mutating func checkPartition(_ links: LinkGroup) {
+        outcomes.append("partition")
+        #expect(answer.hasPrefix("partitioned for"), note)
+        guard let value = number(/have value (\d+)/, in: answer) else {
+            return #expect(player.state.snapshot.valueCount == 0, note)
+        }
+        let holders = replay.run.arrivals(of: ValueID(Int(value)))?.arrivals.map(\.node) ?? []
+        for side in [links.sources, links.destinations] {
+            #expect(
+                answer.contains(
+                    " \(holders.count(where: side.contains)) of \(side.nodes(nodeCount: 25).count)"),
+                note)
+        }
+    }
+
+    private mutating func checkHealing() throws {
+        let healing = try #require(replay.healing)
+        let earlier = replay.part(from: replay.settings[0], to: healing)
+        let last = earlier.paths.compactMap(\.arrivals.last?.at).reduce(.zero, max)
+        let hasAgreed = earlier.missingCount == 0 && last > healing.instant
+        outcomes.append(hasAgreed ? "agreed" : "healing")
+        #expect(
+            isClose(
+                number(/agreed after (\d+) ms/, in: answer),
+                to: hasAgreed ? last - healing.instant : nil), note)
+        #expect(
+            answer.contains(" ago") == (earlier.missingCount > 0) && !answer.contains("usually"),
+            note)
+
+        for bar in answer.matches(of: /value (\d+) (\d+) ms/) {
+            let path = replay.run.arrivals(of: ValueID(Int(bar.1) ?? 0))
+            #expect(path?.arrivals.count == 25 && isClose(Double(bar.2), to: path?.duration), note)
+        }
+    }
+}

@@ -1,0 +1,90 @@
+import Engine
+import Formats
+
+/// A session that is repeated without a screen. Its periods come from the commands, and its
+/// latencies from the single arrivals, so it shares no bookkeeping with the dashboard.
+struct ReplayedRun {
+    /// The values between two commands.
+    struct Part {
+        let scenario: Scenario
+        let paths: [ValueArrivals]
+
+        var latencies: [TimeSpan] {
+            paths.flatMap { path in path.arrivals.dropFirst().map { $0.at - path.acceptedAt } }
+        }
+
+        /// The deliveries that have not happened yet.
+        var missingCount: Int { paths.reduce(0) { $0 + scenario.nodeCount - $1.arrivals.count } }
+
+        var diameter: Int { scenario.overlay.diameter(nodeCount: scenario.nodeCount) ?? 0 }
+
+        /// The milliseconds of the slowest flood without faults and jitter.
+        var bound: Double {
+            Double(diameter)
+                * (100 + (scenario.broadcastProtocol.batching.interval?.inMilliseconds ?? 0))
+        }
+    }
+
+    /// A command, with the number of values before it and the settings after it.
+    struct Mark {
+        let instant: Instant
+        let valueCount: Int
+        let scenario: Scenario
+    }
+
+    private(set) var run: WatchedRun
+    /// The start, and each change of the topology or the batches.
+    private(set) var settings: [Mark]
+    /// The latest cut, and the start of the settings at its time.
+    private(set) var cut: (mark: Mark, settings: Mark, links: LinkGroup)?
+    private(set) var healing: Mark?
+
+    init(_ session: Session) {
+        var run = WatchedRun(session.scenario)
+        settings = [Mark(instant: .zero, valueCount: 0, scenario: session.scenario)]
+        for entry in session.entries {
+            run.run(until: entry.moment.instant)
+            let old = run.currentScenario
+            run.apply(entry.liveCommand)
+            let new = run.currentScenario
+            let mark = Mark(
+                instant: run.now, valueCount: run.snapshot(newest: 0).valueCount, scenario: new)
+
+            if old.overlay != new.overlay
+                || old.broadcastProtocol.batching != new.broadcastProtocol.batching
+            {
+                settings.append(mark)
+            }
+            if case .strike(.cut(let links)) = entry.liveCommand {
+                cut = (mark, settings[settings.count - 1], links)
+            }
+            if case .healLinks = entry.liveCommand { healing = mark }
+        }
+        run.run(until: session.end?.instant ?? run.now)
+        self.run = run
+    }
+
+    /// Returns the values from `start` up to `end`, or up to now.
+    func part(from start: Mark, to end: Mark? = nil) -> Part {
+        let values = run.spreads(of: start.valueCount..<(end?.valueCount ?? .max))
+        return Part(
+            scenario: start.scenario, paths: values.compactMap { run.arrivals(of: $0.value) })
+    }
+
+    /// The values under the present settings.
+    var present: Part { part(from: settings[settings.count - 1]) }
+
+    /// The values under the present settings, once they have had time to arrive.
+    var finished: Part {
+        let end = Mark(
+            instant: run.now, valueCount: run.snapshot(newest: 0).valueCount,
+            scenario: run.currentScenario)
+        var later = self
+        later.run.apply(LiveCommand.change(.rate(run.currentScenario.workload.rate)))
+        later.run.run(until: run.now + .milliseconds(Int64(present.bound) + 500))
+        return later.part(from: settings[settings.count - 1], to: end)
+    }
+
+    /// The values under the settings before those; nil if the settings have not changed.
+    var previous: Part? { settings.dropLast().last.map { part(from: $0, to: settings.last) } }
+}

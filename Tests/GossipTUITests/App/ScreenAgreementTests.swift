@@ -1,0 +1,105 @@
+import Drawing
+import Engine
+import Testing
+
+@testable import Formats
+@testable import GossipTUI
+
+/// Single moments at which the panes of a screen could easily contradict each other.
+struct ScreenAgreementTests {
+    private static let halves = "cut n0-n9|n10-n24"
+    private static let cutGrid = "gossip-mode push@1.4 \(halves)@1.4 broadcast n12@1.4"
+    private static let cutHeap =
+        "heap@1.29 broadcast n0@1.29 gossip-mode push@1.9 "
+        + "cut n1,n3-n4,n7-n10,n15-n22|n0,n2,n5-n6,n11-n14,n23-n24@1.9 broadcast n19@1.9"
+
+    private static func player(
+        _ line: String, in scenario: Scenario = .playground.withoutAntiEntropy, rows: Int = 40
+    ) throws -> Player {
+        Player(
+            ClusterRun(try Session(doing: line, in: scenario)), columns: rows == 24 ? 80 : 120,
+            rows: rows)
+    }
+
+    @Test(arguments: [
+        ("\(cutHeap) heal@3.69 end@4.33", "value 2 400 ms"),
+        ("\(halves)@0.66 end@0.7", "a message already under way still arrives"),
+        ("cut n0-n9>n10-n24@1.4 broadcast n12@1.4 end@2", "only from n0-n9 to n10-n24"),
+        ("\(cutHeap) end@5.6", "12 of 15 right 0 of 10 On its own side, it has missed 3 nodes"),
+        ("cut n0-n9|*@1.4 end@4", "between 11 sides"),
+        ("batch-interval 20ms@1 heap@3 end@5", "grid 8 hops heap 5 hops"),
+    ])
+    func `The answer follows from the state of the values`(line: String, words: String) throws {
+        let text = try Self.player(line).text(of: .comparison)
+        #expect(text.contains(words))
+    }
+
+    @Test(arguments: [
+        (
+            "\(cutHeap) heal@8 batch-interval 20ms@9 end@14",
+            #"without batches max 5\d\d ms \+ \d+ late.* max 5\d\d ms"#
+        ),
+        ("heap@8.2 end@20", "grid, .* max 700 ms.* heap, .* max 500 ms"),
+        ("\(cutGrid) heal@1.45 end@3", "since the cut, .* max 700 ms"),
+    ])
+    func `Each histogram has the maximum of its own values`(line: String, pattern: String) throws {
+        let text = try Self.player(line).text(of: .latency)
+        #expect(text.contains(try Regex(pattern)), "\(text)")
+    }
+
+    @Test func `The messages of a partition are counted while it lasts`() throws {
+        var player = try Self.player("\(Self.cutGrid) end@30")
+        let cost = try #require(player.state.snapshot.settled(.messagesPerValue))
+        #expect(cost == player.clusters.first.report.traffic.messagesPerBroadcast)
+        player.state.view = .statistics
+        #expect(try player.text(of: .traffic).contains("78.5 messages per operation"))
+    }
+
+    @Test func `The periods add up to the report`() throws {
+        let line = "engine=4 latency 50@5 latency 200@10 latency 100@15 end@30"
+        let run = try Self.player(line, in: Preset.maelstromGrid.scenario).clusters.first
+        let periods = run.stretches.map(\.statistics)
+        #expect(periods.map(\.traffic.serverSendCount).reduce(0, +) == 56_504)
+        #expect(periods.map(\.deliveries.count).reduce(0, +) == run.report.deliveries.count)
+    }
+
+    @Test func `Under load, the values of each side have a row`() throws {
+        let player = try Self.player(
+            "\(Self.halves)@2 end@5", in: Preset.maelstromGrid.scenario, rows: 24)
+        let text = render(player.state).text
+        #expect(text.contains(/\dx ■{10}·{15}/) && text.contains(/\dx ·{10}■{15}/), "\(text)")
+    }
+
+    @Test func `The parts of a cost add up`() throws {
+        let player = try Self.player("end@40", in: NamedScenario.blogHeapBatched.scenario)
+        let cost = try #require(Cost(player.state.snapshot))
+        #expect(cost.text == "15.9" && cost.parts == "15.5 to spread + 0.4 to repair")
+    }
+
+    @Test func `A small screen has a line on the article's figure`() throws {
+        var player = Player(Preset.maelstromGrid.scenario, columns: 80, rows: 24)
+        for key: Key in ["t", "i"] { player.press(key) }
+        #expect(try player.text(of: .comparison).contains("article: 16"))
+    }
+
+    @Test func `A cut between a list and all nodes says that it isolates each`() {
+        var player = Player()
+        player.type("cut n3|*")
+        #expect(player.state.notice?.contains("isolates") == false)
+        player.type("cut n0-n9|*")
+        #expect(
+            player.state.notice?.hasSuffix(
+                "each of 10 nodes; for two sides, write 'cut n0-n9|n10-n24'") == true)
+    }
+
+    @Test func `A round that a cut interrupts is not scored`() throws {
+        var player = Player(Scenario.playground.withoutAntiEntropy)
+        player.type("race heap")
+        player.clusters.startValue(at: NodeID(11))
+        player.play(to: player.now + .milliseconds(20))
+        player.press("p")
+        player.play(to: player.now + .seconds(1))
+        let text = render(player.state).text
+        #expect(text.contains("not scored") && !text.contains("first!"), "\(text)")
+    }
+}
