@@ -84,7 +84,7 @@ def test_a_session_is_exported_and_had_again(dashboard, played):
     assert (events[0]["version"], events[0]["width"]) == (2, 120)
     assert len(events) > 2
     (command,) = json.loads(read("gossip-1.json"))["commands"]
-    assert "20" in command["do"] and command["us"] == 5_000_000
+    assert "50" in command["do"] and command["us"] == 5_000_000
 
     # At the same speed; a slower dashboard follows one value.
     again = dashboard("--scenario", "gossip-1.json", "--speed", "1000", "--view", "statistics")
@@ -135,7 +135,7 @@ def test_a_script_that_starts_the_dashboard_is_in_the_command(dashboard):
     # A running clock stops at a round time.
     assert re.fullmatch(
         r"scripts/run --rest 250ms --gossip-mode none "
-        r"--do '(engine=\d+ )?heap@([\d.]{1,5}) broadcast n0@\2 end@[\d.]{1,5}'",
+        r"--do '(engine=\d+ )?origin=n0 heap@([\d.]{1,5}) broadcast n0@\2 end@[\d.]{1,5}'",
         command)
     # The picture has the command as well, and its characters are in the order of their looks.
     title, *drawn = xml.etree.ElementTree.parse(path).getroot().itertext()

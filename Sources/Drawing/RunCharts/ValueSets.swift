@@ -7,7 +7,7 @@ package struct ValueSets {
     struct Entry {
         let ranges: ArraySlice<HeldRange>
         let values: ClosedRange<Int>
-        /// The number of values if the entry has only some of `values`; otherwise nil.
+        /// The number of values if they need not be consecutive; otherwise nil.
         fileprivate(set) var gatheredCount: Int?
 
         /// Creates an entry of at least one range.
@@ -44,8 +44,8 @@ package struct ValueSets {
     package var selected: ValueID?
     /// The value that the map follows, which is not folded either; nil for none.
     package var focus: ValueID?
-    /// The values that only one side of a partition holds, as an entry for each side.
-    private var sideEntries: [Entry] = []
+    /// One side of a partition in two; nil if there is no such partition.
+    private var side: NodeSet?
 
     /// The largest number of newest values that are unfolded to fill spare room.
     private static let maxUnfolded = 12
@@ -157,48 +157,48 @@ package struct ValueSets {
 // MARK: Partitions
 
 extension ValueSets {
-    /// Gathers the values that a partition in two keeps on one side.
+    /// Gathers values by the side that holds them, if `snapshot` is partitioned in two.
     package mutating func gatherSides(in snapshot: ClusterSnapshot) {
         let sides = snapshot.sides
         guard !snapshot.blockedLinks.isEmpty, sides.max() == 1 else { return }
-        let first = NodeSet(sides.indices.filter { sides[$0] == 0 }.map(NodeID.init))
-
-        var groups: [[ValueStates.Entry]] = [[], []]
-        for entry in snapshot.valueStates.incomplete where entry.state.isStranded {
-            let count = entry.holders.intersection(first).count
-            if count == 0 {
-                groups[1].append(entry)
-            } else if count == entry.holders.count {
-                groups[0].append(entry)
-            }
-        }
-        sideEntries = groups.compactMap(Entry.init(gathering:))
+        side = NodeSet(sides.indices.filter { sides[$0] == 0 }.map(NodeID.init))
     }
 
-    /// Returns a row for the values of each side, after the values that all nodes hold and before
-    /// the newest values; nil if there are no sides, or too few rows.
+    /// Returns entries for the values on both sides, an entry for the values of each side and, if
+    /// there is room, one that repeats the value on the map. Nil if no side has values of its own,
+    /// or if the user is browsing the values.
     private func entriesBySide(of shown: [HeldRange], atMost count: Int) -> [Entry]? {
-        guard end == nil, selected == nil, sideEntries.contains(where: { $0.gatheredCount != nil }),
-            sideEntries.count <= count
-        else { return nil }
-        let hasHead = sideEntries.count < count && shown[0].holders.count >= liveCount
-        let entries = (hasHead ? [Entry(shown[0...0])] : []) + sideEntries
+        guard let side, end == nil, selected == nil, count >= 3 else { return nil }
+        var own: [[HeldRange]] = [[], []]
+        var shared: [HeldRange] = []
+        for range in shown {
+            switch range.holders.intersection(side).count {
+            case range.holders.count: own[0].append(range)
+            case 0: own[1].append(range)
+            default: shared.append(range)
+            }
+        }
+        let sides = own.compactMap(Entry.init(gathering:))
+        guard !sides.isEmpty else { return nil }
 
-        let last = sideEntries.map(\.values.upperBound).reduce(0, max)
-        let newer = shown.indices.filter { shown[$0].values.lowerBound > last }
-        return entries + newer.suffix(count - entries.count).map { Entry(shown[$0...$0]) }
+        let complete = shared.filter { $0.holders.count >= liveCount }
+        let partial = shared.filter { $0.holders.count < liveCount }
+        let groups = sides.count + 2 <= count ? [complete, partial] : [shared]
+        let entries = groups.compactMap(Entry.init(gathering:)) + sides
+
+        guard entries.count < count,
+            let followed = shown.first(where: { $0.values.lowerBound == single }),
+            !entries.contains(where: { $0.values == followed.values })
+        else { return entries }
+        return entries + [Entry([followed])]
     }
 }
 
 extension ValueSets.Entry {
-    /// Creates one entry for values that need not be consecutive; nil if there are none.
-    fileprivate init?(gathering entries: [ValueStates.Entry]) {
-        guard let first = entries.first, let last = entries.last else { return nil }
-        let values = first.value.index...last.value.index
-        // These two sets tell whether a node has all, some or none of the values.
-        let withAll = entries.reduce(first.holders) { $0.intersection($1.holders) }
-        let withAny = entries.reduce(first.holders) { $0.union($1.holders) }
-        self.init([withAll, withAny].map { HeldRange(values: values, holders: $0) }[...])
-        gatheredCount = entries.count > 1 ? entries.count : nil
+    /// Creates one entry for ascending ranges that need not be consecutive; nil if there are none.
+    fileprivate init?(gathering ranges: [HeldRange]) {
+        guard !ranges.isEmpty else { return nil }
+        self.init(ranges[...])
+        gatheredCount = ranges.reduce(0) { $0 + $1.values.count }
     }
 }

@@ -11,6 +11,8 @@ struct PeriodLog: Sendable {
         var traffic: TrafficCounts
         /// The message rate at its end, as in `RunFigures`.
         let sentPerQuarterSecond: [Int]
+
+        var endsWithRate: Bool { if case .rate = change { true } else { false } }
     }
 
     /// The earlier periods, oldest first.
@@ -43,6 +45,16 @@ struct PeriodLog: Sendable {
     /// The deliveries of the whole run.
     var deliveries: LatencyHistogram {
         ended.reduce(current.deliveries) { $1.period.deliveries.adding($0) }
+    }
+
+    /// Returns the period at `index`, joined with the periods before it that differ only in their
+    /// rate. The current period has the index `ended.count`.
+    func joinedPeriod(at index: Int) -> RunPeriod {
+        var joined = index < ended.count ? ended[index].period : current
+        for earlier in ended[..<index].reversed().prefix(while: \.endsWithRate) {
+            joined.prepend(earlier.period)
+        }
+        return joined
     }
 
     // MARK: Changes and faults
@@ -79,7 +91,8 @@ struct PeriodLog: Sendable {
         if wasPartitioned && links.isEmpty {
             recovery?.valueCount = valueCount
         } else if !wasPartitioned && !links.isEmpty {
-            recovery = PartitionRecovery(dividing: current, at: instant, valueCount: valueCount)
+            recovery = PartitionRecovery(
+                dividing: joinedPeriod(at: ended.count), at: instant, valueCount: valueCount)
         }
     }
 

@@ -11,7 +11,7 @@ package struct RunPeriod: Hashable, Sendable {
 
     /// The settings of the period.
     @Indirect package internal(set) var scenario: Scenario
-    package let start: Instant
+    package private(set) var start: Instant
     /// The numbers of its values. The upper bound is `Int.max` until the period ends.
     package private(set) var values: Range<Int>
 
@@ -41,18 +41,21 @@ package struct RunPeriod: Hashable, Sendable {
     /// Ends the period at a moment when the run has `valueCount` values.
     mutating func end(valueCount: Int) { values = values.lowerBound..<valueCount }
 
-    /// Adds the values of the period that follows.
-    mutating func append(_ next: RunPeriod) {
-        guard !next.values.isEmpty else { return }
-        values = values.lowerBound..<next.values.upperBound
-        deliveries = deliveries.adding(next.deliveries)
-        propagation = propagation.adding(next.propagation)
-        stable = stable.adding(next.stable)
+    /// Adds the values of the period before.
+    mutating func prepend(_ earlier: RunPeriod) {
+        start = earlier.start
+        values = earlier.values.lowerBound..<values.upperBound
+        deliveries = earlier.deliveries.adding(deliveries)
+        propagation = earlier.propagation.adding(propagation)
+        stable = earlier.stable.adding(stable)
 
-        slowest = Self.slower(slowest, next.slowest)
-        slowestUndisturbed = Self.slower(slowestUndisturbed, next.slowestUndisturbed)
+        slowest = Self.slower(earlier.slowest, slowest)
+        slowestUndisturbed = Self.slower(earlier.slowestUndisturbed, slowestUndisturbed)
         longestUndisturbedDelivery = max(
-            longestUndisturbedDelivery, next.longestUndisturbedDelivery)
+            earlier.longestUndisturbedDelivery, longestUndisturbedDelivery)
+
+        // Clients that were stopped for a change are no setting of the period.
+        if scenario.workload.rate == 0 { scenario.workload = earlier.scenario.workload }
     }
 
     @inline(__always)

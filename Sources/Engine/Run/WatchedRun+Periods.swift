@@ -14,27 +14,18 @@ extension WatchedRun {
         ]
     }
 
-    /// The period since the latest change.
-    package var currentPeriod: RunPeriod { periods.current }
+    /// The period since the latest change of topology, protocol or network, at any rate.
+    package var currentPeriod: RunPeriod { periods.joinedPeriod(at: periods.ended.count) }
 
     /// The latest change of topology, protocol or network, with its time and the period before it;
     /// nil if there was none.
-    ///
-    /// That period is neither the instant between two simultaneous changes, nor a pause for which
-    /// the clients were stopped.
     package var latestSettingsChange: (change: LiveChange, at: Instant, before: RunPeriod)? {
         let ended = periods.ended
-        guard let last = ended.lastIndex(where: { $0.change.rate == nil }) else { return nil }
+        guard let last = ended.lastIndex(where: { !$0.endsWithRate }) else { return nil }
 
-        let first = (0...last).last { index in
-            let isPause =
-                index > 0 && ended[index - 1].change.rate == 0 && currentScenario.workload.rate > 0
-            return !ended[index].isEmpty && !isPause
-        }
-        // A request that was under way can become a value during the pause.
-        var before = ended[first ?? last].period
-        for pause in ended[(first ?? last)...last].dropFirst() { before.append(pause.period) }
-        return (ended[last].change, ended[last].end, before)
+        // Several changes may come at the same time.
+        let before = ended[...last].lastIndex { !$0.isEmpty } ?? last
+        return (ended[last].change, ended[last].end, periods.joinedPeriod(at: before))
     }
 
     /// Ends the current period, gives its values `time` to arrive, and returns it. Clients at a
@@ -44,7 +35,7 @@ extension WatchedRun {
         let workload = currentScenario.workload
         apply(LiveCommand.change(.rate(workload.isConcurrent ? workload.rate : 0)))
         run(until: now + time)
-        return index < periods.ended.count ? periods.ended[index].period : periods.current
+        return periods.joinedPeriod(at: index)
     }
 
     /// True if a client waits for the reply to a request.
@@ -59,9 +50,4 @@ extension PeriodLog.Ended {
     fileprivate var isEmpty: Bool {
         end == period.start && period.values.isEmpty && traffic.serverSendCount == 0
     }
-}
-
-extension LiveChange {
-    /// The rate that the change sets; nil if it sets something else.
-    fileprivate var rate: Double? { if case .rate(let rate) = self { rate } else { nil } }
 }

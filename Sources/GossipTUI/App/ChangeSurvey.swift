@@ -82,6 +82,10 @@ struct ChangeSurvey {
         let change = run.latestSettingsChange
         let earlier = change.map { ComparedPeriod($0.before, of: run, snapshot) }
         guard let before = earlier ?? cluster.predecessor else { return nil }
+
+        let isUnusedTopology =
+            before.scenario.overlay != snapshot.scenario.overlay && !snapshot.followsTopology
+        guard !isUnusedTopology else { return nil }
         return Comparison(
             id: id(at: change?.at ?? .zero), kind: kind(after: before.scenario, by: change?.change),
             before: before, since: cluster.currentPeriod(in: snapshot))
@@ -97,7 +101,7 @@ struct ChangeSurvey {
             return .batching(trials(after: old))
         }
 
-        guard old.overlay != snapshot.scenario.overlay, snapshot.followsTopology,
+        guard old.overlay != snapshot.scenario.overlay,
             let topologies = state.topologies.comparison(with: old.overlay, in: snapshot)
         else { return .settings }
         return .topology(topologies)
@@ -124,11 +128,8 @@ struct ChangeSurvey {
         let isHealed = recovery.valueCount != nil && cut.period.end >= commandTime
         guard isPartitioned || isHealed else { return nil }
 
-        // A detour is not late while it fits the map's scale, or the settings at the time of the
-        // cut.
-        let leeway = max(
-            ArrivalMap.expectedTime(in: snapshot.scenario),
-            recovery.before.scenario.longestUsualLatency)
+        // The settings at the time of the cut may have been slower than the present settings.
+        let leeway = recovery.before.scenario.longestUsualLatency
         return Comparison(
             id: id(at: isPartitioned ? cut.period.start : cut.period.end),
             kind: isPartitioned

@@ -33,9 +33,9 @@ extension ComparedPeriod {
             let blockedCount = isWaiting || canCrossCut ? 0 : states.blockedCount(of: entry)
             guard isWaiting || blockedCount > 0 else { continue }
 
-            if isWaiting { backlog.valueCount += 1 }
+            backlog.valueCount += 1
             backlog.deliveryCount += isWaiting ? liveCount - entry.holders.count : blockedCount
-            backlog.hasStopped = backlog.hasStopped && (entry.state.hasStopped || areLossesFinal)
+            backlog.hasLosses = backlog.hasLosses || entry.state.hasStopped || areLossesFinal
         }
     }
 }
@@ -48,7 +48,7 @@ extension ClusterRun {
     func currentPeriod(in snapshot: ClusterSnapshot) -> ComparedPeriod {
         var period = history.run.currentPeriod
         // At the end of a run, these are the latencies of the verdict.
-        period.stable = snapshot.statistics.stable
+        if period.start == snapshot.statistics.since { period.stable = snapshot.statistics.stable }
         return ComparedPeriod(period, of: history.run, snapshot)
     }
 
@@ -76,14 +76,14 @@ extension ClusterRun {
         }
         last.backlog = ComparedPeriod.Backlog(
             valueCount: missing.count,
-            deliveryCount: missing.reduce(0) { $0 + liveCount - $1.holders.count })
+            deliveryCount: missing.reduce(0) { $0 + liveCount - $1.holders.count }, hasLosses: true)
         return last
     }
 }
 
 extension Scenario {
-    /// The largest clusters in which floods are computed from every origin, and from one.
-    private static let searchLimit = (allOrigins: 400, oneOrigin: 20_000)
+    /// The largest cluster in which floods are computed, and the work for a grid of 400 nodes.
+    private static let searchLimit = (nodeCount: 20_000, work: 800_000)
     private static let usualLatencies = Cache<Scenario, TimeSpan>()
 
     /// The time within which a value reaches every node if nothing goes wrong: a bound for a flood
@@ -100,12 +100,10 @@ extension Scenario {
         }
     }
 
-    /// The time of a flood from the worst origin; nil if it is not known.
+    /// The time of a flood from the worst origin that a short search finds; nil if there is none.
     private var slowestFlood: TimeSpan? {
-        if nodeCount <= Self.searchLimit.allOrigins { return FloodProfile(self).worstLatency }
-        guard nodeCount <= Self.searchLimit.oneOrigin, !overlay.isImplicit(nodeCount: nodeCount)
+        guard nodeCount <= Self.searchLimit.nodeCount, !overlay.isImplicit(nodeCount: nodeCount)
         else { return nil }
-        // Any two nodes have a path through this node.
-        return FloodProfile.front(from: NodeID(0), in: self).flood.time * 2
+        return FloodProfile(self, maxWork: Self.searchLimit.work).worstLatency
     }
 }

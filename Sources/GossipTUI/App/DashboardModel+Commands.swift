@@ -45,7 +45,7 @@ extension DashboardModel {
         var changed = present
         for case .change(let change) in commands { change.apply(to: &changed) }
         return changed.broadcastProtocol.batching != present.broadcastProtocol.batching
-            && present.workload.isPaced && state.playback != .paused && demonstratesCommands
+            && present.workload.isPaced && !state.isPast && demonstratesCommands
     }
 
     /// Returns true if the topology of `commands` has all links of the present topology.

@@ -6,8 +6,8 @@ struct ComparedPeriod: Hashable {
     struct Backlog: Hashable {
         var valueCount = 0
         var deliveryCount = 0
-        /// True if no node will send any of these values again.
-        var hasStopped = true
+        /// True if some of these values will never arrive.
+        var hasLosses = false
     }
 
     let period: RunPeriod

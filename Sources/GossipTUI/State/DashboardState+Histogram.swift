@@ -29,7 +29,10 @@ extension LatencyMeasure {
 
 extension DashboardState {
     var latencyMeasure: LatencyMeasure {
-        preferences.latencyMeasure ?? .standard(for: snapshot.scenario)
+        // A challenge's limits do not apply to a partition, whose answer is about deliveries.
+        let isAboutPartition = latestChange.comparison?.isAboutPartition ?? false
+        return preferences.latencyMeasure
+            ?? (isAboutPartition ? .delivery : .standard(for: snapshot.scenario))
     }
 
     /// Shows `measure` in the histogram; nil for the next measure.

@@ -21,16 +21,16 @@ struct FloodProfile: Hashable {
     let worstLatency: TimeSpan?
 
     /// The limit of nodes times arcs for a search from every node: a grid of 2,500 nodes.
-    private static let maxWork = 31_000_000
+    static let maxWork = 31_000_000
 
     /// Creates the profile of the topology of `scenario`. O(n links) within `maxWork`, and O(links)
     /// beyond.
-    init(_ scenario: Scenario) {
+    init(_ scenario: Scenario, maxWork: Int = maxWork) {
         let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
         let graph = TopologyGraph(neighbors: neighbors)
         linkCount = graph.linkCount
         hops = graph.hopStatistics(
-            stepLimit: Self.maxWork, sampleLimit: scenario.nodeCount > 20_000 ? 2 : 8)
+            stepLimit: maxWork, sampleLimit: scenario.nodeCount > 20_000 ? 2 : 8)
         let searches = hops.map { hops in
             hops.searches.filter { $0.origin != hops.longest.origin } + [hops.longest]
         }

@@ -28,6 +28,13 @@ struct LatestChange: Hashable {
         @Indirect var kind: Kind
         @Indirect var before: ComparedPeriod
         @Indirect var since: ComparedPeriod
+
+        var isAboutPartition: Bool {
+            switch kind {
+            case .partition, .healing: true
+            case .topology, .batching, .settings: false
+            }
+        }
     }
 
     struct Healing: Hashable {

@@ -39,6 +39,9 @@ struct ScreenAgreementTests {
             "\(cutHeap) heal@8 batch-interval 20ms@9 end@14",
             #"without batches max 5\d\d ms \+ \d+ late.* max 5\d\d ms"#
         ),
+        ("origin=n0 heap@0.8 broadcast n0@0.8 rate 0@5 end@6", "heap, 6 values max 500 ms"),
+        ("loss 0.3@1 heap@4 broadcast n0@4 end@15", "heap.* 61 missing"),
+        ("batch-interval 50ms@2 latency 10@2 end@5", "100 ms links.* 10 ms"),
         ("heap@8.2 end@20", "grid, .* max 700 ms.* heap, .* max 500 ms"),
         ("\(cutGrid) heal@1.45 end@3", "since the cut, .* max 700 ms"),
     ])
@@ -67,7 +70,37 @@ struct ScreenAgreementTests {
         let player = try Self.player(
             "\(Self.halves)@2 end@5", in: Preset.maelstromGrid.scenario, rows: 24)
         let text = render(player.state).text
-        #expect(text.contains(/\dx ■{10}·{15}/) && text.contains(/\dx ·{10}■{15}/), "\(text)")
+        #expect(text.contains(/61x [■▒]{10}·{15}/) && text.contains(/92x ·{10}[■▒]{15}/), "\(text)")
+    }
+
+    @Test func `In a large cluster too, a wait at the cut is late`() throws {
+        var scenario = Scenario.playground.withoutAntiEntropy
+        scenario.nodeCount = 500
+        var player = Player(scenario)
+        player.state.defersAntiEntropy = true
+        for (key, tenths) in [("t", 50), ("p", 30), ("p", 120), ("i", 20)] as [(Key, Int)] {
+            player.press(key)
+            player.wait(tenths)
+        }
+        let text = try player.text(of: .latency)
+        #expect(text.contains(/max 9\d\d ms \+ \d+ late/), "\(text)")
+    }
+
+    @Test func `Batches wait for the value in flight, also while the clock is paused`() throws {
+        var player = Player(Scenario.playground.withoutAntiEntropy)
+        player.wait(10)
+        for key: Key in [" ", "i"] { player.press(key) }
+        #expect(try player.lines(of: .latency)[1].hasSuffix("max 800 ms"))
+    }
+
+    @Test func `Topologies that the nodes ignore are not compared`() {
+        var scenario = Scenario.playground
+        scenario.broadcastProtocol = .rumor()
+        var player = Player(scenario)
+        player.wait(10)
+        player.press("t")
+        #expect(
+            player.state.snapshot.overlay == .heap && player.state.latestChange.comparison == nil)
     }
 
     @Test func `The parts of a cost add up`() throws {

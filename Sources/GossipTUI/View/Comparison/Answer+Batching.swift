@@ -34,8 +34,9 @@ extension Answer {
             let cost =
                 (isChallenge ? traffic.messagesPerOperation : traffic.messagesPerBroadcast) ?? 0
             return Bar(
-                label: scenario.batchLabel, length: cost,
-                number: isChallenge || cost < 10 ? cost.withOneDecimal : cost.whole, style: style)
+                label: scenario.broadcastProtocol.batching.interval?.spaced ?? "without",
+                length: cost,
+                number: isChallenge || cost < 9.95 ? cost.withOneDecimal : cost.whole, style: style)
         }
         let before = bar(trials.before, of: change.before.scenario, style: .faint)
         let now = bar(trials.now, of: scenario, style: .bar)
@@ -53,13 +54,13 @@ extension Answer {
         if !scenario.broadcastProtocol.batching.sendsEmpty {
             reasons.append(scenario.remarkOnArticle)
         }
-        remarks = [["The trial gives both the same requests, without faults."]]
+        let repair =
+            scenario.broadcastProtocol.antiEntropy == nil ? "" : ", and counts anti-entropy too"
+        remarks = [["The trial gives both the same requests\(repair)."]]
     }
 }
 
 extension Scenario {
-    /// The batch interval as the label of a bar.
-    var batchLabel: String { broadcastProtocol.batching.interval?.spaced ?? "without" }
 
     /// The reason why the article's batched heap has another cost than the screen, in several
     /// lengths; empty for any other cluster.

@@ -85,17 +85,12 @@ struct PeriodsPane: Pane {
         let waiting = sides.filter { $0.waitingCount(measure) > 0 }
         if waiting.isEmpty { return "late" }
         if sides.contains(where: { $0.lateCount(measure) > 0 }) { return "held up" }
-        return waiting.allSatisfy(\.backlog.hasStopped) ? "missing" : "waiting"
+        return waiting.contains(where: \.backlog.hasLosses) ? "missing" : "waiting"
     }
 
     // MARK: Headings
 
-    private var isAboutPartition: Bool {
-        switch comparison.kind {
-        case .partition, .healing: true
-        case .topology, .batching, .settings: false
-        }
-    }
+    private var isAboutPartition: Bool { comparison.isAboutPartition }
 
     /// Returns the name of a period on the left, and its figures on the right.
     private func heading(isNow: Bool, within columns: Int) -> StyledText {
@@ -166,7 +161,7 @@ struct PeriodsPane: Pane {
         let count = side.waitingCount(measure)
         guard count > 0 else { return lateCount > 0 ? ["\(lateCount.grouped) late"] : [] }
 
-        let waiting = "\(count.grouped) \(side.backlog.hasStopped ? "missing" : "waiting")"
+        let waiting = "\(count.grouped) \(side.backlog.hasLosses ? "missing" : "waiting")"
         guard lateCount > 0 else { return [waiting] }
         return ["\(lateCount.grouped) late, \(waiting)", "\((lateCount + count).grouped) held up"]
     }
@@ -184,7 +179,16 @@ extension Scenario {
         if rule != other.broadcastProtocol.rule.name {
             parts.append((rule, rule))
         } else if interval != other.broadcastProtocol.batching.interval {
-            parts.append((interval.map { "\($0.spaced) batches" } ?? "without batches", batchLabel))
+            parts.append(
+                (
+                    interval.map { "\($0.spaced) batches" } ?? "without batches",
+                    interval?.spaced ?? "unbatched"
+                ))
+        }
+
+        if network.latency.mean != other.network.latency.mean {
+            let latency = network.latency.mean.spaced
+            parts.append(("\(latency) per link", "\(latency) links"))
         }
         return parts.isEmpty
             ? [] : [parts.map(\.long), parts.map(\.short)].map { $0.joined(separator: ", ") }

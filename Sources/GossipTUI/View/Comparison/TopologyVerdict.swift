@@ -137,15 +137,15 @@ struct TopologyVerdict: Equatable {
 
     /// The topology that sends fewer messages.
     var cost: [String] {
-        guard !scenario.broadcastProtocol.batching.sendsEmpty,
+        // The result of a tie has the cost already.
+        guard !comparison.isTie, !scenario.broadcastProtocol.batching.sendsEmpty,
             let own = winner.profile.hops?.floodMessageCounts,
             let other = loser.profile.hops?.floodMessageCounts
         else { return [] }
         if own.upperBound < other.lowerBound {
-            return ["\(first) \(comparison.isTie ? "" : "also ")sends fewer messages."]
+            return ["\(first) also sends fewer messages."]
         }
         guard other.upperBound < own.lowerBound else { return [] }
-        guard !comparison.isTie else { return ["\(second) sends fewer messages."] }
         let counts = "\(own.grouped) against \(other.grouped)"
         return [
             "The price is more messages per value: \(counts).", "\(first) sends more messages.",

@@ -199,7 +199,7 @@ extension LatencyPane {
         self.init(
             snapshot: state.snapshot, scale: state.preferences.latencyScale,
             earlierRun: state.details.earlierRun, isJudged: state.realNodes?.verdict != nil,
-            chosenMeasure: state.preferences.latencyMeasure,
+            chosenMeasure: state.latencyMeasure,
             isBrief: state.view == .map,
             isNarrated: state.mode.traits.isNarrated, measuresDeliveries: state.measuresDeliveries)
     }
