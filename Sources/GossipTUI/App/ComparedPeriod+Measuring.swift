@@ -64,7 +64,8 @@ extension ClusterRun {
             protocolFile == nil
             && valueCount * Double(scenario.nodeCount) <= Self.maxFinalDeliveries
         if isQuick, run.phase == .operating {
-            let period = run.finishPeriod(within: time)
+            // A value may have to take a detour.
+            let period = run.finishPeriod(within: time * 2)
             return ComparedPeriod(period, of: run, run.snapshot(newest: 0))
         }
 

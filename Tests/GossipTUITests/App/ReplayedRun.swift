@@ -81,7 +81,7 @@ struct ReplayedRun {
             scenario: run.currentScenario)
         var later = self
         later.run.apply(LiveCommand.change(.rate(run.currentScenario.workload.rate)))
-        later.run.run(until: run.now + .milliseconds(Int64(present.bound) + 500))
+        later.run.run(until: run.now + .milliseconds(Int64(present.bound) * 3))
         return later.part(from: settings[settings.count - 1], to: end)
     }
 
