@@ -141,6 +141,14 @@ private struct Audit {
         let maximum = number(/max (\d+)/, in: heading)
         #expect(isClose(maximum, to: includesLate ? part.latencies.max() : timely.last), note)
 
+        // A whole number of hops is shown without its jitter, as below the map, also after a fault.
+        let isEager = [part.scenario, replay.run.currentScenario].allSatisfy {
+            $0.broadcastProtocol.batching == .eager
+        }
+        if isEager, !player.state.hasOutcome, let maximum, maximum < 1_000 {
+            #expect(!(1...5).contains(abs(maximum.remainder(dividingBy: 100))), note)
+        }
+
         let heldUpCount = [
             /(\d+) late/, /(\d+) (?:waiting|missing|held up)/, /max \d+ (?:\+ )?(\d+)$/,
         ].reduce(0) {
