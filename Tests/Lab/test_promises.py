@@ -64,7 +64,8 @@ def lines_of(path):
 @pytest.mark.parametrize("name", sorted(
     f"{release.name}/{path.name}" for release in EXPECTED
     for pattern in ("report-*.json", "session*.json", "sweep.ndjson", "sweep-p*json", "trace*json")
-    for path in release.glob(pattern) if path.name not in ("report-seeds.json", "report-runs.json")))
+    for path in release.glob(pattern)
+    if path.name not in ("report-seeds.json", "report-runs.json")))
 def test_a_stored_run_is_the_same_again(name):
     code = [f"--protocol={file}.py" for file in ("protocol", "mean") if file in name]
     text = output("replay", STORED / name, *code, cwd=(STORED / name).parent if code else None)
