@@ -1,5 +1,6 @@
 """On Linux, the time of nodes jumps whenever all of them sleep."""
 
+import contextlib
 import ctypes
 import os
 import pathlib
@@ -107,7 +108,9 @@ def test_nothing_is_left_when_processes_are_killed_at_random_moments(jumps, seed
             time.sleep(chance.uniform(0, 0.3))
             victims = processes(mark)
             if victims:
-                os.kill(chance.choice(victims), signal.SIGKILL)
+                # A process may end between being listed and being killed.
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(chance.choice(victims), signal.SIGKILL)
         time.sleep(chance.uniform(0, 0.3))
         bench.kill()
     wait_until(lambda: not processes(mark))
