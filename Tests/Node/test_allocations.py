@@ -9,7 +9,7 @@ import sys
 import pytest
 
 from node import broadcast, init, packet
-from programs import LABORATORY, NODE, PATIENCE
+from programs import DASHBOARD, LABORATORY, NODE, PATIENCE
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="needs gdb")
 
@@ -49,6 +49,16 @@ def test_a_value_takes_one_allocation_however_often_it_is_delivered():
     assert many_deliveries - few_deliveries == 10_000 * 56
     # The record of who learned which value sometimes doubles its storage, too.
     assert more - fewer < 11_000
+
+
+def test_the_dashboard_does_not_allocate_for_each_delivery():
+    # Since a partition, each delivery also counts in the histogram of that partition.
+    words = "maelstrom-grid --node-count 100 --do 'cut n0|n1@0.1 heal@0.2' --print 80x24 --at"
+    fewer, _ = count(DASHBOARD, f"{words} 3s")
+    more, screen = count(DASHBOARD, f"{words} 7s")
+    assert "since the cut" in screen
+    # In four seconds, about 200 values reach 99 nodes each.
+    assert more - fewer < 200 * 99 / 2
 
 
 def test_answering_a_broadcast_and_passing_it_on_allocates_nothing():

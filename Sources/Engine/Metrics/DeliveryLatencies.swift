@@ -40,5 +40,4 @@ struct DeliveryLatencies: Sendable {
             _ = forgotten[node.index].insert(value)
         }
     }
-
 }

@@ -117,7 +117,7 @@ struct PeriodLog: Sendable {
         updatePeriods(of: completion.value) {
             $0.record(completion, stableLatency: stableLatency, isDisturbed: isDisturbed)
         }
-        recovery?.record(completion, at: instant)
+        updateRecovery { $0?.record(completion, at: instant) }
     }
 
     /// Moves a message into the period of its newest value, if it only disseminates values of
@@ -147,7 +147,12 @@ struct PeriodLog: Sendable {
         } else if let index = endedIndex(of: value) {
             update(&ended[index].period)
         }
-        if isWatched { recovery?.updatePeriod(of: value, update) }
+        updateRecovery { $0?.updatePeriod(of: value, update) }
+    }
+
+    @inline(__always)
+    private mutating func updateRecovery(_ update: (inout PartitionRecovery?) -> Void) {
+        if isWatched { _recovery.update(update) }
     }
 
     @inline(never)
