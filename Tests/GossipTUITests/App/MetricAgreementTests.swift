@@ -98,6 +98,7 @@ struct MetricAgreementTests {
         let lines = canvas.text.split(separator: "\n", omittingEmptySubsequences: false)
         let row = lines.first { $0.hasPrefix("messages per value") }
         #expect(row?.contains(" \(cost.withTwoDecimals) ") == true, "\(options)")
-        #expect(lines[13].contains(" \(cost.whole) messages per value"), "\(options)")
+        let messages = cost.whole == "1" ? "1 message" : "\(cost.whole) messages"
+        #expect(lines[13].contains(" \(messages) per value"), "\(options)")
     }
 }
