@@ -133,6 +133,7 @@ struct ScreenOptions: ParsableArguments {
         }
         var state = configuration.state(
             showing: run, size: terminal.size, glyphs: terminal.glyphs, speed: speed)
+        state.display.hasUnicode = terminal.hasUnicode
         state.display.hasColor = terminal.screen.hasColor
         state.display.hasFewColors = terminal.screen.hasFewColors
         var model = DashboardModel(run, state, framesPerSecond: configuration.framesPerSecond ?? 25)

@@ -10,6 +10,8 @@ final class Terminal {
     private(set) var size: (columns: Int, rows: Int)
     /// The characters that it can show; others appear as question marks.
     let glyphs: GlyphSet
+    /// True if the user may switch to symbols beyond ASCII.
+    let hasUnicode: Bool
     private(set) var screen: CursesScreen
     /// The self-pipe that delivers signals, one byte each.
     private let signals: Int32
@@ -27,8 +29,10 @@ final class Terminal {
         guard isatty(STDOUT_FILENO) == 1 else { throw .notATerminal(stream: "standard output") }
         guard let typeName = Environment.value(of: "TERM") else { throw .typeNotSet }
         // Always needed, because it sets the encoding for curses.
-        let usual = GlyphSet.adoptingEnvironment()
-        self.glyphs = glyphs ?? usual
+        let isUTF8 = TerminalEncoding.adoptsUTF8()
+        // The usual fonts of the Linux console lack the blocks of digits and bars.
+        self.glyphs = glyphs ?? (isUTF8 && typeName != "linux" ? .braille : .ascii)
+        hasUnicode = glyphs.map { $0 != .ascii } ?? isUTF8
         // Curses would prefer these variables to the window's size, also after a resize.
         if Self.windowSize != nil {
             for name in ["COLUMNS", "LINES"] { Environment.set(name, to: nil) }
@@ -44,7 +48,7 @@ final class Terminal {
         terminal_guard_enter()
         do throws(TerminalError) {
             screen = try CursesScreen(
-                output: output, sendsUnicode: self.glyphs != .ascii,
+                output: output, sendsUnicode: hasUnicode,
                 usesColor: wantsColor || Environment.value(of: "NO_COLOR") == nil, theme: theme)
         } catch {
             terminal_guard_leave()
