@@ -109,7 +109,7 @@ struct RealNodesTests {
 
     @Test func theFirstMistakeIsMarkedAtItsNodeAndExplained() {
         let text = render(state { $0.mistakes = [Self.mistake] }).text
-        #expect(text.contains("!n1"))
+        #expect(text.contains("! n1"))
         #expect(text.contains("n1 printed an empty line."))
         #expect(text.contains("Print one newline after each"))
     }

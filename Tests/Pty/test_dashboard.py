@@ -71,6 +71,34 @@ def test_it_draws_without_a_locale(dashboard):
     session.wait_until(lambda: not session.output.isascii(), "anything but ASCII")
 
 
+@pytest.mark.parametrize("environment", [
+    {"TERM": "screen", "LC_ALL": None},
+    {"TERM": "tmux-256color", "LC_ALL": "C"},
+    {"STY": "1.pts-0", "LC_ALL": None},
+    {"TMUX": "socket,1,0", "LC_ALL": None},
+    {"TERM": "linux"},
+])
+def test_it_sends_ascii_where_symbols_would_be_garbled(dashboard, environment):
+    session = dashboard(environment=environment)
+    session.press("t")
+    session.wait_for("All 25 nodes")
+    session.assert_quits()
+    assert session.output.isascii()
+
+
+def test_a_multiplexer_with_a_locale_gets_all_symbols(dashboard):
+    dashboard(environment={"TERM": "tmux-256color", "TMUX": "socket,1,0"}).wait_for("╭")
+
+
+def test_with_eight_colours_yellow_is_never_bold(dashboard):
+    session = dashboard(environment={"TERM": "xterm"})
+    session.wait_for("All 25 nodes")
+    cells = [cell for line in session.emulator.buffer.values() for cell in line.values()]
+    yellow = [cell for cell in cells if cell.fg == "brown" and cell.data == "■"]
+    assert yellow
+    assert not any(cell.bold for cell in yellow)
+
+
 def test_keys_change_colours_and_signs(dashboard):
     session = dashboard("--theme", "monochrome", "--glyphs", "blocks", "--speed", "x1")
     session.wait_for("► x1 ")

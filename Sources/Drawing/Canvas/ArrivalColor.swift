@@ -17,6 +17,11 @@ package struct ArrivalColor: Hashable, Sendable {
     /// The colours from the earliest to the latest moment.
     package static let all = usual + late
 
+    /// The grey of a node at which the value has not arrived.
+    static let absent = ArrivalColor(number: 238, basic: 7, dots: 0, isBright: false)
+    /// All colours that serve as backgrounds.
+    package static let backgrounds = all + [absent]
+
     /// The colours for arrivals within the expected time.
     package static let usual = [
         ArrivalColor(number: 189, basic: 6, dots: 0, isBright: true),
@@ -41,8 +46,13 @@ package struct ArrivalColor: Hashable, Sendable {
     /// The colour in RGB notation: `#00af87`.
     package var hexadecimal: String { Self.hexadecimal(number) }
 
-    /// Returns the RGB notation of a colour in the palette's 6×6×6 cube, 16...231.
+    /// Returns the RGB notation of a colour in the palette's cube or grey ramp, 16...255.
     package static func hexadecimal(_ number: Int16) -> String {
+        if number >= 232 {
+            let level = 8 + 10 * (Int(number) - 232)
+            return "#" + String(0x100_0000 + level * 0x01_0101, radix: 16).dropFirst()
+        }
+
         let index = Int(number) - 16
         let levels = ["00", "5f", "87", "af", "d7", "ff"]
         return "#" + [index / 36, index / 6 % 6, index % 6].map { levels[$0] }.joined()

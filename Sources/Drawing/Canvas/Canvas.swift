@@ -193,8 +193,7 @@ extension Appearance {
     /// The ANSI escape sequence (SGR) for this appearance.
     fileprivate var sequence: String {
         let numbers: [(Attributes, Int)] = [(.bold, 1), (.dim, 2), (.underline, 4), (.reverse, 7)]
-        if let age {
-            let color = ArrivalColor.all[age]
+        if let color = background {
             return "\u{1b}[0;38;5;\(color.ink);48;5;\(color.number)m"
         }
         let codes =

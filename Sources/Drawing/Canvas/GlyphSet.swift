@@ -2,7 +2,7 @@
 package enum GlyphSet: String, CaseIterable, Hashable, Sendable {
     /// All the Unicode that the dashboard uses, braille included.
     case braille
-    /// Box drawing and block elements, but no braille and no quartered circles (the Linux console).
+    /// Box drawing and block elements, but no braille and no quartered circles.
     case blocks
     /// Nothing beyond ASCII.
     case ascii

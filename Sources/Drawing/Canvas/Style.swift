@@ -16,6 +16,8 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case key = "k"
     /// A filled node with its name: it holds the value in focus.
     case holder = "H"
+    /// The tile of a node that lacks the value in focus.
+    case tile = "n"
     /// A filled node that made a mistake, or has been declared dead.
     case outdated = "O"
     /// A filled node that the failure detector suspects.
@@ -44,6 +46,10 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case redundant = "r"
     /// An anti-entropy message.
     case repair = "R"
+    /// The message that brought the value in focus across a healed cut.
+    case crossing = "G"
+    /// A batch with the value in focus.
+    case batch = "B"
     /// A bar of a chart.
     case bar = "b"
     /// The run as it was before the user rewound and changed it.

@@ -14,14 +14,22 @@ package enum Theme: String, CaseIterable, Hashable, Sendable {
 /// Black, white and bright colours are avoided, because many palettes use them as backgrounds.
 extension Theme {
     package func look(of style: Style) -> Appearance {
-        if self != .monochrome, let age = Style.heard.firstIndex(of: style) {
-            return Appearance(age: age)
+        if self != .monochrome, let background = Self.background(of: style) {
+            return Appearance(background: background)
         }
         return switch self {
         case .terminal: Self.colored(style)
         case .highContrast: Self.contrasting(style)
         case .colorBlind: Self.colorBlindAppearance(style)
         case .monochrome: Appearance(nil, Self.colorless(style))
+        }
+    }
+
+    private static func background(of style: Style) -> ArrivalColor? {
+        switch style {
+        case .tile: .absent
+        case .batch: ArrivalColor.late[0]
+        default: Style.heard.firstIndex(of: style).map { ArrivalColor.all[$0] }
         }
     }
 
@@ -48,6 +56,7 @@ extension Theme {
         case .missing: Appearance(.magenta)
         case .cut, .fail, .crashed: Appearance(.magenta, .bold)
         case .repair: Appearance(.yellow, .underline)
+        case .crossing: Appearance(.yellow, .bold)
         case .value1: Appearance(nil, .bold)
         case .faintValue1: Appearance(nil, .dim)
         default: colored(style)
@@ -79,6 +88,7 @@ extension Theme {
         case .tree: Appearance(.green, .bold)
         case .addedLink: Appearance(.yellow, .bold)
         case .repair: Appearance(.magenta)
+        case .crossing: Appearance(.magenta, .bold)
         case .bar: Appearance(.cyan)
         case .warning: Appearance(.yellow, .underline)
         case .selected: Appearance(nil, .reverse)
@@ -88,15 +98,16 @@ extension Theme {
 
     private static func colorless(_ style: Style) -> Appearance.Attributes {
         switch style {
-        case .plain, .label, .partlyInformed, .bar, .pass, .comparison: []
+        case .plain, .label, .partlyInformed, .bar, .pass, .comparison, .tile: []
         case .title, .metric, .key, .informed, .cut, .useful, .tree, .addedLink: .bold
-        case .value0, .value1, .value2: .bold
+        case .value0, .value1, .value2, .crossing: .bold
         case .faintValue0, .faintValue1, .faintValue2: []
         case .frame, .faint, .missing, .link, .redundant: .dim
         case .repair, .warning, .paused: .underline
         case .fail, .crashed: [.bold, .underline]
         case .selected: [.reverse, .bold, .underline]
         case .holder: .reverse
+        case .batch: [.reverse, .bold]
         case .outdated: [.reverse, .underline]
         // Digits show the arrival time.
         default: .reverse
@@ -109,15 +120,17 @@ package struct Appearance: Hashable {
     /// The foreground; nil is the terminal's own.
     package let color: Color?
     package let attributes: Attributes
-    /// The background, as an index into `ArrivalColor.all`; nil for the terminal's default.
-    package private(set) var age: Int?
+    /// The background; nil for the terminal's default.
+    package private(set) var background: ArrivalColor?
 
     package init(_ color: Color?, _ attributes: Attributes = []) {
         (self.color, self.attributes) = (color, attributes)
     }
 
-    /// Creates the appearance of a node that got the value early (0) or late (9).
-    init(age: Int) { (color, attributes, self.age) = (nil, [], age) }
+    init(background: ArrivalColor) {
+        self.init(nil)
+        self.background = background
+    }
 
     /// The basic ANSI colours, with their ANSI numbers.
     package enum Color: Int16, CaseIterable, Hashable {

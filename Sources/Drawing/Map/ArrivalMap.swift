@@ -31,7 +31,9 @@ package struct ArrivalMap: Hashable, Sendable {
     /// The expected time for a value to reach every node in the absence of faults.
     private let usual: TimeSpan
     /// The time of the first late arrival; nil if there is none.
-    private let delay: TimeSpan?
+    private var delay: TimeSpan?
+    /// The nodes that had to wait for the end of a cut, however short it was.
+    private var heldUpNodes = NodeSet()
 
     /// The upper bounds of the blue colours, in sixteenths of the expected time. They lie between
     /// the hops of a small cluster, because messages arrive slightly late.
@@ -68,6 +70,19 @@ package struct ArrivalMap: Hashable, Sendable {
             arrivals.arrivals.lazy.map { $0.at - arrivals.acceptedAt }
                 .first { Self.isLate($0, usual: usual) }
         }.min()
+    }
+
+    /// Counts the repairs from `crossing` on as late, and all arrivals that they have led to.
+    package mutating func markAsLate(from crossing: ValueArrivals.Arrival, in path: ValueArrivals) {
+        guard repairedNodes.contains(crossing.node) else { return }
+
+        for arrival in path.arrivals where arrival.at >= crossing.at {
+            if arrival.isByAntiEntropy || arrival.source.map(heldUpNodes.contains) == true {
+                heldUpNodes.insert(arrival.node)
+            }
+        }
+        let time = crossing.at - path.acceptedAt
+        delay = min(delay ?? time, time)
     }
 
     /// Returns the time within which a value should reach every node, with any topology.
@@ -111,16 +126,16 @@ package struct ArrivalMap: Hashable, Sendable {
         return usual
     }
 
-    /// True if anti-entropy delivered the value to some node after the expected time.
+    /// True if anti-entropy delivered the value to some node after a cut or the expected time.
     package var isRepaired: Bool {
-        repairedNodes.contains { (times[$0.index] ?? .zero) > usual }
+        !heldUpNodes.isEmpty || repairedNodes.contains { (times[$0.index] ?? .zero) > usual }
     }
 
     /// Returns the arrival time at a node as an index into `ArrivalColor.all`; nil if the value has
     /// not arrived.
     func age(at node: Int) -> Int? {
         guard let time = times[node] else { return nil }
-        guard let delay, time >= delay else {
+        guard let delay, isLate(at: node) else {
             return Self.expectedBounds.firstIndex {
                 time.microseconds * 16 < usual.microseconds * $0
             }
@@ -129,6 +144,21 @@ package struct ArrivalMap: Hashable, Sendable {
         let late = (time - delay).microseconds * 16
         let index = Self.lateBounds.firstIndex { late < usual.microseconds * $0 }
         return Self.expectedBounds.count + (index ?? Self.lateBounds.count)
+    }
+
+    /// The time for which each unit of a `mark` stands: a hop, in a small cluster.
+    private var markUnit: TimeSpan { .microseconds(max(1, usual.microseconds / 8)) }
+
+    /// Returns the arrival time at a node for a picture without colours: `+3` after about three
+    /// units, and `++` if it was late. Nil if the value has not arrived.
+    func mark(at node: Int) -> String? {
+        guard let time = times[node] else { return nil }
+        let unit = markUnit.microseconds
+        return isLate(at: node) ? "++" : "+\((time.microseconds + unit / 2) / unit)"
+    }
+
+    func isLate(at node: Int) -> Bool {
+        heldUpNodes.contains(NodeID(node)) || Self.isLate(times[node] ?? .zero, usual: usual)
     }
 
     /// True if a value that took this time arrived late.
@@ -142,19 +172,36 @@ package struct ArrivalMap: Hashable, Sendable {
     ///
     /// ```
     /// reached after 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ anti-entropy
-    /// latency digits: 4 = 1.3 s, 5 = more   late: 6 = 4.8 s, 9 = over 7.0 s
+    /// latency digits: 3 = 1.0 s, 4-5 more   late: 6 = 4.8 s, 9 = over 7.0 s
     /// ```
     package func legend(within columns: Int, _ form: ArrivalScale) -> StyledText {
         legends(form).first { $0.columns <= columns } ?? .empty
     }
 
-    /// Returns the width of the shortest scale that has a heading.
-    func minLegendColumns(_ form: ArrivalScale) -> Int {
-        legends(form).dropLast(2).last?.columns ?? 0
+    /// The forms of the scale without the times of late arrivals, longest first. The last two have
+    /// no heading.
+    var legendsAfterCut: [StyledText] {
+        let late =
+            Style.heard.dropFirst(Self.expectedBounds.count).map { StyledText.sign(" ", $0) }
+            .reduce(.empty, +) + .faint(" late")
+        return ["reached after ", "latency ", ""].map { .joining([scale($0)[0], late]) } + [late]
+    }
+
+    /// Returns the explanations of the marks, longest first. The last two have no heading.
+    func markLegends(_ form: ArrivalScale) -> [StyledText] {
+        let time = (markUnit * 4).brief
+        let early = ["+4: reached after about", "+4: after", "+4 ="].map {
+            StyledText.faint("\($0) \(time)")
+        }
+        let sign: StyledText =
+            form == .digits
+            ? .faint("++") : .sign(" ", Self.ground(age: Self.expectedBounds.count, form))
+        let late = delay == nil ? .empty : sign + .faint(" late")
+        return early.map { .joining([$0, late]) } + [early[2]]
     }
 
     /// Returns the forms of the scale, longest first. The last two have no heading.
-    private func legends(_ form: ArrivalScale) -> [StyledText] {
+    func legends(_ form: ArrivalScale) -> [StyledText] {
         let mark =
             repairedNodes.isEmpty || repairName != nil
             ? .empty : StyledText("◆", .repair) + .faint(" anti-entropy")
@@ -196,10 +243,8 @@ package struct ArrivalMap: Hashable, Sendable {
             return .sign(cell.glyph, cell.style) + .faint(" = \(time)")
         }
         let count = Self.expectedBounds.count
-        // The digits grow evenly up to half of the expected time, and the next has the rest.
-        let half = TimeSpan.microseconds(usual.microseconds / 2).brief
-        let early: StyledText =
-            .faint(heading) + entry(count - 2, "\(half), ") + entry(count - 1, "more")
+        // The first four digits count eighths of the expected time.
+        let early: StyledText = .faint(heading) + entry(3, "\((markUnit * 3).brief), 4-5 more")
         guard let late = lateTimes else { return [early, .empty] }
         let first = entry(count, late.lowerBound.brief)
         let last = entry(count + Self.lateBounds.count, "over \(late.upperBound.brief)")

@@ -34,7 +34,16 @@ package struct ClusterCaption {
         let (long, warning) = (spread(hasAge: true), warning)
         let waits = warning.columns == 0 ? warmUpTexts + countdowns.map { long + $0 } : []
         return (waits + [.joining([long, warning], by: "   ")]).first { $0.columns <= columns }
-            ?? .joining([spread(hasAge: false), warning], by: "   ", within: columns)
+            ?? .joining([briefSpread(within: columns), warning], by: "   ", within: columns)
+    }
+
+    /// Returns a short sentence about the value or, if that is too long, only its numbers.
+    private func briefSpread(within columns: Int) -> StyledText {
+        let sentence = spread(hasAge: false)
+        guard sentence.columns > columns, let focus else { return sentence }
+        return .label("Value ") + .metric("\(focus.value)") + .label(" is at ")
+            + .metric("\(focus.holderCount.grouped) of \(snapshot.liveCount.grouped)")
+            + .label(" nodes.")
     }
 
     /// The sentences for the time before the first value, longest first; empty after the warm-up.

@@ -14,8 +14,6 @@ package struct ClusterGlyphs {
     package var paused: Unicode.Scalar { pick("‖", "║", "\"") }
     /// A value that a node lacks.
     package var missingValue: Unicode.Scalar { pick("·", "·", ".") }
-    /// The sign before the number of values that a node lacks.
-    package var minus: Unicode.Scalar { pick("−", "-", "-") }
     /// A real node that made a mistake.
     package var mistake: Unicode.Scalar { pick("!", "?", "?") }
     /// The symbols for messages with one new value and with several.
@@ -59,10 +57,14 @@ package struct ClusterGlyphs {
         glyphs == .braille ? Self.hollowHeads[heading.rawValue] : hollow
     }
 
-    /// Returns the head of a batch, whose size sets it apart from the arrowhead of a link.
-    package func batchHead(_ heading: Direction, isHollow: Bool) -> Unicode.Scalar {
-        guard glyphs == .braille else { return arrows[heading.rawValue] }
-        return isHollow ? hollowHead(heading) : head(heading)
+    /// Returns the largest arrowhead of the set.
+    package func largeArrow(_ heading: Direction) -> Unicode.Scalar {
+        glyphs == .braille ? head(heading) : arrows[heading.rawValue]
+    }
+
+    /// Returns a batch in one cell of a label. A raised digit stands apart from the label's number.
+    func singleCell(ofBatch size: Int) -> Unicode.Scalar {
+        glyphs == .braille && size < 10 ? GlyphSet.raisedDigits[size] : batch
     }
 
     /// Returns the character for the current glyph set.
@@ -72,10 +74,11 @@ package struct ClusterGlyphs {
         glyphs == .braille ? braille : glyphs == .blocks ? blocks : ascii
     }
 
-    /// Returns the notation for a batch of `size` values, in a node or on a link.
-    package static func batch(of size: Int) -> String {
-        size < 1_000 ? "[\(size)]" : "[\(size / 1_000)k]"
-    }
+    /// Returns the notation for a batch of `size` values.
+    package static func batch(of size: Int) -> String { "[\(batchSize(size))]" }
+
+    /// Returns the same without its brackets.
+    static func batchSize(_ size: Int) -> String { size < 1_000 ? "\(size)" : "\(size / 1_000)k" }
 }
 
 extension NodeState {
@@ -103,6 +106,7 @@ extension InFlightMessage {
 }
 
 extension Message.Content {
+    var isEmptyBatch: Bool { kind == .dissemination && valueCount == 0 }
     /// True for a message that only steers the protocol, such as IHAVE or a ping.
     var isControl: Bool { controlMessage != nil && valueCount == 0 && purpose() == .control }
 }

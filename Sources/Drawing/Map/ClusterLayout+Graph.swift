@@ -22,13 +22,13 @@ extension ClusterLayout {
         static func all(sizes: [NodeSize], nodeCount: Int) -> [NodeForm] {
             let wide = CellBox.Size(columns: 5, rows: 2)
             let narrow = CellBox.Size(columns: 1, rows: 1)
-            let (box, line) = (NodeSize(columns: 5, rows: 3), NodeSize(columns: 3, rows: 1))
+            let (box, line) = (NodeSize(columns: 5, rows: 2), NodeSize(columns: 3, rows: 1))
             let load = nodeCount > largestSmallCluster ? 0.35 : 0.5
-            var forms = sizes.filter(\.hasValueSet).map {
-                NodeForm(size: $0, labelColumns: $0.columns - 4, gap: wide, maxLoad: load)
+            var forms = sizes.filter(\.hasValueSet).dropLast().map {
+                NodeForm(size: $0, labelColumns: $0.columns - 2, gap: wide, maxLoad: load)
             }
             forms += [
-                NodeForm(size: box, labelColumns: 15, padding: 4, gap: wide, maxLoad: 0.35),
+                NodeForm(size: box, labelColumns: 15, padding: 2, gap: wide, maxLoad: 0.35),
                 NodeForm(size: line, labelColumns: 15, padding: 2, gap: narrow, maxLoad: 0.3),
                 NodeForm(size: line, labelColumns: 10, padding: 2, gap: narrow, maxLoad: 0.3),
             ]

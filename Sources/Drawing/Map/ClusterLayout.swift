@@ -14,12 +14,15 @@ package struct ClusterLayout: Hashable, Sendable {
 
         /// Returns the sizes of nodes with value sets that suit `area`, largest first.
         static func withValueSet(_ nameColumns: Int, nodeCount: Int, in area: Rect) -> [NodeSize] {
-            let share = nodeCount > largestSmallCluster ? 0 : area.columns / 6
-            let widths = [17, 13, 11, 9, 7].filter {
-                $0 <= max(area.columns < 44 ? 9 : 11, share) && $0 >= nameColumns + 4
-            }
-            return (area.rows >= 17 ? [3, 2] : [2]).flatMap { rows in
-                widths.map { NodeSize(columns: $0, rows: rows, hasValueSet: true) }
+            // In a larger cluster, the links need the room for their batches.
+            let isSmall = nodeCount <= largestSmallCluster
+            let usual =
+                isSmall
+                ? max(area.columns < 44 ? 9 : 11, area.columns / 6) : min(11, area.columns / 10)
+            let padded = (nameColumns | 1) + 2
+            let widths = [17, 13, 11, 9, 7, 5].filter { $0 > padded && $0 <= usual }
+            return (widths + [padded, max(3, padded - 2)]).map {
+                NodeSize(columns: $0, rows: 2, hasValueSet: true)
             }
         }
 
@@ -117,6 +120,11 @@ package struct ClusterLayout: Hashable, Sendable {
             fits = layout.hasCenteredParents(arity: arity)
         } else if fits, overlay.outline == .line {
             fits = layout.isLegibleLine
+        } else if fits, overlay.outline == .square, size.rows == 1, size.columns == 5,
+            nodeCount <= 100
+        {
+            // Batches need the cells more than names need their padding.
+            fits = layout.areNodesApart(by: (messageColumns, 0), in: area)
         }
         // For the sake of large nodes alone, a ring does not give up its round shape.
         if overlay == .ring, size != .dot, fits ? layout.hasTouchingNeighbors : size.rows == 1,
@@ -176,7 +184,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// The length of a link on which a message with its tail can be seen to move.
     static let messageColumns = 5
 
-    var hasRoomForValueSets: Bool { size.hasValueSet || size.rows > 2 && widths.isEmpty }
+    var hasRoomForValueSets: Bool { size.rows > 1 }
 
     /// True if the nodes are so small that they show their numbers without the `n`.
     var showsNumbers: Bool { size.columns == 2 && labels.isEmpty && !isGrouped }

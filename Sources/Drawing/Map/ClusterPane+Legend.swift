@@ -11,7 +11,71 @@ extension ClusterPane {
         if let marks { return marks.legend(within: columns) }
         guard arrivalMap != nil else { return .empty }
         let layout = ClusterLayout(snapshot, columns: area.columns, rows: area.rows)
-        return arrivalMap?.legend(within: columns, scale(in: layout)) ?? .empty
+        return line(of: essentials(in: layout), after: scales(in: layout), within: columns)
+    }
+
+    /// Returns the forms of the arrival time scale, longest first.
+    private func scales(in layout: ClusterLayout) -> [StyledText] {
+        let form = scale(in: layout)
+        // After a cut, the nodes that it has held up matter more than their exact times.
+        if form == .colors, crossing != nil, let arrivalMap, arrivalMap.isRepaired {
+            return arrivalMap.legendsAfterCut
+        }
+        guard form != .colors, layout.size != .dot else { return arrivalMap?.legends(form) ?? [] }
+        return layout.showsNumbers || layout.isGrouped ? [] : arrivalMap?.markLegends(form) ?? []
+    }
+
+    /// Returns the longest of `symbols` that leaves room for one of `scales`, after the longest
+    /// scale that still fits.
+    private func line(of symbols: [StyledText], after scales: [StyledText], within columns: Int)
+        -> StyledText
+    {
+        let room = columns - (scales.last.map { $0.columns + 2 } ?? 0)
+        let shown = symbols.first { $0.columns <= room } ?? .empty
+        let rest = shown.columns > 0 ? columns - 2 - shown.columns : columns
+        return .joining([scales.first { $0.columns <= rest } ?? .empty, shown])
+    }
+
+    /// Returns the explanations without which the numbers in the picture would be riddles, longest
+    /// first; empty if there are no such numbers.
+    private func essentials(in layout: ClusterLayout) -> [StyledText] {
+        var held: [StyledText] = [.empty, .empty]
+        if let values = tileValues(in: layout), values.areCounts,
+            let node = snapshot.nodeStates.firstIndex(where: { $0 != .down })
+        {
+            held = [" values held", " held"].map {
+                StyledText.label(values.texts[node]) + .faint($0)
+            }
+        }
+        guard snapshot.sendsBatches, !layout.isTerritory else {
+            return held.filter { $0.columns > 0 }
+        }
+
+        let size = ClusterGlyphs.batch(of: 3)
+        var sample = size
+        if snapshot.overlay.base.hasMinorLinks, layout.size.columns <= 3 {
+            sample += " \(ClusterGlyphs(glyphs).singleCell(ofBatch: 3))"
+        } else if layout.size.rows == 1, !snapshot.ignoresLinks, !layout.isGrouped {
+            sample += " 3\(ClusterGlyphs(glyphs).arrows[0])"
+        }
+        var batches = [" batch of 3", " batch"].map { StyledText.label(sample) + .faint($0) }
+        let shortest = batches[1]
+        if let value = focus?.value {
+            let followed = StyledText(size, .batch)
+            // One burst at a time has hardly any other batches, but waits visibly.
+            let waiting = StyledText.label("  (3)") + .faint(" waiting")
+            batches =
+                snapshot.scenario.workload.isPaced
+                ? [" batch of 3", " batch"].map { followed + .faint($0) + waiting }
+                : [" with value", " value"].map {
+                    .joining([shortest, followed + .faint("\($0) \(value)")])
+                }
+        }
+        let choices: [[StyledText]] = [
+            [held[0], batches[0]], [held[0], batches[1]], [held[1], batches[1]],
+            [held[1], shortest],
+        ]
+        return choices.map { .joining($0) }
     }
 
     /// Returns the same scale, and the main symbols if there is room.
@@ -24,14 +88,21 @@ extension ClusterPane {
     func legend(of layout: ClusterLayout, within columns: Int) -> StyledText {
         if let membership { return membership.legend(names: snapshot.names, within: columns) }
         if let marks { return marks.legend(within: columns) }
-        let form = scale(in: layout)
+        let scales = scales(in: layout)
+        let scale = scales.first { $0.columns <= columns } ?? .empty
         guard let groups = layout.groups, groups.hiddenLinkCount > 0 else {
-            let room = columns - 2 - (arrivalMap?.minLegendColumns(form) ?? 0)
-            let symbols = symbolsWithProtocol(in: layout).first { $0.columns <= room } ?? .empty
-            let rest = symbols.columns > 0 ? columns - 2 - symbols.columns : columns
-            return .joining([arrivalMap?.legend(within: rest, form) ?? .empty, symbols])
+            let essentials = essentials(in: layout)
+            let symbols = symbolsWithProtocol(in: layout)
+            guard let first = essentials.first else {
+                // The heading of the scale matters more than these symbols.
+                let headed = line(of: symbols, after: scales.dropLast(2), within: columns)
+                return headed.columns > 0 ? headed : scale
+            }
+            let room = columns - 2 - (scales.dropLast(2).last?.columns ?? 0)
+            let both = symbols.map { StyledText.joining([first, $0]) }.filter { $0.columns <= room }
+            return line(of: both + essentials, after: scales, within: columns)
         }
-        let scale = arrivalMap?.legend(within: columns, form) ?? .empty
+
         let shown = groups.links.count
         let count = shown + groups.hiddenLinkCount
         let notes =
@@ -49,6 +120,13 @@ extension ClusterPane {
         let signs = ClusterGlyphs(glyphs)
         let name = arrivalMap?.repairedNodes.isEmpty == false ? arrivalMap?.repairName : nil
         let repair = name.map { StyledText.sign(signs.repair, .repair) + .faint(" \($0)") }
+        if let crossing, let name, crossing.isByAntiEntropy,
+            snapshot.scenario.broadcastProtocol.antiEntropy != nil
+        {
+            return ["gossip (\(name))", "gossip"].map {
+                .sign(signs.repair, .repair) + .faint(" \($0)")
+            }
+        }
         guard !mesh.isEmpty || marks.columns > 0 || repair != nil else { return usual }
         let control = StyledText.sign(signs.control, .label) + .faint(" control")
         let hasControl = snapshot.hasMesh && !layout.isTerritory
@@ -70,15 +148,15 @@ extension ClusterPane {
             let long = [origin, next + .faint(" to get it"), node + .faint(" without it")]
             return [long, [origin, next, node], [origin, next]].map { .joining($0) }
         }
-        guard let number = focus?.value.index else { return [] }
+        guard let number = focus?.value.index, !snapshot.sendsBatches, crossing == nil else {
+            return []
+        }
         let new = StyledText.sign(signs.head(.right), .value(number))
         let copy = StyledText.sign(signs.hollowHead(.right), .value(number))
         let redundant = copy + .faint(" redundant")
-        if snapshot.scenario.broadcastProtocol.batching != .eager {
-            let batch =
-                StyledText(ClusterGlyphs.batch(of: 3), .value(number)) + .faint(" batch of 3")
-            let busy = StyledText(glyphs == .braille ? "━" : "═", .link) + .faint(" busy")
-            return [[batch, busy, redundant], [batch, busy], [batch]].map { .joining($0, by: " ") }
+        if !snapshot.blockedLinks.isEmpty {
+            let cut = StyledText("┃ \(signs.cut)", .cut) + .faint(" cut")
+            return [.joining([cut, new + .faint(" new"), redundant]), cut]
         }
         guard followed == nil else {
             let path = StyledText("──", .tree) + .faint(" its path")

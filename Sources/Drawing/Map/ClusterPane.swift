@@ -25,8 +25,8 @@ package struct ClusterPane {
     package var scale = ArrivalScale.colors
     /// Messages that the network has just lost.
     package var losses: [Message] = []
-    /// Links that were cut while the value in focus spread, and may have healed since.
-    package var previousCut = BlockedLinks.none
+    /// The arrival with which the value in focus got across a healed cut; nil for none.
+    package var crossing: ValueArrivals.Arrival?
     /// Commands that drop the next message over a link, which is marked near its receiver.
     package var drops: [MessageCommand] = []
     /// The statuses that the failure detector gives the nodes; nil to show a value instead.
@@ -110,8 +110,7 @@ package struct ClusterPane {
         guard !layout.isTerritory else { return nil }
         let plan = linkPlan(for: layout, columns: area.columns, rows: area.rows)
         guard let index = plan.link(from: source, to: destination) else { return nil }
-        let cells = plan.links[index].route.steps.map(\.cell)
-        return plan.links[index].source == source ? cells : cells.reversed()
+        return plan.links[index].route(from: source).steps.map(\.cell)
     }
 
     private func layout(columns: Int, rows: Int) -> ClusterLayout {

@@ -28,9 +28,8 @@ extension ClusterPicture {
                     canvas[middle] = Cell(glyph: sign, style: .warning)
                 }
             }
-            let isCut = condition(of: snapshot.blockedLinks, between: groups) != .whole
-            if isCut || condition(of: pane.previousCut, between: groups) != .whole {
-                canvas[middle] = Cell(glyph: glyphs.cut, style: isCut ? .cut : .faint)
+            if condition(of: snapshot.blockedLinks, between: groups) != .whole {
+                canvas[middle] = Cell(glyph: glyphs.cut, style: .cut)
             }
         }
     }
@@ -77,7 +76,9 @@ extension ClusterPicture {
 
     /// Returns the nodes that a cut separates from most of their group or, in a cluster without
     /// lines that could be cut, from the largest part.
-    static func isolatedNodes(in snapshot: ClusterSnapshot, _ layout: ClusterLayout) -> NodeSet {
+    static func isolatedNodes(
+        in snapshot: ClusterSnapshot, _ layout: ClusterLayout, _ plan: LinkPlan
+    ) -> NodeSet {
         let sides = snapshot.sides
         guard sides.contains(where: { $0 > 0 }) else { return NodeSet() }
         if let groups = layout.groups?.groups {
@@ -87,7 +88,9 @@ extension ClusterPicture {
             }
             return NodeSet(isolatedNodes)
         }
-        guard snapshot.ignoresLinks else { return NodeSet() }
+        guard snapshot.ignoresLinks || snapshot.showsOneMesh || plan.omitsLinks else {
+            return NodeSet()
+        }
         let counts = Dictionary(grouping: sides) { $0 }.mapValues(\.count)
         let largest = counts.max { ($0.value, -$0.key) < ($1.value, -$1.key) }?.key
         return NodeSet(sides.indices.filter { sides[$0] != largest }.map(NodeID.init))

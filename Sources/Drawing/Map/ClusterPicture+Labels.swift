@@ -29,7 +29,7 @@ extension ClusterPicture {
         }
     }
 
-    private mutating func write(_ label: LinkLabel, style: Style) {
+    mutating func write(_ label: LinkLabel, style: Style) {
         canvas.write(label.text, column: label.area.column, row: label.area.row, style: style)
     }
 
@@ -38,11 +38,12 @@ extension ClusterPicture {
     mutating func lightLabel(for index: Int, heads: [Cell], isQuiet: Bool) {
         let message = messages[index]
         guard message.fate != .cut else { return }
+        let arrows = glyphs.arrows
         func head(_ heading: Direction) -> Cell {
             var cell = heads[heading.rawValue]
             if cell.style == .redundant || cell.style == .faint { cell.style = .label }
             // Beside a name, a letter would look like a part of it.
-            if cell.glyph.properties.isAlphabetic { cell.glyph = glyphs.arrows[heading.rawValue] }
+            if cell.glyph.properties.isAlphabetic { cell.glyph = arrows[heading.rawValue] }
             return cell
         }
         if let label = plan.label(from: message.source, to: message.destination),
@@ -53,31 +54,22 @@ extension ClusterPicture {
             if !isQuiet && label.hasArrow { canvas[label.markCell] = mark }
             messageAt.fill(label.area, with: Int32(index))
         }
-        guard !isQuiet, let port = port(of: message.destination), messageAt[port.cell] < 0
-        else { return }
-        let mark = head(port.heading)
-        (canvas[port.cell], messageAt[port.cell]) = (mark, Int32(index))
-        if message.role != .redundant { litNodes.append((message.destination, mark.style)) }
+        guard !isQuiet else { return }
+        markReceiver(of: index, with: head)
     }
 
-    /// Gives the borders and names of `litNodes` the styles of their messages.
-    mutating func lightReceivers() {
-        for (node, style) in litNodes {
-            let area = layout.area(of: node.index)
-            for row in area.rowRange {
-                for column in area.columnRange {
-                    let cell = canvas[column, row]
-                    let isName =
-                        cell.style == .label && !(layout.size.hasValueSet && row > area.row)
-                    if isName || cell.style == .frame { canvas[column, row].style = style }
-                }
-            }
-        }
+    /// Marks the receiver of `messages[index]`, if that brings it something new.
+    mutating func markReceiver(of index: Int, with head: (Direction) -> Cell) {
+        let message = messages[index]
+        guard message.role != .redundant || message.number == pane.selectedMessage,
+            let port = port(of: message.destination), messageAt[port.cell] < 0
+        else { return }
+        put(head(port.heading), at: port.cell, for: index)
     }
 
     /// Returns the cell at which labelled links arrive at a node, and the direction to the node;
     /// nil if there is none. Between two close nodes, a mark would look like a link between them.
-    private func port(of node: NodeID) -> (cell: Point, heading: Direction)? {
+    func port(of node: NodeID) -> (cell: Point, heading: Direction)? {
         let box = layout.area(of: node.index)
         let isOpen = { (cell: Point) in canvas.bounds.contains(cell) && !isCovered(cell) }
         let sides: [(cell: Point, heading: Direction)] = [
@@ -87,16 +79,21 @@ extension ClusterPicture {
         let above: [(cell: Point, heading: Direction)] = [-1, 1, 0]
             .map { (Point(column: box.middle.column + $0, row: box.row - 1), .down) }
             .filter { box.columnRange.contains($0.cell.column) }
-        let ports = (sides + above).filter { isOpen($0.cell) }
+        // Beside a name that fills its tile, a mark would look like a part of it.
+        let ports = (box.columns > 3 ? sides + above : above + sides).filter { isOpen($0.cell) }
         return ports.first { plan.router.strokes[$0.cell] == nil } ?? ports.first
     }
 
     /// Replaces the arrows of impaired and cut links by the signs of their faults.
     mutating func drawFaultsOnLabels() {
-        for label in plan.labels where label.hasArrow {
+        for label in plan.labels {
             func isAffected(by links: BlockedLinks) -> Bool {
                 !links.isEmpty
                     && label.destinations.contains { links.contains(from: label.source, to: $0) }
+            }
+            guard label.hasArrow else {
+                if isAffected(by: snapshot.blockedLinks) { write(label, style: .cut) }
+                continue
             }
             for fault in snapshot.faults {
                 guard let sign = sign(of: fault), let links = fault.links,
@@ -108,8 +105,6 @@ extension ClusterPicture {
             }
             if isAffected(by: snapshot.blockedLinks) {
                 canvas[label.markCell] = Cell(glyph: glyphs.cut, style: .cut)
-            } else if isAffected(by: pane.previousCut) {
-                canvas[label.markCell] = Cell(glyph: glyphs.cut, style: .faint)
             }
         }
         for case .next(let source, let destination) in pane.drops.map(\.target) {

@@ -7,12 +7,15 @@ extension ClusterPicture {
     /// The number of messages in flight from which a link is drawn heavy.
     private static let heavyTraffic = 4
 
+    /// The glyphs of a line that stands out. Without braille, heavy lines would become blocks.
+    var strongLines: [Unicode.Scalar] {
+        pane.glyphs == .braille ? LineWeight.heavy : LineWeight.double
+    }
+
     mutating func drawLinks() {
         for (index, link) in plan.links.enumerated() {
             if traffic[index] >= Self.heavyTraffic {
-                // Without braille, heavy lines would be translated to blocks.
-                let weight = pane.glyphs == .braille ? LineWeight.heavy : LineWeight.double
-                restyle(link, .link, weight: weight)
+                restyle(link, .link, weight: strongLines)
             } else if traffic[index] > 1 {
                 restyle(link, .label)
             }
@@ -89,7 +92,8 @@ extension ClusterPicture {
     }
 
     private mutating func drawBroken(_ link: LinkPlan.Link) {
-        if !isAtWall(link) { restyle(link, .cut) }
+        guard !isAtWall(link) else { return }
+        restyle(link, .cut)
         let middle = link.route.steps.count / 2
         for (index, step) in link.route.steps.enumerated() where abs(index - middle) % 4 == 2 {
             canvas[step.cell] = .blank
@@ -191,10 +195,8 @@ extension ClusterPicture {
                 canvas[link.route.middle] = Cell(glyph: sign, style: .warning)
             }
         }
-        for link in plan.links where !isAtWall(link) {
-            let isCutNow = isCut(link, by: snapshot.blockedLinks)
-            guard isCutNow || isCut(link, by: pane.previousCut) else { continue }
-            canvas[link.route.middle] = Cell(glyph: glyphs.cut, style: isCutNow ? .cut : .faint)
+        for link in plan.links where !isAtWall(link) && isCut(link, by: snapshot.blockedLinks) {
+            canvas[link.route.middle] = Cell(glyph: glyphs.cut, style: .cut)
         }
         for case .next(let source, let destination) in pane.drops.map(\.target) {
             guard let index = plan.link(from: source, to: destination) else { continue }

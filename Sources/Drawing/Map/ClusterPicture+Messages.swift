@@ -1,11 +1,11 @@
 import Engine
 
 /// The messages in flight. Each has a head and a tail in the colour of its value, and the value's
-/// number if there is room. A batch has its size instead.
+/// number if there is room. Batches have a form of their own.
 ///
 /// ```
 /// ──·7▶───   the value in focus       ──·8•───   another value
-/// ──·[5]▶─   a batch of five          ━•━◦━━━━   a link under load
+/// ──·◆────   anti-entropy             ━•━◦━━━━   a link under load
 /// ```
 extension ClusterPicture {
     /// The place of a message on its way.
@@ -17,15 +17,14 @@ extension ClusterPicture {
     }
 
     /// The importance of a message. If several share a cell, the most important one is shown.
-    private enum Rank: Int, CaseIterable {
+    enum Rank: Int, CaseIterable {
         case selected, bringingFocus, repair, carryingFocus, useful, redundant, lost
+
+        var isProminent: Bool { rawValue <= Rank.carryingFocus.rawValue }
     }
 
     /// The largest number of messages that all count as in focus while no value is.
     private static let maxProminentMessages = 24
-
-    /// The largest number of batches that show their sizes among nodes that show only numbers.
-    private static let maxSizesAmongNumbers = 3
 
     /// True if there are so many messages that those without the value in focus must take little
     /// room.
@@ -63,49 +62,30 @@ extension ClusterPicture {
     /// Draws the messages, most important first, and then their tails into the cells left over.
     mutating func drawMessages() {
         guard !messages.isEmpty else { return }
-        let (copied, rule) = (copiedNumbers, snapshot.scenario.broadcastProtocol.rule)
+        let copied = copiedNumbers
         let ranks = messages.map(rank)
+        let order = Rank.allCases.flatMap { rank in ranks.indices.filter { ranks[$0] == rank } }
         var tails: [(index: Int, place: MessagePlace, style: Style, rank: Rank)] = []
-        // Among nodes without the `n`, a size without brackets would look like a node.
-        let isAmongNumbers = layout.showsNumbers
-        var sizesLeft = isAmongNumbers ? Self.maxSizesAmongNumbers : Int.max
-        // Under load, a link shows one batch with the value in focus. Its weight stands for the
-        // others.
-        let isSparse = isBusy && snapshot.scenario.broadcastProtocol.batching != .eager
-        var markedLinks = Set<Int>()
-        for rank in Rank.allCases {
-            for index in ranks.indices where ranks[index] == rank {
-                let message = messages[index]
-                let isProminent = rank.rawValue <= Rank.carryingFocus.rawValue
-                if plan.isIndirect(from: message.source, to: message.destination) {
-                    let heads = Direction.all.map { self.look(of: message, rank, heading: $0) }
-                    lightLabel(for: index, heads: heads, isQuiet: isBusy && !isProminent)
-                    continue
-                }
-                if isSparse, let link = plan.link(from: message.source, to: message.destination),
-                    !isProminent || !markedLinks.insert(link).inserted
-                {
-                    continue
-                }
-                guard var place = place(of: message, isProminent: isProminent) else { continue }
-                var look = look(of: message, rank, heading: place.heading)
-                if copied.contains(message.number) { look.glyph = glyphs.duplication }
-                // Values that only ride along are no batch.
-                let isBatch = message.content.purpose(under: rule) != .computation
-                let size = isBatch ? message.content.valueCount : 1
-                let showsSize = size > 1 && sizesLeft > 0 && !(isSparse && rank == .carryingFocus)
-                if isBusy && !isProminent {
-                    if leavesLineVisible(place.head) { put(look, at: place.head, for: index) }
-                } else if showsSize && drawBatch(index, at: &place, look) {
-                    sizesLeft -= 1
-                    tails.append((index, place, look.style, rank))
-                } else if isVacant(place.head) {
-                    put(look, at: place.head, for: index)
-                    tails.append((index, place, look.style, rank))
-                }
+
+        for index in drawBatches(among: order, ranks: ranks) {
+            let message = messages[index]
+            let rank = ranks[index]
+            let isQuiet = isBusy && !rank.isProminent
+            if plan.isIndirect(from: message.source, to: message.destination) {
+                let heads = Direction.all.map { self.look(of: message, rank, heading: $0) }
+                lightLabel(for: index, heads: heads, isQuiet: isQuiet)
+                continue
             }
+
+            guard let place = place(of: message, isProminent: rank.isProminent) else { continue }
+            var look = look(of: message, rank, heading: place.heading)
+            if copied.contains(message.number) { look.glyph = glyphs.duplication }
+            guard isQuiet ? leavesLineVisible(place.head) : isVacant(place.head) else { continue }
+            put(look, at: place.head, for: index)
+            if !isQuiet { tails.append((index, place, look.style, rank)) }
         }
-        for tail in tails where !isSparse {
+
+        for tail in tails where !(isBusy && sendsBatches) {
             drawTail(of: tail.index, tail.rank, at: tail.place, style: tail.style)
         }
     }
@@ -136,8 +116,7 @@ extension ClusterPicture {
         _ value: ValueID, of index: Int, at place: MessagePlace, style: Style
     ) -> Bool {
         guard let near = place.tail.0 else { return false }
-        var digits: [Cell] = []
-        digits.append(digitsOf: value.index, style: style)
+        let digits = "\(value.index)".unicodeScalars.map { Cell(glyph: $0, style: style) }
         // The number lies along a horizontal line, and across any other line.
         let isAlong = near.row == place.head.row
         let isLeft = near.column < place.head.column
@@ -147,7 +126,7 @@ extension ClusterPicture {
         let ends = [first - 1, first + digits.count].map { Point(column: $0, row: near.row) }
         // Beside another number or a bare name, it would read as a part of that. A node with the
         // value in focus is filled.
-        let areNamesBare = layout.size.rows < 3 && !(isAlong && value == focusValue)
+        let areNamesBare = layout.size.rows < 2 && !(isAlong && value == focusValue)
         let isApart = !ends.contains {
             isCovered($0) ? areNamesBare : ("0"..."9").contains(canvas[$0].glyph)
         }
@@ -180,7 +159,7 @@ extension ClusterPicture {
         return index.map { messages[Int($0)] }
     }
 
-    private func isVacant(_ cell: Point) -> Bool {
+    func isVacant(_ cell: Point) -> Bool {
         messageAt[cell] < 0 && !isCovered(cell) && canvas.bounds.contains(cell)
     }
 
@@ -193,7 +172,7 @@ extension ClusterPicture {
         return !glyphs.arrows.contains(canvas[cell].glyph)
     }
 
-    private mutating func put(_ look: Cell, at cell: Point, for index: Int) {
+    mutating func put(_ look: Cell, at cell: Point, for index: Int) {
         (canvas[cell], messageAt[cell]) = (look, Int32(index))
     }
 
@@ -201,6 +180,8 @@ extension ClusterPicture {
         if message.number == pane.selectedMessage { return .selected }
         if message.fate == .lost { return .lost }
         if message.role == .repair { return .repair }
+        // Anti-entropy carries all values, and so is about none of them.
+        if message.role == .redundant, message.content.kind != .dissemination { return .redundant }
         guard let focus = focusValue else {
             return message.role == .redundant ? .redundant : isBusy ? .useful : .bringingFocus
         }
@@ -229,46 +210,8 @@ extension ClusterPicture {
         }
     }
 
-    /// Draws a batch as its size and a head: on its line or, if that is taken, beside it. Returns
-    /// false if there is no room.
-    private mutating func drawBatch(
-        _ index: Int, at place: inout MessagePlace, _ look: Cell
-    ) -> Bool {
-        let size = messages[index].content.valueCount
-        let text = Array(ClusterGlyphs.batch(of: size).unicodeScalars)
-        let (heading, start) = (place.heading, place.head)
-        // The size follows the head. Upward and downward batches prefer different sides of their
-        // line.
-        let prefersLeft = heading == .right || heading == .up
-        let sign = prefersLeft ? 1 : -1
-        for attempt in 0..<(heading.isHorizontal ? 2 * (text.count + 1) : 2) {
-            let (lane, shift) = attempt.quotientAndRemainder(dividingBy: text.count + 1)
-            let isLeft = heading.isHorizontal || attempt == 0 ? prefersLeft : !prefersLeft
-            let head =
-                heading.isHorizontal
-                ? Point(column: start.column + sign * shift, row: start.row + sign * lane) : start
-            let first = isLeft ? head.column - text.count : head.column + 1
-            let end = Point(column: isLeft ? first - 1 : first + text.count, row: head.row)
-            guard isVacant(head),
-                text.indices.allSatisfy({ isVacant(Point(column: first + $0, row: head.row)) })
-            else { continue }
-            let isHollow = messages[index].role == .redundant
-            let glyph =
-                look.style == .repair ? look.glyph : glyphs.batchHead(heading, isHollow: isHollow)
-            put(Cell(glyph: glyph, style: look.style), at: head, for: index)
-            for (offset, glyph) in text.enumerated() {
-                put(
-                    Cell(glyph: glyph, style: look.style),
-                    at: Point(column: first + offset, row: head.row), for: index)
-            }
-            place.tail = (heading.isHorizontal ? end : place.tail.0, nil)
-            return true
-        }
-        return false
-    }
-
     /// Returns the place of a message; nil if it is hidden or will be stopped by a cut.
-    private func place(of message: InFlightMessage, isProminent: Bool) -> MessagePlace? {
+    func place(of message: InFlightMessage, isProminent: Bool) -> MessagePlace? {
         guard message.fate != .cut else { return nil }
         let (source, destination) = (message.source, message.destination)
         guard source != destination else {
@@ -328,7 +271,7 @@ extension ClusterPicture {
     }
 
     /// Returns the index of the head among `count` cells. The first cell is left to the tail.
-    private static func position(at share: Double, count: Int) -> Int {
+    static func position(at share: Double, count: Int) -> Int {
         let first = count > 2 ? 1 : 0
         return min(count - 1, first + Int(share * Double(count - first)))
     }
@@ -342,18 +285,6 @@ extension ClusterPicture {
             heading: heading
                 ?? Direction(from: cell(max(0, index - 1)), to: cell(min(count - 1, max(1, index)))),
             tail: (index > 0 ? cell(index - 1) : nil, index > 1 ? cell(index - 2) : nil))
-    }
-
-    /// Draws dotted lines for anti-entropy messages, which do not follow the topology's links.
-    mutating func drawRepairPaths() {
-        for repairPath in pane.repairPaths
-        where !plan.isIndirect(from: repairPath.source, to: repairPath.destination) {
-            let line = route(from: repairPath.source, to: repairPath.destination)
-            guard let line else { continue }
-            for step in line.visible where step.isMultiple(of: line.visible.count > 30 ? 3 : 2) {
-                canvas[line.path.cell(at: step)] = Cell(glyph: glyphs.tail, style: .repair)
-            }
-        }
     }
 
     /// The numbers of messages with two copies in flight.

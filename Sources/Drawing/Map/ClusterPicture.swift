@@ -1,7 +1,7 @@
 import Engine
 import Text
 
-/// The picture of the cluster. From bottom to top: links, labels, messages, cuts, nodes.
+/// The picture of the cluster. From bottom to top: links, labels, repairs, messages, nodes.
 struct ClusterPicture {
     @Indirect var pane: ClusterPane
     @Indirect var snapshot: ClusterSnapshot
@@ -18,24 +18,28 @@ struct ClusterPicture {
     let plan: LinkPlan
     /// The messages to draw.
     let messages: [InFlightMessage]
-    /// Entry i is the number of messages on `plan.links[i]`.
+    let sendsBatches: Bool
+    /// Entry i is the number of messages on `plan.links[i]`, without batches.
     private(set) var traffic: [Int]
     /// The index in `messages` of the message that is drawn in a cell; -1 for none.
     var messageAt: CellMap<Int32>
-    /// The nodes to which a message is on its way over a labelled link, with that message's style.
-    var litNodes: [(node: NodeID, style: Style)] = []
 
     init(_ pane: ClusterPane, layout: ClusterLayout, columns: Int, rows: Int) {
         (self.pane, self.layout, snapshot) = (pane, layout, pane.snapshot)
         (glyphs, scale) = (ClusterGlyphs(pane.glyphs), pane.scale(in: layout))
-        wall = Self.wall(in: pane, layout, columns: columns, rows: rows)
-        isolatedNodes = wall == nil ? Self.isolatedNodes(in: pane.snapshot, layout) : NodeSet()
         plan = pane.linkPlan(for: layout, columns: columns, rows: rows)
+        wall = layout.isGrouped ? nil : Self.wall(in: pane.snapshot, plan)
+        isolatedNodes =
+            wall == nil ? Self.isolatedNodes(in: pane.snapshot, layout, plan) : NodeSet()
         canvas = plan.canvas
-        messages = Self.visibleMessages(in: pane)
+        messages = Self.visibleMessages(in: pane).filter {
+            [hidesEmpty = pane.snapshot.sendsBatches] in
+            !hidesEmpty || !$0.content.isEmptyBatch || $0.number == pane.selectedMessage
+        }
+        sendsBatches = pane.snapshot.sendsBatches
         messageAt = CellMap(-1, columns: columns, rows: rows)
         traffic = Array(repeating: 0, count: plan.links.count)
-        for message in messages where message.fate != .cut {
+        for message in messages where message.fate != .cut && !sendsBatches {
             if let link = plan.link(from: message.source, to: message.destination) {
                 traffic[link] += 1
             }
@@ -44,8 +48,9 @@ struct ClusterPicture {
         if let groups = layout.groups { drawGroups(of: groups) }
         drawLinks()
         drawStubs()
-        if !layout.isGrouped { drawRepairPaths() }
+        if !layout.isGrouped, pane.crossing == nil { drawRepairPaths() }
         drawLabels()
+        drawRepairs()
         drawMessages()
         drawLosses()
         drawWall()
@@ -53,7 +58,6 @@ struct ClusterPicture {
         drawFaultsOnLabels()
         if let groups = layout.groups { drawMarks(of: groups) }
         drawNodes()
-        lightReceivers()
         drawServices()
         drawNote()
     }

@@ -51,6 +51,9 @@ extension ClusterSnapshot {
     /// True if the topology is a complete graph so large that `neighbors` has only empty lists.
     package var hasImplicitLinks: Bool { overlay.isImplicit(nodeCount: neighbors.count) }
 
+    /// True if nodes collect values, and send them in batches.
+    package var sendsBatches: Bool { scenario.broadcastProtocol.batching != .eager }
+
     /// True if a file defines the protocol. Its nodes may send to any node, at any time.
     package var runsProtocolFile: Bool { scenario.broadcastProtocol.traits.file != nil }
 

@@ -11,7 +11,10 @@ struct LinkLabel: Sendable {
     /// The rows for the labels below a leaf of the heap.
     static let rows = 2
 
-    /// True if the label has more than the sign of a self-loop.
+    /// True if the label is only the sign of a self-loop.
+    var isLoop: Bool { text == "↺" }
+
+    /// False for a self-loop, and for a bare number.
     var hasArrow: Bool { text.unicodeScalars.contains("→") }
 
     /// The cell of the arrow, where messages and faults are marked.
@@ -40,8 +43,8 @@ struct LabelPlacement {
         case wide
         /// `→6,7`
         case numbers
-        /// The same as `stackedNumbers`, but only its arrow separates a label from the next.
-        case packed
+        /// `6` above `7`
+        case bare
     }
 
     init(_ input: LinkPlan.Input, router: LinkRouter) {
@@ -73,6 +76,8 @@ struct LabelPlacement {
         if let example {
             let name = input.names[example.destinations[0]]
             entries.append(.faint("\(example.text): sends to \(name)"))
+        } else if labels.contains(where: { !$0.hasArrow && !$0.isLoop }) {
+            entries.append(.faint("below: sends to"))
         }
         if labels.contains(where: { $0.text.hasSuffix("↺") }) {
             entries.append(.faint(example == nil ? "↺: sends to itself" : "↺: to itself"))
@@ -106,7 +111,8 @@ struct LabelPlacement {
         switch form {
         case .wide: return [("→ " + (names + loop.map(\.text)).joined(separator: " "), targets)]
         case .numbers: return [("→" + names.joined(separator: ",") + (hasLoop ? "↺" : ""), targets)]
-        case .stacked, .stackedNumbers, .packed:
+        case .bare: return zip(names, others).map { ($0, [$1]) } + loop
+        case .stacked, .stackedNumbers:
             return zip(names, others).map { ("→" + $0, [$1]) } + loop
         }
     }
@@ -117,8 +123,10 @@ struct LabelPlacement {
         let widest = texts.joined().map(\.text.columns).max() ?? 0
         return zip(nodes, texts).filter { node, lines in
             let size = Rect(columns: lines.map(\.text.columns).max() ?? 0, rows: lines.count)
-            let free = areas(of: size, at: input.boxes[node], widest: widest).first {
-                isFree($0, for: node, mayTouch: form == .packed)
+            let free = areas(
+                of: size, at: input.boxes[node], widest: widest, isLoop: lines[0].text == "↺"
+            ).first {
+                isFree($0, for: node)
             }
             if let free { add(lines, of: node, in: free) }
             return free == nil
@@ -127,11 +135,11 @@ struct LabelPlacement {
 
     /// Returns the places for a label at a node, best first. Below the nodes, labels up to the
     /// width `widest` start in the same column.
-    private func areas(of size: Rect, at box: Rect, widest: Int) -> [Rect] {
+    private func areas(of size: Rect, at box: Rect, widest: Int, isLoop: Bool) -> [Rect] {
         let width = max(size.columns, min(widest, box.columns))
-        let below = Point(column: box.column + (box.columns - width) / 2, row: box.endRow)
+        let below = Point(column: box.column + (box.columns - width + 1) / 2, row: box.endRow)
         var corners = [below]
-        if size.columns == 1 {
+        if isLoop {
             let (right, left) = (box.endColumn, box.column - 1)
             corners =
                 [right, left].map { Point(column: $0, row: box.row) } + [below]
@@ -168,9 +176,8 @@ struct LabelPlacement {
         }
     }
 
-    /// True if the area is empty, and no other node is right beside it. Unless it `mayTouch`,
-    /// neither is another label.
-    private func isFree(_ area: Rect, for node: Int, mayTouch: Bool = false) -> Bool {
+    /// True if the area is empty, and no other node or label is right beside it.
+    private func isFree(_ area: Rect, for node: Int) -> Bool {
         guard area.column >= 0, area.row >= 0, area.endColumn <= input.bounds.columns,
             area.endRow <= input.bounds.rows
         else { return false }
@@ -178,7 +185,7 @@ struct LabelPlacement {
             (area.column - 1...area.endColumn).allSatisfy { column in
                 let owner = router.owners[column, row]
                 guard area.columnRange.contains(column) else {
-                    return (mayTouch || !isLabel[column, row]) && (owner < 0 || owner == node)
+                    return !isLabel[column, row] && (owner < 0 || owner == node)
                 }
                 return owner < 0 && !isLabel[column, row] && router.strokes[column, row] == nil
             }

@@ -54,6 +54,11 @@ struct LinkPlan: Sendable {
         let route: LinkRoute
         /// True if an edit has added the link.
         var isAdded = false
+
+        /// Returns the route as seen from `end`, which is one of its two nodes.
+        func route(from end: NodeID) -> LinkRoute {
+            end == source ? route : LinkRoute(reversing: route)
+        }
     }
 
     let input: Input

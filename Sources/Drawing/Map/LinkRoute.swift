@@ -29,6 +29,12 @@ struct LinkRoute: Sendable {
     /// The steps; never empty.
     let steps: [Step]
 
+    init(reversing route: LinkRoute) {
+        steps = route.steps.reversed().map {
+            Step(cell: $0.cell, stroke: $0.stroke, forward: $0.backward, backward: $0.forward)
+        }
+    }
+
     /// Creates a route of horizontal and vertical lines. `path` has adjacent cells, of which the
     /// first and the last belong to the nodes; nil if there is no cell between them.
     init?(orthogonal path: [Point]) {
@@ -153,5 +159,14 @@ extension Rect {
     /// Returns the direction in which one step leads from `cell` into the area; nil if none does.
     func side(facing cell: Point) -> Direction? {
         Direction.all.first { contains(cell.moved($0)) }
+    }
+}
+
+extension Range<Int> {
+    /// Returns the numbers by their distance from `start`; of two equally distant, the higher
+    /// first.
+    func ordered(from start: Int) -> some Sequence<Int> {
+        (0...2 * count).lazy.map { $0.isMultiple(of: 2) ? start - $0 / 2 : start + $0 / 2 + 1 }
+            .filter { contains($0) }
     }
 }

@@ -76,7 +76,7 @@ extension LinkRouter {
         var cost = (next.isHorizontal ? 1 : 2) + (heading == next ? 0 : Self.bendCost)
         let sides = heading.opposite.bit | next.bit
         for side in Direction.all where sides & side.bit == 0 && owners[cell.moved(side)] >= 0 {
-            cost += 2
+            cost += closenessCost
         }
         // An arrowhead is easier to read after a straight piece.
         if heading != next && owners[cell.moved(next)] >= 0 { cost += Self.bendCost }

@@ -13,6 +13,8 @@ struct LinkRouter {
     private(set) var isReserved: CellMap<Bool>
     /// The number of states that searches may still visit, which bounds the time for any graph.
     var searchBudget = 400_000
+    /// The cost for a detour of each cell beside a box.
+    var closenessCost = 2
 
     init(boxes: [Rect], bounds: Rect, hasDots: Bool) {
         (self.boxes, self.bounds, self.hasDots) = (boxes, bounds, hasDots)

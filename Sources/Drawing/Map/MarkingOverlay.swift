@@ -161,7 +161,7 @@ extension ClusterPane {
                     column -= 1
                 }
                 let below = canvas[column, area.row].style
-                let isFilled = below == .holder || Style.heard.contains(below)
+                let isFilled = below == .holder || below == .tile || Style.heard.contains(below)
                 canvas.write(
                     String(group.mark.symbol), column: column, row: area.row,
                     style: isFilled ? below : .metric)

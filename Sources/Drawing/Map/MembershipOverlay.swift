@@ -65,16 +65,20 @@ package struct MembershipOverlay {
     ) {
         let status = statuses[node.index]
         let isProbing = probe.map { $0.source == node || $0.helpers.contains(node) } ?? false
-        let style = isProbing && status == .alive ? .useful : status.fillStyle
-        canvas.fill(area, with: status == .alive ? .blank : Cell(glyph: " ", style: style))
-        if status == .alive && area.rows > 2 {
-            canvas.drawBox(area, style: isProbing ? .useful : style)
+        let isTile = status == .alive && pane.scale == .colors
+        let style: Style =
+            isProbing && status == .alive ? .useful : isTile ? .tile : status.fillStyle
+        canvas.fill(area, with: Cell(glyph: " ", style: style))
+        let word = isProbing && status == .alive ? "probing" : "\(status)"
+        if area.rows > 1, word.columns <= area.columns {
+            canvas.write(StyledText(word, style), centeredIn: area.lowest(1))
         }
         let name =
             area.columns == 2
             ? "\(pane.snapshot.overlay.editNumber(of: node))"
             : pane.snapshot.names[node].shortened(to: area.columns)
-        let (start, row) = (area.column + (area.columns - name.columns + 1) / 2, area.middle.row)
+        let start = area.column + (area.columns - name.columns + 1) / 2
+        let row = area.row + (area.rows - 1) / 2
         canvas.write(
             name, column: start, row: row, style: node == pane.selectedNode ? .selected : style)
         // Without room inside the node, only a suspect or dead node takes a cell beside it.

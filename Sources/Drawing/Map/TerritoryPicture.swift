@@ -12,19 +12,15 @@ struct TerritoryPicture {
     private(set) var canvas: Canvas
     /// Entry i is true if a message in flight is about to deliver the value to node i.
     private var isArriving: [Bool]
-    /// Each node's side of the current partition or, if there is none, of the partition that
-    /// delayed the value.
+    /// Each node's side of the partition.
     private let sides: [Int]
-    /// True if the partition has healed.
-    private let isHealed: Bool
 
     init(_ pane: ClusterPane, columns: Int, rows: Int) {
         let (snapshot, nodeCount) = (pane.snapshot, pane.snapshot.neighbors.count)
         (self.pane, glyphs) = (pane, ClusterGlyphs(pane.glyphs))
         canvas = Canvas(columns: columns, rows: rows)
         territory = TileGrid(nodeCount: nodeCount, columns: columns, rows: rows)
-        isHealed = !snapshot.sides.contains { $0 > 0 }
-        sides = isHealed ? pane.previousCut.sides(nodeCount: nodeCount) : snapshot.sides
+        sides = snapshot.sides
         isArriving = Array(repeating: false, count: nodeCount)
         if let focus = pane.focus {
             for message in snapshot.messages
@@ -100,8 +96,7 @@ struct TerritoryPicture {
         }
     }
 
-    /// Draws a line between the sides of a partition, unless they are too scattered. The line is
-    /// dashed after the partition has healed.
+    /// Draws a line between the sides of a partition, unless they are too scattered.
     private mutating func drawWalls() {
         guard sides.contains(where: { $0 > 0 }) else { return }
         var walls: [(Point, Unicode.Scalar)] = []
@@ -109,15 +104,15 @@ struct TerritoryPicture {
             for column in 0..<canvas.columns {
                 guard let side = side(column, row) else { continue }
                 if let right = self.side(column + 1, row), right != side {
-                    walls.append((Point(column: column, row: row), isHealed ? "┊" : "┃"))
+                    walls.append((Point(column: column, row: row), "┃"))
                 } else if let below = self.side(column, row + 1), below != side {
-                    walls.append((Point(column: column, row: row), isHealed ? "┄" : "━"))
+                    walls.append((Point(column: column, row: row), "━"))
                 }
             }
         }
         guard 3 * walls.count < canvas.columns * canvas.rows else { return }
         for (point, glyph) in walls {
-            canvas[point] = Cell(glyph: glyph, style: isHealed ? .label : .cut)
+            canvas[point] = Cell(glyph: glyph, style: .cut)
         }
     }
 

@@ -41,8 +41,10 @@ struct ChartAxes {
 
         var free = line.column - 1
         for (column, label) in labels {
-            let start = line.column + column - (label.columns - 1) / 2
-            guard start >= free, start + label.columns <= end else { continue }
+            // The last label may give way to the ending, as long as it stays below its tick.
+            let tick = line.column + column
+            let start = min(tick - (label.columns - 1) / 2, end - label.columns)
+            guard start >= free, tick < end else { continue }
             canvas.write(label, column: start, row: line.row, style: .label)
             free = start + label.columns + 1
         }

@@ -119,7 +119,10 @@ package struct PeriodsChart {
         let ticks = axis.ticks.compactMap { tick in axis.column(at: tick).map { ($0, tick.grouped) }
         }
         ChartAxes.drawLabels(
-            ticks, ending: isHeldUp ? StyledText(heldUpLabel, .partlyInformed) : .label(axis.unit),
+            ticks,
+            ending: .joining([
+                .label(axis.unit), StyledText(isHeldUp ? heldUpLabel : "", .partlyInformed),
+            ]),
             on: &canvas, in: line)
     }
 }

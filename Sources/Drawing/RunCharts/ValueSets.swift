@@ -202,3 +202,27 @@ extension ValueSets.Entry {
         gatheredCount = ranges.reduce(0) { $0 + $1.values.count }
     }
 }
+
+extension [HeldRange] {
+    /// Returns the same ranges, split so that each of the values with these numbers has its own.
+    fileprivate func separating(_ numbers: [Int]) -> [HeldRange] {
+        var ranges = self
+        for number in numbers {
+            guard let index = ranges.lastIndex(where: { $0.values.contains(number) }),
+                ranges[index].values.count > 1
+            else { continue }
+            let whole = ranges[index]
+            let parts = [
+                whole.values.lowerBound..<number, number..<number + 1,
+                number + 1..<whole.values.upperBound + 1,
+            ]
+            let pieces = parts.filter { !$0.isEmpty }.map {
+                HeldRange(
+                    values: ClosedRange($0), holders: whole.holders,
+                    presumedHolders: whole.presumedHolders)
+            }
+            ranges.replaceSubrange(index...index, with: pieces)
+        }
+        return ranges
+    }
+}

@@ -60,7 +60,9 @@ extension Scenario {
         let distribution =
             network.latency.distribution == .constant ? "" : " \(network.latency.distribution)"
         let delivery = network.delivery == .ideal ? ", ideal" : ""
-        var phrases = [ScenarioPhrase(.dissemination, disseminationPhrase), repairPhrase]
+        var phrases = [
+            ScenarioPhrase(.dissemination, disseminationPhrase), repairPhrase(isForHeader: isEarly),
+        ]
         func add(_ topic: ScenarioPhrase.Topic, _ text: String?) {
             if let text { phrases.append(ScenarioPhrase(topic, text)) }
         }
@@ -118,9 +120,11 @@ extension Scenario {
         return rule.floods ? batches : "\(way), \(batches)"
     }
 
-    private var repairPhrase: ScenarioPhrase {
+    private func repairPhrase(isForHeader: Bool) -> ScenarioPhrase {
+        // In the dashboard's statistics, "push" is the message that spreads a new value.
+        let push = isForHeader && !broadcastProtocol.rule.sendsNothing ? "gossip" : "push"
         if let text = broadcastProtocol.traits.ownRepair
-            ?? broadcastProtocol.antiEntropy.map(phrase)
+            ?? broadcastProtocol.antiEntropy.map({ phrase(for: $0, pushVerb: push) })
         {
             return ScenarioPhrase(.antiEntropy, text)
         }
@@ -128,7 +132,7 @@ extension Scenario {
             ?? .noRepair
     }
 
-    private func phrase(for antiEntropy: AntiEntropy) -> String {
+    private func phrase(for antiEntropy: AntiEntropy, pushVerb: String) -> String {
         let peers = antiEntropy.fanout.of(
             broadcastProtocol.gossipsWithNeighbors ? "neighbour" : "peer")
         if antiEntropy.usesVectors {
@@ -136,7 +140,7 @@ extension Scenario {
         }
         let exchange =
             switch antiEntropy.mode {
-            case .push: "push to"
+            case .push: "\(pushVerb) to"
             case .pull: "pull from"
             case .pushPull: "push-pull with"
             case .pushPullDigest: "digests with"

@@ -133,27 +133,24 @@ struct ChangeSurvey {
         return Comparison(
             id: id(at: isPartitioned ? cut.period.start : cut.period.end),
             kind: isPartitioned
-                ? .partition : .healing(healing(of: cut.links, at: cut.period.end, recovery)),
+                ? .partition : .healing(healing(recovery)),
             before: ComparedPeriod(recovery.before, of: run, snapshot),
             since: ComparedPeriod(
                 recovery.since, of: run, snapshot, leeway: leeway))
     }
 
-    private func healing(of links: BlockedLinks, at end: Instant, _ recovery: PartitionRecovery)
+    private func healing(_ recovery: PartitionRecovery)
         -> LatestChange.Healing
     {
         let pending = snapshot.valueStates.incomplete.prefix {
             $0.value.index < recovery.valueCount ?? 0
         }
         let value = [recovery.slowest?.value, pending.first?.value].compactMap(\.self).min()
-        let crossing = value.flatMap(run.arrivals)?.arrivals.first {
-            $0.at >= end && links.contains(from: $0.source ?? $0.node, to: $0.node)
-        }
         return LatestChange.Healing(
             pending: ValueStates(Array(pending)), latestCompletion: recovery.latestCompletion,
             value: value.flatMap { run.spreads(of: $0.index..<$0.index + 1).first },
             latency: value == recovery.slowest?.value ? recovery.slowest?.latency : nil,
-            crossing: crossing)
+            crossing: value.flatMap(run.arrivals).flatMap(cluster.crossing))
     }
 
     // MARK: The value to follow
@@ -170,19 +167,48 @@ struct ChangeSurvey {
                 ?? Demonstration(
                     start: start, value: values(since: start, from: topologies.origin).first)
             let isEdit = comparison.before.scenario.overlay.base == snapshot.scenario.overlay.base
-            shown.isResult = shown.start == start && !isEdit
+            if shown.start == start, !isEdit { shown.readingTime = Demonstration.floodReadingTime }
             return shown
         case .healing(let healing):
             guard latestBroadcast == nil, let value = healing.value?.value else {
                 return latestBroadcast
             }
-            return Demonstration(
-                start: start, value: value, isResult: true,
-                isBeingRepaired: healing.pending.state(of: value).isUnderWay)
+            return demonstration(of: healing, with: value, at: start)
         case .partition, .batching, .settings:
-            return latestBroadcast
+            var shown =
+                latestBroadcast
                 ?? Demonstration(start: start, value: values(since: start, from: nil).first)
+            if comparison.isAboutPartition, shown.start == start, shown.origin != nil {
+                shown.readingTime = Demonstration.partitionReadingTime
+            }
+            return shown
         }
+    }
+
+    /// Follows `value` until all nodes agree. If clients send one value at a time, that includes
+    /// the value that is spreading when the repair ends.
+    private func demonstration(
+        of healing: LatestChange.Healing, with value: ValueID, at start: Instant
+    ) -> Demonstration {
+        var shown = Demonstration(
+            start: start, value: value, readingTime: Demonstration.partitionReadingTime,
+            isBeingRepaired: healing.pending.incomplete.contains(where: \.state.isUnderWay))
+        guard healing.pending.incomplete.isEmpty, let end = healing.latestCompletion,
+            let margin = snapshot.settlingTime
+        else { return shown }
+
+        let later = snapshot.recentValues.filter {
+            $0.acceptedAt >= start && $0.acceptedAt <= end + margin
+        }.map(\.value)
+        if later.contains(where: { snapshot.valueStates.state(of: $0).isUnderWay }) {
+            shown.isBeingRepaired = true
+        } else {
+            let agreement = later.compactMap { run.arrivals(of: $0)?.arrivals.last?.at }.reduce(
+                end, max)
+            shown.agreement = agreement
+            shown.isBeingRepaired = snapshot.now <= agreement + margin
+        }
+        return shown
     }
 
     /// The first value of an untouched grid in slow motion. Its picture stays for a while, since
@@ -193,7 +219,8 @@ struct ChangeSurvey {
             scenario.openingBroadcast != scenario.firstBroadcast,
             commands.first?.liveCommand == scenario.openingBroadcast
         else { return nil }
-        return Demonstration(start: .zero, value: ValueID(0), isResult: true)
+        return Demonstration(
+            start: .zero, value: ValueID(0), readingTime: Demonstration.floodReadingTime)
     }
 
     /// The value of the user's latest broadcast; nil if there was none since the change.

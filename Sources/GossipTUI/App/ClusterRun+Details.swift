@@ -45,7 +45,7 @@ extension ClusterRun {
         }
         if layout.includes(.path) { details.path = path(for: state) }
         details.nextValueTime = run.nextValueTime
-        details.previousCut = details.arrivals.map(cut) ?? .none
+        details.crossings = [details.arrivals.flatMap(crossing)]
         details.membership = run.membership
         details.heldRanges = run.heldRanges(limit: ValuesBrowser.maxDepth)
         details.earlierRun = replaced.map { previous, statistics, fork in
@@ -83,18 +83,16 @@ extension ClusterRun {
             .map { ProtocolFileStatus.PrintedEntry(number: $0.number, line: $0.line) }
     }
 
-    /// Returns the most recent set of links that were cut while the value spread.
-    func cut(during arrivals: ValueArrivals) -> BlockedLinks {
-        let isEverywhere = arrivals.arrivals.count >= scenario.nodeCount
-        let end = isEverywhere ? arrivals.arrivals.last?.at ?? now : now
-        var next = Instant.distantFuture
-        for mark in history.markedEvents.reversed() {
-            guard case .cut(let links) = mark.event else { continue }
-            if next < arrivals.acceptedAt { break }
-            if mark.instant <= end && !links.isEmpty { return links }
-            next = mark.instant
+    /// Returns the first arrival across the latest cut that has ended while the value spread; nil
+    /// if there is none.
+    func crossing(in path: ValueArrivals) -> ValueArrivals.Arrival? {
+        let span = path.acceptedAt...path.arrivals[path.arrivals.count - 1].at
+        guard let cut = history.run.faultLog.cuts.last(where: { span.contains($0.period.end) }),
+            cut.period.end > path.acceptedAt
+        else { return nil }
+        return path.arrivals.first {
+            $0.at >= cut.period.end && cut.links.contains(from: $0.source ?? $0.node, to: $0.node)
         }
-        return .none
     }
 
     var timeline: Timeline {

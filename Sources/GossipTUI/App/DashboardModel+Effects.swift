@@ -10,16 +10,15 @@ extension DashboardModel {
     /// The number of previous runs that are kept. Large runs use a lot of memory.
     private static let maxRunStackDepth = 5
     /// The display time of the notice that anti-entropy has been switched on.
-    private static let antiEntropyNoticeDuration = Duration.seconds(6)
+    private static let antiEntropyNoticeDuration = Duration.seconds(4)
 
     /// Performs the action that `key` is currently bound to.
     mutating func press(_ key: Key) {
         guard let action = state.action(for: key) else { return }
         let (previous, awaitedAntiEntropy) = (noticeDeadline, state.awaitsAntiEntropy)
         perform(action)
-        // The key that ends the intro does nothing else, except for the comparison of topologies.
-        if action == .run(.play), state.action(for: key) == .cluster(.nextTopology) {
-            perform(.cluster(.nextTopology))
+        if action == .run(.play), let next = state.action(for: key), IntroMode.passesOn(next) {
+            return press(key)
         }
         if noticeDeadline == previous {
             let hasStarted =

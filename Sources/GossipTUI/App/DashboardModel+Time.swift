@@ -8,6 +8,8 @@ extension DashboardModel {
     private static let maxFrameTime = Duration.milliseconds(150)
     /// The time between two frames while nothing but a clock changes.
     private static let idleFrameInterval = Duration.milliseconds(100)
+    /// The simulated time between two looks for a repair, while the clock hurries.
+    private static let hurriedStep = TimeSpan.milliseconds(20)
     /// The time budgets per frame for the simulation and for a race's load test. The rest of the
     /// frame is for drawing.
     private static let budget = (usual: Duration.milliseconds(15), race: Duration.milliseconds(12))
@@ -120,6 +122,7 @@ extension DashboardModel {
         if let end = readingEnd, clock.now < end { return }
         if let waypoint = state.mode.behavior.shortcut(in: state) { return head(for: waypoint) }
         adoptSpeedOfMode()
+        if state.awaitsRepair(in: state.snapshot), hurry(for: elapsed) { return }
         let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
         if clusters.first.isFollowingNodes {
             let got = max(.zero, clusters.now - before)
@@ -140,15 +143,34 @@ extension DashboardModel {
         }
         if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
             readingEnd = clock.now + readingTime
-            // A notice that is still being read, such as the first keys, has priority.
-            let isFree = noticeDeadline.map { $0 < clock.now + Self.noticeDuration } ?? true
-            if let notice = stop.notice, isFree { showNotice(notice, for: readingTime) }
             return
         }
         // Real nodes are never slower than their own time.
         guard !clusters.first.hasRunningNodes else { return }
         pace.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
         state.actualSpeed = pace.actualSpeed
+    }
+
+    /// The exception to the speed at this moment.
+    var pacing: Pacing {
+        guard case .playground = state.mode, state.playback == .playing else { return .usual }
+        if let end = readingEnd, clock.now < end { return .waiting }
+        return state.awaitsRepair(in: state.snapshot) ? .hurrying : .usual
+    }
+
+    /// Passes the wait for a repair, in steps so short that its message is seen from its start.
+    /// Returns false near the end of a session, which must be met exactly.
+    private mutating func hurry(for elapsed: Duration) -> Bool {
+        let end =
+            clusters.now + clusterTime(of: min(elapsed, Self.maxFrameTime), at: Pacing.hurriedSpeed)
+        guard end < state.sessionEnd ?? .distantFuture else { return false }
+
+        let deadline = clock.now + Self.budget.usual
+        repeat {
+            clusters.advance(to: min(end, clusters.now + Self.hurriedStep))
+        } while clusters.now < end && !clusters.isOver && clock.now < deadline
+            && state.awaitsRepair(in: clusters.first.snapshot(columns: 0))
+        return true
     }
 
     /// Changes the speed if the mode asks for it, and explains that at the first value.
@@ -162,8 +184,8 @@ extension DashboardModel {
             for: Self.noticeDuration * 2)
     }
 
-    private func clusterTime(of elapsed: Duration) -> TimeSpan {
-        state.speed.clusterTime(of: .microseconds(Int64(elapsed / .microseconds(1))))
+    private func clusterTime(of elapsed: Duration, at speed: Speed? = nil) -> TimeSpan {
+        (speed ?? state.speed).clusterTime(of: .microseconds(Int64(elapsed / .microseconds(1))))
     }
 
     /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.

@@ -28,11 +28,12 @@ extension DashboardState {
             if mode.traits.isNarrated {
                 details.rivalMemberships.append(rival.history.run.membership)
             }
-            details.rivalPreviousCuts.append(arrivals.map(rival.cut) ?? .none)
+            details.crossings.append(arrivals.flatMap(rival.crossing))
         }
 
         updateForecasts(from: clusters)
         timeline = clusters.timeline
+        noteTourSteps()
     }
 
     /// The number of newest values that the snapshot needs for the demonstration. Under load, its
@@ -41,7 +42,7 @@ extension DashboardState {
         guard let shown = latestChange.demonstration, let value = shown.value,
             value == focus || shown.isBeingRepaired
         else { return 0 }
-        return min(snapshot.valueCount - value.index + 128, 512)
+        return min(snapshot.valueCount - value.index + 128, 2_048)
     }
 
     /// Shows the `failure` of a protocol file, or none. A new failure selects its node.
@@ -104,11 +105,12 @@ extension DashboardState {
             if shown.isBeingRepaired || (isNew && age < LatestChange.Demonstration.timeout) {
                 focus = spread.value
             }
+            if shown.isBeingRepaired { return }
         }
 
         let shown = latestChange.demonstration.flatMap { $0.value == focus ? $0 : nil }
         let path = details.arrivals.flatMap { $0.value == focus ? $0 : nil }
-        let rest = shown?.isResult == true ? LatestChange.Demonstration.readingTime : .seconds(1)
+        let rest = shown?.readingTime ?? .seconds(1)
         let rule = Focus(
             snapshot: snapshot, lastArrival: path?.arrivals.last?.at,
             rest: speed.clusterTime(of: rest), asked: shown?.start)

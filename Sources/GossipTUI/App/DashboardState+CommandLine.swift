@@ -64,6 +64,10 @@ extension DashboardState {
     mutating func restart(as typed: Scenario, typed line: String) -> Effect {
         resetKeepingChoices(nodeCount: typed.nodeCount)
         if Setting.chooseAntiEntropy(Command.words(of: line)) { defersAntiEntropy = false }
+        // A preset runs in real time, as it does when the program starts with it.
+        if preferences.hasAutomaticSpeed, Command.words(of: line).contains("preset") {
+            speed = .real
+        }
         let getsRepair =
             defersAntiEntropy && typed.needsAntiEntropy && typed.acceptsDeferredAntiEntropy
         let scenario = getsRepair ? typed.withAntiEntropy : typed

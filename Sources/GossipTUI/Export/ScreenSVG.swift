@@ -166,7 +166,7 @@ struct ScreenSVG {
         }
         // Without a background, a scaled picture has gaps between blocks.
         let isBlock = cell.glyph == "█" && !look.attributes.contains(.dim)
-        if look.attributes.contains(.reverse) || look.age != nil || isBlock {
+        if look.attributes.contains(.reverse) || look.background != nil || isBlock {
             elements[element, default: Characters()].addBackground(at: place)
         }
         return (elements[element]?.byteCount ?? 0) - byteCount
@@ -243,8 +243,8 @@ struct ScreenSVG {
 
     private static func attributes(of look: Appearance) -> String {
         var attributes = ""
-        if let age = look.age {
-            attributes += #" fill="\#(ArrivalColor.hexadecimal(ArrivalColor.all[age].ink))""#
+        if let color = look.background {
+            attributes += #" fill="\#(ArrivalColor.hexadecimal(color.ink))""#
         } else if look.attributes.contains(.reverse) {
             attributes += #" fill="\#(background)""#
         } else if look.color != nil {
@@ -257,7 +257,7 @@ struct ScreenSVG {
     }
 
     private static func color(of look: Appearance) -> String {
-        if let age = look.age { return ArrivalColor.all[age].hexadecimal }
+        if let color = look.background { return color.hexadecimal }
         return switch look.color {
         case nil: ink
         case .red: "#f0616b"
@@ -290,6 +290,6 @@ extension ScreenSVG {
 extension Appearance {
     /// True if the look shows on blanks as well.
     fileprivate var marksBlanks: Bool {
-        age != nil || !attributes.isDisjoint(with: [.reverse, .underline])
+        background != nil || !attributes.isDisjoint(with: [.reverse, .underline])
     }
 }

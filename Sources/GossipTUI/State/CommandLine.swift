@@ -121,6 +121,9 @@ struct CommandLine: Hashable {
     /// True if the line is empty, and only the common words are offered until Tab is pressed twice.
     var offersCommonWords: Bool { text.isEmpty && tabCount < 2 }
 
+    /// True if the line begins a race, and the other rivals are left out until Tab is pressed.
+    var offersUsualRace: Bool { text == "race " && tabCount == 0 }
+
     /// An example of the value expected at the cursor, such as `50ms`; nil if there are candidates
     /// or nothing is expected.
     var example: String? {

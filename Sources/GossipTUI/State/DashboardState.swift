@@ -45,6 +45,7 @@ struct DashboardState: Hashable {
     /// True if there is a previous run to return to.
     var hasPreviousRun = false
     var playback = Playback.playing
+    var pacing = Pacing.usual
     /// True if real nodes stop at their first mistake.
     var stopsAtMistake = false
     @Indirect var commandLine = CommandLine()
@@ -192,7 +193,7 @@ struct DashboardState: Hashable {
     /// True in slow motion while no useful message is in flight. Ten frames per second are enough
     /// then.
     var isIdle: Bool {
-        !speed.isReal && realNodes == nil
+        !speed.isReal && realNodes == nil && pacing != .hurrying
             && !snapshots.contains { $0.valueStates.incomplete.contains(where: \.state.isMoving) }
     }
 

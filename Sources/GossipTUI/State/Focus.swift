@@ -42,29 +42,16 @@ struct Focus {
 }
 
 extension LatestChange.Demonstration {
-    /// The wall time for which the finished picture of a result stays.
-    static let readingTime = TimeSpan.seconds(6)
+    /// The wall times for which a finished picture stays. A partition takes longer to read.
+    static let floodReadingTime = TimeSpan.seconds(6)
+    static let partitionReadingTime = TimeSpan.seconds(9)
+    /// The wall time for which the first batches stay on their links.
+    static let batchReadingTime = Duration.seconds(3)
     /// The longest time for which the picture waits for the value, or turns to it.
     static let timeout = TimeSpan.seconds(1)
 }
 
 extension DashboardState {
-    /// The moment at which the clock waits, so that the finished picture of a result can be read
-    /// before the next value begins; nil if there is none ahead. A replay does not wait.
-    var readingStop: PlaybackStop? {
-        guard let shown = latestChange.demonstration, shown.isResult, !isPast, sessionEnd == nil,
-            snapshot.scenario.workload.rate > 0, let rest = snapshot.scenario.workload.rest,
-            snapshot.spread(of: shown.value)?.holderCount ?? 0 >= snapshot.liveCount,
-            let path = details.arrivals, path.value == shown.value, let last = path.arrivals.last
-        else { return nil }
-
-        let instant = last.at + .microseconds(rest.microseconds * 4 / 5)
-        guard snapshot.now < instant else { return nil }
-        return PlaybackStop(
-            instant: instant,
-            readingTime: .microseconds(LatestChange.Demonstration.readingTime.microseconds),
-            notice: "the clock waits for a few seconds")
-    }
 
     /// The value that the user has asked for while its node has not accepted it yet; nil otherwise.
     var awaitedValue: ValueSpread? {

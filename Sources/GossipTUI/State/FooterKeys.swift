@@ -14,7 +14,7 @@ struct FooterKeys {
     /// The actions that the footer of the map keeps on a narrow screen.
     static let ofMap: [Action] = [
         .time(.togglePause), .cluster(.nextTopology), .cluster(.toggleCut),
-        .cluster(.cycleBatchInterval), .view(.toggleSpread),
+        .cluster(.cycleBatchInterval),
     ]
 
     /// The experiments with a cluster.
@@ -34,7 +34,7 @@ struct FooterKeys {
         .message(.alter(.drop)), .message(.alter(.duplicate)), .message(.delay),
     ]
 
-    /// The actions that fill a wide footer in any view.
+    /// The actions that fill a wide footer in the other views.
     static let common: [Action] = [
         .lesson(.chapter(nil)), .time(.step(nil)), .time(.stepBack(nil)), .input(.type("")),
         .time(.faster), .time(.slower), .time(.skip(.seconds(-1))), .time(.goLive), .run(.again),
@@ -70,9 +70,11 @@ extension DashboardState {
         } else if hasUplinks, view == .map || view == .nodes {
             footer.actions = [.view(.toggleUplink)] + footer.actions
         }
-        footer.actions =
-            FooterKeys.first + footer.actions + KeyTable.ofViews.map(\.action) + next
-            + FooterKeys.common
+        footer.actions = FooterKeys.first + footer.actions
+        // The map is the first screen, where more keys would hide those that matter.
+        if view != .map {
+            footer.actions += KeyTable.ofViews.map(\.action) + next + FooterKeys.common
+        }
         if showsSpread { footer = footer.calling(.view(.toggleSpread), "map") }
         if hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
         if snapshot.scenario.broadcastProtocol.traits.decidesWhenToSend {

@@ -33,12 +33,12 @@ enum KeyTable {
         .init(
             "previous-topology", ["T"], "previous topology", .cluster, .cluster(.previousTopology)),
         .init(
-            "next-batch-interval", ["i"], "next batch interval", footer: "batch", .essential,
-            .cluster(.cycleBatchInterval)),
-        .init(
             "partition", ["p"], "partition in halves, or heal", footer: "partition", .essential,
             .cluster(.toggleCut)),
         .init("other-cuts", ["C"], "other partitions", .cluster, .cluster(.openPartitionMenu)),
+        .init(
+            "next-batch-interval", ["i"], "next batch interval", footer: "batch", .essential,
+            .cluster(.cycleBatchInterval)),
         .init(
             "broadcast", ["b"], "broadcast at the selected node", footer: "broadcast", .essential,
             .cluster(.broadcast(at: nil))),

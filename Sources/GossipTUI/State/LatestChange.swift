@@ -64,10 +64,12 @@ struct LatestChange: Hashable {
         var origin: NodeID?
         /// Nil until a node has accepted the value.
         var value: ValueID?
-        /// True if its finished picture is a result, which stays long enough to be read.
-        var isResult = false
-        /// True while a repair is bringing it to the nodes that missed it.
+        /// The wall time for which its finished picture stays; nil if that is no result.
+        var readingTime: TimeSpan?
+        /// True from the healing of a cut until all nodes agree, or no repair is left to wait for.
         var isBeingRepaired = false
+        /// The time at which all nodes agreed after the healing; nil before, and under load.
+        var agreement: Instant?
     }
 
     /// Nil if nothing has changed, if the change has no comparison, or if the user has closed it.
@@ -80,6 +82,11 @@ struct LatestChange: Hashable {
         case .topology?, .partition?, .healing?, .batching?: true
         case .settings?, nil: false
         }
+    }
+
+    /// The state of the repair, if a partition has healed.
+    var healing: Healing? {
+        if case .healing(let healing)? = comparison?.kind { healing } else { nil }
     }
 
     /// The two topologies, if those are compared.

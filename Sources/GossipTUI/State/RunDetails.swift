@@ -37,10 +37,8 @@ struct RunDetails: Hashable {
     var uplink: Uplink?
     /// The path of the followed value in each rival of a race.
     var rivalArrivals: [ValueArrivals?] = []
-    /// The most recent set of links that were cut while the value in focus spread.
-    var previousCut = BlockedLinks.none
-    /// The equivalent of `previousCut` in each rival of a race.
-    var rivalPreviousCuts: [BlockedLinks] = []
+    /// For each cluster, the arrival with which the followed value got across a healed cut.
+    var crossings: [ValueArrivals.Arrival?] = []
     /// The equivalent of `membership` in the other clusters of a chapter.
     var rivalMemberships: [MembershipMatrix?] = []
     /// The run before the user changed its past; nil if there is none.
@@ -49,6 +47,10 @@ struct RunDetails: Hashable {
     var heldRanges: [HeldRange]?
     /// The membership lists of all nodes; nil if they run no failure detector.
     var membership: MembershipMatrix?
+
+    func crossing(inCluster side: Int) -> ValueArrivals.Arrival? {
+        side < crossings.count ? crossings[side] : nil
+    }
 }
 
 /// The run as it was before the user changed its past.
@@ -102,14 +104,18 @@ extension DashboardState {
             }.reduce(.zero, max)
             : ArrivalMap.expectedTime(ofRealNodes: snapshot, paths[0])
         let rivals = paths.count == 1 ? [] : paths.compactMap(\.self)
-        return zip(snapshots, paths).map { cluster, arrivals in
+        return snapshots.enumerated().map { side, cluster in
             let spreading = cluster.scenario.broadcastProtocol
             let rule = spreading.rule
-            return arrivals.map {
-                ArrivalMap(
+            return paths[side].map {
+                var map = ArrivalMap(
                     $0, nodeCount: cluster.neighbors.count, usual: usual, rivals: rivals,
                     hasRepairs: !rule.sendsNothing && rule.traits.goal == nil,
                     repairName: spreading.repair?.name)
+                if let crossing = details.crossing(inCluster: side) {
+                    map.markAsLate(from: crossing, in: $0)
+                }
+                return map
             }
         }
     }
@@ -119,8 +125,11 @@ extension DashboardState {
     var followed: FollowedValue? {
         let isFinished =
             snapshot.spread(of: shownValue).map { $0.holderCount >= snapshot.liveCount } ?? false
-        // The lines of a tree would bury those of a mesh.
-        guard selectedValue != nil || isFinished && !snapshot.showsOneMesh,
+        // The lines of a tree would bury a mesh, the batches, or the message that crossed a cut.
+        let hasOtherSubject =
+            snapshot.showsOneMesh || snapshot.sendsBatches
+            || details.crossings.contains { $0 != nil }
+        guard selectedValue != nil || (isFinished && !hasOtherSubject),
             let arrivals = details.arrivals,
             arrivals.value == shownValue, arrivals.acceptedAt >= snapshot.statistics.since
         else { return nil }

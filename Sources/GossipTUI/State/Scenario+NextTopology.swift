@@ -10,6 +10,10 @@ extension Scenario {
             + GraphGenerator.all.compactMap { Overlay.named($0.name) }
     }()
 
+    /// The topology of the rival in a race for which none is named: grid and heap race each other,
+    /// and any other topology races the next.
+    var usualRival: Overlay { overlay == .heap ? .grid : topology(offset: 1) }
+
     /// Returns the topology `offset` places from the current topology, skipping any that do not
     /// allow this many nodes. The user's `own` graph replaces the topology that it edits, or comes
     /// first.

@@ -5,9 +5,9 @@ import Formats
 /// The command `race`.
 extension TypedCommand {
     /// Returns the action that races `present` against the rivals in `words`: up to three names, or
-    /// the settings of one rival. Without words, the rival has the next topology.
+    /// the settings of one rival. Without words, it races the usual rival.
     static func race(of present: Scenario, against words: [String]) throws -> Action {
-        let words = words.isEmpty ? [present.topology(offset: 1).name] : words
+        let words = words.isEmpty ? [present.usualRival.name] : words
         if named(words[0]).map({ $0.kind != .command }) ?? false {
             let scenarios = [present, try present.changed(by: words).seeded(present.seed)]
             try Contenders.checkFairness(

@@ -69,6 +69,14 @@ struct Player {
         model.updateState()
     }
 
+    /// Takes a turn as the main loop does, a twentieth of a second after the last, so that the
+    /// clock waits and hurries as it does for a user.
+    mutating func takeTurn(pressing keys: Key...) {
+        let instant = model.clock.now + .milliseconds(50)
+        model.clock = WallClock { instant }
+        _ = model.update(DashboardInput(keys: keys, elapsed: .milliseconds(50)))
+    }
+
     /// Watches for a time on the wall clock, in tenths of a second, with a few frames a second.
     mutating func wait(_ tenths: Int) {
         for start in stride(from: 0, to: tenths, by: 2) {

@@ -113,7 +113,8 @@ struct RaceCourseTests {
             try stage.play { [end = stage.state.now + .milliseconds(50)] in $0.now >= end }
             let picture = render(stage.state)
             let corners = picture.cells(styled: .informed).filter { $0.row == 1 }
-            #expect(!corners.isEmpty && corners.allSatisfy { $0.column >= columns / 2 })
+            let gridEnd = try #require(picture.row(1).map(\.glyph).firstIndex(of: "╮"))
+            #expect(!corners.isEmpty && corners.allSatisfy { $0.column > gridEnd })
             for words in ["heap ── first!", "15 of 25", "400 ms  49 messages", "origin for grid"] {
                 #expect(picture.text.contains(words), "\(picture.text)")
             }
@@ -167,7 +168,7 @@ struct RaceCourseTests {
         #expect(
             stage.sentence
                 == "The value was lost at a cut: 10 of 25 nodes know it in grid, 10 of 25 nodes know it in "
-                + "heap.")
+                + "heap. A race with --gossip-mode push would repair that.")
         // The next value comes all the same.
         try stage.play { $0.race?.course.heats.count == 2 }
         #expect(stage.outcomes.isEmpty)

@@ -62,18 +62,18 @@ struct ArrivalMapTests {
         func text(_ columns: Int, _ hasColors: Bool = false) -> String {
             news.legend(within: columns, hasColors ? .colors : .digits).spans.map(\.text).joined()
         }
-        let long = "latency digits: 4 = 400 ms, 5 = more   late: 6 = 4.0 s, 9 = over 4.7 s"
+        let long = "latency digits: 3 = 300 ms, 4-5 more   late: 6 = 4.0 s, 9 = over 4.7 s"
         #expect(text(90) == long + "   ◆ anti-entropy")
         #expect(text(72) == long)
-        #expect(text(60) == "digit 4 = 400 ms, 5 = more   late: 6 = 4.0 s, 9 = over 4.7 s")
-        #expect(text(34) == "4 = 400 ms, 5 = more  6 = 4.0 s")
-        #expect(text(20) == "4 = 400 ms, 5 = more")
+        #expect(text(60) == "digit 3 = 300 ms, 4-5 more   late: 6 = 4.0 s, 9 = over 4.7 s")
+        #expect(text(34) == "3 = 300 ms, 4-5 more  6 = 4.0 s")
+        #expect(text(20) == "3 = 300 ms, 4-5 more")
         #expect(text(10).isEmpty)
         // Half of a screen of 80 columns has room for all colours, which are blank cells.
         #expect(text(34, true) == "0        800 ms  4.0 s      4.7 s")
         #expect(
             map([0]).legend(within: 90, .digits).spans.map(\.text).joined()
-                == "latency digits: 4 = 400 ms, 5 = more")
+                == "latency digits: 3 = 300 ms, 4-5 more")
     }
 
     @Test func `Values that wait for a batch at every node are not late`() throws {

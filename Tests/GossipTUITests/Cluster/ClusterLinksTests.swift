@@ -91,7 +91,7 @@ struct ClusterLinksTests {
         }
     }
 
-    @Test("A cut link is broken and red, with a cross; whole links stay whole")
+    @Test("The line of a partition crosses the cut link; whole links stay whole")
     func cutIsDrawn() {
         let cut = ClusterSnapshot.example(.line, nodeCount: 3).cut(off: [2])
         let picture = cut.picture(60, 1)
@@ -100,21 +100,18 @@ struct ClusterLinksTests {
         let broken = areas[1].column + areas[1].columns..<areas[2].column
         #expect(whole.allSatisfy { picture[$0, 0].style != .cut && picture[$0, 0] != .blank })
         let cells = broken.map { picture[$0, 0] }
-        #expect(cells.allSatisfy { $0 == .blank || $0.style == .cut })
-        #expect(cells.count { $0.glyph == "╳" } == 1)
-        #expect(cells.contains(.blank) && cells.contains { $0.glyph == "─" })
+        #expect(cells.filter { $0.style == .cut }.map(\.glyph) == ["┃"])
     }
 
-    @Test("A link that works again, but was cut while the value spread, keeps a faint cross")
-    func previousCutIsMarked() {
+    @Test func `The message that crossed a healed cut is an arrow, and no cross is left`() {
         let line = ClusterSnapshot.example(.line, nodeCount: 3)
         var pane = ClusterPane(snapshot: line, glyphs: .braille)
         pane.caption = nil
-        pane.previousCut = line.cut(off: [2]).blockedLinks
+        pane.crossing = .init(
+            node: NodeID(1), source: NodeID(2), kind: .repair, sentAt: .zero, at: line.now)
         var canvas = Canvas(columns: 60, rows: 1)
         pane.draw(on: &canvas, in: canvas.bounds)
-        let crosses = canvas.row(0).filter { $0.glyph == "╳" }
-        #expect(crosses.map(\.style) == [.faint])
+        #expect(canvas.text.contains("◀━━━") && !canvas.text.contains("╳"))
         #expect(canvas.cells(styled: .cut).isEmpty)
     }
 

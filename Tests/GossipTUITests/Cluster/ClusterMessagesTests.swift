@@ -71,12 +71,17 @@ struct ClusterMessagesTests {
         }
         #expect(look(.useful, [1], .braille) == "·•▶ u")
         #expect(look(.useful, [1], .braille, from: 1) == "◀•· u")
-        #expect(look(.useful, Array(1...12), .braille) == "·[12]▶ u")
-        #expect(look(.useful, [1, 2], .braille, from: 1) == "◀[2]· u")
+        for (source, size, glyphs, text) in [
+            (0, 12, GlyphSet.braille, "─[12]▸─"), (1, 2, .braille, "─◂[2]─"),
+            (0, 2, .ascii, "─[2]>─"),
+        ] {
+            let batch = pair.sending(
+                .useful, from: source, to: 1 - source, hundredths: 50, values: Array(1...size))
+            #expect(batch.picture(40, 1, glyphs).text.contains(text))
+        }
         #expect(look(.redundant, [1], .braille) == "·◦ r")
-        #expect(look(.repair, [1, 2], .braille) == "·[2]◆ R")
+        #expect(look(.repair, [1, 2], .braille) == "·◆ R")
         #expect(look(.useful, [1], .ascii) == ".:@ u")
-        #expect(look(.useful, [1, 2], .ascii) == ".[2]> u")
         #expect(look(.redundant, [1], .ascii) == ".o r")
         #expect(look(.repair, [1], .ascii) == ".+ R")
     }
@@ -106,7 +111,7 @@ struct ClusterMessagesTests {
             busy.sending(.useful, from: 0, to: 1, hundredths: 50, values: [1, 2, 3])
         }
         let text = busy.picture(40, 1).text
-        #expect(text.contains("━") && !text.contains("["))
+        #expect(text.contains("━") && text.ranges(of: "[3]").count == 1)
     }
 
     @Test func `A click finds the message below it, and the selected message is marked`() throws {

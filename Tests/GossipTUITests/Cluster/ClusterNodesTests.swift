@@ -42,17 +42,17 @@ struct ClusterNodesTests {
             let picture = snapshot.picture(columns, rows, about: 0)
             let layout = snapshot.layout(columns, rows)
             let filled = (0..<25).filter { node in
-                picture.cells(in: layout.nameArea(of: node)).allSatisfy { $0.style == .holder }
+                picture.cells(in: layout.area(of: node)).allSatisfy { $0.style == .holder }
             }
             #expect(filled == holders, "\(columns)x\(rows)")
             #expect(
                 picture.cells(styled: .holder).count
-                    == holders.count * picture.cells(in: layout.nameArea(of: 0)).count)
+                    == holders.count * picture.cells(in: layout.area(of: 0)).count)
         }
     }
 
     @Test(
-        "Without colours, each node has a digit for its arrival time",
+        "Without colours, each node has a mark for its arrival time",
         arguments: [(60, 20), (14, 5)])
     func digitsStandForColours(columns: Int, rows: Int) {
         let snapshot = ClusterSnapshot.example(.grid, nodeCount: 4).knowing([0, 1, 2])
@@ -69,12 +69,9 @@ struct ClusterNodesTests {
                 }), nodeCount: 4, usual: .milliseconds(800))
         var canvas = Canvas(columns: columns, rows: rows)
         pane.draw(on: &canvas, in: canvas.bounds)
-        // The names have the digits 0 to 3, and the ages are 0, 3 and 5.
         let layout = snapshot.layout(columns, rows)
-        let sets = (0..<4).map { layout.area(of: $0).droppingRows(1) }
-        for area in sets where layout.size.hasValueSet { canvas.fill(area, with: .blank) }
-        let text = canvas.text
-        #expect("035".map { digit in text.count { $0 == digit } } == [2, 2, 1])
+        for node in 0..<4 { canvas.fill(layout.area(of: node), with: .blank) }
+        #expect(["+0", "+3", "+6"].allSatisfy(canvas.text.contains), "\(canvas.text)")
     }
 
     @Test("Without room for names, a node is a full or an empty circle")
@@ -100,13 +97,18 @@ struct ClusterNodesTests {
                 let layout = snapshot.layout(columns, rows)
                 if layout.isTerritory { continue }
                 let picture = snapshot.picture(columns, rows, set, about: 0)
-                let signed = (0..<25).map { node in
-                    picture.cells(in: layout.area(of: node)).filter { signs.contains($0.glyph) }
+                for (node, sign, style) in [
+                    (3, 0, Style.crashed), (17, 0, .crashed), (8, 1, .paused),
+                ] {
+                    let around = picture.cells(
+                        in: layout.area(of: node).inset(columns: -1, rows: -1))
+                    #expect(around.contains(Cell(glyph: signs[sign], style: style)))
                 }
-                #expect(signed[3] == [Cell(glyph: signs[0], style: .crashed)])
-                #expect(signed[17] == [Cell(glyph: signs[0], style: .crashed)])
-                #expect(signed[8] == [Cell(glyph: signs[1], style: .paused)])
-                #expect(signed.joined().count == 3, "\(columns)x\(rows)")
+                #expect(picture.text.unicodeScalars.count(where: signs.contains) == 3)
+                #expect(
+                    picture.words(in: layout)
+                        == snapshot.with([3, 8, 17], .running).picture(columns, rows, set).words(
+                            in: layout))
             }
         }
     }
@@ -131,7 +133,7 @@ struct ClusterNodesTests {
             if topology == .heap && nodeCount == 9 && rows == 14 { continue }
             let text = snapshot.picture(columns, rows, about: 7).text
             #expect(text.contains("0-7"), "\(columns)x\(rows)")
-            #expect(text.contains("0-4 7"), "\(columns)x\(rows)")
+            #expect(text.contains("0-4,7"), "\(columns)x\(rows)")
         }
     }
 
@@ -149,10 +151,8 @@ struct ClusterNodesTests {
         try #require(layout.size.hasValueSet && focus.holderCount > 0)
         for node in 0..<25 {
             let (box, holds) = (layout.area(of: node), focus.holders.contains(NodeID(node)))
-            let values = canvas.cells(in: box.line(1)).filter {
-                $0.style == .value(focus.value.index)
-            }
-            #expect(values.map { "\($0.glyph)" }.joined() == (holds ? "\(focus.value)" : ""))
+            let values = canvas.cells(in: box.line(1)).map { "\($0.glyph)" }.joined()
+            #expect(values.filter { !" ░".contains($0) } == (holds ? "0-1" : "0"))
             #expect(Style.heard.contains(canvas[box.column, box.row].style) == holds)
         }
     }

@@ -1,7 +1,7 @@
-import Drawing
 import Engine
 import Testing
 
+@testable import Drawing
 @testable import GossipTUI
 
 struct CutWallTests {
@@ -38,18 +38,37 @@ struct CutWallTests {
         }
     }
 
-    @Test func `Where a cut is over, the line is broken and no longer red`() {
-        var snapshot = halved(.grid)
-        let previous = snapshot.blockedLinks
-        snapshot.blockedLinks = .none
-        snapshot.sides = [Int](repeating: 0, count: 25)
-        var pane = ClusterPane(snapshot: snapshot, glyphs: .braille)
-        pane.previousCut = previous
-        pane.caption = nil
-        var canvas = Canvas(columns: 78, rows: 13)
-        pane.draw(on: &canvas, in: canvas.bounds)
-        #expect(canvas.cells(styled: .cut).isEmpty)
-        #expect(canvas.text.contains("┄┄┄┄"))
+    @Test(arguments: [(44, 17, 4), (72, 27, 2), (72, 33, 2), (98, 43, 2)])
+    func `The cut of the heap has few corners`(columns: Int, rows: Int, cornerCount: Int) {
+        let text = halved(.heap).picture(columns, rows).text
+        #expect(text.count(where: "┏┓┗┛".contains) == cornerCount, "\(text)")
+    }
+
+    @Test func `A node in the middle gets a frame`() {
+        let text = ClusterSnapshot.example(.grid, nodeCount: 25).cut(off: [12]).picture(72, 33).text
+        #expect(text.filter("┏┓┗┛".contains) == "┏┓┗┛", "\(text)")
+    }
+
+    @Test(arguments: Overlay.all, [5, 12, 25])
+    func `No path leads around the line to the other side`(topology: Overlay, nodeCount: Int) throws
+    {
+        let snapshot = halved(topology, nodeCount: nodeCount)
+        let layout = snapshot.layout(72, 33)
+        let plan = ClusterPane(snapshot: snapshot, glyphs: .braille).linkPlan(
+            for: layout, columns: 72, rows: 33)
+        let wall = try #require(CutWall(between: snapshot.sides, in: plan))
+
+        var reached: Set<Point> = []
+        var next = [layout.positions[0]]
+        while let cell = next.popLast() {
+            guard plan.input.bounds.contains(cell), wall.cells[cell] == nil,
+                reached.insert(cell).inserted
+            else { continue }
+            next += Direction.all.map(cell.moved)
+        }
+        #expect(
+            layout.positions.map(reached.contains) == snapshot.sides.map { $0 == snapshot.sides[0] }
+        )
     }
 
     @Test func `Scattered sides have a mark at each link instead`() {

@@ -63,7 +63,8 @@ struct HeapPictureTests {
             // The glyphs change, so that no colour is needed.
             let marks = changed.filter { before[$0].glyph != after[$0].glyph }
             #expect(
-                marks.contains(where: label.contains) && marks.contains(where: receiver.contains))
+                marks.contains(where: label.contains))
+            #expect(marks.contains(where: receiver.contains) == (role == .useful))
         }
     }
 

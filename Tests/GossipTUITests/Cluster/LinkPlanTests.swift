@@ -105,7 +105,7 @@ struct LinkPlanTests {
     @Test func `The links of the selected node are double lines`() {
         let grid = ClusterSnapshot.example(.grid, nodeCount: 25)
         let text = grid.picture(44, 14, selecting: 7).text
-        #expect(text.contains("═ n7  ═") && text.count { $0 == "║" } == 4, "\n\(text)")
+        #expect(text.contains("═n7 ═") && text.count { $0 == "║" } == 4, "\n\(text)")
         #expect(!grid.picture(44, 14).text.contains("═"))
     }
 }

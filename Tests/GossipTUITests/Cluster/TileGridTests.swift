@@ -110,12 +110,6 @@ struct TileGridTests {
         let floor = cluster.cut(off: nodes { _, row in row >= 16 }).picture(columns, rows)
         #expect(Set(floor.cells(styled: .cut).map(\.row)) == [7])
         #expect(cluster.picture(columns, rows).cells(styled: .cut).isEmpty)
-        // It stays as a broken line when the network is whole again.
-        var pane = ClusterPane(snapshot: cluster, glyphs: .braille)
-        pane.previousCut = cluster.cut(off: nodes { column, _ in column >= 19 }).blockedLinks
-        let healed = TerritoryPicture(pane, columns: columns, rows: rows).canvas
-        #expect(healed.text.filter { $0 == "┊" }.count == rows)
-        #expect(healed.cells(styled: .cut).isEmpty)
         // The sides of a chessboard have no wall between them.
         let scattered = cluster.cut(off: nodes { ($0 + $1) % 2 == 0 }).picture(columns, rows)
         #expect(scattered.cells(styled: .cut).isEmpty)

@@ -63,7 +63,7 @@ import Testing
             #expect(state.action(for: key) == .run(.play))
             #expect(state.apply(.run(.play)) == .restart(.playground.withoutAntiEntropy))
             #expect(!state.isIntro && state.speed == .opening)
-            #expect(state.notice?.contains("t changes topology") == true)
+            #expect(state.notice?.contains("t turns the grid into a heap") == true)
         }
         #expect(opening.action(for: "q") == .quit && opening.action(for: .control("c")) == .quit)
     }

@@ -163,7 +163,7 @@ import Testing
             return canvas
         }
         let canvas = picture()
-        for name in ["n12⁰", "n7¹", "n13¹", "n2²"] { #expect(canvas.text.contains(name)) }
+        for name in ["n12⁰", "n7 ¹", "n13¹", "n2 ²"] { #expect(canvas.text.contains(name)) }
         #expect(canvas.text.filter { "⁰¹²³".contains($0) }.count == 4)
         let layout = pane.snapshot.layout(60, 18)
         let tree = canvas.cells(styled: .tree)

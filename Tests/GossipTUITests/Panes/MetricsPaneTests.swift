@@ -98,7 +98,7 @@ import Testing
         for (number, event) in [RunEvent.cut(links), .cut(.none)].enumerated() {
             state.timeline.marks.append(
                 NumberedEvent(number: number, instant: .zero + .seconds(1), event: event))
-            #expect(legend().contains("a link that is cut, or was"))
+            #expect(legend().contains("a link that is cut"))
         }
         state.snapshot.scenario.broadcastProtocol.antiEntropy =
             .push(every: .seconds(1), fanout: 1, relays: true)

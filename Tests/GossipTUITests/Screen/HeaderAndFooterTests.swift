@@ -19,7 +19,7 @@ import Text
         let line = Self.header(120)
         #expect(
             line.hasPrefix(
-                " GossipTUI  grid · flood · push to 5 peers every 5 s · 100 ms per link · 100 requests/s  "
+                " GossipTUI  grid · flood · gossip to 5 peers every 5 s · 100 ms per link · 100 requests/s  "
             ))
         #expect(line.hasSuffix("  ▶ x0.25 speed  0:12.34"))
         #expect(Self.header(130) { $0.snapshot.scenario.seed = 7 }.contains("/s · seed 7  "))
@@ -31,7 +31,7 @@ import Text
         // The third value is halfway.
         player.play(to: .zero + .milliseconds(2_150))
         let text = render(player.state).text
-        for words in ["flood: forward", "x0.25 speed", "timeline", "▷ redundant", "· lacks"] {
+        for words in ["flood: forward", "x0.25 speed", "next: t", "▷ redundant", "· lacks"] {
             #expect(text.contains(words), "\(words) in \(text)")
         }
         #expect(!text.contains("anti-entropy") && !text.contains("seed"))
@@ -46,7 +46,7 @@ import Text
     }
 
     @Test func `A narrow header loses the scenario from its end, then the speed, then the name`() {
-        #expect(Self.header(80).contains("push to 5 peers every 5 s  "))
+        #expect(Self.header(80).contains("gossip to 5 peers every 5 s  "))
         #expect(!Self.header(80).contains("seed"))
         #expect(Self.header(60).hasPrefix(" GossipTUI  grid · flood  "))
         #expect(Self.header(60).contains("▶ x0.25"))
@@ -113,7 +113,7 @@ import Text
         #expect(
             scenario.words == [
                 "grid", "batches every 50 ms, empty ones too",
-                "push to 2 peers every 2500 ms, not relayed", "links 20 ms exponential",
+                "gossip to 2 peers every 2500 ms, not relayed", "links 20 ms exponential",
                 "loss 0.05", "12.5 requests/s", "seed 42",
             ])
     }
@@ -161,7 +161,7 @@ import Text
             header(150).contains(
                 " · kill one at 2s for 4s · 100 ms per link · 100 requests/s  "))
         #expect(header(130).contains(" · 1 fault · 100 ms per link · 100 requests/s  "))
-        #expect(header(90).contains("push to 5 peers every 5 s · 1 fault  "))
+        #expect(header(90).contains("gossip to 5 peers every 5 s · 1 fault  "))
     }
 
     @Test func `Help and quit are in the footer from the width that they take`() {

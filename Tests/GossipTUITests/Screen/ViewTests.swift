@@ -52,7 +52,7 @@ import Text
     @Test func `The footer has the keys of the view, also under a notice`() {
         var state = state
         state.notice = "a notice"
-        for entry in ["t topology", "p partition", "i batch", "Y spread", "space", "? help"] {
+        for entry in ["t topology", "p partition", "i batch", "Tab view", "space", "? help"] {
             #expect(lines(state)[23].contains(entry))
         }
         #expect(lines(state)[22].hasPrefix(" a notice  ") && lines(state)[22].hasSuffix("live"))

@@ -82,12 +82,14 @@ import Testing
         #expect(known.count > 10)
     }
 
-    @Test func `The key shows the spread and the map again, and is in the footer`() throws {
+    @Test func `The key shows the spread and the map again, and the footer has the way back`()
+        throws
+    {
         var player = try player("seed 7")
         let footer = { (state: DashboardState) in render(state).text.split(separator: "\n").last }
         #expect(player.state.showsSpread && footer(player.state)?.contains("Y map") == true)
         player.press("Y")
-        for entry in ["space", "t topology", "p partition", "Y spread", "? help", "q quit"] {
+        for entry in ["space", "t topology", "p partition", "? help", "q quit"] {
             #expect(footer(player.state)?.contains(entry) == true, "\(entry)")
         }
         player.type("view log")

@@ -5,6 +5,15 @@ struct IntroMode: ModeBehavior, Hashable {
     /// The line below the caption.
     static let keysText = "any key: try it yourself   q: quit"
 
+    /// Returns true if the key that ends the intro also performs `action`. That holds for the keys
+    /// that the README names; any other could be "any key".
+    static func passesOn(_ action: Action) -> Bool {
+        [
+            .cluster(.nextTopology), .cluster(.toggleCut), .cluster(.cycleBatchInterval),
+            .view(.next), .help(.toggle),
+        ].contains(action)
+    }
+
     var traits: ModeTraits { ModeTraits(hasMainKeys: false) }
 
     func action(for key: Key, in state: DashboardState) -> Action? {

@@ -128,6 +128,4 @@ struct PlaybackStop {
     let instant: Instant
     /// The wall time for which the clock then stands still; nil to continue at once.
     var readingTime: Duration?
-    /// The notice while it stands still; nil for none.
-    var notice: String?
 }

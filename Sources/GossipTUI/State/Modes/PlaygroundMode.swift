@@ -96,8 +96,7 @@ extension DashboardState {
         selectedNode = NodeID(Scenario.playground.nodeCount / 2)
         (speed, view) = (.opening, .map)
         notice =
-            "Your turn: \(keys.label(for: .cluster(.broadcast(at: nil)))) broadcasts, "
-            + "\(keys.label(for: .cluster(.nextTopology))) changes topology, "
+            "Your turn: \(keys.label(for: TourStep.heap.action)) \(TourStep.heap.words), "
             + "\(keys.label(for: .cluster(.toggleCut))) partitions, "
             + "\(keys.label(for: .lesson(.chapter(nil)))) is a lesson."
         defersAntiEntropy = true

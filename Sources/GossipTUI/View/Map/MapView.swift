@@ -34,9 +34,10 @@ enum MapView: DashboardView {
     static func footer(in state: DashboardState) -> FooterKeys {
         var actions = state.selectedMessage == nil ? [] : FooterKeys.messageCommands
         actions += FooterKeys.ofMap
+        if state.showsSpread { actions.append(.view(.toggleSpread)) }
         if state.hasMembership { actions += FooterKeys.faults }
-        actions += FooterKeys.experiments
-        actions += [.view(.next), .message(.move(1)), .cluster(.toggleLink)]
+        actions += [.run(.toggleRace), .view(.next), .cluster(.broadcast(at: nil))]
+        if state.playback == .paused { actions += FooterKeys.steps }
         if !state.snapshot.overlay.edits.isEmpty { actions.append(.output(.saveTopology(nil))) }
         return FooterKeys(actions: actions)
     }

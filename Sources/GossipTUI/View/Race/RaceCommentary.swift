@@ -69,8 +69,8 @@ struct RaceCommentary {
                 "A message already under way can still arrive.", stop(of: heat) ?? "",
             ]
         }
-        if let stop = stop(of: heat) { return [stop] }
-        if let upset = upset(in: heat) { return [upset] }
+        if let stop = stop(of: heat) { return [stop, repairAdvice] }
+        if repairAdvice.isEmpty, let upset = upset(in: heat) { return [upset] }
         let origin = clusters[0].names[heat.origin]
         var start = "The value started at \(origin) in \(everyone)."
         if let worst = course.worstCase, worst.origin == heat.origin {
@@ -79,6 +79,12 @@ struct RaceCommentary {
         if let summary = summary(hasTimes: hasTimes) { return summary + [start] }
         guard case .first(let side)? = heat.outcome(at: now) else { return [start, question] }
         return ["\(names[side]) is first.", start]
+    }
+
+    /// The way to repair lost values; empty if there are none, or if all clusters repair them.
+    private var repairAdvice: String {
+        clusters.contains { $0.repairAdvice != nil }
+            ? "A race with --gossip-mode push would repair that." : ""
     }
 
     /// Each cluster's slowest run among the finished heats; nil before the first result.
@@ -104,7 +110,7 @@ struct RaceCommentary {
         let counts = clusters.indices.map(course.incompleteCount)
         if counts.contains(where: { $0 > 0 }) {
             let list = zip(names, counts).map { "\($0) \($1)" }.joined(separator: ", ")
-            return ["Earlier values that some nodes still lack: \(list)."]
+            return ["Earlier values that some nodes still lack: \(list).", repairAdvice]
         }
         guard let runs = slowest, let best = ranking.first, let last = ranking.last else {
             return nil

@@ -1,4 +1,5 @@
 import Drawing
+import Engine
 
 /// The layout of a race's first screen.
 ///
@@ -35,7 +36,8 @@ struct RaceLayout {
         let topRows = needsChart ? max(8, body.rows * 4 / 9) : body.rows / 2
         let (top, bottom) = (body.highest(topRows), body.droppingRows(topRows))
         if isDuel {
-            (frames, chart) = (body.halves, nil)
+            frames = hasSpreads ? body.halves : Self.duelFrames(of: race, in: body)
+            chart = nil
         } else if hasSpreads, area.columns / count >= 26 {
             (frames, chart) = (body.parts(count: count), nil)
         } else if needsChart {
@@ -50,6 +52,19 @@ struct RaceLayout {
         let text = frames.map { $0.inner.lowest(below).inset(columns: 1) }
         progress = text.map { $0.line(0) }
         results = hasResults ? text.map { $0.droppingRows(1) } : []
+    }
+
+    /// Returns the halves of `area`. On a narrow screen, a heap takes the columns for the names of
+    /// its leaves from a grid, which can spare them.
+    private static func duelFrames(of race: Race, in area: Rect) -> [Rect] {
+        let (heapColumns, gridColumns) = (46, 34)
+        let overlays = race.scenarios.map(\.overlay)
+        guard Set(overlays) == [.grid, .heap],
+            (heapColumns + gridColumns..<2 * heapColumns).contains(area.columns)
+        else { return area.halves }
+
+        let first = overlays[0] == .heap ? heapColumns : area.columns - heapColumns
+        return [area.leftmost(first), area.droppingColumns(first)]
     }
 }
 

@@ -91,14 +91,14 @@ struct RaceScreen {
     /// Writes each picture's legend in the lower edge of its frame, unless the previous frame has
     /// the same.
     private func drawLegends(on canvas: inout Canvas, _ plan: RaceLayout) {
-        let room = plan.frames[0].columns - 5
+        let room = plan.frames.map(\.columns).reduce(.max, min) - 5
         let legends =
             state.showsSpread
             ? SpreadPane.panes(state, in: plan.pictures).map {
                 $0.legend(ofPictureIn: $1, within: room)
             }
             : race.names.indices.map {
-                clusterPane($0).legend(ofPictureIn: plan.pictures[0], within: room)
+                clusterPane($0).legend(ofPictureIn: plan.pictures[$0], within: room)
             }
         for (side, legend) in legends.enumerated()
         where legend.columns > 0 && (side == 0 || legend != legends[side - 1]) {

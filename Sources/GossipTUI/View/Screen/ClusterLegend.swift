@@ -42,8 +42,8 @@ struct ClusterLegend {
             StyledText(" n1 ", .heard0) + StyledText(" n2 ", .heard8),
             "nodes that received the current value early, and late", if: false)
         add(
-            .label("0-2 ") + StyledText("3 ", .value(3)) + .sign(signs.missingValue, .faint),
-            "a node has the values 0 to 3, and lacks 4; \(signs.minus)8: it lacks eight", if: false)
+            .label("0-2,5"), "a node's values; if they do not fit, their number", if: false)
+        add(.faint("+3 ++"), "without colours: the time of arrival, or late", if: false)
         if let nodes = state.realNodes {
             add(
                 StyledText("░n1░", .informed),
@@ -118,12 +118,12 @@ struct ClusterLegend {
         add(
             StyledText("\(tail)\(signs.hollowHead(.right)) \(tail)\(signs.hollow)", .redundant),
             "a redundant message", if: hasMessages && (repairs || !state.snapshot.overlay.isTree))
-        let head = signs.batchHead(.right, isHollow: false)
-        let mayBatch = repairs || state.snapshot.runsProtocolFile
-        let hasBatches = spreading.batching != .eager
+        let hasBatches = hasMessages && state.snapshot.sendsBatches
         add(
-            StyledText("[3]\(head)", .useful),
-            "a batch of three values", if: hasMessages && (mayBatch || hasBatches))
+            .label(state.glyphs == .braille ? "[3] 3 ³" : "[3] 3"), "a batch of three values",
+            if: hasBatches || (hasMessages && state.snapshot.runsProtocolFile))
+        add(StyledText("[3]", .batch), "a batch with the current value", if: hasBatches)
+        add(.label("(3)"), "three values that wait for a batch", if: hasBatches)
         let hasControl =
             state.snapshot.runsProtocolFile
             || spreading.traits.verbs.contains { $0.purpose == .control }
@@ -151,12 +151,14 @@ struct ClusterLegend {
         let hasLinks = isGrouped || !state.snapshot.ignoresLinks
         let (cut, hasMarks) = (StyledText.sign(signs.cut, .cut), walls.contains(false))
         add(
-            cut + .sign(signs.cut, .faint), "a link that is cut, or was cut",
+            cut, "a link that is cut",
             if: hasMarks && hasLinks)
         add(cut, "a node that is cut off from most others", if: hasMarks && !hasLinks)
+        add(.sign("┃", .cut), "a cut", if: walls.contains(true))
         add(
-            .sign("┃", .cut) + .sign("┊", .label), "a cut, or a cut that has healed",
-            if: walls.contains(true))
+            StyledText("━━\(signs.largeArrow(.right))", .crossing),
+            "the first message across a healed cut",
+            if: !walls.isEmpty && !isTerritory && !isGrouped)
         let isImpaired =
             hasMessages && past.contains { if case .impaired = $0 { true } else { false } }
         add(

@@ -5,7 +5,7 @@ import Text
 /// The last line: the keys of the current view and protocol, or the command line.
 ///
 /// ```
-///  t topology  i batch  p partition  b broadcast  r race  Tab view  ? help  q quit
+///  t topology  p partition  i batch  b broadcast  r race  Tab view  ? help  q quit
 /// ```
 struct Footer {
     let bindings: [KeyBinding]
@@ -13,6 +13,8 @@ struct Footer {
     let priorities: [Action]
     /// The line that is being typed; nil for none.
     var commandLine: CommandLine?
+    /// The race that Enter would start, such as `grid against heap`; nil if none is offered.
+    var offeredRace: String?
 
     func draw(on canvas: inout Canvas, row: Int) {
         let width = max(0, canvas.columns - 1)
@@ -52,6 +54,14 @@ struct Footer {
         let start = max(cursor, 1 + line.text.columns - skipped) + 3
         let space = max(0, width - start + 1)
         let parts = next.map(StyledText.faint)
+        if let offeredRace {
+            let offer: [StyledText] = [
+                .key("Enter", "races \(offeredRace)"), .key("Tab", "lists other rivals"),
+                .key("Esc", "closes"),
+            ]
+            return canvas.write(
+                .joining(offer, by: "   ", within: space), column: start, row: row, width: space)
+        }
         if line.offersCommonWords {
             if line.tabCount > 0 {
                 let lines = TypedCommand.common.map {
@@ -111,5 +121,9 @@ extension Footer {
         self.init(
             bindings: keys.naming(state.activeBindings), priorities: keys.actions,
             commandLine: state.popup == .commandLine ? state.commandLine : nil)
+        if commandLine?.offersUsualRace == true {
+            let scenario = state.snapshot.scenario
+            offeredRace = "\(scenario.overlay.title) against \(scenario.usualRival.title)"
+        }
     }
 }

@@ -127,6 +127,8 @@ struct Header {
         case _ where state.fileStatus.failure != nil: StyledText("error", .fail)
         case (.finished, _): StyledText("finished", .warning)
         case _ where state.isFull: StyledText("value limit reached", .warning)
+        case (_, .playing) where state.pacing == .hurrying:
+            StyledText("▶▶ ", .pass) + .metric(Pacing.hurriedSpeed.label) + unit
         case (_, .playing): StyledText("▶ ", .pass) + .metric(state.speed.label) + (held ?? unit)
         case (_, .heading(let goal)):
             StyledText(state.glyphs == .ascii ? ">>" : "▶▶", .pass)

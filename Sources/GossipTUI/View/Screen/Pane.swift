@@ -26,8 +26,7 @@ extension ClusterPane: Pane {
         self.init(snapshot: cluster, glyphs: state.glyphs, focus: cluster.spread(of: state.focus))
         snapshot.outdatedNodes = NodeSet()
         (arrivalMap, scale) = (state.arrivalMaps[side], state.arrivalScale)
-        let cuts = [state.details.previousCut] + state.details.rivalPreviousCuts
-        previousCut = side < cuts.count ? cuts[side] : .none
+        if cluster.blockedLinks.isEmpty { crossing = state.details.crossing(inCluster: side) }
         if side == 0 { heldRanges = state.details.heldRanges }
         if state.realNodes != nil {
             let given = cluster.scenario.overlay.neighbors(nodeCount: cluster.scenario.nodeCount)

@@ -21,7 +21,7 @@ func render(_ state: DashboardState) -> Canvas { Screen(state: state).canvas }
 /// │                                         ││                          │
 /// ╰─[map] messages  nodes  statistics  log ─╯╰─ 12 in flight · 56/value ╯
 ///  a notice  ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┃▶ live
-///  t topology  i batch  p partition  b broadcast  r race  ? help  q quit
+///  t topology  p partition  i batch  b broadcast  r race  ? help  q quit
 /// ```
 struct Screen {
     let state: DashboardState

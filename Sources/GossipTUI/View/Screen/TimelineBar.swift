@@ -9,7 +9,7 @@ import Engine
 /// ```
 struct TimelineBar {
     private let state: DashboardState
-    /// The word before the line; empty on a narrow screen.
+    /// The next key of the tour, or else the name of the line; empty on a narrow screen.
     private let name: StyledText
     /// The first column of the line and its length.
     private let start: Int
@@ -18,14 +18,21 @@ struct TimelineBar {
 
     init(state: DashboardState, columns: Int) {
         self.state = state
-        name = columns >= 60 ? .faint("timeline ") : .empty
+        let hint = state.nextTourStep.map { step in
+            StyledText("next: ", .partlyInformed)
+                + StyledText(state.keys.label(for: step.action), .key)
+                + StyledText(" \(step.words)  ", .partlyInformed)
+        }
+        // In the past, the words at the right end need more room.
+        let hasHint = columns >= (state.isPast ? 100 : 60)
+        name = (hasHint ? hint : nil) ?? (columns >= 60 ? .faint("timeline ") : .empty)
         start = name.columns + 2
         let end = state.timeline.end.fineClock
         words =
             state.timeline.isLive
             // The header already shows the time. Repeating it here would only add output for the
             // terminal.
-            ? .faint("live")
+            ? (state.pacing == .waiting ? .label("the clock waits") : .faint("live"))
             : .metric(state.now.fineClock) + .label(" of \(end)  ")
                 + .key(state.keys.label(for: .time(.goLive)), "back to now")
         length = max(0, columns - start - words.columns - 4)
@@ -36,7 +43,10 @@ struct TimelineBar {
 
     func draw(on canvas: inout Canvas, row: Int) {
         guard length > 0 else { return }
-        canvas.write(name, column: 1, row: row, width: name.columns)
+        // A notice takes the place of the name.
+        if state.notice == nil, state.linkPrompt == nil {
+            canvas.write(name, column: 1, row: row, width: name.columns)
+        }
         canvas[start - 1, row] = Cell(glyph: "◀", style: .frame)
         canvas[start + length, row] = Cell(glyph: "▶", style: .frame)
         let here = column(of: state.now)

@@ -1,0 +1,215 @@
+import Engine
+import Text
+
+/// The batches in flight. A link shows one for each direction: that with the value in focus, in
+/// colour, or else the leading one, in grey. Among many, grey batches stay at their receivers, so
+/// that only the value in focus moves.
+///
+/// ```
+/// ──[5]──▸   one-way      ◂[2]──[5]▸   two-way      ◂2──5▸   short      5→n6   a label
+/// ```
+extension ClusterPicture {
+    private struct Batch {
+        /// The index in `messages`.
+        let index: Int
+        let size: Int
+        let style: Style
+
+        var standsOut: Bool { style == .batch || style == .selected }
+    }
+
+    /// The forms of a batch, widest first.
+    private enum Form {
+        case bracketed, bare, oneCell
+    }
+
+    /// Draws the batches among the messages with the indices `order`, most important first. Returns
+    /// the indices that are left to be drawn as single messages.
+    mutating func drawBatches(among order: [Int], ranks: [Rank]) -> [Int] {
+        var shownArcs = Set<LinkPlan.Arc>()
+        var rest: [Int] = []
+        let hasFocus = pane.focus != nil
+
+        for index in order {
+            let message = messages[index]
+            let size = message.content.valueCount
+            guard message.content.kind == .dissemination, size > (sendsBatches ? 0 : 1),
+                message.fate != .cut
+            else {
+                rest.append(index)
+                continue
+            }
+            guard
+                shownArcs.insert(LinkPlan.Arc(from: message.source, to: message.destination))
+                    .inserted
+            else { continue }
+
+            let style: Style =
+                switch ranks[index] {
+                case .selected: .selected
+                case .bringingFocus, .carryingFocus: hasFocus ? .batch : .label
+                case .repair, .useful, .redundant: .label
+                case .lost: .faint
+                }
+            if !draw(Batch(index: index, size: size, style: style)) { rest.append(index) }
+        }
+        return rest
+    }
+
+    /// Draws a batch. Returns false if it has no room.
+    private mutating func draw(_ batch: Batch) -> Bool {
+        let message = messages[batch.index]
+        if let link = plan.link(from: message.source, to: message.destination) {
+            return draw(batch, on: plan.links[link])
+        }
+        if let label = plan.label(from: message.source, to: message.destination) {
+            draw(batch, on: label)
+            return true
+        }
+
+        // Without lines, many sizes would fill the picture.
+        guard batch.size > 1, !isBusy || (batch.standsOut && message.role == .useful),
+            !plan.isIndirect(from: message.source, to: message.destination),
+            let place = place(of: message, isProminent: true)
+        else { return false }
+        let shape = shape(of: batch, .bracketed, at: place.head, heading: place.heading)
+        return put(shape.text, at: shape.start, for: batch)
+    }
+
+    // MARK: Lines
+
+    /// Draws a batch in the widest form that fits, as near to its place as possible.
+    private mutating func draw(_ batch: Batch, on link: LinkPlan.Link) -> Bool {
+        let message = messages[batch.index]
+        var steps = link.route(from: message.source).steps[...]
+        // A one-way link keeps its arrowhead, unless that is a part of a fork.
+        let end = steps[steps.count - 1]
+        if !link.isMutual, steps.count > 1, end.forward == end.backward.opposite {
+            steps.removeLast()
+        }
+        let share = isBusy && !batch.standsOut ? 1 : message.progress(at: snapshot.now)
+        let wanted = Self.position(at: share, count: steps.count)
+
+        for form in forms(of: batch, on: link) {
+            let hasHead = link.isMutual && form != .oneCell
+            for position in steps.indices.ordered(from: wanted) {
+                let step = steps[position]
+                let shape = shape(
+                    of: batch, form, at: step.cell, heading: hasHead ? step.forward : nil)
+                let hidesOtherLine = shape.text.indices.contains { offset in
+                    let cell = Point(column: shape.start.column + offset, row: shape.start.row)
+                    guard case .box? = plan.router.strokes[cell] else { return false }
+                    return !steps.contains { $0.cell == cell }
+                }
+                // A bare size would read as a part of a name beside it.
+                let hasBareStart = form == .bare && GlyphSet.digits.contains(shape.text[0])
+                let hasBareEnd =
+                    form == .bare && shape.text.last.map(GlyphSet.digits.contains) == true
+                let end = Point(column: shape.start.column + shape.text.count, row: shape.start.row)
+                let touchesName =
+                    (hasBareStart && isCovered(shape.start.moved(.left)))
+                    || (hasBareEnd && isCovered(end))
+                if !hidesOtherLine, !touchesName, put(shape.text, at: shape.start, for: batch) {
+                    return true
+                }
+            }
+        }
+        return false
+    }
+
+    /// Returns the forms that leave a part of the line visible.
+    private func forms(of batch: Batch, on link: LinkPlan.Link) -> [Form] {
+        guard layout.size != .dot else { return [.oneCell] }
+
+        let steps = link.route.steps
+        let isLevel =
+            steps[0].cell.row == steps[steps.count - 1].cell.row && steps[0].forward.isHorizontal
+        let isShared = link.isMutual && isBusy
+        // The cells for the size, without its head. Beside a line, it is as small as the tiles are.
+        var room = isShared && layout.size.rows == 1 ? 2 : Int.max
+        if isLevel { room = (steps.count - 1) / (isShared ? 2 : 1) - 1 }
+        let digitCount = ClusterGlyphs.batchSize(batch.size).utf8.count
+
+        var forms: [Form] = room >= digitCount + 2 ? [.bracketed] : []
+        // Among nodes without the `n`, a bare size would look like a node.
+        if room >= digitCount, !layout.showsNumbers { forms.append(.bare) }
+        return forms + [.oneCell]
+    }
+
+    /// Returns the glyphs of a batch, and the cell of the first. Given a `heading`, it has a head
+    /// in `cell`; otherwise it is centred there.
+    private func shape(of batch: Batch, _ form: Form, at cell: Point, heading: Direction?) -> (
+        text: [Unicode.Scalar], start: Point
+    ) {
+        let size: String =
+            switch form {
+            case .bracketed: ClusterGlyphs.batch(of: batch.size)
+            case .bare: ClusterGlyphs.batchSize(batch.size)
+            case .oneCell: String(glyphs.batch)
+            }
+        var text = Array(size.unicodeScalars)
+        var offset = text.count / 2
+
+        if let heading {
+            // The size follows its head. On a vertical line, it points away from the nearer edge.
+            let isBefore =
+                heading.isHorizontal
+                ? heading == .right : cell.column + text.count >= canvas.columns
+            offset = isBefore ? text.count : 0
+            text.insert(
+                batch.standsOut ? glyphs.largeArrow(heading) : glyphs.arrows[heading.rawValue],
+                at: offset)
+        }
+        return (text, Point(column: cell.column - offset, row: cell.row))
+    }
+
+    /// Writes `text`, and returns true, if its cells are free and it touches no other message.
+    private mutating func put(
+        _ text: [Unicode.Scalar], at start: Point, for batch: Batch
+    ) -> Bool {
+        let cells = text.indices.map { Point(column: start.column + $0, row: start.row) }
+        guard messageAt[start.column - 1, start.row] < 0,
+            messageAt[start.column + text.count, start.row] < 0,
+            cells.allSatisfy({
+                isVacant($0) && canvas[$0].style != .crossing && wall?.cells[$0] == nil
+            })
+        else { return false }
+
+        for (glyph, cell) in zip(text, cells) {
+            put(Cell(glyph: glyph, style: batch.style), at: cell, for: batch.index)
+        }
+        return true
+    }
+
+    // MARK: Labels
+
+    /// Draws the size before a label or, between close labels, in place of its arrow.
+    private mutating func draw(_ batch: Batch, on label: LinkLabel) {
+        if batch.standsOut {
+            markReceiver(of: batch.index) { [glyphs] in
+                Cell(glyph: glyphs.head($0), style: .partlyInformed)
+            }
+        }
+        guard messageAt[label.markCell] < 0 else { return }
+
+        let size = Array(ClusterGlyphs.batchSize(batch.size).unicodeScalars)
+        let start = Point(column: label.markCell.column - size.count, row: label.area.row)
+        let isApart =
+            layout.size.columns > 3 && !isCovered(start.moved(.left)) && canvas[start] == .blank
+        let isLoop = label.isLoop
+        write(label, style: batch.standsOut ? .useful : .faint)
+
+        let isBefore =
+            isApart && (label.hasArrow || isLoop)
+            && put(size, at: start, for: batch)
+        if !isBefore, label.hasArrow || isLoop {
+            canvas[label.markCell] = Cell(
+                glyph: glyphs.singleCell(ofBatch: batch.size), style: batch.style)
+            let next = label.markCell.moved(.right)
+            if !label.hasArrow, isVacant(next) { canvas[next] = Cell(glyph: "↺", style: .faint) }
+        } else if !isBefore {
+            write(label, style: batch.style)
+        }
+        messageAt.fill(label.area, with: Int32(batch.index))
+    }
+}

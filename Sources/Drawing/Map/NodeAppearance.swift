@@ -1,0 +1,52 @@
+import Engine
+
+/// The colours and symbols of a node.
+struct NodeAppearance {
+    /// True if the node holds the value in focus.
+    let isFilled: Bool
+    /// True if it is known only from messages that the node holds the value.
+    let isPresumed: Bool
+    /// The arrival time as an index into `ArrivalColor.all`; nil if unknown.
+    var age: Int?
+    /// The age as a digit, if there are no colours.
+    var digit: Unicode.Scalar?
+    /// The style of a filled node with its name.
+    var fillStyle = Style.holder
+    /// The style of a node without a name.
+    var lineStyle: Style
+    /// The style of the name of an empty node.
+    var textStyle = Style.label
+    /// The symbol for an outage, a mistake, isolation or delivery by anti-entropy; nil for none.
+    var sign: Unicode.Scalar?
+
+    init(of node: NodeID, in picture: ClusterPicture) {
+        let snapshot = picture.snapshot
+        let holds =
+            picture.pane.focus.map { $0.holders.contains(node) }
+            ?? snapshot.answers.map { $0.isCurrent(at: node) } ?? (snapshot.valueCount > 0)
+        isPresumed = picture.pane.focus?.presumedHolders.contains(node) ?? false
+        if picture.scale == .colors { textStyle = .tile }
+        lineStyle = holds ? .informed : .frame
+        if holds, let age = picture.pane.arrivalMap?.age(at: node.index) {
+            self.age = age
+            fillStyle = ArrivalMap.ground(age: age, picture.scale)
+            if picture.scale != .colors { digit = GlyphSet.digits[age] }
+            // A tile has this mark beside it.
+            if picture.layout.size == .dot,
+                picture.pane.arrivalMap?.repairedNodes.contains(node) == true
+            {
+                sign = picture.glyphs.repair
+            }
+        }
+        if picture.pane.misbehaving.contains(node) {
+            (fillStyle, lineStyle, textStyle, age) = (.outdated, .fail, .fail, nil)
+            sign = picture.glyphs.mistake
+        }
+        if picture.isolatedNodes.contains(node) {
+            (lineStyle, textStyle, sign) = (.cut, .cut, picture.glyphs.cut)
+        }
+        let outage = snapshot.nodeStates[node.index].sign(in: picture.glyphs)
+        isFilled = holds && outage == nil
+        if let outage { (lineStyle, textStyle, sign) = (outage.style, outage.style, outage.glyph) }
+    }
+}

@@ -1,0 +1,127 @@
+import Engine
+
+/// A line of horizontal and vertical pieces that has some nodes on one side, and all others on the
+/// other. It runs from top to bottom or from left to right, and never turns back.
+///
+/// Dynamic programming finds the cheapest line, row by row, in O(cells). Corners cost most, then
+/// crossings of links, then closeness to nodes.
+struct SeparatingLine {
+    /// The ends, which lie outside the picture, and the corners between them.
+    let path: [Point]
+    private let cost: Int
+
+    var cornerCount: Int { path.count - 2 }
+
+    private static let cornerCost = 150
+    private static let crossingCost = 40
+    private static let closenessCost = 6
+    /// With more corners, the line would be a maze.
+    private static let maxCornerCount = 12
+    private static let unreachable = Int.max / 2
+
+    /// The picture, turned so that the line runs down, with the first side on its left.
+    private struct Orientation {
+        let plan: LinkPlan
+        let isTransposed: Bool
+        /// Entry i has the first and the last column that the line may take in row i. The columns
+        /// right outside the picture are allowed.
+        private(set) var gaps: [(first: Int, last: Int)] = []
+        let columns: Int
+
+        init(_ plan: LinkPlan, isLeft: [Bool], isTransposed: Bool) {
+            func turned(_ area: Rect) -> Rect {
+                isTransposed
+                    ? Rect(
+                        column: area.row, row: area.column, columns: area.rows, rows: area.columns)
+                    : area
+            }
+            let bounds = turned(plan.input.bounds)
+            self.plan = plan
+            self.isTransposed = isTransposed
+            columns = bounds.columns
+
+            gaps = Array(repeating: (-1, columns), count: bounds.rows)
+            for (box, isLeft) in zip(plan.input.boxes.map(turned), isLeft) {
+                for row in box.rowRange.clamped(to: gaps.indices) {
+                    if isLeft {
+                        gaps[row].first = max(gaps[row].first, box.endColumn)
+                    } else {
+                        gaps[row].last = min(gaps[row].last, box.column - 1)
+                    }
+                }
+            }
+        }
+
+        func cell(_ column: Int, _ row: Int) -> Point {
+            isTransposed ? Point(column: row, row: column) : Point(column: column, row: row)
+        }
+
+        func cost(_ column: Int, _ row: Int) -> Int {
+            let here = cell(column, row)
+            if plan.router.owners[here] >= 0 { return cornerCost }
+            // Links that come and go must not move the line.
+            if plan.router.strokes[here] != nil, !plan.input.isVolatile { return crossingCost }
+
+            let touches =
+                plan.router.owners[cell(column, row - 1)] >= 0
+                || plan.router.owners[cell(column, row + 1)] >= 0
+            let distance = touches ? 0 : min(column - gaps[row].first, gaps[row].last - column)
+            return 1 + closenessCost / (1 + distance)
+        }
+    }
+
+    /// Finds the line that parts each node i with `isInside[i]` from the rest; nil if there is
+    /// none.
+    init?(around isInside: [Bool], in plan: LinkPlan) {
+        let lines = [isInside, isInside.map(!)].flatMap { isLeft in
+            [false, true].compactMap { Self(Orientation(plan, isLeft: isLeft, isTransposed: $0)) }
+        }
+        let simple = lines.filter { $0.cornerCount <= Self.maxCornerCount }
+        guard let best = simple.min(by: { $0.cost < $1.cost }) else { return nil }
+        self = best
+    }
+
+    private init?(_ picture: Orientation) {
+        guard picture.gaps.allSatisfy({ $0.first <= $0.last }) else { return nil }
+
+        // Arrays over the columns begin with column -1.
+        var costs = [Int](repeating: 0, count: picture.columns + 2)
+        let entries = picture.gaps.indices.map { Self.cross($0, of: picture, costs: &costs) }
+        guard let cost = costs.min(), cost < Self.unreachable, let end = costs.firstIndex(of: cost)
+        else { return nil }
+
+        var column = end - 1
+        var path = [picture.cell(column, entries.count)]
+        for row in entries.indices.reversed() where entries[row][column + 1] != column {
+            path.append(picture.cell(column, row))
+            column = entries[row][column + 1]
+            path.append(picture.cell(column, row))
+        }
+        self.path = path + [picture.cell(column, -1)]
+        self.cost = cost
+    }
+
+    /// Turns the `costs` of entering `row` at each column into those of leaving it there. Returns
+    /// the best column of entry for each.
+    private static func cross(_ row: Int, of picture: Orientation, costs: inout [Int]) -> [Int] {
+        let gap = Array(picture.gaps[row].first...picture.gaps[row].last)
+        let steps = gap.map { (column: $0, cost: picture.cost($0, row)) }
+        var exits = [Int](repeating: unreachable, count: costs.count)
+        var entries = Array(-1...picture.columns)
+        for step in steps { exits[step.column + 1] = costs[step.column + 1] + step.cost }
+
+        for sweep in [steps, steps.reversed()] {
+            var sideways = (entry: 0, cost: unreachable)
+            for step in sweep {
+                let turning = costs[step.column + 1] + 2 * cornerCost
+                if turning < sideways.cost { sideways = (step.column, turning) }
+                sideways.cost += step.cost
+                guard sideways.cost < exits[step.column + 1] else { continue }
+                exits[step.column + 1] = sideways.cost
+                entries[step.column + 1] = sideways.entry
+            }
+        }
+        costs = exits
+        return entries
+    }
+}

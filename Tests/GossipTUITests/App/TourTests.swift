@@ -1,0 +1,140 @@
+import Engine
+import Formats
+import Testing
+
+@testable import Drawing
+@testable import GossipTUI
+
+/// The first minute: each step finishes, and names the next key.
+struct TourTests {
+    private func newcomer(columns: Int = 120, rows: Int = 40, seed: UInt64 = 42) -> Player {
+        var player = Player(
+            Scenario.playground.withoutAntiEntropy.seeded(seed), columns: columns, rows: rows)
+        player.state.defersAntiEntropy = true
+        player.state.preferences.hasAutomaticSpeed = true
+        return player
+    }
+
+    /// Presses `key`, and plays until the clock waits. Returns the pacing of each turn.
+    @discardableResult
+    private func finish(_ key: Key, _ player: inout Player) throws -> [Pacing] {
+        player.takeTurn(pressing: key)
+        var turns: [Pacing] = []
+        while player.state.pacing != .waiting {
+            try #require(turns.count < 4_000)
+            player.takeTurn()
+            turns.append(player.state.pacing)
+        }
+        return turns
+    }
+
+    private func map(of player: Player) throws -> Canvas {
+        let area = try #require(player.state.clusterArea)
+        var canvas = Canvas(columns: area.columns, rows: area.rows)
+        Screen(state: player.state).clusterPane(in: nil).drawPicture(on: &canvas, in: canvas.bounds)
+        return canvas
+    }
+
+    @Test(arguments: [(80, 24), (120, 40)])
+    func `Each step rests, and names the next key`(columns: Int, rows: Int) throws {
+        var player = newcomer(columns: columns, rows: rows)
+        #expect(render(player.state).text.contains("next: t turns the grid into a heap"))
+
+        let steps: [(Key, [String])] = [
+            ("t", ["next: p cuts", "All 25 nodes"]), ("p", ["next: p heals", "15 of 15"]),
+            ("p", ["next: i sends", "agreed after", "Repaired"]), ("i", ["next: r races", "[8]"]),
+        ]
+        for (key, phrases) in steps {
+            try finish(key, &player)
+            let time = player.now
+            for _ in 0..<50 { player.takeTurn() }
+            let text = render(player.state).text
+            #expect(
+                player.now == time && (phrases + ["the clock waits"]).allSatisfy(text.contains),
+                "\(text)")
+        }
+    }
+
+    @Test(arguments: UInt64(0)..<8)
+    func `After a cut of any length, the clock rests when all agree, at the repair`(seed: UInt64)
+        throws
+    {
+        var player = newcomer(seed: seed)
+        if seed.isMultiple(of: 2) { try finish("t", &player) }
+        try finish("p", &player)
+        player.wait(40 * Int(seed))
+        try finish("p", &player)
+
+        #expect(player.state.snapshot.valueStates.incomplete.isEmpty)
+        let crossing = try #require(player.state.latestChange.healing?.crossing)
+        let layout = player.state.clusterLayout
+        let map = try map(of: player)
+        #expect(map.cells(styled: .cut, .tree).isEmpty && !map.text.contains("╳"))
+        for node in [try #require(crossing.source), crossing.node] {
+            let surroundings = layout.area(of: node.index).inset(columns: -2, rows: -1)
+            #expect(
+                map.cells(styled: .crossing).contains(where: surroundings.contains), "\(map.text)")
+        }
+        #expect(player.state.arrivalMaps[0]?.mark(at: crossing.node.index) == "++")
+    }
+
+    @Test func `The wait for a repair passes quickly, unless the user has chosen the speed`() throws
+    {
+        var player = newcomer()
+        player.type("gossip-interval 40s")
+        try finish("p", &player)
+        var patient = player
+        patient.type("speed 0.25")
+
+        let (quick, slow) = (try finish("p", &player), try finish("p", &patient))
+        #expect(quick.contains(.hurrying) && !slow.contains(.hurrying))
+        #expect(quick.count < slow.count && player.now == patient.now)
+    }
+
+    @Test func `Grid and heap are offered as each other's rivals`() {
+        for (keys, names) in [([], ["grid", "heap"]), (["t"], ["heap", "grid"])]
+            as [([Key], [String])]
+        {
+            var player = newcomer(columns: 80, rows: 24)
+            for key in keys + ["r"] { player.press(key) }
+            let text = render(player.state).text
+            #expect(
+                text.contains("Enter races \(names[0]) against \(names[1])")
+                    && !text.contains("tree4"))
+
+            player.press(.enter)
+            #expect(player.state.mode.behavior.clusterNames == names)
+            #expect(render(player.state).text.contains("→14 →16 →18"))
+        }
+    }
+
+    @Test func `A race says what would repair its lost values`() {
+        var player = newcomer(columns: 80, rows: 24)
+        player.type("race")
+        for _ in 0..<2 {
+            player.takeTurn(pressing: "p")
+            for _ in 0..<300 { player.takeTurn() }
+        }
+        #expect(render(player.state).text.contains("--gossip-mode push"))
+    }
+
+    @Test func `A preset from the menu runs in real time`() {
+        var player = newcomer()
+        for key in [.enter, .up, .right, .escape, "t"] as [Key] { player.press(key) }
+        #expect(player.state.hasOutcome && player.state.speed == .real)
+    }
+
+    @Test(arguments: ["t", "p", "i", "?", .control("i")] as [Key])
+    func `The README's keys also act during the intro`(key: Key) {
+        var watching = newcomer()
+        watching.model.begin(with: .run(.intro), speed: .real)
+        var playing = watching
+        playing.press("x")
+        let untouched = render(playing.state)
+
+        watching.press(key)
+        playing.press(key)
+        #expect(
+            render(watching.state) == render(playing.state) && render(playing.state) != untouched)
+    }
+}

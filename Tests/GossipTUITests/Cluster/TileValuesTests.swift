@@ -1,0 +1,49 @@
+import Engine
+import Testing
+
+@testable import Drawing
+
+struct TileValuesTests {
+    /// Returns the sets of a cluster of two, in which n1 has all values up to `newest`.
+    private func values(of held: [Int], newest: Int, within columns: Int, rate: Double = 1)
+        -> TileValues
+    {
+        var snapshot = ClusterSnapshot.example(.line, nodeCount: 2)
+        snapshot.scenario.workload.rate = rate
+        for value in 0...newest {
+            snapshot = snapshot.knowing(held.contains(value) ? [0, 1] : [1])
+        }
+        return TileValues(snapshot, heldRanges: nil, columns: columns)
+    }
+
+    @Test func `Consecutive values are one range`() {
+        #expect(values(of: [0, 1, 2], newest: 3, within: 7).texts == ["0-2", "0-3"])
+    }
+
+    @Test func `If one set does not fit, all nodes show their numbers of values`() {
+        let texts = [20, 12, 3].map {
+            values(of: [0, 1, 2, 5, 7, 100, 101], newest: 101, within: $0).texts
+        }
+        #expect(texts == [["0-2,5,7,100-101", "0-101"], ["7", "102"], ["7", "102"]])
+    }
+
+    @Test func `Under load, narrow tiles keep to numbers`() {
+        #expect(values(of: [0, 1, 2], newest: 30, within: 7, rate: 100).texts == ["3", "31"])
+    }
+
+    @Test(arguments: [1.0, 100])
+    func `A text fits, and has the whole set or its size`(rate: Double) {
+        for pattern in 0..<128 {
+            let held = (0..<14).filter { pattern >> ($0 / 2) & 1 == 1 }
+            for columns in [3, 5, 7, 9, 15] {
+                let values = values(of: held, newest: 13, within: columns, rate: rate)
+                let named = values.texts[0].split(separator: ",").flatMap { word in
+                    let ends = word.split(separator: "-").compactMap { Int($0) }
+                    return Array(ends[0]...ends[ends.count - 1])
+                }
+                #expect(values.texts[0].count <= columns)
+                #expect(named == (values.areCounts ? [held.count] : held))
+            }
+        }
+    }
+}
