@@ -1,0 +1,34 @@
+"""The README's moving picture tells the story of its keys."""
+
+import itertools
+import re
+
+import browser
+from programs import ROOT
+
+SCENES = {
+    "grid": ["8 hops from n0", "All 25 nodes", "next: t"],
+    "heap": ["heap beats grid", "All 25 nodes", "next: p cuts"],
+    "cut": ["2 parts", "15 of 15", "p heals", "┗━"],
+    "agreement": ["all 25 agreed", "Repaired", "next: i"],
+    "batches": ["batches save messages", "[8]"],
+}
+
+
+def scene(screen):
+    text = browser.text(screen)
+    names = (name for name, words in SCENES.items() if all(word in text for word in words))
+    return next(names, None)
+
+
+def test_the_five_scenes_occur_in_order_each_for_two_seconds():
+    picture = (ROOT / "docs/pictures/opening.svg").read_text(encoding="utf-8")
+    seconds = float(re.search(r'dur="([0-9.]+)s"', picture)[1])
+    moments = [0.05 + half / 2 for half in range(int(2 * seconds))]
+    scenes = [scene(screen) for screen in browser.screens(picture, moments)]
+    lasting = [name for name, run in itertools.groupby(scenes) if name and len(list(run)) >= 4]
+
+    assert 25 <= seconds <= 35
+    assert lasting[:5] == list(SCENES)
+    # Some viewers show only the first frame, and others only the last.
+    assert scenes[0] == scenes[-1] == "grid"
