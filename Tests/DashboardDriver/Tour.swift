@@ -13,7 +13,7 @@ struct Tour {
     }
 
     private static let scenes = [
-        Scene(key: nil, title: "flood a grid", tenthsOfSecond: 60),
+        Scene(key: nil, title: "flood a grid", tenthsOfSecond: 70),
         Scene(key: "t", title: "switch to a heap", tenthsOfSecond: 55),
         Scene(key: "p", title: "cut it in two", tenthsOfSecond: 50),
         Scene(key: "p", title: "heal the cut", tenthsOfSecond: 60),
@@ -32,7 +32,7 @@ struct Tour {
         model = DashboardModel(
             run,
             Configuration().state(showing: run, size: (120, 38), glyphs: .braille, speed: .opening))
-        model.perform(.run(.play))
+        model.begin(with: .run(.play))
         model.state.notice = nil
 
         for (index, scene) in Self.scenes.enumerated() {

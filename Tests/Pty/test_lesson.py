@@ -67,7 +67,7 @@ def test_escape_returns_to_the_cluster_before_the_lesson(start_in_terminal):
 def test_a_lesson_from_the_shell_is_left_for_the_usual_cluster(lesson):
     session = lesson("ring")
     session.press(ESCAPE)
-    session.wait_for("Your turn: b broadcasts")
+    session.wait_for("Your turn: t turns the grid")
     assert "grid" in session.row(0)
 
 

@@ -17,7 +17,7 @@ def opening(start_in_terminal):
 
 def test_any_key_ends_it(opening):
     opening.press("b")
-    opening.wait_for("Your turn: b broadcasts")
+    opening.wait_for("Your turn: t turns the grid")
     opening.wait_for("25 nodes, 40 links")
     opening.assert_quits()
 

@@ -48,6 +48,8 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case repair = "R"
     /// The message that brought the value in focus across a healed cut.
     case crossing = "G"
+    /// The sender and the receiver of that message, if no line joins them.
+    case crossingEnd = "E"
     /// A batch with the value in focus.
     case batch = "B"
     /// A bar of a chart.

@@ -57,6 +57,7 @@ extension Theme {
         case .cut, .fail, .crashed: Appearance(.magenta, .bold)
         case .repair: Appearance(.yellow, .underline)
         case .crossing: Appearance(.yellow, .bold)
+        case .crossingEnd: Appearance(.yellow, [.reverse, .underline])
         case .value1: Appearance(nil, .bold)
         case .faintValue1: Appearance(nil, .dim)
         default: colored(style)
@@ -89,6 +90,7 @@ extension Theme {
         case .addedLink: Appearance(.yellow, .bold)
         case .repair: Appearance(.magenta)
         case .crossing: Appearance(.magenta, .bold)
+        case .crossingEnd: Appearance(.magenta, .reverse)
         case .bar: Appearance(.cyan)
         case .warning: Appearance(.yellow, .underline)
         case .selected: Appearance(nil, .reverse)
@@ -108,7 +110,7 @@ extension Theme {
         case .selected: [.reverse, .bold, .underline]
         case .holder: .reverse
         case .batch: [.reverse, .bold]
-        case .outdated: [.reverse, .underline]
+        case .outdated, .crossingEnd: [.reverse, .underline]
         // Digits show the arrival time.
         default: .reverse
         }

@@ -64,7 +64,7 @@ package struct ClusterGlyphs {
 
     /// Returns a batch in one cell of a label. A raised digit stands apart from the label's number.
     func singleCell(ofBatch size: Int) -> Unicode.Scalar {
-        glyphs == .braille && size < 10 ? GlyphSet.raisedDigits[size] : batch
+        glyphs == .braille && size < 10 ? GlyphSet.raisedDigits[size] : pick(batch, batch, "*")
     }
 
     /// Returns the character for the current glyph set.

@@ -53,10 +53,10 @@ extension ClusterPane {
 
         let size = ClusterGlyphs.batch(of: 3)
         var sample = size
-        if snapshot.overlay.base.hasMinorLinks, layout.size.columns <= 3 {
+        if snapshot.overlay.base.hasMinorLinks, layout.size.columns == 3 {
             sample += " \(ClusterGlyphs(glyphs).singleCell(ofBatch: 3))"
         } else if layout.size.rows == 1, !snapshot.ignoresLinks, !layout.isGrouped {
-            sample += " 3\(ClusterGlyphs(glyphs).arrows[0])"
+            sample = "3\(ClusterGlyphs(glyphs).arrows[0]) \(ClusterGlyphs(glyphs).batch)"
         }
         var batches = [" batch of 3", " batch"].map { StyledText.label(sample) + .faint($0) }
         let shortest = batches[1]
@@ -94,8 +94,9 @@ extension ClusterPane {
             let essentials = essentials(in: layout)
             let symbols = symbolsWithProtocol(in: layout)
             guard let first = essentials.first else {
-                // The heading of the scale matters more than these symbols.
-                let headed = line(of: symbols, after: scales.dropLast(2), within: columns)
+                // The heading of the scale matters more than these symbols, except for the repair.
+                let headed = line(
+                    of: symbols, after: scales.dropLast(crossing == nil ? 2 : 1), within: columns)
                 return headed.columns > 0 ? headed : scale
             }
             let room = columns - 2 - (scales.dropLast(2).last?.columns ?? 0)
@@ -155,7 +156,7 @@ extension ClusterPane {
         let copy = StyledText.sign(signs.hollowHead(.right), .value(number))
         let redundant = copy + .faint(" redundant")
         if !snapshot.blockedLinks.isEmpty {
-            let cut = StyledText("┃ \(signs.cut)", .cut) + .faint(" cut")
+            let cut = StyledText("━ \(signs.cut)", .cut) + .faint(" cut")
             return [.joining([cut, new + .faint(" new"), redundant]), cut]
         }
         guard followed == nil else {

@@ -171,7 +171,7 @@ extension ClusterPicture {
         guard messageAt[start.column - 1, start.row] < 0,
             messageAt[start.column + text.count, start.row] < 0,
             cells.allSatisfy({
-                isVacant($0) && canvas[$0].style != .crossing && wall?.cells[$0] == nil
+                isVacant($0) && wall?.cells[$0] == nil
             })
         else { return false }
 

@@ -62,7 +62,7 @@ extension ClusterPicture {
     mutating func markReceiver(of index: Int, with head: (Direction) -> Cell) {
         let message = messages[index]
         guard message.role != .redundant || message.number == pane.selectedMessage,
-            let port = port(of: message.destination), messageAt[port.cell] < 0
+            let port = port(of: message.destination), isVacant(port.cell)
         else { return }
         put(head(port.heading), at: port.cell, for: index)
     }

@@ -126,7 +126,8 @@ extension ClusterPicture {
         let ends = [first - 1, first + digits.count].map { Point(column: $0, row: near.row) }
         // Beside another number or a bare name, it would read as a part of that. A node with the
         // value in focus is filled.
-        let areNamesBare = layout.size.rows < 2 && !(isAlong && value == focusValue)
+        let areNamesBare =
+            layout.size.columns <= 3 || (layout.size.rows < 2 && !(isAlong && value == focusValue))
         let isApart = !ends.contains {
             isCovered($0) ? areNamesBare : ("0"..."9").contains(canvas[$0].glyph)
         }
@@ -161,6 +162,7 @@ extension ClusterPicture {
 
     func isVacant(_ cell: Point) -> Bool {
         messageAt[cell] < 0 && !isCovered(cell) && canvas.bounds.contains(cell)
+            && canvas[cell].style != .crossing
     }
 
     /// True if a message in `cell` would hide no bend, fork or arrowhead, and touch no other.

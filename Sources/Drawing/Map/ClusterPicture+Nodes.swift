@@ -90,7 +90,7 @@ extension ClusterPicture {
         let right = Point(column: area.endColumn, row: area.row)
         let above = Point(column: area.middle.column, row: area.row - 1)
         let cells = isCovered(left.moved(.left)) ? [above, left, right] : [left, above, right]
-        return cells.first { canvas.bounds.contains($0) && !isCovered($0) } ?? area.middle
+        return cells.first { canvas.bounds.contains($0) && !isCovered($0) } ?? left.moved(.right)
     }
 
     /// Returns the name of a node or, in small pictures, its number.

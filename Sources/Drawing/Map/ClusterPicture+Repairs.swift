@@ -21,33 +21,24 @@ extension ClusterPicture {
 
     /// Marks the nodes that a repair has reached, and draws the message that crossed the cut.
     mutating func drawRepairs() {
-        guard layout.size != .dot else { return drawCrossing() }
-
+        let hasRoom = layout.size != .dot && !layout.isGrouped
         for node in pane.arrivalMap?.repairedNodes ?? NodeSet()
-        where (node != pane.crossing?.node || layout.isGrouped)
-            && pane.focus?.holders.contains(node) == true
-        {
-            mark(node, style: .repair)
+        where hasRoom && node != pane.crossing?.node {
+            guard pane.focus?.holders.contains(node) == true, let port = port(of: node) else {
+                continue
+            }
+            canvas[port.cell] = Cell(glyph: glyphs.repair, style: .repair)
         }
         drawCrossing()
     }
 
-    private mutating func mark(_ node: NodeID, style: Style) {
-        let tile = layout.area(of: node.index)
-        let cell = port(of: node)?.cell ?? Point(column: tile.column - 1, row: tile.row)
-        canvas[cell] = Cell(glyph: glyphs.repair, style: style)
-    }
-
     private mutating func drawCrossing() {
-        guard let crossing = pane.crossing, let source = crossing.source, !layout.isGrouped,
-            !plan.input.isMoving
+        guard let crossing = pane.crossing, let source = crossing.source, !plan.input.isMoving
         else { return }
-        guard let route = crossingRoute(from: source, to: crossing.node) else {
-            for (node, word) in [(source, "from"), (crossing.node, "to")] {
-                if !annotate(node.index, with: "\(glyphs.repair)\(word)", style: .crossing) {
-                    mark(node, style: .crossing)
-                }
-            }
+        guard !layout.isGrouped, let route = crossingRoute(from: source, to: crossing.node) else {
+            crossingEnds = NodeSet([source, crossing.node])
+            annotate(source.index, with: "from", style: .crossing)
+            annotate(crossing.node.index, with: "to", style: .crossing)
             return
         }
 

@@ -23,6 +23,8 @@ struct ClusterPicture {
     private(set) var traffic: [Int]
     /// The index in `messages` of the message that is drawn in a cell; -1 for none.
     var messageAt: CellMap<Int32>
+    /// The two ends of the message that crossed a healed cut, if it has no line.
+    var crossingEnds = NodeSet()
 
     init(_ pane: ClusterPane, layout: ClusterLayout, columns: Int, rows: Int) {
         (self.pane, self.layout, snapshot) = (pane, layout, pane.snapshot)

@@ -65,9 +65,8 @@ package struct MembershipOverlay {
     ) {
         let status = statuses[node.index]
         let isProbing = probe.map { $0.source == node || $0.helpers.contains(node) } ?? false
-        let isTile = status == .alive && pane.scale == .colors
-        let style: Style =
-            isProbing && status == .alive ? .useful : isTile ? .tile : status.fillStyle
+        var style = isProbing && status == .alive ? .useful : status.fillStyle
+        if status == .alive, pane.scale == .colors { style = isProbing ? .holder : .tile }
         canvas.fill(area, with: Cell(glyph: " ", style: style))
         let word = isProbing && status == .alive ? "probing" : "\(status)"
         if area.rows > 1, word.columns <= area.columns {

@@ -31,8 +31,10 @@ struct NodeAppearance {
             self.age = age
             fillStyle = ArrivalMap.ground(age: age, picture.scale)
             if picture.scale != .colors { digit = GlyphSet.digits[age] }
-            // A tile has this mark beside it.
-            if picture.layout.size == .dot,
+            if picture.crossingEnds.contains(node) { fillStyle = .crossingEnd }
+            // Other tiles have this mark beside them.
+            let layout = picture.layout
+            if layout.size == .dot || (layout.isGrouped && layout.size.columns > 3),
                 picture.pane.arrivalMap?.repairedNodes.contains(node) == true
             {
                 sign = picture.glyphs.repair

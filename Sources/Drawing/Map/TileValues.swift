@@ -15,10 +15,9 @@ struct TileValues {
     /// known.
     init(_ snapshot: ClusterSnapshot, heldRanges: [HeldRange]?, columns: Int) {
         let workload = snapshot.scenario.workload
+        let isUnderLoad = !workload.isPaced && workload.rate > Self.maxOrderlyRate
         // Gaps that come and go would change the form from frame to frame.
-        let expectsGaps =
-            workload.isPaced
-            ? workload.rate > 0 && snapshot.sendsBatches : workload.rate > Self.maxOrderlyRate
+        let expectsGaps = isUnderLoad || (workload.rate > 0 && snapshot.sendsBatches)
         let digitCount = "\(snapshot.valueCount)".utf8.count
         // As in `0-12,15-19`.
         let hasRoomForGap = digitCount == 1 || columns >= 3 * digitCount + 4
@@ -27,7 +26,9 @@ struct TileValues {
             ? nil : Self.ranges(in: snapshot, heldRanges: heldRanges, columns: columns)
 
         areCounts = ranges == nil
-        texts = ranges ?? Self.counts(in: snapshot, columns: columns)
+        // Where single values can be followed, a bare 11 would read as value 11.
+        let unit = isUnderLoad || digitCount >= columns ? "" : "x"
+        texts = ranges ?? Self.counts(in: snapshot, columns: columns).map { $0 + unit }
     }
 
     /// Returns the ranges of each node; nil if some are unknown, or do not fit.

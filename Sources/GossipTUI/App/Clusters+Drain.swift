@@ -59,7 +59,8 @@ extension Clusters {
 }
 
 extension ClusterSnapshot {
-    fileprivate var isSpreading: Bool {
+    /// True if some value is on its way without needing a repair.
+    var isSpreading: Bool {
         valueStates.incomplete.contains { $0.state.isUnderWay && !$0.state.isStranded }
     }
 

@@ -142,7 +142,10 @@ extension DashboardModel {
                 for: Self.longNoticeDuration)
         }
         if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
-            readingEnd = clock.now + readingTime
+            // A value may have begun in this very frame. The nodes then agree only after it.
+            let isPostponed =
+                state.latestChange.healing != nil && clusters.first.snapshot(columns: 0).isSpreading
+            if !isPostponed { readingEnd = clock.now + readingTime }
             return
         }
         // Real nodes are never slower than their own time.

@@ -35,11 +35,16 @@ extension DashboardState {
             let interval = scenario.broadcastProtocol.batching.interval,
             interval < scenario.network.meanLatencies.lowerBound,
             let path = details.arrivals, path.value == shown.value,
-            let arrival = path.arrivals.dropFirst(scenario.nodeCount / 4).first,
-            snapshot.now < arrival.at + interval
+            let arrival = path.arrivals.dropFirst(scenario.nodeCount / 4).first
         else { return nil }
+
+        // The last batch should have left its node, and the first not yet have arrived.
+        let instant =
+            arrival.at
+            + .microseconds((interval + scenario.network.meanLatencies.lowerBound).microseconds / 2)
+        guard snapshot.now < instant else { return nil }
         return PlaybackStop(
-            instant: arrival.at + interval, readingTime: LatestChange.Demonstration.batchReadingTime
+            instant: instant, readingTime: LatestChange.Demonstration.batchReadingTime
         )
     }
 

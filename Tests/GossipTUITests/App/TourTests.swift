@@ -73,9 +73,23 @@ struct TourTests {
         for node in [try #require(crossing.source), crossing.node] {
             let surroundings = layout.area(of: node.index).inset(columns: -2, rows: -1)
             #expect(
-                map.cells(styled: .crossing).contains(where: surroundings.contains), "\(map.text)")
+                map.cells(styled: .crossing, .crossingEnd).contains(where: surroundings.contains),
+                "\(map.text)")
         }
         #expect(player.state.arrivalMaps[0]?.mark(at: crossing.node.index) == "++")
+    }
+
+    @Test func `A value that begins just before the rest postpones it`() throws {
+        var player = newcomer()
+        player.play(to: .zero + .seconds(1))
+        try finish("t", &player)
+        try finish("p", &player)
+        for milliseconds in stride(from: Int64(5_300), through: 5_500, by: 30) {
+            var healing = player
+            healing.play(to: .zero + .milliseconds(milliseconds))
+            try finish("p", &healing)
+            #expect(healing.state.snapshot.valueStates.incomplete.isEmpty, "\(milliseconds)")
+        }
     }
 
     @Test func `The wait for a repair passes quickly, unless the user has chosen the speed`() throws

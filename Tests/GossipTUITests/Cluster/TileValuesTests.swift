@@ -24,7 +24,7 @@ struct TileValuesTests {
         let texts = [20, 12, 3].map {
             values(of: [0, 1, 2, 5, 7, 100, 101], newest: 101, within: $0).texts
         }
-        #expect(texts == [["0-2,5,7,100-101", "0-101"], ["7", "102"], ["7", "102"]])
+        #expect(texts == [["0-2,5,7,100-101", "0-101"], ["7x", "102x"], ["7", "102"]])
     }
 
     @Test func `Under load, narrow tiles keep to numbers`() {
@@ -38,7 +38,7 @@ struct TileValuesTests {
             for columns in [3, 5, 7, 9, 15] {
                 let values = values(of: held, newest: 13, within: columns, rate: rate)
                 let named = values.texts[0].split(separator: ",").flatMap { word in
-                    let ends = word.split(separator: "-").compactMap { Int($0) }
+                    let ends = word.split(whereSeparator: "-x".contains).compactMap { Int($0) }
                     return Array(ends[0]...ends[ends.count - 1])
                 }
                 #expect(values.texts[0].count <= columns)

@@ -121,7 +121,7 @@ extension Footer {
         self.init(
             bindings: keys.naming(state.activeBindings), priorities: keys.actions,
             commandLine: state.popup == .commandLine ? state.commandLine : nil)
-        if commandLine?.offersUsualRace == true {
+        if commandLine?.offersUsualRace == true, !state.snapshot.ignoresLinks {
             let scenario = state.snapshot.scenario
             offeredRace = "\(scenario.overlay.title) against \(scenario.usualRival.title)"
         }

@@ -9,7 +9,7 @@ import Engine
 /// ```
 struct TimelineBar {
     private let state: DashboardState
-    /// The next key of the tour, or else the name of the line; empty on a narrow screen.
+    /// The word before the line; empty on a narrow screen.
     private let name: StyledText
     /// The first column of the line and its length.
     private let start: Int
@@ -18,14 +18,7 @@ struct TimelineBar {
 
     init(state: DashboardState, columns: Int) {
         self.state = state
-        let hint = state.nextTourStep.map { step in
-            StyledText("next: ", .partlyInformed)
-                + StyledText(state.keys.label(for: step.action), .key)
-                + StyledText(" \(step.words)  ", .partlyInformed)
-        }
-        // In the past, the words at the right end need more room.
-        let hasHint = columns >= (state.isPast ? 100 : 60)
-        name = (hasHint ? hint : nil) ?? (columns >= 60 ? .faint("timeline ") : .empty)
+        name = columns >= 60 ? .faint("timeline ") : .empty
         start = name.columns + 2
         let end = state.timeline.end.fineClock
         words =
@@ -43,10 +36,7 @@ struct TimelineBar {
 
     func draw(on canvas: inout Canvas, row: Int) {
         guard length > 0 else { return }
-        // A notice takes the place of the name.
-        if state.notice == nil, state.linkPrompt == nil {
-            canvas.write(name, column: 1, row: row, width: name.columns)
-        }
+        canvas.write(name, column: 1, row: row, width: name.columns)
         canvas[start - 1, row] = Cell(glyph: "◀", style: .frame)
         canvas[start + length, row] = Cell(glyph: "▶", style: .frame)
         let here = column(of: state.now)
@@ -66,6 +56,23 @@ struct TimelineBar {
         }
         canvas[start + here, row] = Cell(glyph: "┃", style: .metric)
         canvas.write(words, column: start + length + 2, row: row, width: words.columns)
+        drawHint(on: &canvas, row: row)
+    }
+
+    /// Names the next key of the tour. Like a notice, it covers the start of the line, so that the
+    /// line stays in its place.
+    private func drawHint(on canvas: inout Canvas, row: Int) {
+        guard let step = state.nextTourStep, !state.isPast, state.notice == nil,
+            state.linkPrompt == nil
+        else { return }
+
+        let hint =
+            StyledText("next: ", .partlyInformed)
+            + StyledText(state.keys.label(for: step.action), .key)
+            + StyledText(" \(step.words)  ", .partlyInformed)
+        if hint.columns < lineColumns {
+            canvas.write(hint, column: 1, row: row, width: hint.columns)
+        }
     }
 
     /// Returns the moment at a cell of the line; nil for any other cell.
