@@ -19,16 +19,23 @@ extension ClusterLayout {
         func width(of label: String) -> Int { max(size.columns, label.columns + padding) }
 
         /// Returns the forms, best first. `sizes` are those that a built-in topology could have.
-        static func all(sizes: [NodeSize], nodeCount: Int) -> [NodeForm] {
+        static func all(sizes: [NodeSize], graph: GraphPlacement.Key) -> [NodeForm] {
             let wide = CellBox.Size(columns: 5, rows: 2)
             let narrow = CellBox.Size(columns: 1, rows: 1)
             let (box, line) = (NodeSize(columns: 5, rows: 2), NodeSize(columns: 3, rows: 1))
-            let load = nodeCount > largestSmallCluster ? 0.35 : 0.5
+            let count = graph.nodeCount
+            let load = count > largestSmallCluster ? 0.35 : 0.5
+            // Few links find their way among more tiles.
+            let isSparse =
+                count < smallestSlowGraph
+                && graph.overlay.neighbors(nodeCount: count).joined().count <= 5 * count
             var forms = sizes.filter(\.hasValueSet).dropLast().map {
                 NodeForm(size: $0, labelColumns: $0.columns - 2, gap: wide, maxLoad: load)
             }
             forms += [
-                NodeForm(size: box, labelColumns: 15, padding: 2, gap: wide, maxLoad: 0.35),
+                NodeForm(
+                    size: box, labelColumns: 15, padding: 2, gap: wide,
+                    maxLoad: isSparse ? 0.45 : 0.35),
                 NodeForm(size: line, labelColumns: 15, padding: 2, gap: narrow, maxLoad: 0.3),
                 NodeForm(size: line, labelColumns: 10, padding: 2, gap: narrow, maxLoad: 0.3),
             ]

@@ -85,7 +85,7 @@ package struct ClusterLayout: Hashable, Sendable {
         }
         var layout: ClusterLayout?
         if key.overlay.outline == .free {
-            for form in NodeForm.all(sizes: sizes, nodeCount: key.nodeCount) where layout == nil {
+            for form in NodeForm.all(sizes: sizes, graph: key) where layout == nil {
                 layout = edited(Self.fitting(key, as: form, in: area), form: form)
             }
         } else if key.overlay.outline != .square || key.nodeCount <= Self.largestNamedGrid {
@@ -197,6 +197,9 @@ package struct ClusterLayout: Hashable, Sendable {
             column: positions[node].column - columns / 2,
             row: positions[node].row - size.rows / 2, columns: columns, rows: size.rows)
     }
+
+    /// True if the areas of nodes overlap, and are large enough to leave a margin around each tile.
+    var hasTileMargins: Bool { isGrouped && size.rows > 2 }
 
     /// Returns the free cells that links need around a node. Tall nodes need two rows. In a small
     /// cluster, value sets matter more than long links.

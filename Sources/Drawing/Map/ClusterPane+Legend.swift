@@ -22,7 +22,8 @@ extension ClusterPane {
             return arrivalMap.legendsAfterCut
         }
         guard form != .colors, layout.size != .dot else { return arrivalMap?.legends(form) ?? [] }
-        return layout.showsNumbers || layout.isGrouped ? [] : arrivalMap?.markLegends(form) ?? []
+        return layout.showsNumbers || (layout.isGrouped && !layout.hasTileMargins)
+            ? [] : arrivalMap?.markLegends(form) ?? []
     }
 
     /// Returns the longest of `symbols` that leaves room for one of `scales`, after the longest

@@ -70,7 +70,8 @@ extension ClusterPicture {
         for index in drawBatches(among: order, ranks: ranks) {
             let message = messages[index]
             let rank = ranks[index]
-            let isQuiet = isBusy && !rank.isProminent
+            let isIdleExchange = rank == .redundant && message.content.valueCount > 1
+            let isQuiet = (isBusy && !rank.isProminent) || isIdleExchange
             if plan.isIndirect(from: message.source, to: message.destination) {
                 let heads = Direction.all.map { self.look(of: message, rank, heading: $0) }
                 lightLabel(for: index, heads: heads, isQuiet: isQuiet)

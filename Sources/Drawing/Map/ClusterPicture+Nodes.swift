@@ -37,7 +37,8 @@ extension ClusterPicture {
     }
 
     private mutating func drawTile(of index: Int, values: String?, _ appearance: NodeAppearance) {
-        let area = layout.area(of: index)
+        let margin = layout.hasTileMargins ? 1 : 0
+        let area = layout.area(of: index).droppingRows(margin).inset(columns: margin)
         let isOnFill = appearance.isFilled && (!appearance.isPresumed || appearance.age != nil)
         let style = isOnFill ? appearance.fillStyle : appearance.textStyle
         canvas.fill(area, with: background(appearance))
@@ -51,7 +52,8 @@ extension ClusterPicture {
         if let values, snapshot.nodeStates[index] != .down {
             let text = values.isEmpty ? "\(glyphs.missingValue)" : values
             canvas.write(
-                text, column: area.column + (area.columns - text.columns) / 2, row: row + 1,
+                text, column: area.column + (area.columns - text.columns) / 2,
+                row: row + 1,
                 style: style)
         }
 
@@ -89,6 +91,8 @@ extension ClusterPicture {
         let left = Point(column: area.column - 1, row: area.row)
         let right = Point(column: area.endColumn, row: area.row)
         let above = Point(column: area.middle.column, row: area.row - 1)
+        if layout.hasTileMargins { return Point(column: area.endColumn - 1, row: above.row) }
+
         let cells = isCovered(left.moved(.left)) ? [above, left, right] : [left, above, right]
         return cells.first { canvas.bounds.contains($0) && !isCovered($0) } ?? left.moved(.right)
     }
@@ -112,7 +116,9 @@ extension ClusterPicture {
 
     /// Draws the arrival time outside the tile, where it is neither a name nor a value.
     private mutating func drawArrival(at index: Int) {
-        guard !layout.showsNumbers, let mark = pane.arrivalMap?.mark(at: index) else { return }
+        guard !layout.showsNumbers, !crossingEnds.contains(NodeID(index)),
+            let mark = pane.arrivalMap?.mark(at: index)
+        else { return }
         // A few colours are enough to tell late nodes apart.
         if scale == .digitsOnColors, pane.arrivalMap?.isLate(at: index) == true { return }
         annotate(index, with: mark, style: .faint)
@@ -122,6 +128,12 @@ extension ClusterPicture {
     @discardableResult
     mutating func annotate(_ index: Int, with text: String, style: Style) -> Bool {
         let tile = layout.area(of: index)
+        if layout.hasTileMargins {
+            canvas.write(
+                text, column: tile.column + 1, row: tile.row, style: style, width: tile.columns - 1)
+            return true
+        }
+
         let starts = [
             Point(
                 column: max(tile.middle.column + 1, tile.endColumn - text.columns),

@@ -76,6 +76,8 @@ extension ClusterPane {
     /// Returns the sets in the tiles of `layout`; nil if they show none.
     func tileValues(in layout: ClusterLayout) -> TileValues? {
         guard layout.hasRoomForValueSets, snapshot.answers == nil else { return nil }
-        return TileValues(snapshot, heldRanges: heldRanges, columns: layout.size.columns)
+        return TileValues(
+            snapshot, heldRanges: heldRanges,
+            columns: layout.size.columns - (layout.hasTileMargins ? 2 : 0))
     }
 }
