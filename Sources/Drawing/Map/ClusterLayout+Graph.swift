@@ -22,7 +22,8 @@ extension ClusterLayout {
         static func all(sizes: [NodeSize], graph: GraphPlacement.Key) -> [NodeForm] {
             let wide = CellBox.Size(columns: 5, rows: 2)
             let narrow = CellBox.Size(columns: 1, rows: 1)
-            let (box, line) = (NodeSize(columns: 5, rows: 2), NodeSize(columns: 3, rows: 1))
+            let box = NodeSize(columns: 5, rows: 2)
+            let line = NodeSize(columns: 3, rows: 1)
             let count = graph.nodeCount
             let load = count > largestSmallCluster ? 0.35 : 0.5
             // Few links find their way among more tiles.

@@ -16,9 +16,8 @@ package struct ClusterLayout: Hashable, Sendable {
         static func withValueSet(_ nameColumns: Int, nodeCount: Int, in area: Rect) -> [NodeSize] {
             // In a larger cluster, the links need the room for their batches.
             let isSmall = nodeCount <= largestSmallCluster
-            let usual =
-                isSmall
-                ? max(area.columns < 44 ? 9 : 11, area.columns / 6) : min(11, area.columns / 10)
+            let narrowest = area.columns < 44 ? 9 : 11
+            let usual = isSmall ? max(narrowest, area.columns / 6) : min(11, area.columns / 10)
             let padded = (nameColumns | 1) + 2
             let widths = [17, 13, 11, 9, 7, 5].filter { $0 > padded && $0 <= usual }
             return (widths + [padded, max(3, padded - 2)]).map {

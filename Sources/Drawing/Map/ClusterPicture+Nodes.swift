@@ -98,7 +98,7 @@ extension ClusterPicture {
     }
 
     /// Returns the name of a node or, in small pictures, its number.
-    func name(of node: NodeID, within columns: Int) -> String {
+    private func name(of node: NodeID, within columns: Int) -> String {
         guard layout.labels.isEmpty else { return layout.labels[node.index] }
         return columns == 2
             ? "\(snapshot.overlay.editNumber(of: node))"

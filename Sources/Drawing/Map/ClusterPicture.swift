@@ -34,11 +34,12 @@ struct ClusterPicture {
         isolatedNodes =
             wall == nil ? Self.isolatedNodes(in: pane.snapshot, layout, plan) : NodeSet()
         canvas = plan.canvas
-        messages = Self.visibleMessages(in: pane).filter {
-            [hidesEmpty = pane.snapshot.sendsBatches] in
-            !hidesEmpty || !$0.content.isEmptyBatch || $0.number == pane.selectedMessage
-        }
         sendsBatches = pane.snapshot.sendsBatches
+        var visible = Self.visibleMessages(in: pane)
+        if sendsBatches {
+            visible.removeAll { $0.content.isEmptyBatch && $0.number != pane.selectedMessage }
+        }
+        messages = visible
         messageAt = CellMap(-1, columns: columns, rows: rows)
         traffic = Array(repeating: 0, count: plan.links.count)
         for message in messages where message.fate != .cut && !sendsBatches {

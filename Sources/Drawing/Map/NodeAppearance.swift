@@ -24,6 +24,8 @@ struct NodeAppearance {
         let holds =
             picture.pane.focus.map { $0.holders.contains(node) }
             ?? snapshot.answers.map { $0.isCurrent(at: node) } ?? (snapshot.valueCount > 0)
+        let outage = snapshot.nodeStates[node.index].sign(in: picture.glyphs)
+        isFilled = holds && outage == nil
         isPresumed = picture.pane.focus?.presumedHolders.contains(node) ?? false
         if picture.scale == .colors { textStyle = .tile }
         lineStyle = holds ? .informed : .frame
@@ -41,14 +43,17 @@ struct NodeAppearance {
             }
         }
         if picture.pane.misbehaving.contains(node) {
-            (fillStyle, lineStyle, textStyle, age) = (.outdated, .fail, .fail, nil)
-            sign = picture.glyphs.mistake
+            fillStyle = .outdated
+            age = nil
+            markFault(with: picture.glyphs.mistake, style: .fail)
         }
-        if picture.isolatedNodes.contains(node) {
-            (lineStyle, textStyle, sign) = (.cut, .cut, picture.glyphs.cut)
-        }
-        let outage = snapshot.nodeStates[node.index].sign(in: picture.glyphs)
-        isFilled = holds && outage == nil
-        if let outage { (lineStyle, textStyle, sign) = (outage.style, outage.style, outage.glyph) }
+        if picture.isolatedNodes.contains(node) { markFault(with: picture.glyphs.cut, style: .cut) }
+        if let outage { markFault(with: outage.glyph, style: outage.style) }
+    }
+
+    private mutating func markFault(with sign: Unicode.Scalar, style: Style) {
+        self.sign = sign
+        lineStyle = style
+        textStyle = style
     }
 }

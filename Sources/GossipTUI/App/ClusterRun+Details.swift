@@ -86,8 +86,8 @@ extension ClusterRun {
     /// Returns the first arrival across the latest cut that has ended while the value spread; nil
     /// if there is none.
     func crossing(in path: ValueArrivals) -> ValueArrivals.Arrival? {
-        let span = path.acceptedAt...path.arrivals[path.arrivals.count - 1].at
-        guard let cut = history.run.faultLog.cuts.last(where: { span.contains($0.period.end) }),
+        let end = path.arrivals[path.arrivals.count - 1].at
+        guard let cut = history.run.faultLog.cuts.last(where: { $0.period.end <= end }),
             cut.period.end > path.acceptedAt
         else { return nil }
         return path.arrivals.first {

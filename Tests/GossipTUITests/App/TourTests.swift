@@ -100,7 +100,8 @@ struct TourTests {
         var patient = player
         patient.type("speed 0.25")
 
-        let (quick, slow) = (try finish("p", &player), try finish("p", &patient))
+        let quick = try finish("p", &player)
+        let slow = try finish("p", &patient)
         #expect(quick.contains(.hurrying) && !slow.contains(.hurrying))
         #expect(quick.count < slow.count && player.now == patient.now)
     }

@@ -57,7 +57,8 @@ struct RaceLayout {
     /// Returns the halves of `area`. On a narrow screen, a heap takes the columns for the names of
     /// its leaves from a grid, which can spare them.
     private static func duelFrames(of race: Race, in area: Rect) -> [Rect] {
-        let (heapColumns, gridColumns) = (46, 34)
+        let heapColumns = 46
+        let gridColumns = 34
         let overlays = race.scenarios.map(\.overlay)
         guard Set(overlays) == [.grid, .heap],
             (heapColumns + gridColumns..<2 * heapColumns).contains(area.columns)

@@ -21,11 +21,13 @@ struct TimelineBar {
         name = columns >= 60 ? .faint("timeline ") : .empty
         start = name.columns + 2
         let end = state.timeline.end.fineClock
+        let status: StyledText =
+            state.pacing == .waiting ? .label("the clock waits") : .faint("live")
         words =
             state.timeline.isLive
             // The header already shows the time. Repeating it here would only add output for the
             // terminal.
-            ? (state.pacing == .waiting ? .label("the clock waits") : .faint("live"))
+            ? status
             : .metric(state.now.fineClock) + .label(" of \(end)  ")
                 + .key(state.keys.label(for: .time(.goLive)), "back to now")
         length = max(0, columns - start - words.columns - 4)
