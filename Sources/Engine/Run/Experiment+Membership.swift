@@ -12,7 +12,9 @@ extension Experiment {
     /// The failure detector's traffic per node in an idle cluster.
     package var probeTraffic: ProbeTraffic {
         var quiet = scenario
-        (quiet.faults, quiet.nemesis) = ([], Nemesis())
+        quiet.faults = []
+        quiet.nemesis = Nemesis()
+        quiet.script = nil
         quiet = quiet.forMembership
         let length = scenario.membership.probeInterval * 30
         quiet.workload.timeLimit = length
@@ -35,7 +37,18 @@ extension Scenario {
         scenario.workload = Workload()
         scenario.workload.rate = 0
         scenario.workload.hasFinalReads = false
-        let last = faults.map { max($0.start, $0.end ?? .zero) }.max() ?? .zero
+        scenario.script = script?.compactMap { command in
+            switch command {
+            case .change(.network(var model)):
+                model.delivery = .ideal
+                return .change(.network(model))
+            case .change(.rate): return nil
+            default: return command
+            }
+        }
+
+        let lastFault = faults.map { max($0.start, $0.end ?? .zero) }.max() ?? .zero
+        let last = max(lastFault, script?.commands.last?.instant.sinceStart ?? .zero)
         // After a fault other than a crash, convergence may take a push/pull exchange or two
         // rejoins: at the first rejoin, a node may only learn that it must refute its death.
         let areCrashes = faults.allSatisfy { fault in

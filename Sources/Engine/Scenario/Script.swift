@@ -16,6 +16,17 @@ package struct Script: Hashable, Sendable {
         count < commands.count ? commands[count].instant : end
     }
 
+    /// The commands without their times.
+    package var liveCommands: [LiveCommand] { commands.map(\.command) }
+
+    /// Returns the script for a variant of the run, whose `text` stays that of the original.
+    func compactMap(_ transform: (LiveCommand) -> LiveCommand?) -> Script {
+        let changed = commands.compactMap { instant, command in
+            transform(command).map { (instant, $0) }
+        }
+        return Script(text, commands: changed, end: end)
+    }
+
     package static func == (left: Self, right: Self) -> Bool { left.text == right.text }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(text) }

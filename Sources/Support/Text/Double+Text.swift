@@ -1,10 +1,12 @@
 extension Double {
     /// Returns the number with exactly `digits` digits after the point, rounded; with `isGrouped`,
-    /// also with commas between thousands. It must be small enough for an `Int`.
+    /// also with commas between thousands. A number with too many digits gets an exponent.
     package func fixed(_ digits: Int, isGrouped: Bool = false) -> String {
         var scale = 1
         for _ in 0..<digits { scale *= 10 }
-        let scaled = Int((self * Double(scale)).rounded())
+        guard let scaled = Int(exactly: (self * Double(scale)).rounded()), scaled != .min else {
+            return significant()
+        }
         let (whole, rest) = abs(scaled).quotientAndRemainder(dividingBy: scale)
         let start = (scaled < 0 ? "-" : "") + (isGrouped ? whole.grouped : "\(whole)")
         return digits > 0 ? "\(start).\(String(scale + rest).dropFirst())" : start

@@ -17,7 +17,7 @@ extension ControlMessage {
     ///
     /// It has the paper's names of messages, and an incarnation number once that has been raised.
     var membershipSummary: String? {
-        SWIMNode.updates(in: self).map { updates in
+        SWIMNode.updates(in: self, nodeCount: Int(Int32.max)).map { updates in
             let words = updates.map {
                 "\($0.node) \($0.status)" + ($0.incarnation > 1 ? " #\($0.incarnation)" : "")
             }
@@ -35,12 +35,16 @@ extension ControlMessage {
 
 extension [MembershipUpdate] {
     /// Decodes updates from the numbers of a control message; nil if they are malformed.
-    init?(_ numbers: ArraySlice<Int>) {
+    init?(_ numbers: ArraySlice<Int>, nodeCount: Int) {
         guard numbers.count.isMultiple(of: 4) else { return nil }
         self = []
         reserveCapacity(numbers.count / 4)
         for index in stride(from: numbers.startIndex, to: numbers.endIndex, by: 4) {
-            guard let status = MemberStatus(rawValue: numbers[index]) else { return nil }
+            guard let status = MemberStatus(rawValue: numbers[index]),
+                (0..<nodeCount).contains(numbers[index + 1]),
+                (0..<Int.max).contains(numbers[index + 2]),
+                (0..<nodeCount).contains(numbers[index + 3])
+            else { return nil }
             append(
                 MembershipUpdate(
                     status: status, node: NodeID(numbers[index + 1]),

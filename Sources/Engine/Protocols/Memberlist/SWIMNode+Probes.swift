@@ -105,7 +105,7 @@ extension SWIMNode {
         _ controlMessage: ControlMessage, from source: NodeID, on host: inout some NodeHost
     ) {
         let numbers = controlMessage.numbers
-        guard let received = Self.updates(in: controlMessage) else { return }
+        guard let received = Self.updates(in: controlMessage, nodeCount: nodeCount) else { return }
         switch controlMessage.verb {
         case Verb.ping:
             send(Verb.ack, [numbers[0]], nextPiggyback(on: &host), size: 19, to: source, on: &host)
@@ -136,7 +136,7 @@ extension SWIMNode {
     }
 
     /// Returns the updates in a control message; nil if it is not a valid SWIM message.
-    static func updates(in controlMessage: ControlMessage) -> [MembershipUpdate]? {
+    static func updates(in controlMessage: ControlMessage, nodeCount: Int) -> [MembershipUpdate]? {
         let headCount: Int
         switch controlMessage.verb {
         case Verb.gossip, Verb.list, Verb.answer: headCount = 0
@@ -144,8 +144,12 @@ extension SWIMNode {
         case Verb.pingRequest: headCount = 2
         default: return nil
         }
-        return controlMessage.numbers.count < headCount
-            ? nil : [MembershipUpdate](controlMessage.numbers.dropFirst(headCount))
+        let numbers = controlMessage.numbers
+        guard numbers.count >= headCount else { return nil }
+        if controlMessage.verb == Verb.pingRequest, !(0..<nodeCount).contains(numbers[1]) {
+            return nil
+        }
+        return [MembershipUpdate](numbers.dropFirst(headCount), nodeCount: nodeCount)
     }
 
     mutating func receiveAck(to number: Int, on host: inout some NodeHost) {

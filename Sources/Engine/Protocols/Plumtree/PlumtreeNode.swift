@@ -14,6 +14,7 @@
 /// moves a tree to faster links.
 struct PlumtreeNode: DisseminationStrategy {
     private let id: NodeID
+    private let nodeCount: Int
     private let graftTimeout: TimeSpan
     /// The neighbours that get only announcements of values, by the root of their tree.
     private var lazyPeers: [NodeID: NodeSet] = [:]
@@ -61,6 +62,7 @@ struct PlumtreeNode: DisseminationStrategy {
         random: inout RandomStream
     ) {
         self.id = id
+        self.nodeCount = nodeCount
         graftTimeout = broadcastProtocol.rule.graftTimeout ?? .zero
     }
 
@@ -113,6 +115,9 @@ struct PlumtreeNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
+        // After a change of protocol, the numbers of a message may mean something else.
+        guard controlMessage.numbers.allSatisfy((0..<nodeCount).contains) else { return }
+
         let roots = controlMessage.numbers.map { NodeID($0) }
         let named = zip(controlMessage.named, roots.dropFirst(values.count))
         switch controlMessage.verb {
