@@ -75,3 +75,25 @@ def test_a_generator_follows_the_seed():
     one, again, other = (report("scale-free:2", "--seed", seed) for seed in "112")
     assert one == again
     assert one["mean-hops"] != other["mean-hops"]
+
+
+@pytest.mark.parametrize("children", [1, 5, 10, 24, 1000])
+def test_a_tree_has_any_number_of_children(children):
+    links = "".join(f"n{(node - 1) // children} n{node}\n" for node in range(1, 25))
+    pathlib.Path("links.txt").write_text(links)
+    reports = [
+        output("run", name, "--time-limit", "1", "--format", "json")
+        for name in ("links.txt", f"tree{children}", f"tree:{children}")]
+    assert len({json.loads(report)["digest"] for report in reports}) == 1
+
+
+def test_a_file_with_the_name_of_such_a_tree_is_still_read():
+    pathlib.Path("tree10").write_text("a b\nb c\n")
+    assert "nodes        3\n" in output("topology", "tree10")
+
+
+@pytest.mark.parametrize("separator", [" ", "\t", ","])
+def test_a_second_table_is_refused(separator):
+    text = "Routers: ( 3 )\n0|15|40|1\n1|52|71|2\n2|88|19|1\n\nLinks: ( 2 )\n0|0|1|4.5\n1|1|2|6.1\n"
+    pathlib.Path("tables.txt").write_text(text.replace("|", separator))
+    refusal("topology", "tables.txt", says=["tables.txt:6: a second table"])

@@ -11,7 +11,8 @@ extension Overlay {
     package func halves(nodeCount: Int) -> (NodeSet, NodeSet) {
         let first: NodeSet
         switch outline {
-        case _ where !Self.all.contains(self) && fixedNodeCount ?? nodeCount == nodeCount:
+        case _
+        where !Self.all.contains(self) && !isTree && fixedNodeCount ?? nodeCount == nodeCount:
             let sides = LayoutGraph(graph(nodeCount: nodeCount)).bisection()
             first = NodeSet(sides.indices.filter { !sides[$0] }.map(NodeID.init))
         case .square where nodeCount > Self.gridSide(nodeCount: nodeCount):

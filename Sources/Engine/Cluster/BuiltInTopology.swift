@@ -43,7 +43,20 @@ extension Overlay {
     /// hyphens.
     package static func named(_ name: some StringProtocol) -> Overlay? {
         let key = name.nameKey
-        return all.first { $0.name == key } ?? synonyms[key] ?? (try? generated(String(name)))
+        return all.first { $0.name == key } ?? synonyms[key] ?? tree(named: key)
+            ?? (try? generated(String(name)))
+    }
+
+    /// The possible numbers of children per node in a tree.
+    package static let treeArities = 1...999_999
+
+    /// Returns the tree that a name such as `tree10` or `tree:10` stands for; nil for other names.
+    private static func tree(named key: String) -> Overlay? {
+        let digits = key.dropFirst(key.hasPrefix("tree:") ? "tree:".count : "tree".count)
+        guard key.hasPrefix("tree"), digits.allSatisfy(\.isNumber), let arity = Int(digits),
+            treeArities.contains(arity)
+        else { return nil }
+        return tree(arity: arity)
     }
 
     /// Other names, by their `nameKey`.
@@ -78,14 +91,16 @@ extension Overlay {
         nodeCount > nodeCounts.upperBound && self == .total
     }
 
-    package static let tree2 = tree("tree2", arity: 2)
-    package static let tree3 = tree("tree3", arity: 3)
-    package static let tree4 = tree("tree4", arity: 4)
+    package static let tree2 = tree(arity: 2)
+    package static let tree3 = tree(arity: 3)
+    package static let tree4 = tree(arity: 4)
 
     /// Returns a tree in heap order.
-    private static func tree(_ name: String, arity: Int) -> Overlay {
-        Overlay(name, drawnAs: .tree(arity)) { index, _ in
-            (index == 0 ? [] : [(index - 1) / arity]) + (1...arity).map { arity * index + $0 }
+    private static func tree(arity: Int) -> Overlay {
+        Overlay("tree\(arity)", drawnAs: arity == 1 ? .line : .tree(arity)) { index, nodeCount in
+            let parent = index == 0 ? [] : [(index - 1) / arity]
+            let firstChild = arity * index + 1
+            return parent + (firstChild..<firstChild + arity).clamped(to: 0..<nodeCount)
         }
     }
 

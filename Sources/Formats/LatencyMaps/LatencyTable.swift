@@ -47,13 +47,17 @@ struct LatencyTable {
 
     /// Moves the columns that a header calls source and target to the front, in this order.
     private static func withPairsFirst(_ rows: [LatencyTableRow]) -> [LatencyTableRow] {
-        guard let start = rows.firstIndex(where: \.hasLatency), start > 0,
-            case let header = TableRow(fields: rows[start - 1].cells.map { String($0) }, line: 0),
-            let (source, target) = header.linkColumns, max(source, target) > 1,
+        let linkColumns = { (row: LatencyTableRow) in
+            TableRow(fields: row.cells.map { String($0) }, line: row.line).linkColumns
+        }
+        guard let start = rows.firstIndex(where: \.hasLatency),
+            let header = rows[..<start].lastIndex(where: { linkColumns($0) != nil }),
+            let (source, target) = linkColumns(rows[header]), (source, target) != (0, 1),
             rows[start...].allSatisfy({ $0.cells.count > max(source, target) }),
             rows[start].cells[source].isName, rows[start].cells[target].isName
         else { return rows }
-        return rows[(start - 1)...].map { row in
+        return rows[header...].map { row in
+            guard row.cells.count > max(source, target) else { return row }
             let others = row.cells.indices.filter { $0 != source && $0 != target }
             return LatencyTableRow(
                 cells: ([source, target] + others).map { row.cells[$0] }, line: row.line)

@@ -16,6 +16,7 @@ extension Overlay {
     /// The forms of a topology, for the help.
     package static let help = """
         \(builtInNames.joined(separator: ", "))
+        A tree may have any number of children per node, as in tree10.
         Generated: torus, grid3d, hypercube, imperfect-grid, random-regular:4, small-world:4:0.1, \
         scale-free:2, geometric:0.25, torus3d, honeycomb, imperfect-line, imperfect-grid3d, \
         imperfect-honeycomb
@@ -47,14 +48,19 @@ extension Overlay {
     ///
     /// Throws a `GraphFileError` for a mistake in the file, and otherwise a `ValidationError`.
     static func read(_ text: String, format: GraphFormat? = nil) throws -> Overlay {
-        if let overlay = named(text) { return overlay }
+        if let overlay = named(text), !overlay.isCustomTree { return overlay }
         let text = text.hasPrefix("%") ? text.percentDecoded : text
         if !text.hasPrefix(InlineGraph.prefix) {
             if text == "-" || FileScope.current.contains(text) { return try file(text, format) }
-            if !isName(text) { return try editedFile(text, format) }
+            let stem = String(text.prefix { $0 != "+" && $0 != "~" })
+            let isShadowed = named(stem)?.isCustomTree == true && FileScope.current.contains(stem)
+            if !isName(text) || isShadowed { return try editedFile(text, format) }
         }
         return try parse(text)
     }
+
+    /// True for a tree outside the menu. A file with its name takes precedence over it.
+    private var isCustomTree: Bool { isTree && !Self.all.contains(self) }
 
     /// Returns the topology that `text` describes without a file.
     static func parse(_ text: String) throws -> Overlay {
@@ -68,6 +74,7 @@ extension Overlay {
                 ? InlineGraph.overlay(in: stem) : named(stem) ?? generated(String(stem))
         } catch let failure as GraphGenerator.Failure {
             let name = stem.prefix { $0 != ":" }
+            if name == "tree" { throw unknown(text) }
             throw ValidationError(
                 GraphGenerator.named(name) == nil ? "\(name) has no parameters" : "\(failure)")
         }
@@ -93,6 +100,10 @@ extension Overlay {
     }
 
     private static func unknown(_ text: String) -> ValidationError {
+        if text.wholeMatch(of: #/tree(:.*|\d+|N)/#) != nil {
+            return ValidationError(
+                "a tree has 1 to \(treeArities.upperBound) children per node, as in tree10")
+        }
         let names = builtInNames + generatorNames
         return ValidationError(
             "it must be one of \(names.joined(separator: ", ")), or a file with a graph"

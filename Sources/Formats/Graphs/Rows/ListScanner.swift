@@ -39,6 +39,8 @@ struct ListScanner {
                 || next == "%" && position == lineStart && peek(1) != "{"
             {
                 while peek() != "\n" { position += 1 }
+            } else if let end = endOfGoType {
+                position = end
             } else {
                 tokens.append(readToken())
             }
@@ -91,6 +93,16 @@ struct ListScanner {
                 .map { (.sign, $0) }
         default: return nil
         }
+    }
+
+    /// The offset of the brace after a type such as `map[string][]string`; nil if none begins here.
+    private var endOfGoType: Int? {
+        guard peek() == "m" || peek() == "[" else { return nil }
+        let rest = bytes[position...].prefix(GraphBuilder.maximumNameLength)
+        guard rest.starts(with: "map[".utf8) || rest.starts(with: "[]".utf8) else { return nil }
+
+        let end = rest.firstIndex { $0 < 0x20 || ",:{".utf8.contains($0) }
+        return end.flatMap { bytes[$0].ascii == "{" ? $0 : nil }
     }
 
     /// The offset of the parenthesis that closes this one, if only words are between them.

@@ -91,11 +91,14 @@ struct NodeSection {
 
     /// Returns true if `row` is a title such as `Links: ( 2 )` below a row of numbers.
     static func beginsTable(_ row: TableRow, after previous: TableRow) -> Bool {
-        guard !row[0].looksLikeNumber, row.fields.count > 1, previous.fields.count > 1,
-            previous[0].looksLikeNumber, row.fields.joined().contains(where: ":(=".contains)
-        else { return false }
+        guard !row[0].looksLikeNumber, previous.fields.count > 1, previous[0].looksLikeNumber else {
+            return false
+        }
+        // Among rows with tabs or commas, the whole title is one field.
+        let words = row.fields.flatMap { $0.split(separator: " ") }
+        guard words.count > 1, words.joined().contains(where: ":(=".contains) else { return false }
         return ["links", "edges", "arcs", "nodes", "vertices"].contains(
-            row[0].prefix(20).lowercased().filter(\.isLetter))
+            words[0].prefix(20).lowercased().filter(\.isLetter))
     }
 
     /// Returns the number of first rows that are single names, or are numbered consecutively.
