@@ -67,6 +67,8 @@ public struct ValueSet: Hashable, Sendable, Sequence {
     @inline(__always)
     public mutating func insert(_ value: ValueID) -> Bool { bits.insert(value.index) }
 
+    mutating func remove(_ value: ValueID) { bits.remove(value.index) }
+
     /// Returns the values that are in this set but not in `other`. O(highest value / 64).
     public func subtracting(_ other: ValueSet) -> ValueSet {
         ValueSet(bits.combined(other.bits) { $0 & ~$1 })

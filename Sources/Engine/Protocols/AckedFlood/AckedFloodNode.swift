@@ -12,15 +12,6 @@ struct AckedFloodNode: DisseminationStrategy {
         static let ack = MessageVerb("ack", .control)
     }
 
-    /// The values that one neighbour has not acknowledged.
-    private struct Outbox: Sendable {
-        let peer: NodeID
-        /// The values that were never sent.
-        var fresh: [ValueID] = []
-        /// The others, each with the time at which it was last sent; oldest first.
-        var sent: [(value: ValueID, at: Instant)] = []
-    }
-
     private static let retryTimer = firstStrategyTimer
 
     private var retryInterval: TimeSpan
@@ -41,16 +32,16 @@ struct AckedFloodNode: DisseminationStrategy {
 
     static let dependsOnBatching = true
 
-    var unsent: [ValueID] { Array(ValueSet(outboxes.flatMap { $0.fresh + $0.sent.map(\.value) })) }
+    var unsent: [ValueID] { Array(ValueSet(outboxes.flatMap { $0.fresh + $0.unacknowledged })) }
 
-    var estimatedBytes: Int { outboxes.reduce(0) { $0 + 64 + $1.sent.bufferBytes } }
+    var estimatedBytes: Int { outboxes.reduce(0) { $0 + $1.estimatedBytes } }
 
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
         let retry = AwaitedEvent(noun: "a retry", isRepair: true)
         return outboxes.flatMap {
             [
                 PlannedSend($0.fresh, to: $0.peer, awaiting: event),
-                PlannedSend($0.sent.map(\.value), to: $0.peer, awaiting: retry),
+                PlannedSend($0.unacknowledged, to: $0.peer, awaiting: retry),
             ]
         }
     }
@@ -99,8 +90,7 @@ struct AckedFloodNode: DisseminationStrategy {
         if controlMessage.verb != Verb.ack.name {
             host.send(Message.Content(Verb.ack, naming: values), to: source)
         } else if let index = outboxIndices[source] {
-            let acknowledged = ValueSet(controlMessage.named)
-            outboxes[index].sent.removeAll { acknowledged.contains($0.value) }
+            outboxes[index].acknowledge(controlMessage.named)
         }
     }
 
@@ -120,22 +110,22 @@ struct AckedFloodNode: DisseminationStrategy {
         // The timers of a real node fire a little late, by varying amounts.
         let slack = batching.interval.map { min($0 / 10, host.headStart) } ?? .zero
         for index in outboxes.indices {
-            let (peer, fresh) = (outboxes[index].peer, outboxes[index].fresh)
-            let overdue = outboxes[index].sent.prefix { $0.at + retryInterval <= now + slack }.map(
-                \.value)
+            let fresh = outboxes[index].fresh
+            let overdue = outboxes[index].takeValues(sentUpTo: now + slack - retryInterval)
             let values = overdue + fresh
             guard !values.isEmpty || alwaysServed.contains(index) else { continue }
-            outboxes[index].fresh = []
-            outboxes[index].sent.removeFirst(overdue.count)
-            outboxes[index].sent += values.map { ($0, now) }
+
+            outboxes[index].recordSending(of: values, at: now)
             for batch in batching == .eager ? values.map({ [$0] }) : [values] {
-                let verb = batch.last.map(fresh.contains) == false ? Verb.retry : Verb.forward
-                host.send(Message.Content(verb, payload: .batch(batch)), to: peer)
+                // Fresh values come last.
+                let hasOnlyRetries = batch.last.map { !fresh.contains($0) } ?? false
+                let verb = hasOnlyRetries ? Verb.retry : Verb.forward
+                host.send(Message.Content(verb, payload: .batch(batch)), to: outboxes[index].peer)
             }
         }
         hasFreshValues = false
         guard batching == .eager, !isTimerSet,
-            let oldest = outboxes.compactMap(\.sent.first?.at).min()
+            let oldest = outboxes.compactMap(\.oldestSending).min()
         else { return }
         host.set(Self.retryTimer, at: oldest + retryInterval)
         isTimerSet = true
@@ -158,4 +148,11 @@ extension DisseminationRule {
                 ],
                 strategyType: { _ in AckedFloodNode.self })
         ])
+}
+
+extension BroadcastProtocol {
+    /// The time between retries if each value is retried in a message of its own; otherwise nil.
+    package var singleRetryInterval: TimeSpan? {
+        batching == .eager ? rule[DisseminationRule.retryInterval] : nil
+    }
 }

@@ -1,0 +1,50 @@
+/// The values that one neighbour of an `AckedFloodNode` has not acknowledged.
+struct Outbox: Sendable {
+    let peer: NodeID
+    /// The values that were never sent.
+    var fresh: [ValueID] = []
+    /// The sent values with the times of their latest sending, oldest first. An acknowledged value
+    /// stays until it reaches the front, so that an acknowledgement needs no search.
+    private var queue: ArraySlice<(value: ValueID, sentAt: Instant)> = []
+    private var acknowledged = ValueSet()
+
+    init(peer: NodeID) { self.peer = peer }
+
+    /// The sent values that await an acknowledgement, oldest first. O(queue).
+    var unacknowledged: [ValueID] { queue.map(\.value).filter { !acknowledged.contains($0) } }
+
+    /// The time at which the first of those values was sent; nil if there is none.
+    var oldestSending: Instant? { queue.first?.sentAt }
+
+    var estimatedBytes: Int { 64 + 16 * queue.capacity + acknowledged.bufferBytes }
+
+    /// Records that `values`, among them all fresh values, are sent now.
+    mutating func recordSending(of values: [ValueID], at now: Instant) {
+        fresh = []
+        for value in values {
+            queue.append((value, now))
+            // An earlier acknowledgement was for a message from before a restart.
+            acknowledged.remove(value)
+        }
+    }
+
+    /// Records an acknowledgement. Amortized O(1) per value.
+    mutating func acknowledge(_ values: [ValueID]) {
+        for value in values { _ = acknowledged.insert(value) }
+        dropAcknowledged()
+    }
+
+    /// Removes and returns the values that were sent at `limit` or before, to send them again.
+    mutating func takeValues(sentUpTo limit: Instant) -> [ValueID] {
+        var values: [ValueID] = []
+        while let first = queue.first, first.sentAt <= limit {
+            values.append(queue.removeFirst().value)
+            dropAcknowledged()
+        }
+        return values
+    }
+
+    private mutating func dropAcknowledged() {
+        while let first = queue.first, acknowledged.contains(first.value) { queue.removeFirst() }
+    }
+}
