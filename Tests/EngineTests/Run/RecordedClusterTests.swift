@@ -30,6 +30,17 @@ struct RecordedClusterTests {
         return recording
     }()
 
+    @Test func `A recording that outlasts its run is played to its end`() {
+        var recording = Recording(
+            scenario: Self.scenario, names: NodeNames(), hasTopology: true, hasValues: true)
+        recording.add(
+            [RecordedEvent(.entered(.finished), at: .zero + .seconds(1))],
+            until: .zero + .seconds(5))
+        var history = RunHistory(recording)
+        history.advance(to: recording.end)
+        #expect(history.isLive)
+    }
+
     @Test func everyMomentLooksLikeTheSimulation() {
         var history = RunHistory(Self.recording)
         var random = RandomStream(seed: 3, purpose: .workload)

@@ -70,6 +70,8 @@ struct RecordedCluster: WatchedCluster {
     mutating func run(until instant: Instant) {
         while step(until: instant) {}
         now = max(now, min(instant, recording.end))
+        // The recording may go on for a moment after the event that ends the run.
+        if phase == .finished && nextInstant == nil { now = max(now, recording.end) }
         if recording.isClosed && now == recording.end && nextInstant == nil { phase = .finished }
     }
 

@@ -136,7 +136,8 @@ package final class BackgroundTest: Sendable {
                 }
                 entries.news.events += events
                 entries.news.mistakes = run.record.mistakes
-                entries.news.now = max(entries.news.now, now)
+                // The diagnosis after the last event is no part of the run.
+                entries.news.now = max(entries.news.now, run.state == .over ? run.record.end : now)
                 (entries.news.faults, entries.news.isHealable) = (faults, isHealable)
                 entries.news.store = run.store.path
                 entries.news.realTimeReason = obstacle
