@@ -12,7 +12,9 @@ package enum ValueState: Hashable, Sendable {
     case diedOut(isCutOff: Bool)
     /// No node will send it again, after a message was dropped or a node crashed.
     case lost(DropReason)
-    /// The nodes' plans cannot be seen: they are real programs, or a protocol file with timers.
+    /// Its holders and the other nodes have declared each other dead, and no longer make contact.
+    case splitBrain
+    /// Its fate cannot be foreseen, as with real programs, or a protocol file with timers.
     case unknown
 
     package enum Obstacle: Hashable, Sendable {
@@ -24,7 +26,7 @@ package enum ValueState: Hashable, Sendable {
     /// True if it reaches no further node without a new command or fault.
     package var hasStopped: Bool {
         switch self {
-        case .diedOut, .lost: true
+        case .diedOut, .lost, .splitBrain: true
         case .complete, .inFlight, .waiting, .blocked, .unknown: false
         }
     }
@@ -40,7 +42,7 @@ package enum ValueState: Hashable, Sendable {
     package var isStranded: Bool {
         switch self {
         case .waiting(let event): event.isRepair
-        case .blocked, .diedOut, .lost: true
+        case .blocked, .diedOut, .lost, .splitBrain: true
         case .complete, .inFlight, .unknown: false
         }
     }
@@ -60,6 +62,7 @@ package enum ValueState: Hashable, Sendable {
         case .lost(.cut): "\(were) lost at a cut"
         case .lost(.lost): "\(were) lost with a message"
         case .lost(.down): "\(were) lost in a crash"
+        case .splitBrain: "will not arrive, because the sides consider each other dead"
         case .unknown: "\(have) not reached all nodes"
         }
     }

@@ -8,6 +8,7 @@ package struct AwaitedEvent: Hashable, Sendable {
     package static let batch = AwaitedEvent(noun: "a batch")
     package static let round = AwaitedEvent(noun: "the next round")
     package static let validation = AwaitedEvent(noun: "validation")
+    package static let rejoin = AwaitedEvent(noun: "a rejoin", isRepair: true)
     package static let antiEntropy = AwaitedEvent(noun: "anti-entropy", isRepair: true)
 }
 
@@ -17,6 +18,8 @@ struct PlannedSend: Sendable {
     /// The only node that can learn them this way; nil if there are several.
     let receiver: NodeID?
     let event: AwaitedEvent
+    /// The peers that are left out as things stand, although that may change before the event.
+    var skippedPeers: [NodeID] = []
 
     init(_ values: [ValueID], to receiver: NodeID? = nil, awaiting event: AwaitedEvent) {
         self.values = values

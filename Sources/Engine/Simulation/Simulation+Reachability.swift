@@ -130,17 +130,27 @@ extension Simulation {
         let (pushes, pulls) = (
             mode != .pull || !spreading.rule.sendsNothing, mode != .push && spreading.repairsLosses
         )
+        return hasContact(across: holders) { isHolder, hasReply in
+            isHolder ? pushes : pulls && hasReply
+        }
+    }
+
+    /// Returns true if some node can contact a peer, where just one of the two is among `holders`,
+    /// and `delivers` is true. That closure learns whether the first node is the holder, and
+    /// whether the peer can reply. O(links).
+    func hasContact(
+        across holders: NodeSet, where delivers: (_ isHolder: Bool, _ hasReply: Bool) -> Bool
+    ) -> Bool {
         let running = (0..<scenario.nodeCount).map(NodeID.init).filter { !outages.isStopped($0) }
         guard !running.allSatisfy(holders.contains) else { return false }
+
         return running.contains { node in
-            holders.contains(node)
-                ? pushes
-                    && hasPeer(node) { !holders.contains($0) && !network.isCut(from: node, to: $0) }
-                : pulls
-                    && hasPeer(node) {
-                        holders.contains($0) && !network.isCut(from: node, to: $0)
-                            && !network.isCut(from: $0, to: node)
-                    }
+            let isHolder = holders.contains(node)
+            return delivers(isHolder, true)
+                && hasPeer(node) { peer in
+                    holders.contains(peer) != isHolder && !network.isCut(from: node, to: peer)
+                        && delivers(isHolder, !network.isCut(from: peer, to: node))
+                }
         }
     }
 }

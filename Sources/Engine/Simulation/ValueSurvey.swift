@@ -10,8 +10,9 @@ final class ValueSurvey {
     private var entries: [ValueStates.Entry]
     /// True if something that cannot be looked into may still send any value.
     private var isOpaque: Bool
-    /// The groups of live nodes between which no message passes.
-    private lazy var parts: [NodeSet] = simulation.liveParts().map { NodeSet($0) }
+    /// The values that a node will send only if it changes its peers in time.
+    private var uncertain = ValueSet()
+    private let reach: ValueReach
 
     /// Returns the states of the `incomplete` values, which are ascending. `inFlight` may be a
     /// sample.
@@ -32,7 +33,7 @@ final class ValueSurvey {
         }
         var states = ValueStates(survey.entries, acceptedCount: acceptedCount)
         if !cluster.simulation.faults.isEmpty, survey.activeObstacle != nil {
-            states.parts = survey.parts
+            states.parts = survey.reach.closedParts
             states.obstacles = states.parts.compactMap(survey.obstacle(before:))
         }
         return states
@@ -41,6 +42,7 @@ final class ValueSurvey {
     private init(_ incomplete: [ValueSpread], in cluster: SimulatedCluster) {
         simulation = cluster.simulation
         nodes = cluster.nodes.all
+        reach = ValueReach(in: cluster)
         spreading = simulation.current.broadcastProtocol
         entries = incomplete.map { ValueStates.Entry($0.value, holders: $0.holders) }
         // A paused node may still run an earlier protocol, and a restarted node has yet to start.
@@ -59,7 +61,7 @@ final class ValueSurvey {
             case .inFlight: 4
             case .waiting(let event): event.isRepair ? 2 : 3
             case .blocked: 1
-            case .complete, .diedOut, .lost, .unknown: 0
+            case .complete, .diedOut, .lost, .splitBrain, .unknown: 0
             }
         }
         if rank(state) > rank(entries[index].state) { entries[index].state = state }
@@ -105,16 +107,44 @@ final class ValueSurvey {
         let isFile = spreading.traits.file != nil
         for (node, nodeState) in zip(nodes, simulation.outages.states) where nodeState != .down {
             if isFile && node.maySendLater { isOpaque = true }
-            for plan in node.plannedSends {
-                let obstacle =
-                    nodeState == .paused
-                    ? .pause : obstacle(from: node.id, to: plan.receiver ?? node.id)
-                for index in plan.values.compactMap(entries.index(of:))
-                where plan.receiver.map(entries[index].holders.contains) != true {
-                    raise(index, to: obstacle.map { .blocked(by: $0) } ?? .waiting(for: plan.event))
+            for plan in node.plannedSends where !plan.values.isEmpty {
+                add(plan, of: node.id, isPaused: nodeState == .paused)
+            }
+        }
+    }
+
+    private func add(_ plan: PlannedSend, of node: NodeID, isPaused: Bool) {
+        let receivers = receivers(of: plan, at: node)
+        let waiting = ValueState.waiting(for: plan.event)
+
+        for index in plan.values.compactMap(entries.index(of:))
+        where entries[index].state != .inFlight && entries[index].state != waiting {
+            guard let receivers else {
+                raise(index, to: isPaused ? .blocked(by: .pause) : waiting)
+                continue
+            }
+            for receiver in receivers where !entries[index].holders.contains(receiver) {
+                if let obstacle = isPaused ? .pause : obstacle(from: node, to: receiver) {
+                    raise(index, to: .blocked(by: obstacle))
+                } else if plan.skippedPeers.contains(receiver) {
+                    _ = uncertain.insert(entries[index].value)
+                } else {
+                    raise(index, to: waiting)
+                    break
                 }
             }
         }
+    }
+
+    /// Returns the nodes to which a plan may lead; nil for any node.
+    private func receivers(of plan: PlannedSend, at node: NodeID) -> [NodeID]? {
+        if let receiver = plan.receiver { return [receiver] }
+        // A value under validation is forwarded and gossiped later, to peers that are not known
+        // yet.
+        guard spreading.routing == .given, plan.event != .validation,
+            !simulation.current.overlay.isImplicit(nodeCount: nodes.count)
+        else { return nil }
+        return simulation.links.neighbors(of: node) + plan.skippedPeers
     }
 
     // MARK: Conclusions
@@ -125,17 +155,14 @@ final class ValueSurvey {
     ) -> ValueState {
         if evidence == .inFlight { return evidence }
         let others = spread.holders.complement(nodeCount: nodes.count)
-        if evidence.isUnderWay || (spreading.repairsLosses && !spread.holders.isEmpty) {
-            let isReachable = parts.contains {
-                !$0.intersection(spread.holders).isEmpty && !$0.intersection(others).isEmpty
-            }
-            if !isReachable, let obstacle = obstacle(before: others) {
-                return .blocked(by: obstacle)
-            }
-            if evidence.isUnderWay { return evidence }
-            if isOpaque { return .unknown }
-            if isReachable { return .waiting(for: spreadsByExchanges ? .round : .antiEntropy) }
+        if evidence.isUnderWay {
+            guard reach.canPush(from: spread.holders) == false,
+                let obstacle = obstacle(before: others)
+            else { return evidence }
+            return .blocked(by: obstacle)
         }
+        if let state = stateUnderRepair(holders: spread.holders, others: others) { return state }
+        guard !uncertain.contains(spread.value) else { return .unknown }
         guard evidence == .unknown, !isOpaque else { return evidence }
         if !simulation.stores.isEmpty, spread.holders.isEmpty,
             simulation.outages.states[spread.origin.index] == .down
@@ -151,6 +178,20 @@ final class ValueSurvey {
             return .unknown
         }
         return state
+    }
+
+    /// Returns the state of a value that only anti-entropy can spread; nil if that never will.
+    private func stateUnderRepair(holders: NodeSet, others: NodeSet) -> ValueState? {
+        guard spreading.repairsLosses, !holders.isEmpty else { return nil }
+        let splitState = reach.stateInSplitBrain(of: holders)
+        if splitState == .splitBrain, !isOpaque { return splitState }
+
+        guard let isReachable = reach.canExchange(from: holders) else { return .unknown }
+        if !isReachable, let obstacle = obstacle(before: others) { return .blocked(by: obstacle) }
+        if isOpaque { return .unknown }
+
+        guard isReachable else { return nil }
+        return splitState ?? .waiting(for: spreadsByExchanges ? .round : .antiEntropy)
     }
 
     /// True if the periodic exchanges are the protocol itself, and not its repair.

@@ -142,6 +142,8 @@ extension Explanation {
             !spreading.repairsLosses
         {
             repair += spreading.repairLimit.map { "; \($0)" } ?? ", and nothing repairs"
+        } else if journey.state == .splitBrain {
+            repair += "; '--rejoin-interval' would reunite them"
         } else if journey.state == .inFlight, scenario.network.hasBandwidthLimit {
             repair += ", because the uplinks had not sent all copies"
         }

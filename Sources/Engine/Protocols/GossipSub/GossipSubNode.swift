@@ -70,10 +70,11 @@ struct GossipSubNode: DisseminationStrategy {
     var maySendLater: Bool { !validations.isEmpty || cache.last.map(isGossiped) == true }
 
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
-        [
-            PlannedSend(unsent, awaiting: .validation),
-            PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat")),
-        ]
+        var gossip = PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat"))
+        let hasReceivers =
+            parameters.lazyDegree > 0 || gossipDegree(among: mesh.outsiders().count) > 0
+        gossip.skippedPeers = hasReceivers ? mesh.peers : mesh.peers + mesh.outsiders()
+        return [PlannedSend(unsent, awaiting: .validation), gossip]
     }
 
     var backlog: Int { cache.count + refusals.count + validations.count + mesh.listedCount }
@@ -208,8 +209,7 @@ struct GossipSubNode: DisseminationStrategy {
         maintainMesh(on: &host)
         if cache.last.map(isGossiped) == true {
             let outsiders = mesh.outsiders()
-            let count = max(
-                parameters.lazyDegree, Int(parameters.gossipFactor * Double(outsiders.count)))
+            let count = gossipDegree(among: outsiders.count)
             gossip(to: random.peers(count: count, of: id, among: outsiders[...]), on: &host)
         }
         heartbeatCount += 1
@@ -241,6 +241,11 @@ struct GossipSubNode: DisseminationStrategy {
     }
 
     // MARK: Gossip
+
+    /// Returns the number of peers outside the mesh that get a heartbeat's gossip.
+    private func gossipDegree(among outsiderCount: Int) -> Int {
+        max(parameters.lazyDegree, Int(parameters.gossipFactor * Double(outsiderCount)))
+    }
 
     private func isGossiped(_ entry: (value: ValueID, heartbeat: Int)) -> Bool {
         entry.heartbeat > heartbeatCount - parameters.gossipLength

@@ -295,6 +295,13 @@ struct SWIMNode: DisseminationStrategy {
 
     // MARK: Gossip
 
+    /// Returns true if a node that was declared dead may still get gossip. O(changed entries).
+    func gossipsToDead(at now: Instant) -> Bool {
+        list.changed.contains {
+            $0.entry.status == .dead && now - $0.entry.since <= gossipToDeadTime
+        }
+    }
+
     mutating func sendGossip(on host: inout some NodeHost) {
         if updateQueue.isEmpty && values.isEmpty { return }
         let (now, time) = (host.now, gossipToDeadTime)

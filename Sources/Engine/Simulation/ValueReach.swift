@@ -1,0 +1,91 @@
+/// Decides whether the holders of a value can pass it to any other node, while the faults and the
+/// member lists stay as they are. It caches its answers, since many values have the same holders.
+final class ValueReach {
+    /// The largest cluster in which all pairs of nodes are examined for each picture.
+    private static let maxExaminedCount = 300
+
+    private let cluster: SimulatedCluster
+    private let spreading: BroadcastProtocol
+    private let nodeCount: Int
+    private let hasOneWayCut: Bool
+    private var pushes: [NodeSet: Bool] = [:]
+    private var exchanges: [NodeSet: Bool] = [:]
+    /// The groups of live nodes that cannot hold a conversation with each other.
+    private lazy var parts: [NodeSet] = cluster.simulation.liveParts().map { NodeSet($0) }
+    /// The sides of a split brain; empty if there is none.
+    private lazy var sides: [NodeSet] = (cluster.membership?.sides ?? []).map { NodeSet($0) }
+    /// True if a node that was declared dead may yet learn of that, or restart with a new list.
+    private lazy var mayReunite: Bool =
+        cluster.simulation.outages.areAnyStopped
+        || cluster.nodes.all.contains { $0.member?.gossipsToDead(at: cluster.now) == true }
+
+    init(in cluster: SimulatedCluster) {
+        self.cluster = cluster
+        spreading = cluster.simulation.current.broadcastProtocol
+        nodeCount = cluster.nodes.all.count
+        hasOneWayCut = cluster.simulation.faults.contains {
+            $0.cut != nil && $0.fault.links?.isMutual == false
+        }
+    }
+
+    /// The groups of live nodes into which no message passes.
+    var closedParts: [NodeSet] {
+        guard hasOneWayCut else { return parts }
+        guard nodeCount <= Self.maxExaminedCount else { return [] }
+        return parts.filter { canPush(from: $0.complement(nodeCount: nodeCount)) == false }
+    }
+
+    /// Returns true if a message of one of the `holders` can reach another node; nil if unknown.
+    func canPush(from holders: NodeSet) -> Bool? {
+        guard hasOneWayCut else { return isMixed(parts, by: holders) }
+        return hasContact(across: holders, cache: &pushes) { isHolder, _ in isHolder }
+    }
+
+    /// Returns true if anti-entropy can take a value from `holders` to another node; nil if
+    /// unknown.
+    func canExchange(from holders: NodeSet) -> Bool? {
+        let hasOneWayLinks =
+            spreading.gossipsWithNeighbors && !cluster.simulation.current.overlay.isUndirected
+        guard hasOneWayCut || hasOneWayLinks else { return isMixed(parts, by: holders) }
+        // Push-sum pushes its values. The hub's repair depends on the node that leads.
+        guard let mode = spreading.antiEntropy?.mode else {
+            return spreading.traits.goal == nil ? nil : canPush(from: holders)
+        }
+
+        let needsConnection = cluster.nodes.all.first?.member?.gossip.exchangesValues == true
+        return hasContact(across: holders, cache: &exchanges) { isHolder, hasReply in
+            switch mode {
+            case .push: isHolder
+            case .pull: !isHolder && hasReply
+            case .pushPull: hasReply || (isHolder && !needsConnection)
+            case .pushPullDigest: hasReply
+            }
+        }
+    }
+
+    /// Returns the state of a value whose `holders` are whole sides of a split brain; else nil.
+    func stateInSplitBrain(of holders: NodeSet) -> ValueState? {
+        guard !sides.isEmpty, !isMixed(sides, by: holders),
+            cluster.nodes.all.first?.member?.gossip.isLegacy == false
+        else {
+            return nil
+        }
+        if cluster.simulation.membership.rejoinInterval != nil { return .waiting(for: .rejoin) }
+        return mayReunite ? .unknown : .splitBrain
+    }
+
+    /// Returns true if one of the `groups` has both holders and other nodes.
+    private func isMixed(_ groups: [NodeSet], by holders: NodeSet) -> Bool {
+        groups.contains { (1..<$0.count).contains($0.intersection(holders).count) }
+    }
+
+    private func hasContact(
+        across holders: NodeSet, cache: inout [NodeSet: Bool],
+        where delivers: (_ isHolder: Bool, _ hasReply: Bool) -> Bool
+    ) -> Bool? {
+        if cache[holders] == nil, nodeCount <= Self.maxExaminedCount {
+            cache[holders] = cluster.simulation.hasContact(across: holders, where: delivers)
+        }
+        return cache[holders]
+    }
+}
