@@ -11,12 +11,28 @@ package func runMaelstromBroadcast() { MaelstromBroadcast.main() }
 struct MaelstromBroadcast: DocumentedCommand {
     static let shortHelp = ShortHelp(
         [
-            "maelstrom-broadcast", "maelstrom-broadcast --topology heap --batch-interval 50ms",
+            "maelstrom-broadcast", "maelstrom-broadcast --protocol hub --batch-interval 200ms",
+            "maelstrom-broadcast --topology heap --batch-interval 50ms --gossip-mode push",
             "maelstrom-broadcast --protocol acked-flood",
         ],
         options: [
             "protocol", "topology", "fanout", "batch-interval", "gossip-mode", "preset", "data-dir",
-        ], takesScenario: true)
+        ], takesScenario: true,
+        summaries: [
+            "protocol": """
+            A built-in protocol, such as hub or acked-flood, or a Python file. (default: hub; \
+            flood with --topology, --batch-interval or any other option of a protocol)
+            """,
+            "topology": """
+            The links of a flood: grid, heap, tree4, a file, and more. The hub needs none. \
+            (default: Maelstrom's)
+            """,
+            "batch-interval": """
+            The batch interval; 0ms sends values at once. (default: 100ms; 0ms with \
+            --protocol, --topology or any other option of a protocol)
+            """,
+            "seed": "The seed of the node's random numbers. (default: random)",
+        ])
 
     static let configuration = CommandConfiguration(
         commandName: "maelstrom-broadcast",
@@ -31,8 +47,10 @@ struct MaelstromBroadcast: DocumentedCommand {
             hub collects all values and sends them to the other nodes ten times a second. That \
             passes challenges 3a to 3e, and repairs losses after a partition.
 
-            A flood sends each value only \
-            once, so partitions need anti-entropy, such as '--gossip-mode push'. Without \
+            With '--topology' or any option of a protocol, the defaults are those of the simulator \
+            instead: a flood without batches. For a slower hub, add '--protocol hub'. A flood \
+            sends each value only once, so partitions and crashes need anti-entropy, such as \
+            '--gossip-mode push'. The node logs its protocol when it starts. Without \
             '--topology' or '--preset', the node uses the neighbours that Maelstrom suggests, and \
             all nodes until then. Without '--seed', the seed is random, but a random topology is \
             the same for all nodes.

@@ -8,12 +8,14 @@ import SystemPackage
 /// Runs a service on the process's standard streams, in one thread, until its input ends.
 struct NodeProcess {
     private var service: BroadcastService
+    private let introduction: [String]
     private var splitter = LineSplitter(limit: Packet.lineLimit)
 
     /// Creates a process whose node keeps the values of its clients in `folder`, or nowhere.
     init(settings: NodeSettings, folder: DataFolder?) {
         service = BroadcastService(
             settings: settings, output: StandardStreams(), storage: folder)
+        introduction = settings.introduction
     }
 
     /// Serves requests until the end of the input.
@@ -23,6 +25,7 @@ struct NodeProcess {
     mutating func run() throws {
         // A write to a closed pipe then fails with EPIPE instead of ending the process.
         _ = signal(SIGPIPE, SIG_IGN)
+        for line in introduction { service.output.report(line) }
         var buffer = [UInt8](repeating: 0, count: 256 << 10)
         while true {
             if FileDescriptor.standardInput.wait(for: POLLIN, atMost: millisecondsToDeadline) {

@@ -69,8 +69,10 @@ import Testing
         let states = counts.keys
         #expect(states.contains(.complete) && states.contains(.inFlight), "\(counts)")
         #expect(states.contains { $0.isStranded }, "\(counts)")
-        // Only the plans of a protocol file cannot be seen.
-        #expect(options[0] == "--protocol" || !states.contains(.unknown), "\(counts)")
+        // The plans of a protocol file cannot be seen, and a mesh may change before a heartbeat.
+        #expect(
+            options[0] == "--protocol" || options[1] == "gossipsub" || !states.contains(.unknown),
+            "\(counts)")
     }
 
     /// Runs for three seconds without commands, and returns the states that it saw.
@@ -115,6 +117,53 @@ import Testing
     func `A value that has stopped has one cause`(options: String, cause: String) throws {
         #expect(
             Self.state(in: try Self.run(options, "broadcast n0", for: 20_000)).predicate() == cause)
+    }
+
+    @Test(arguments: [
+        ("push", "*>n1", true), ("push", "n1>*", false), ("pull", "*>n1", false),
+        ("pull", "n1>*", false),
+        ("push-pull", "*>n1", true), ("push-pull", "n1>*", false),
+    ])
+    func `A one-way cut blocks only the exchanges that need its direction`(
+        mode: String, links: String, passes: Bool
+    ) throws {
+        var run = try Self.run(
+            "--protocol \(mode) --node-count 3", "cut \(links)", "broadcast n1", for: 200)
+        let expected: ValueState = passes ? .waiting(for: .round) : .blocked(by: .cut)
+        #expect(
+            run.snapshot(newest: 1).valueStates.state(of: ValueID(0), at: NodeID(2)) == expected)
+        run.run(until: .zero + .seconds(20))
+        #expect((Self.state(in: run) == .complete) == passes)
+    }
+
+    @Test(arguments: [false, true])
+    func `Only a rejoin takes a value across a split brain`(rejoins: Bool) throws {
+        var run = try Self.run(
+            "--protocol swim --node-count 5 --time-limit 600 --rejoin-interval \(rejoins ? 30 : 0)",
+            "cut n4|*", "broadcast n0", for: 120_000)
+        run.apply(LiveCommand.heal)
+        #expect(Self.state(in: run) == (rejoins ? .waiting(for: .rejoin) : .splitBrain))
+        run.run(until: .zero + .seconds(500))
+        #expect(Self.state(in: run) == (rejoins ? .complete : .splitBrain))
+    }
+
+    @Test func `No heartbeat is promised to a peer in the mesh`() throws {
+        var run = try Self.run("--protocol gossipsub --node-count 2", for: 3_000)
+        for line in ["loss 0.999 *|*", "broadcast n0"] {
+            run.apply(try LiveCommand(line: line, over: run.currentScenario))
+        }
+        run.run(until: run.now + .milliseconds(500))
+        #expect(!Self.state(in: run).isUnderWay)
+        run.run(until: run.now + .seconds(10))
+        #expect(Self.state(in: run) == .lost(.lost))
+    }
+
+    @Test func `Batch timers that tick together have the published median of a star`() throws {
+        let options =
+            "--protocol acked-flood --topology star --batch-interval 500ms --batch-clock synchronous"
+        let median = try #require(
+            Metric.stable(0.5).value(in: Experiment(try Self.scenario(options)).run()))
+        #expect(abs(median / 745 - 1) < 0.1, "\(median)")
     }
 
     @Test func `An acknowledged flood retries after a partition`() throws {

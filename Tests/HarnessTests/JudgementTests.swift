@@ -53,15 +53,71 @@ import Workloads
         arguments: [
             ("3b", []), ("3b --node-count 6 --time-limit 21", []),
             ("3b -n 5", [.nodeCount(1, required: 5)]), ("3b --rate 2", [.rate(2, required: 10)]),
-            ("3b --recovery 11", [.option("recovery")]),
+            ("3b --recovery 11", [.recovery(.seconds(11), required: .seconds(10))]),
             ("3b --concurrency 1", [.option("concurrency")]),
             ("3c --nemesis duplicate", [.noPartitions]),
         ] as [(String, [ChallengeVerdict.Gap])])
     func `An easier run is not judged`(options: String, gaps: [ChallengeVerdict.Gap]) throws {
         let plan = try Self.plan(["--challenge"] + options.split(separator: " ").map { String($0) })
-        let record = try ScriptedRun(plan, BroadcastNodes.flood).record
-        #expect(record.exitStatus == 0 && record.judgement.gaps == gaps)
-        #expect(record.isPassed == gaps.isEmpty)
+        let outcome = try ScriptedRun(plan, BroadcastNodes.flood).outcome
+        #expect(outcome.status == 0 && outcome.gaps == gaps)
+        #expect(outcome.isPassed == gaps.isEmpty)
+    }
+
+    @Test func `Real nodes are not judged after a change of settings`() throws {
+        var hasChanged = false
+        let run = try ScriptedRun(
+            Self.plan(["--challenge", "3b"]),
+            intervene: { run, _ in
+                guard run.state == .running, !hasChanged else { return }
+                run.nodes.apply(.change(.rate(1)))
+                hasChanged = true
+            }, BroadcastNodes.flood)
+        #expect(run.outcome.result?.verdict == .notJudged([.changed]))
+    }
+
+    @Test func `A partition that leaves the nodes connected tests nothing`() throws {
+        var plan = try Self.plan(["--challenge", "3c"])
+        plan.scenario.seed = 54
+        let run = try ScriptedRun(plan, BroadcastNodes.flood)
+        #expect(
+            run.record.hasCutLinks && run.outcome.gaps == [.noPartitions]
+                && run.outcome.lacksPartitions)
+        #expect(
+            try ScriptedRun(#require(plan.partitioned), BroadcastNodes.flood).outcome.status == 1)
+    }
+
+    /// Plays challenge 3d with a flood, on a machine that freezes four times after ten seconds.
+    private func frozenRun(over topology: String, isSecondAttempt: Bool = false) throws
+        -> ScriptedRun
+    {
+        var plan = try Self.plan(["--challenge", "3d", "--topology", topology])
+        plan.isUnattended = true
+        plan.isSecondAttempt = isSecondAttempt
+        var freezeCount = 0
+        return try ScriptedRun(
+            plan,
+            intervene: { run, machine in
+                guard run.now > .zero + .seconds(10), freezeCount < 4 else { return }
+                machine.stand(still: .seconds(2))
+                freezeCount += 1
+            }, BroadcastNodes.flood)
+    }
+
+    @Test(arguments: [false, true])
+    func `A busy machine gets a second attempt, and no verdict`(isSecondAttempt: Bool) throws {
+        let run = try frozenRun(over: "tree4", isSecondAttempt: isSecondAttempt)
+        #expect((run.rerun == nil) == isSecondAttempt)
+        for record in [run.record, try run.part(until: .distantFuture)] {
+            #expect(record.judgement.gaps.map(\.isBusyMachine) == [true], run.comment)
+            #expect(record.judgement.cause == nil)
+        }
+    }
+
+    @Test func `A slow design fails on a busy machine too`() throws {
+        let run = try frozenRun(over: "line")
+        #expect(run.outcome.status == 1 && run.rerun == nil)
+        #expect(run.record.judgement.cause?.kind == .tooSlow)
     }
 
     @Test func losesInARunThatEndedEarlyAreNobodysFault() throws {

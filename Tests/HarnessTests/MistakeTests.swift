@@ -295,7 +295,7 @@ import Workloads
     @Test func aReadGivesValuesTwice() throws {
         let run = try judge { BroadcastNodes.givesTwice($0) }
         expect(run, status: 0, "more than once", "Maelstrom lets it pass")
-        #expect(!run.record.isPassed)
+        #expect(!run.outcome.isPassed)
     }
 
     // MARK: Too much and too little

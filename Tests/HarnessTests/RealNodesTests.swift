@@ -120,7 +120,9 @@ struct RealNodesTests {
         let verdict = Judgement(
             word: "VALID", reason: "every value is there", isValid: true,
             results: [
-                .init(name: "3d", limits: limits, verdict: .notPassed(excesses.map { .excess($0) }))
+                .init(
+                    name: "3d", limits: limits, verdicts: [.notPassed(excesses.map { .excess($0) })]
+                )
             ])
         var state = state { ($0.verdict, $0.challenges) = (verdict.outcome, verdict.challenges) }
         #expect(render(state).text.contains("VALID every value is there."))

@@ -101,9 +101,9 @@ import Workloads
     @Test(arguments: 1...3 as ClosedRange<UInt64>)
     func correctNodesPass(seed: UInt64) throws {
         let counter = plan(CounterWorkload.growOnly, nodeCount: 3, seed: seed)
-        #expect(try ScriptedRun(counter, CounterNodes.comparesAndSets).record.isPassed)
+        #expect(try ScriptedRun(counter, CounterNodes.comparesAndSets).outcome.isPassed)
         let broadcast = plan(BroadcastWorkload(), nodeCount: 4, seed: seed)
-        #expect(try ScriptedRun(broadcast, BroadcastNodes.repeats).record.isPassed)
+        #expect(try ScriptedRun(broadcast, BroadcastNodes.repeats).outcome.isPassed)
     }
 
     @Test func theSameSeedDisturbsTheSameNodesInTheSameWay() throws {

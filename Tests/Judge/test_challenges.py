@@ -1,5 +1,6 @@
 """A challenge is passed only if all its conditions were checked."""
 
+import json
 import random
 
 import pytest
@@ -9,6 +10,8 @@ from programs import LABORATORY, NODE
 
 SILENT = ["--dissemination", "none"]
 SLOW = ["--topology", "star", "--batch-interval", "3s", "--gossip-mode", "push"]
+# Options that leave the run that of the challenge, and options that do not.
+HARMLESS = ["--topology total", "--runs 2", "--format json", "--nemesis partition"]
 OPTIONS = [
     "--nodes 25", "--node-count 1", "--rate 1", "--rate 20", "--time-limit 0.1", "--latency 0",
     "--nemesis duplicate", "--nemesis partition", "--stress", "--concurrency 1", "--recovery 30",
@@ -30,6 +33,58 @@ def test_a_slow_and_a_silent_node_never_pass(seed):
 
 
 @pytest.mark.alone
+@pytest.mark.parametrize("seed", range(len(HARMLESS)))
+def test_a_slow_node_fails_a_run_that_is_judged(seed):
+    ended = must_pass(["3d", "3e"][seed % 2], HARMLESS[seed].split(), SLOW)
+    assert ended.returncode == 1 and "not passed" in ended.stdout, ended.stdout
+
+
+@pytest.mark.alone
+@pytest.mark.parametrize("node, options, verdict", [
+    (["--protocol", "hub"], [], "passed"), (SLOW, [], "not passed"), (SILENT, [], "not passed"),
+    (["--protocol", "hub"], ["--time-limit", "2"], "not judged")])
+def test_real_and_simulated_nodes_get_the_same_verdict(node, options, verdict):
+    single = must_pass("3e", [*options, "--format", "json"], node)
+    stored = run(LABORATORY, "report", "store/latest")
+    series = must_pass("3e", [*options, "--runs", "1", "--format", "json"], node)
+    simulated = run(LABORATORY, "run", "--challenge", "3e", *options, *node, "--format", "json")
+
+    for ended in single, series, simulated:
+        assert json.loads(ended.stdout)["challenge"]["verdict"] == verdict
+    assert f"challenge 3e {verdict}" in stored.stdout
+    assert single.returncode == series.returncode == ["passed", "not passed", "not judged"].index(
+        verdict)
+
+
+@pytest.mark.alone
+def test_a_run_with_faults_is_followed_by_a_run_without():
+    ended = must_pass("3d", ["--nemesis", "partition"], [])
+    assert ended.returncode == 0 and "no faults    a second run" in ended.stdout, ended.stdout
+
+
+@pytest.mark.alone
+def test_a_run_without_a_challenge_may_be_short():
+    ended = run(
+        LABORATORY, "test", "-w", "broadcast", "--node-count", "25", "--rate", "100",
+        "--latency", "100", "--time-limit", "3", "--must-pass", "--seed", "3", "--bin", NODE)
+    assert ended.returncode == 0, ended.stdout
+
+
+@pytest.mark.parametrize("seed", range(50, 58))
+def test_a_flood_never_passes_3c_and_says_why(seed):
+    ended = must_pass(
+        "3c", ["--seed", str(seed)], ["--topology", "total", "--batch-interval", f"{seed % 2}s"])
+    assert ended.returncode == 1 and "nothing repairs losses" in ended.stdout, ended.stdout
+
+
+@pytest.mark.parametrize("node", range(5))
+@pytest.mark.parametrize("moment", ["0s", "19950ms"])
+def test_our_node_catches_up_after_a_restart(node, moment):
+    ended = must_pass("3b", ["--fault", f"kill n{node} at {moment}"], [])
+    assert ended.returncode == 0, ended.stdout
+
+
+@pytest.mark.alone
 @pytest.mark.parametrize("challenge", ["3a", "3b", "3c", "3d", "3e"])
 def test_our_node_passes(challenge):
     ended = must_pass(challenge, [], [])
@@ -47,6 +102,7 @@ def test_another_fault_does_not_replace_the_partitions():
     assert ended.returncode == 1 and "a second run" in ended.stdout
 
 
+@pytest.mark.alone
 def test_the_cause_belongs_to_the_limit_that_was_missed():
     text = must_pass("3e", [], ["--topology", "heap"]).stdout
     assert "too costly for 3e" in text and "messages per value" in text

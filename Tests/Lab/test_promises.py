@@ -245,3 +245,34 @@ def test_a_sweep_from_before_probes_is_continued_without_them(cut):
         assert ended.returncode == 0 and "--no-probes" in ended.stderr
         assert [line["digest"] for line in lines_of("old.ndjson")] == [
             line["digest"] for line in lines_of("new.ndjson")]
+
+
+HUB = V9 / "hub-restart"
+HUB_OPTIONS = ["--node-count", "3", "--value-interval", "10s", "--time-limit", "4"]
+HUB_KILL = ["--fault", "kill n0 at 2s for 1s"]
+
+
+@pytest.mark.parametrize("name", ["report.json", "session.json", "sweep.ndjson", "trace.ndjson"])
+def test_a_stored_hub_still_sleeps_after_its_restart(name):
+    assert "as in the file" in output("replay", HUB / name)
+
+
+def test_a_line_with_an_end_keeps_its_restarts_unless_it_says_otherwise():
+    words = ["frontier-3d", *HUB_OPTIONS, "--do", "kill n0@2 restart n0@3 end@14"]
+    assert report(*words)["digest"] == json.loads((HUB / "session.json").read_text())["digest"]
+    assert "--no-legacy-restarts" in run("run", *words).stderr
+
+    for new in [*words, "--no-legacy-restarts"], ["hub", *HUB_OPTIONS, *HUB_KILL]:
+        stored = output("run", *new, "--format", "json")
+        assert json.loads(stored)["valid?"] is True
+        assert "as in the file" in output("replay", "-", input=stored)
+
+
+def test_a_sweep_with_restarts_continues_as_it_began():
+    shutil.copy(HUB / "sweep.ndjson", "sweep.ndjson")
+    ended = run(
+        "sweep", "--protocol", "flood,hub", *HUB_OPTIONS, *HUB_KILL, "--runs", "2",
+        "--output", "sweep.ndjson")
+    assert "--legacy-restarts" in ended.stderr
+    scenarios = [without(line["scenario"], "seed") for line in lines_of("sweep.ndjson")]
+    assert scenarios[:2] == scenarios[2:]

@@ -9,6 +9,8 @@ import threading
 
 from programs import NODE, PATIENCE
 
+INTRODUCTION = (b"maelstrom-broadcast: running ", b"maelstrom-broadcast: warning: nothing repairs")
+
 
 def packet(body, source="c1", destination="n0"):
     return json.dumps({"id": 1, "src": source, "dest": destination, "body": body}).encode() + b"\n"
@@ -85,7 +87,8 @@ class Node:
         rest = []
         while not self.lines.empty():
             rest.append(json.loads(self.lines.get()))
-        return self.process.returncode, rest, [error.decode() for error in self.errors]
+        errors = [line.decode() for line in self.errors if not line.startswith(INTRODUCTION)]
+        return self.process.returncode, rest, errors
 
     def close(self):
         self.process.stdin.close()

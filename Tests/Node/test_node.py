@@ -80,7 +80,21 @@ def test_a_closed_output_ends_the_node_quietly():
         process.stdin.write(packet(init()))
         process.stdin.close()
         assert process.wait(PATIENCE) == 0
-        assert process.stderr.read() == b""
+        assert process.stderr.read().splitlines()[1:] == []
+
+
+@pytest.mark.parametrize("options, protocol, warns", [
+    ("", "hub, batches every 100 ms", False),
+    ("--protocol hub --batch-interval 200ms", "hub, batches every 200 ms", False),
+    ("--batch-interval 200ms", "flood, batches every 200 ms", True),
+    ("--topology grid", "flood, no anti-entropy, over grid", True),
+    ("--topology grid --gossip-mode push", "flood, push to 5 peers", False)])
+def test_the_log_names_the_protocol_and_a_lack_of_repair(options, protocol, warns):
+    log = subprocess.run(
+        [NODE, *options.split()], input="", capture_output=True, text=True, timeout=PATIENCE,
+        check=True).stderr
+    assert log.startswith(f"maelstrom-broadcast: running {protocol}")
+    assert ("warning: nothing repairs losses" in log) == warns
 
 
 @pytest.mark.skipif(not os.path.exists("/dev/full"), reason="needs a device that is always full")

@@ -22,7 +22,7 @@ import Testing
         "LiveCommand+Line.swift": ["probes", "isLegacy"],
         // These choose a protocol for runs of their own.
         "ExplainCommand.swift": ["gossipOnly"], "ParetoPlan.swift": ["direct"],
-        "TopologyReport.swift": ["flood"],
+        "TopologyReport.swift": ["flood"], "Disturbances+Reconstruction.swift": ["gossipOnly"],
     ]
 
     /// Returns the file or folder in `folder` that holds `file`; nil if it is outside.

@@ -6,13 +6,20 @@ package struct Disturbances: Hashable, Sendable {
     package internal(set) var hasFaults = false
     /// True if a link was cut. A random partition may leave all nodes on one side.
     package private(set) var hasCutLinks = false
+    /// The longest time for which one cut has left some node without any path to another node.
+    /// A cut counts when it ends, or when the clients stop.
+    package private(set) var longestSeparation = TimeSpan.zero
+    private var separatedSince: Instant?
 
-    mutating func record(_ event: RunEvent) {
+    mutating func record(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .changed: hasChanges = true
-        case .cut(let links) where !links.isEmpty:
-            hasCutLinks = true
-            hasFaults = true
+        case .cut(let links):
+            hasCutLinks = hasCutLinks || !links.isEmpty
+            hasFaults = hasFaults || hasCutLinks
+            endSeparation(at: instant)
+            if links.separatesNodes { separatedSince = instant }
+        case .entered(let phase) where phase != .operating: endSeparation(at: instant)
         case .impaired(let faults) where !faults.isEmpty: hasFaults = true
         case .nodes(let nodes, _) where !nodes.isEmpty: hasFaults = true
         case .dropped, .duplicated: hasFaults = true
@@ -20,10 +27,8 @@ package struct Disturbances: Hashable, Sendable {
         }
     }
 
-    /// Returns true if Maelstrom's partitions, at their usual interval, have cut a link. A
-    /// scheduled cut does not count, because it may be harmless.
-    package func hasRandomPartitions(in scenario: Scenario) -> Bool {
-        hasCutLinks && scenario.faults.isEmpty && scenario.nemesis.families.contains(.partition)
-            && scenario.nemesis.interval == Nemesis().interval
+    private mutating func endSeparation(at instant: Instant) {
+        guard let start = separatedSince.take() else { return }
+        longestSeparation = max(longestSeparation, instant - start)
     }
 }

@@ -186,7 +186,7 @@ public struct Measurements: Sendable {
     }
 
     private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
-        disturbances.record(event)
+        disturbances.record(event, at: instant)
         switch event {
         case .dropped, .cut, .impaired, .nodes: periods.noteFault(at: instant)
         default: break

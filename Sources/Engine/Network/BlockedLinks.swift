@@ -18,6 +18,9 @@ public struct BlockedLinks: Hashable, Sendable {
     /// True if no link is blocked.
     public var isEmpty: Bool { sourceSetIndex.isEmpty }
 
+    /// True if there are several `sides`.
+    var separatesNodes: Bool { !sideOfNode.isEmpty }
+
     /// True if messages from `source` to `destination` are dropped.
     public func contains(from source: NodeID, to destination: NodeID) -> Bool {
         // Services come after the nodes, and are never cut off.

@@ -13,6 +13,8 @@ public struct BroadcastProtocol: Hashable, Sendable {
     /// True if a node draws its random peers from its neighbours in the topology, and not from all
     /// nodes (`--gossip-peers neighbors`). The hub and memberlist do not support this.
     public var gossipsWithNeighbors = false
+    /// The schedule of the batch timer (`--batch-clock`).
+    package var batchClock = AntiEntropy.Clock.periodic
 
     package init(
         _ rule: DisseminationRule, batching: Batching = .eager, antiEntropy: AntiEntropy? = nil
@@ -58,9 +60,12 @@ extension BroadcastProtocol {
     /// True if nodes keep version vectors.
     package var usesVectors: Bool { strategyType?.usesVectors == true }
 
+    /// True if a restarted node tells the others, without waiting for a message.
+    package var announcesRestarts: Bool { strategyType?.announcesRestarts == true }
+
     /// The period of the node's batch timer; nil if it does not batch, or if its strategy schedules
     /// batches itself.
-    var batchTick: TimeSpan? {
+    package var batchTick: TimeSpan? {
         if strategyType?.schedulesBatches == true { return nil }
         return batching.interval ?? (traits.alwaysBatches ? .milliseconds(1) : nil)
     }

@@ -14,6 +14,9 @@ protocol DisseminationStrategy: Sendable {
     /// to this strategy.
     static var usesVectors: Bool { get }
 
+    /// True if a restarted node must speak first, because other nodes may never write to it.
+    static var announcesRestarts: Bool { get }
+
     /// Returns the factor that stretches the anti-entropy interval in a cluster of this size.
     static func exchangeScale(nodeCount: Int) -> Int
 
@@ -24,6 +27,9 @@ protocol DisseminationStrategy: Sendable {
 
     /// Starts the strategy. Called before any other method.
     mutating func start(on host: inout some NodeHost)
+
+    /// Called a moment after a restart, when all other nodes are sure to be listening.
+    mutating func announceRestart(on host: inout some NodeHost)
 
     /// Queues a value that the node has learned from a client or in an exchange.
     mutating func take(_ value: ValueID, on host: inout some NodeHost)
@@ -103,6 +109,7 @@ extension DisseminationStrategy {
     static var dependsOnBatching: Bool { schedulesBatches }
 
     static var usesVectors: Bool { false }
+    static var announcesRestarts: Bool { false }
 
     static func exchangeScale(nodeCount: Int) -> Int { 1 }
 
@@ -127,6 +134,7 @@ extension DisseminationStrategy {
     mutating func handleManualBroadcast() {}
 
     mutating func start(on host: inout some NodeHost) {}
+    mutating func announceRestart(on host: inout some NodeHost) {}
 
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost

@@ -78,6 +78,11 @@ package struct HostedNode: Sendable {
         if protocolInUse.antiEntropy != nil { start(.antiEntropy, at: now, on: &host) }
     }
 
+    /// Lets a node that has started again after a crash tell the others, if its protocol does that.
+    package mutating func announceRestart(on host: inout some NodeHost) {
+        if !strategy.isEmpty { strategy[0].announceRestart(on: &host) }
+    }
+
     /// Stops sending and receiving, while the timers keep running.
     mutating func stall() { if !strategy.isEmpty { strategy[0].stall() } }
 
@@ -214,7 +219,7 @@ package struct HostedNode: Sendable {
         switch timer {
         case .batch:
             ticker = protocolInUse.batchTick.map {
-                Ticker(every: $0, clock: .periodic, start: now, random: &random)
+                Ticker(every: $0, clock: protocolInUse.batchClock, start: now, random: &random)
             }
             batchTicker = ticker
         case .antiEntropy:
@@ -255,7 +260,9 @@ package struct HostedNode: Sendable {
         where !isNewRule && !(strategyType.dependsOnBatching && isNewTime): break
         default: changeStrategy(on: &host)
         }
-        if previous.batchTick != newProtocol.batchTick {
+        if previous.batchTick != newProtocol.batchTick
+            || previous.batchClock != newProtocol.batchClock
+        {
             start(.batch, at: now, on: &host)
         }
         if previous.antiEntropy?.interval != newProtocol.antiEntropy?.interval

@@ -69,6 +69,8 @@ public struct RaceReport: Sendable {
     public let requestedCount: Int
     /// The runs under the seeds that both finished, by ascending seeds.
     public let heats: [Heat]
+    /// The challenge that the user has named; nil for none.
+    package var chosenChallenge: BroadcastChallenge?
 
     /// Creates the report on `heats`, in any order.
     public init(a: Contender, b: Contender, requestedCount: Int, heats: [Heat]) {
@@ -92,6 +94,14 @@ public struct RaceReport: Sendable {
     /// Returns the number of runs of `side` that stay below `limits`.
     public func count(within limits: ChallengeLimits, of side: Side) -> Int {
         heats.count { $0[side].isWithin(limits) }
+    }
+
+    /// Returns the results of `side` in the challenges that apply to it.
+    package func results(of side: Side) -> [ChallengeResult] {
+        let scenario = self[side].scenario
+        return BroadcastChallenge.judging(scenario, chosen: chosenChallenge).map { challenge in
+            challenge.result(of: heats.map { $0[side] }, in: scenario)
+        }
     }
 
     /// Returns the comparison in `metric` over the seeds under which both contenders measured it.

@@ -16,6 +16,9 @@ public struct RunOutcome: Hashable, Sendable {
     /// The traffic by kind of message.
     package var kinds: [KindCounts.Entry] = []
 
+    /// The changes and faults of the run; nil if the outcome does not come from a simulation.
+    private(set) var disturbances: Disturbances?
+
     /// Creates an outcome. `value` returns each metric that a report has.
     @_disfavoredOverload
     package init(seed: UInt64, digest: UInt64, isValid: Bool, measuring value: (Metric) -> Double?)
@@ -29,7 +32,9 @@ public struct RunOutcome: Hashable, Sendable {
         self.init(
             seed: report.scenario.seed, digest: report.digest, isValid: report.isValid,
             measuring: { $0.value(in: report) })
-        (protocolMetrics, kinds) = (report.protocolMetrics, report.traffic.byKind)
+        protocolMetrics = report.protocolMetrics
+        kinds = report.traffic.byKind
+        disturbances = report.disturbances
     }
 
     /// Returns the value of `quantity`; nil if it is neither stored nor among the `readings`.
@@ -57,9 +62,24 @@ public struct RunOutcome: Hashable, Sendable {
             && hasSameMetrics(as: other)
     }
 
-    /// True if the run is valid, measured, and below all of `limits`.
+    /// True if the run is valid, measured, and below all of `limits`. That is no verdict: the run
+    /// may be shorter or easier than the challenge.
     public func isWithin(_ limits: ChallengeLimits) -> Bool {
         isValid && isMeasured && limits.excesses(in: self).isEmpty
+    }
+}
+
+extension RunOutcome {
+    /// Returns true if both have the same results, whether they were simulated or read from a file.
+    public static func == (left: RunOutcome, right: RunOutcome) -> Bool {
+        left.isSame(as: right) && left.values == right.values && left.readings == right.readings
+            && left.protocolMetrics == right.protocolMetrics && left.kinds == right.kinds
+    }
+
+    /// Hashes the seed and the digest.
+    public func hash(into hasher: inout Hasher) {
+        hasher.combine(seed)
+        hasher.combine(digest)
     }
 }
 

@@ -43,6 +43,10 @@ public struct SweepReport: Sendable {
                 .flatMap { $0.isFinite ? $0 : nil }
         }
 
+        package func result(in challenge: BroadcastChallenge) -> ChallengeResult {
+            challenge.result(of: outcomes, in: scenario)
+        }
+
         /// Returns the number of runs that stay below `limits`.
         public func count(within limits: ChallengeLimits) -> Int {
             outcomes.count { $0.isWithin(limits) }
@@ -66,6 +70,8 @@ public struct SweepReport: Sendable {
     public let combinations: [Combination]
     /// The axes in place of messages per operation against `latency`; nil for those.
     package var chosenAxes: Axes?
+    /// The challenge that the user has named; nil for none.
+    package var chosenChallenge: BroadcastChallenge?
 
     /// Creates the report on `combinations`.
     public init(_ combinations: [Combination]) {
@@ -76,6 +82,14 @@ public struct SweepReport: Sendable {
     public var isChallenge: Bool {
         !combinations.isEmpty && chosenAxes == nil
             && combinations.allSatisfy { ChallengeLimits.areMeant(for: $0.scenario) }
+    }
+
+    /// The challenges in which the combinations are judged.
+    package var challenges: [BroadcastChallenge] {
+        if let chosenChallenge, !isChallenge || chosenChallenge.limits == nil {
+            return [chosenChallenge]
+        }
+        return isChallenge ? BroadcastChallenge.withLimits : []
     }
 
     /// The latency by which combinations are compared: the maximum propagation latency or, for the
@@ -118,7 +132,19 @@ public struct SweepReport: Sendable {
     /// Returns the combination with the fewest mean messages per operation among those whose runs
     /// all stay below each of `limits`; nil if there is none.
     public func cheapest(within limits: [ChallengeLimits]) -> Combination? {
-        combinations.filter { combination in limits.allSatisfy(combination.isWithin) }
+        cheapest { limits.allSatisfy($0.isWithin) }
+    }
+
+    /// Returns the combination with the fewest mean messages per operation among those that pass
+    /// all `challenges`; nil if there is none.
+    package func cheapest(passing challenges: [BroadcastChallenge]) -> Combination? {
+        cheapest { combination in
+            challenges.allSatisfy { combination.result(in: $0).verdict == .passed }
+        }
+    }
+
+    private func cheapest(where isEligible: (Combination) -> Bool) -> Combination? {
+        combinations.filter(isEligible)
             .compactMap { combination in
                 combination.outcomes.mean(of: .messagesPerOperation).mean.map { (combination, $0) }
             }

@@ -15,6 +15,8 @@ public struct Scenario: Hashable, Sendable {
     /// True if nodes persist a client's value before they acknowledge it, and recover it after a
     /// crash.
     public var hasDurableNodes = false
+    /// True if nodes never announce a restart, as in version 0.9.0.
+    package var hasLegacyRestarts = false
     /// The latency, loss and delivery of messages.
     public var network = NetworkModel()
     /// The operations of clients.

@@ -204,6 +204,10 @@ struct SimulatedNodes: ClusterNodes {
         all[node.index].start(at: now, on: &host)
     }
 
+    mutating func announceRestart(of node: NodeID, on host: inout some NodeHost) {
+        all[node.index].announceRestart(on: &host)
+    }
+
     mutating func stop(_ node: NodeID, on host: inout some NodeHost) {
         all[node.index].stop(on: &host)
     }

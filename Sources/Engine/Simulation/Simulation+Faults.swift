@@ -108,7 +108,7 @@ extension Simulation {
             record(.nodes(changes.restarted, .restarted))
             nodes.carryOut(.restarted, of: changes.restarted, in: current)
             dormantNodes = dormantNodes.union(changes.restarted)
-            if !stores.isEmpty || current.detectsFailures {
+            if !stores.isEmpty || current.detectsFailures || announcesRestarts {
                 for node in changes.restarted { scheduleAwakening(of: node) }
             }
         }

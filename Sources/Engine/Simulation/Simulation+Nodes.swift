@@ -22,6 +22,9 @@ protocol ClusterNodes: Sendable {
         _ node: NodeID, to newProtocol: BroadcastProtocol, at now: Instant,
         on host: inout some NodeHost)
 
+    /// Lets a restarted node tell the others.
+    mutating func announceRestart(of node: NodeID, on host: inout some NodeHost)
+
     /// Resumes a paused node.
     mutating func resume(_ node: NodeID, on host: inout some NodeHost)
 
@@ -39,6 +42,7 @@ protocol ClusterNodes: Sendable {
 extension ClusterNodes {
     mutating func resume(_ node: NodeID, on host: inout some NodeHost) {}
 
+    mutating func announceRestart(of node: NodeID, on host: inout some NodeHost) {}
     var all: [HostedNode] { [] }
 
     mutating func handleManualBroadcast(at node: NodeID) {}
@@ -46,9 +50,10 @@ extension ClusterNodes {
 
 /// The actions of nodes, and everything that reaches them.
 extension Simulation {
-    /// The time after which a restarted durable or probing node starts unprompted. Otherwise its
-    /// persisted values might never spread, and it might never rejoin.
-    static var durableNodesDormancy: TimeSpan { .seconds(2) }
+    /// The time after which a restarted node starts unprompted if it is durable, probes or
+    /// announces its restart. Otherwise its persisted values might never spread, and it might never
+    /// rejoin.
+    static var dormancy: TimeSpan { .seconds(2) }
 
     /// Makes `node` the acting node. Call this before anything reaches the node. A node that has
     /// been dormant since its restart starts now.
@@ -58,15 +63,21 @@ extension Simulation {
         actingNode = node
     }
 
+    var announcesRestarts: Bool {
+        current.broadcastProtocol.announcesRestarts && !scenario.hasLegacyRestarts
+    }
+
     mutating func scheduleAwakening(of node: NodeID) {
-        queue.insert(.awakening(node), at: now + Self.durableNodesDormancy)
+        queue.insert(.awakening(node), at: now + Self.dormancy)
     }
 
     /// Starts a restarted node. A paused node is retried later; a node that is down will be
     /// scheduled again by its next restart.
     mutating func awakenUnlessStopped(_ node: NodeID, of nodes: inout some ClusterNodes) {
         switch outages.states[node.index] {
-        case .running: prepare(node, of: &nodes)
+        case .running:
+            prepare(node, of: &nodes)
+            if announcesRestarts { nodes.announceRestart(of: node, on: &self) }
         case .paused: scheduleAwakening(of: node)
         case .down: break
         }

@@ -47,7 +47,7 @@ public struct TimeSpan: Hashable, Comparable, Sendable {
         TimeSpan(microseconds: left.microseconds - right.microseconds)
     }
 
-    static func / (span: TimeSpan, divisor: Int64) -> TimeSpan {
+    package static func / (span: TimeSpan, divisor: Int64) -> TimeSpan {
         TimeSpan(microseconds: span.microseconds / divisor)
     }
 

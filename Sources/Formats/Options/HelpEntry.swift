@@ -7,7 +7,7 @@ package struct HelpEntry: Sendable {
     var names: [String] = []
     /// The usual spelling with its value: `--runs <n>`.
     package let label: String
-    package let summary: String
+    package var summary: String
     /// Further paragraphs, which only the full help has.
     package var details = ""
     var isShown = true

@@ -10,6 +10,8 @@ package struct ShortHelp: Sendable {
     let options: [String]?
     /// True if the command takes the options of a scenario.
     let takesScenario: Bool
+    /// The summaries of scenario options whose meaning or default differs here, by name.
+    let summaries: [String: String]
 
     /// The most common options of a scenario.
     package static let scenarioOptions = [
@@ -17,8 +19,14 @@ package struct ShortHelp: Sendable {
         "nemesis",
     ]
 
-    package init(_ examples: [String], options: [String]? = nil, takesScenario: Bool = false) {
-        (self.examples, self.options, self.takesScenario) = (examples, options, takesScenario)
+    package init(
+        _ examples: [String], options: [String]? = nil, takesScenario: Bool = false,
+        summaries: [String: String] = [:]
+    ) {
+        self.examples = examples
+        self.options = options
+        self.takesScenario = takesScenario
+        self.summaries = summaries
     }
 }
 
@@ -101,6 +109,15 @@ package struct HelpPage {
             hasDetails: true)
     }
 
+    /// Returns `entry` with the command's own summary, if it has one.
+    private func adapted(_ entry: HelpEntry) -> HelpEntry {
+        var adapted = entry
+        if let name = entry.names.first, let summary = short.summaries[String(name.dropFirst(2))] {
+            adapted.summary = summary
+        }
+        return adapted
+    }
+
     private var subcommands: Section {
         let shown = configuration.subcommands.map { $0.configuration }.filter(\.shouldDisplay)
         return (
@@ -124,7 +141,7 @@ package struct HelpPage {
         for section in sections where !section.entries.isEmpty {
             parts.append(
                 [section.title.uppercased() + ":"]
-                    + section.entries.flatMap { $0.lines(hasDetails: hasDetails) })
+                    + section.entries.flatMap { adapted($0).lines(hasDetails: hasDetails) })
         }
         return parts.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }.joined(
             separator: "\n\n")

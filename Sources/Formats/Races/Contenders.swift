@@ -21,6 +21,8 @@ package struct Contenders: Hashable, Sendable {
     package let ignoredCommandsNote: String?
     /// The warnings about options for all contenders that have no effect on any.
     package let warnings: [String]
+    /// The challenge that was named for all contenders; nil for none.
+    package let challenge: BroadcastChallenge?
 
     /// Creates from two to `maxCount` contenders from the `arguments` of `program`, such as
     /// `gossip-lab race`.
@@ -57,6 +59,7 @@ package struct Contenders: Hashable, Sendable {
         let seed = try ScenarioOptions.parse(reading: seedOptions).scenario().seed
         scenarios = readers.map { $0.scenario.seeded(seed) }
         names = readers.map(\.name)
+        challenge = arguments.given.challenge
         warnings = arguments.given.warnings(in: scenarios)
         let omissions = zip(readers, words).filter { $0.0.commandCount > 0 }.map { reader, word in
             let count = reader.commandCount

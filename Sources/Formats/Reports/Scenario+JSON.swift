@@ -63,7 +63,7 @@ extension Scenario {
                     && (option.name != Self.legacy || option.value == .flag(false))
         }
         var object = JSONObject(written.map { ($0.0.name, $0.0.value.json) })
-        stateConvergence(in: &object, hasFaults: hasFaults)
+        PlannedRun(self).complete(&object)
         if let map = network.latencyMap {
             object.append(Self.latencyMapText, .string("\(map)"))
         }
@@ -119,8 +119,8 @@ extension Scenario {
         }
         self = try GivenSettings(settings).scenario()
         if object["time-limit"] == .null { workload.timeLimit = nil }
-        inferConvergence(from: json, hasFaults: hasFaults)
         if case .string(let text)? = object[Self.scriptKey] { self = try following(text) }
+        self = PlannedRun(self).scenario(impliedBy: json)
         guard allowsNoTimeLimit || length != nil else {
             throw ValidationError(
                 "the scenario has no time limit: only the dashboard runs without end")
@@ -171,7 +171,10 @@ extension Scenario {
         if case .array(let elements) = member.value, setting.isRepeatable {
             return try elements.map(setting.read(json:))
         }
-        return [try setting.read(json: member.value)]
+        var given = try setting.read(json: member.value)
+        // The failure detector may be off until a command switches it on.
+        if Setting.membership.contains(where: { $0.name == setting.name }) { given.isStored = true }
+        return [given]
     }
 }
 
@@ -252,6 +255,7 @@ extension LiveChange {
         var changed = scenario
         var group: Setting.Group?
         changed.broadcastProtocol.gossipsWithNeighbors = false
+        changed.broadcastProtocol.batchClock = .periodic
         changed.broadcastProtocol.antiEntropy?.hasStrictRounds = false
         for member in settings.members {
             guard let setting = Setting.named(member.key), member.value != .null else { continue }

@@ -29,6 +29,15 @@ extension Scenario {
         return ([cluster] + phrases).joined(separator: ", ") + limit
     }
 
+    /// The protocol with its batches and its repair: `flood, batches every 50 ms, no anti-entropy`.
+    package var protocolSummary: String {
+        let name = broadcastProtocol.rule.name
+        let isBatchedFlood = broadcastProtocol.rule.floods && broadcastProtocol.batching != .eager
+        let isNamed = broadcastProtocol.rule.fanout == nil && !isBatchedFlood
+        let phrases = [disseminationPhrase, repairPhrase(isForHeader: false).text]
+        return ((isNamed ? [] : [name]) + phrases).joined(separator: ", ")
+    }
+
     /// A remark that the topology has no effect, and on what would give it one; nil if values
     /// follow its links, or if it makes no difference that they do not.
     package var unusedTopologyRemark: String? {
@@ -116,7 +125,10 @@ extension Scenario {
         guard case .every(let interval, let sendsEmpty) = broadcastProtocol.batching else {
             return way
         }
-        let batches = "batches every \(interval.spaced)" + (sendsEmpty ? ", empty ones too" : "")
+        let clock = broadcastProtocol.batchTick == nil ? .periodic : broadcastProtocol.batchClock
+        let batches =
+            "batches \(clock.preposition) \(interval.spaced)"
+            + (sendsEmpty ? ", empty ones too" : "")
         return rule.floods ? batches : "\(way), \(batches)"
     }
 
@@ -148,12 +160,8 @@ extension Scenario {
         // memberlist scales the push-pull interval with the cluster size.
         let interval =
             broadcastProtocol.exchangeInterval(nodeCount: nodeCount) ?? antiEntropy.interval
-        let clock =
-            switch antiEntropy.clock {
-            case .periodic: "every"
-            case .poisson: "about every"
-            case .synchronous: antiEntropy.hasStrictRounds ? "in strict rounds of" : "in rounds of"
-            }
+        let isStrict = antiEntropy.clock == .synchronous && antiEntropy.hasStrictRounds
+        let clock = isStrict ? "in strict rounds of" : antiEntropy.clock.preposition
         return
             "\(exchange) \(peers) \(clock) \(interval.spaced)"
             + (antiEntropy.relays ? "" : ", not relayed")
@@ -175,6 +183,17 @@ extension Scenario {
             words.append(faults.count == 1 ? naming("\(fault)") : "\(faults.count) faults")
         }
         return words
+    }
+}
+
+extension AntiEntropy.Clock {
+    /// The words before the interval.
+    fileprivate var preposition: String {
+        switch self {
+        case .periodic: "every"
+        case .poisson: "about every"
+        case .synchronous: "in rounds of"
+        }
     }
 }
 

@@ -41,7 +41,13 @@ extension LiveCommand {
         let changed = text(differing)
         // Some settings reset others, which must then be named as well.
         let isEnough = (try? LiveCommand(line: changed, over: scenario)) == .change(change)
-        return isEnough ? changed : text(change.settings)
+        guard !isEnough else { return changed }
+        // Sessions from before the batch clock are compared with this line.
+        let clock = Setting.batchClock
+        return text(
+            change.settings.filter {
+                $0.setting.name != clock.name || $0.value != clock.value(scenario)
+            })
     }
 
     /// Creates a command from its text. Changes of settings apply to `scenario`, which must be the

@@ -16,12 +16,12 @@ extension Session {
         // A command line has no digest, so name the engine only if the first engine would behave
         // differently.
         let skipsDownNodes =
-            hasFaults && scenario.judgesLiveNodes
+            planned.hasFaults && scenario.judgesLiveNodes
             || scenario.firstBroadcast != scenario.broadcastInTheMiddle
-        if hasProbes || skipsDownNodes || !engine.hasSameEvents(as: .unnamed) {
+        if planned.hasProbes || skipsDownNodes || !engine.hasSameEvents(as: .unnamed) {
             commands.insert("engine=\(engine.number)", at: 0)
         }
-        return scenario.usualSpelling(of: options)
+        return scenario.usualSpelling(of: options + planned.restartArguments)
             + (commands.isEmpty ? [] : ["--do", commands.joined(separator: " ")])
     }
 
@@ -176,12 +176,20 @@ extension Session {
 
     /// Gives the session the meaning of a line that a version before 0.8.0 has printed.
     private mutating func assumeEarlierVersion(given: GivenSettings) {
-        if !hasProbes { engine = .unnamed }
-        isEngineAssumed = hasProbes
+        if !planned.hasProbes { engine = .unnamed }
+        isEngineAssumed = planned.hasProbes
         isConvergenceAssumed =
-            hasFaults && scenario.endsAtConvergence
+            planned.hasFaults && scenario.endsAtConvergence
             && !given.contains(Setting.legacyConvergence.name)
         if isConvergenceAssumed { scenario.workload.hasLegacyConvergence = true }
+    }
+
+    /// Gives a line that version 0.9.0 may have printed the restarts of that version.
+    mutating func assumeEarlierRestarts(given: GivenSettings) {
+        areRestartsAssumed =
+            end != nil && planned.mayAnnounceRestarts
+            && !given.contains(Setting.legacyRestarts.name)
+        if areRestartsAssumed { scenario.hasLegacyRestarts = true }
     }
 
     /// Returns the time of a command. Throws a `ValidationError` if it has none, or a duration.

@@ -19,6 +19,8 @@ package struct Session: Hashable {
     var isEngineAssumed = false
     /// True if such commands were also taken to mean `--legacy-convergence`.
     var isConvergenceAssumed = false
+    /// True if the commands were taken to mean `--legacy-restarts`.
+    var areRestartsAssumed = false
     /// True if the protocol file is not the one with which the session was saved.
     private var hasChangedProtocol = false
 
@@ -34,9 +36,14 @@ package struct Session: Hashable {
         self.engine = engine
     }
 
-    /// The `remark`, and a note on a command that may not do what was meant.
+    /// The `remark`, and notes on commands that may not do what was meant.
     package var notes: [String] {
-        [remark, entries.map(\.liveCommand).isolationNote(in: scenario)].compactMap(\.self)
+        let restarts =
+            areRestartsAssumed
+            ? "restarts as in 0.9.0; with '--no-legacy-restarts', a restarted hub catches up by itself"
+            : nil
+        return [remark, restarts, entries.map(\.liveCommand).isolationNote(in: scenario)]
+            .compactMap(\.self)
     }
 
     /// A warning that the run may differ from the one that was saved; otherwise nil.
@@ -54,22 +61,7 @@ package struct Session: Hashable {
             : engine.remark
     }
 
-    /// True if memberlist probes are on at any time in the session.
-    var hasProbes: Bool {
-        scenario.detectsFailures
-            || entries.contains { $0.liveCommand != $0.liveCommand.meaning(in: .unnamed) }
-    }
-
-    /// True if the scenario has faults, or a command brings them about.
-    var hasFaults: Bool {
-        scenario.hasFaults
-            || entries.contains {
-                switch $0.liveCommand {
-                case .strike, .partition, .change(.nemesis): true
-                default: false
-                }
-            }
-    }
+    var planned: PlannedRun { PlannedRun(scenario, commands: entries.map(\.liveCommand)) }
 
     /// The repeated run, at the end of the session.
     package var history: RunHistory {
@@ -95,7 +87,7 @@ extension Session {
         let commands = zip(entries, lines).map { Self.json(of: $0.moment).with("do", .string($1)) }
         var json = report.json
         if case .object(var object) = json, case .object(var options)? = object["scenario"] {
-            scenario.stateConvergence(in: &options, hasFaults: hasFaults)
+            planned.complete(&options)
             object["scenario"] = .object(options)
             json = .object(object)
         }
@@ -158,8 +150,7 @@ extension Session {
             let digest = UInt64(text, radix: 16)
         else { throw ValidationError("'digest' must be sixteen hexadecimal digits") }
         self.digest = isChanged ? nil : digest
-        let hasFaults = self.hasFaults
-        self.scenario.inferConvergence(from: scenario, hasFaults: hasFaults)
+        self.scenario = planned.scenario(impliedBy: scenario)
     }
 
     /// True if the run has advanced, or the user has given commands.

@@ -120,7 +120,8 @@ extension GivenSettings {
     package func session(doing commands: String, skipsInactive: Bool = false) throws -> Session {
         let base = try scenario(base: .opening, skipsInactive: skipsInactive)
         do {
-            let session = try Session(doing: commands, in: base, given: self)
+            var session = try Session(doing: commands, in: base, given: self)
+            session.assumeEarlierRestarts(given: self)
             try session.checkMessageCommands()
             return session
         } catch {

@@ -49,9 +49,7 @@ package struct GivenSettings: Sendable {
 
     /// The challenge that was given; nil if there is none.
     package var challenge: BroadcastChallenge? {
-        values[Setting.challenge.name].flatMap { given in
-            BroadcastChallenge.all.first { $0.name == given.text }
-        }
+        values[Setting.challenge.name].flatMap { BroadcastChallenge.named($0.text) }
     }
 
     /// The name of the preset that was given; nil if there is none.

@@ -5,7 +5,7 @@ extension Setting {
     package static let all: [Setting] = [
         [preset], cluster, clients, [untilConverged], network, [roundTrip], bandwidth, faults,
         spreading, rounds, repair, peers, run, [tcp], membership, [legacyConvergence], schedule,
-        gossipSub, [retryInterval],
+        gossipSub, [retryInterval, batchClock, legacyRestarts],
     ].flatMap { (settings: [Setting]) in settings }
 
     static let preset = Setting(
@@ -213,6 +213,23 @@ extension Setting {
             reason: "no acknowledgements",
             advice: "needs acknowledgements: choose '--protocol acked-flood'."))
 
+    static let batchClock = Setting(
+        "batch-clock", .spreading,
+        """
+        The timing of batches: periodic (each node with its own phase), poisson (exponential \
+        gaps) or synchronous (together, as in nodes that start together). (default: periodic)
+        """,
+        SettingFormat<AntiEntropy.Clock>.choice, steps: [], neutral: .periodic,
+        get: { $0.broadcastProtocol.batchClock }, set: { $0.broadcastProtocol.batchClock = $1 },
+        inactivity: {
+            let spreading = $0.broadcastProtocol
+            guard spreading.batchTick == nil else { return nil }
+            let reason =
+                spreading.batching == .eager
+                ? "no batches" : "\(spreading.rule.name) times its own batches"
+            return Inactivity(reason: reason, advice: nil)
+        })
+
     private static let rules = DisseminationRule.all
 
     private static let fanouts = ["1", "2", "3", "5", "8", "13"]
@@ -311,6 +328,14 @@ extension Setting {
         reason: "no anti-entropy", advice: "needs anti-entropy: add '--gossip-mode push'.")
 
     // MARK: Run
+
+    static let legacyRestarts = Setting(
+        "legacy-restarts", .run, isLive: false,
+        """
+        Restart nodes of the hub protocol as version 0.9.0 did, to repeat its runs: they stay \
+        idle until a message arrives. (default: off)
+        """, .flag, steps: [], neutral: false,
+        get: { $0.hasLegacyRestarts }, set: { $0.hasLegacyRestarts = $1 })
 
     static let run = [
         Setting(

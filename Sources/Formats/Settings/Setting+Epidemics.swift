@@ -7,6 +7,7 @@ extension Setting {
     /// that the other runs read as in earlier versions.
     static let quietDefaults: [String: SettingValue] = [
         "gossip-peers": .text("all"), "strict-rounds": .flag(false),
+        "batch-clock": .text("periodic"),
     ]
 
     static let rounds = [

@@ -26,7 +26,7 @@ extension Setting {
         "The size, load and faults of a broadcast challenge: 3a, 3b, 3c, 3d or 3e.",
         .choice(among: BroadcastChallenge.all.map(\.name)) { $0 }, get: { _ in nil },
         set: { scenario, name in
-            BroadcastChallenge.all.first { $0.name == name }?.apply(to: &scenario)
+            BroadcastChallenge.named(name)?.apply(to: &scenario)
         })
 
     /// The names in memberlist's configuration, which `advise` also takes.

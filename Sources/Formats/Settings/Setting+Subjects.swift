@@ -11,7 +11,10 @@ extension Setting {
                 ["gossip-nodes", "push-pull-interval", "retransmit-mult", "probes", "tcp"]
                     + names(membership)
             ),
-            ("Repeating runs of earlier versions", names([legacyMemberlist, legacyConvergence])),
+            (
+                "Repeating runs of earlier versions",
+                names([legacyMemberlist, legacyConvergence, legacyRestarts])
+            ),
         ]
         let general: [(title: String, group: Group)] = [
             ("Run", .run), ("Cluster", .cluster), ("Protocol", .spreading),

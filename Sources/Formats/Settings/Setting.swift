@@ -198,7 +198,7 @@ package struct GivenSetting: Sendable {
     let text: String
     /// True if the value does nothing where the setting is inactive.
     var isNeutral = false
-    /// True if the value has the contents of its file, and needs no other setting.
+    /// True if the value comes from a stored run, and needs no file and no other setting.
     var isStored = false
     /// The mistake in the file that the value names.
     var fileError: GraphFileError?

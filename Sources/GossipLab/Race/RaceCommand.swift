@@ -66,7 +66,7 @@ struct RaceCommand: ParsableCommand {
         if arguments.contains(where: { $0.contains("--topology") || Overlay.named($0) != nil }) {
             Scenario.announceUnusedTopology(in: scenarios)
         }
-        Scenario.announceWarnings(of: scenarios)
+        Scenario.announceCost(of: scenarios)
         Scenario.announce(race.warnings)
         SweepNames.namePrintedLines(of: scenarios)
         let line = ProgressLine()
@@ -92,6 +92,7 @@ struct Race: Equatable {
 
     let contenders: [RaceReport.Contender]
     let warnings: [String]
+    private let challenge: BroadcastChallenge?
     /// Consecutive seeds, starting with the scenarios' own.
     let seeds: [UInt64]
     /// A note that the commands in the contenders' files are ignored; nil if there are none.
@@ -107,6 +108,7 @@ struct Race: Equatable {
         let names = Self.names(of: scenarios, given: contenders.names)
         self.contenders = zip(names, scenarios).map { RaceReport.Contender(name: $0, scenario: $1) }
         warnings = contenders.warnings
+        challenge = contenders.challenge
         ignoredCommandsNote = contenders.ignoredCommandsNote
     }
 
@@ -126,8 +128,10 @@ struct Race: Equatable {
                 let heats = (0..<outcomes.count / count).map {
                     RaceReport.Heat(a: outcomes[count * $0 + a], b: outcomes[count * $0 + b])
                 }
-                return RaceReport(
+                var report = RaceReport(
                     a: contenders[a], b: contenders[b], requestedCount: seeds.count, heats: heats)
+                report.chosenChallenge = challenge
+                return report
             }
         }
     }

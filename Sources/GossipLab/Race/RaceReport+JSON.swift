@@ -17,7 +17,10 @@ extension RaceReport {
             "invalid-seeds": both { .array(invalidSeeds(of: $0).map { JSONValue($0) }) },
             "winner": Self.json(of: verdict.winner),
         ]
-        return .report(by: Origin.current.members, results, isPartial: isPartial)
+        let verdicts = chosenChallenge.map { _ in both { self.results(of: $0).first?.json ?? .null }
+        }
+        return .report(by: Origin.current.members, results, isPartial: isPartial).with(
+            ChallengeResult.key, verdicts)
     }
 
     private func json(of metric: Metric) -> JSONValue {

@@ -18,7 +18,7 @@ extension RaceReport {
             lines += Fact(name, kindsOf: heats.map { $0[side] })?.lines() ?? []
         }
         lines += Fact("verdict", verdictText).lines()
-        lines += challengeLines
+        lines += Self.challengeLines(ofPairs: [self])
         lines += Fact(limitOfModelIn: [a.scenario, b.scenario])?.lines() ?? []
         return (lines + lastLines(repeating: [a, b])).joined(separator: "\n")
     }
@@ -52,6 +52,7 @@ extension RaceReport {
             let sides = zip(letters, columns).filter { [pair.a, pair.b].contains($1.0) }.map(\.0)
             lines += Fact("verdict " + sides.joined(separator: ", "), pair.verdictText).lines()
         }
+        lines += challengeLines(ofPairs: pairs)
         lines += Fact(limitOfModelIn: columns.map(\.0.scenario))?.lines() ?? []
         return (lines + first.lastLines(repeating: columns.map(\.0))).joined(separator: "\n")
     }
@@ -76,26 +77,12 @@ extension RaceReport {
         return "\(range), the same for both"
     }
 
-    private var challengeLines: [String] {
-        let judged = Side.allCases.filter { ChallengeLimits.areMeant(for: self[$0].scenario) }
-        guard !judged.isEmpty && !heats.isEmpty else { return [] }
-        return ChallengeLimits.all.flatMap { limits in
-            var shares: [String] = []
-            var remarks: [String] = []
-            for side in judged {
-                let verdicts = heats.map {
-                    limits.rules.verdict(on: ChallengeEvidence($0[side], of: self[side].scenario))
-                }
-                if let open = verdicts.first(where: { !$0.gaps.isEmpty }) {
-                    remarks.append("\(self[side].name) is \(open.text(under: limits))")
-                } else {
-                    shares.append(
-                        "by \(self[side].name) in \(verdicts.count { $0 == .passed }) of \(heats.count)"
-                    )
-                }
-            }
-            let passes = shares.isEmpty ? [] : ["passed \(shares.joined(separator: ", ")) runs"]
-            return Fact(limits.name, (passes + remarks).joined(separator: "; ")).lines()
+    private static func challengeLines(ofPairs pairs: [RaceReport]) -> [String] {
+        let first = pairs[0]
+        guard !first.heats.isEmpty else { return [] }
+        let others = pairs.filter { $0.a == first.a }.map { ($0.b.name, $0.results(of: .b)) }
+        return Fact.all(comparing: [(first.a.name, first.results(of: .a))] + others).flatMap {
+            $0.lines()
         }
     }
 

@@ -239,11 +239,10 @@ extension SweepReport {
             }.map(\.combination))
     }
 
-    /// The limits of each challenge, and of both together; empty if the limits do not apply to the
-    /// sweep.
-    var questions: [(name: String, limits: [ChallengeLimits])] {
-        guard isChallenge else { return [] }
-        return ChallengeLimits.all.map { ($0.name, [$0]) } + [("both", ChallengeLimits.all)]
+    /// Each of the `challenges` and, if there are two, both together.
+    var questions: [(name: String, challenges: [BroadcastChallenge])] {
+        let single = challenges.map { ("challenge \($0.name)", [$0]) }
+        return single.count > 1 ? single + [("both", challenges)] : single
     }
 }
 

@@ -33,7 +33,7 @@ extension TradeOffChart {
         let names = names ?? SweepNames(report)
         let (front, axes) = (Set(report.fronts(names).joined()), report.axes)
         let best = report.questions.map { question in
-            (question.name, report.cheapest(within: question.limits)?.scenario)
+            (question.name, report.cheapest(passing: question.challenges)?.scenario)
         }
         let panelOptions = names.panelOptions(of: report)
         var points: [(series: String, point: Point)] = []

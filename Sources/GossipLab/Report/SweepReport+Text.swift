@@ -31,7 +31,7 @@ extension SweepReport {
             head(names).flatMap { $0.lines(columns: columns) },
             SweepTable(self, names, goals, isUTF8: isUTF8).lines(columns: columns),
             chart.map { [$0] } ?? [],
-            goals.goals.isEmpty ? answer(names) : goals.facts.map(\.line),
+            goals.goals.isEmpty ? answer(names, columns: columns) : goals.facts.map(\.line),
         ]
         return parts.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }
             .joined(separator: "\n\n")
@@ -108,16 +108,27 @@ extension SweepReport {
     // MARK: The best combination
 
     /// Returns the best combination for each challenge and for both, and the command that repeats
-    /// the last. If the challenges do not apply, returns the two ends of the Pareto front.
-    private func answer(_ names: SweepNames) -> [String] {
-        if chosenAxes != nil { return lowest(names).map(\.line) }
+    /// the last. If no run could be judged, it begins with the two ends of the Pareto front.
+    private func answer(_ names: SweepNames, columns: Int) -> [String] {
+        guard !challenges.isEmpty else { return extremes(names).map(\.line) }
+        var lines: [String] = []
+        let verdicts = combinations.flatMap { challenges.map($0.result).map(\.verdict) }
+        if !isChallenge || (!verdicts.contains(.passed) && verdicts.contains { !$0.gaps.isEmpty }) {
+            lines = extremes(names).map(\.line)
+        }
+
+        lines.append("fewest messages per operation among the combinations that pass:")
+        for question in questions {
+            lines += answer(to: question, names, columns: columns)
+        }
+        let command = cheapest(passing: challenges).flatMap(Self.command)
+        return lines + (command.map { [Fact("repeat", $0).line] } ?? [])
+    }
+
+    private func extremes(_ names: SweepNames) -> [Fact] {
+        if chosenAxes != nil { return lowest(names) }
         // The cluster size is a given, not a setting to optimize.
-        if names.showsGrowth || endsAtConvergence { return [] }
-        guard isChallenge else { return ends(names).map(\.line) }
-        let answers = questions.map { Fact($0.name, answer(within: $0.limits, names)) }
-        let command = cheapest(within: ChallengeLimits.all).flatMap(Self.command)
-        return ["fewest messages per operation with every run within the challenge's limits:"]
-            + (answers + (command.map { [Fact("repeat", $0)] } ?? [])).map(\.line)
+        return names.showsGrowth || endsAtConvergence ? [] : ends(names)
     }
 
     private func ends(_ names: SweepNames) -> [Fact] {
@@ -130,10 +141,31 @@ extension SweepReport {
         ]
     }
 
-    private func answer(within limits: [ChallengeLimits], _ names: SweepNames) -> String {
-        if let best = cheapest(within: limits) { return description(of: best, names) }
-        let counts = combinations.map { combination in
-            combination.outcomes.count { outcome in limits.allSatisfy(outcome.isWithin) }
+    private func answer(
+        to question: (name: String, challenges: [BroadcastChallenge]), _ names: SweepNames,
+        columns: Int
+    ) -> [String] {
+        guard let best = cheapest(passing: question.challenges) else {
+            return Fact(question.name, shortfall(in: question.challenges, names)).lines(
+                columns: columns)
+        }
+        let provisos =
+            question.challenges.count == 1
+            ? question.challenges.compactMap { best.result(in: $0).proviso } : []
+        return [Fact(question.name, description(of: best, names)).line]
+            + provisos.map { Fact("", "passed \($0)").line }
+    }
+
+    /// Returns the reason why no combination passes all `challenges`.
+    private func shortfall(in challenges: [BroadcastChallenge], _ names: SweepNames) -> String {
+        let results: [[ChallengeResult]] = combinations.map { challenges.map($0.result) }
+        let unrefuted = results.first { $0.allSatisfy(\.verdict.failures.isEmpty) }
+        if let open = unrefuted?.first(where: { $0.verdict != .passed }) { return open.statement }
+
+        let counts = zip(combinations, results).map { combination, results in
+            combination.outcomes.indices.count { run in
+                results.allSatisfy { $0.verdicts[run] == .passed }
+            }
         }
         guard let most = counts.max(), most > 0, let index = counts.firstIndex(of: most) else {
             return "none, in no run"

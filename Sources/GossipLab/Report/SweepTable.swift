@@ -119,6 +119,12 @@ struct SweepTable {
         }) {
             notes.append("(1) mean over this many runs: the others had nothing to measure")
         }
+        let verdicts = report.combinations.flatMap {
+            report.challenges.map($0.result).map(\.verdict)
+        }
+        if let open = verdicts.first(where: { !$0.gaps.isEmpty }), let reason = open.reasons.first {
+            notes.append("? \(open.word): \(reason)")
+        }
         let hasIntervals = report.combinations.contains { $0.outcomes.count > 1 }
         notes.append("means over seeds\(hasIntervals ? ", with 95 % confidence intervals" : "")")
         return notes
@@ -181,11 +187,10 @@ struct SweepTable {
                     share($0.outcomes.count(where: \.isValid), of: $0)
                 })
         }
-        if report.isChallenge {
-            columns += ChallengeLimits.all.map { limits in
-                Column(("within", limits.shortName), of: rows) {
-                    share($0.count(within: limits), of: $0)
-                }
+        columns += report.challenges.map { challenge in
+            Column(("within", challenge.name), of: rows) {
+                let result = $0.result(in: challenge)
+                return result.verdict.gaps.isEmpty ? share(result.passedCount, of: $0) : "?"
             }
         }
         return columns

@@ -75,18 +75,7 @@ struct RunCommand: ParsableCommand {
     /// True if the commands of a session become a part of the scenario.
     private var isScripted: Bool { seeds != nil || asSweep }
 
-    /// Returns the verdict of `--challenge` on some runs; nil without that option.
-    private func challengeFact(_ runs: [ChallengeEvidence]) -> Fact? {
-        guard let challenge = options.given.challenge else { return nil }
-        let verdicts = runs.map(challenge.rules.verdict)
-        guard let worst = verdicts.first(where: { $0 != .passed }) ?? verdicts.first else {
-            return nil
-        }
-        let count =
-            runs.count == 1
-            ? "" : "in \(verdicts.count { $0.word == worst.word }) of \(runs.count) runs, "
-        return Fact("challenge \(challenge.name)", count + worst.text(under: challenge.limits))
-    }
+    private var challenge: BroadcastChallenge? { options.given.challenge }
 
     /// The commands of a session, and the defaults that `--do` has changed.
     private func facts(about session: Session) -> [Fact] {
@@ -128,16 +117,19 @@ struct RunCommand: ParsableCommand {
             try end(
                 ([
                     report.text(
-                        challenge: challengeFact(
-                            report.outcomes.map { ChallengeEvidence($0, of: scenario) }),
+                        challenge: challenge,
                         preset: preset)
                 ] + (membership.map { [""] + $0.lines } ?? [])).joined(separator: "\n"),
-                report.json.with("membership", membership?.json), isPartial: report.isPartial,
+                report.json.with("membership", membership?.json).withVerdict(
+                    in: challenge, on: report.evidence), isPartial: report.isPartial,
                 isValid: report.isValid)
         } else if asSweep {
             let report = Experiment(scenario).run { progress in line.update { progress.text } }
             line.clear()
-            try end(report.text, report.json, isPartial: report.isPartial, isValid: report.isValid)
+            try end(
+                report.text(repeatedBy: scenario.command, challenge: challenge),
+                report.json.withVerdict(in: challenge, on: [ChallengeEvidence(report)]),
+                isPartial: report.isPartial, isValid: report.isValid)
         } else {
             let (report, groups) = Experiment(scenario).runByGroups { progress in
                 line.update { progress.text }
@@ -151,8 +143,9 @@ struct RunCommand: ParsableCommand {
             try end(
                 report.text(
                     repeatedBy: scenario.command(beside: [], preset: preset), groups: groups,
-                    membership: membership, challenge: challengeFact([ChallengeEvidence(report)])),
-                report.json(with: groups, membership), isPartial: report.isPartial,
+                    membership: membership, challenge: challenge),
+                report.json(with: groups, membership).withVerdict(
+                    in: challenge, on: [ChallengeEvidence(report)]), isPartial: report.isPartial,
                 isValid: report.isValid)
         }
     }
@@ -187,8 +180,9 @@ struct RunCommand: ParsableCommand {
         // A session often ends while values are still in flight.
         try end(
             report.text(
-                repeatedBy: command, challenge: challengeFact([ChallengeEvidence(report)]),
-                session: facts(about: session)), repeated.json(with: report),
+                repeatedBy: command, challenge: challenge,
+                session: facts(about: session)),
+            repeated.json(with: report).withVerdict(in: challenge, on: [ChallengeEvidence(report)]),
             isPartial: ProgressLine.isInterrupted, isValid: report.isPartial || report.isValid)
     }
 

@@ -3,6 +3,7 @@ import Files
 import Formats
 import Maelstrom
 import Synchronization
+import Text
 
 /// A finished run as one line of text: the object that `gossip-lab run --format ndjson` prints.
 ///
@@ -19,6 +20,8 @@ struct RunLine {
         case trace
         /// The line is the first of a report that is spread over several lines.
         case pretty
+        /// The line is the report of `run --runs`, with this number of runs.
+        case series(count: Int)
         case scenario(String)
 
         var description: String {
@@ -28,6 +31,7 @@ struct RunLine {
             case .partial: "its run was ended early"
             case .trace: "it begins a trace, every event of a single run"
             case .pretty: "it begins a run that is spread over several lines"
+            case .series(let count): "it has only the means of \(count.of("run"))"
             case .scenario(let reason): reason
             }
         }
@@ -43,6 +47,8 @@ struct RunLine {
     let hasGroups: Bool
     /// True if the line has failure detection results.
     let hasMembership: Bool
+    /// The challenge whose verdict the line has; nil if there is none.
+    private(set) var challenge: BroadcastChallenge?
 
     /// Creates the line for a finished run.
     init(_ report: RunReport) {
@@ -82,6 +88,7 @@ struct RunLine {
             throw text == "{" ? .pretty : .notJSON(error)
         }
         if json.isTraceHead { throw .trace }
+        if let count = json.value(at: "seeds", "count")?.integer { throw .series(count: count) }
         guard case .string(let version) = json.value(at: "version") else {
             throw .missing("version")
         }
@@ -104,6 +111,7 @@ struct RunLine {
         }
         hasGroups = json.value(at: "groups") != nil
         hasMembership = json.value(at: "membership") != nil
+        challenge = json.challenge
         self.text = text
     }
 

@@ -7,11 +7,11 @@ extension RunReport {
     var text: String { text(repeatedBy: scenario.command) }
 
     /// Returns the report, with `command` as the command that repeats the run, and with the group
-    /// and failure detection results if there are any. `challenge` is the verdict of `--challenge`,
+    /// and failure detection results if there are any. `challenge` is the value of `--challenge`,
     /// and `session` describes the commands.
     func text(
         repeatedBy command: String, groups: GroupReport? = nil, membership: MembershipReport? = nil,
-        challenge: Fact? = nil, session: [Fact] = []
+        challenge: BroadcastChallenge? = nil, session: [Fact] = []
     ) -> String {
         var head = [verdict] + challengeFacts(challenge)
         if !missingValues.isEmpty, protocolReport.progress == nil {
@@ -44,11 +44,10 @@ extension RunReport {
     private var hasOperations: Bool { hasValues && !scenario.endsAtConvergence }
 
     /// Returns the verdict of the `chosen` challenge, or else of those whose load the run has.
-    private func challengeFacts(_ chosen: Fact?) -> [Fact] {
-        if let chosen { return [chosen] }
-        guard ChallengeLimits.areMeant(for: scenario), !isPartial else { return [] }
-        return ChallengeLimits.all.map {
-            Fact($0.name, $0.rules.verdict(on: ChallengeEvidence(self)).text(under: $0))
+    private func challengeFacts(_ chosen: BroadcastChallenge?) -> [Fact] {
+        guard chosen != nil || !isPartial else { return [] }
+        return BroadcastChallenge.judging(scenario, chosen: chosen).map {
+            Fact($0.result(of: [ChallengeEvidence(self)]))
         }
     }
 
@@ -162,6 +161,7 @@ extension RunReport {
                 "\(file.name) has no on_value, so it spreads no values: run it without clients, with "
                     + "'--rate 0'".unbroken)
         }
+        if missingValues.contains(where: { $0.state == .splitBrain }) { return .rejoinAdvice }
         if hasQueuedValues {
             return Fact(
                 "advice",
@@ -221,8 +221,9 @@ extension Scenario {
     func command(_ name: String = "run", beside options: [String], preset: String? = nil) -> String
     {
         // Without a preset, '--do' would begin with the dashboard's defaults.
-        let commands =
+        var commands =
             script.map { ["--preset", NamedScenario.maelstromGrid.name, "--do", $0.text] } ?? []
+        if script?.end != nil { commands = PlannedRun(self).restartArguments + commands }
         let short = preset.flatMap { shortestArguments(preset: $0) }.map {
             $0.contains("--seed") ? $0 : $0 + ["--seed", "\(seed)"]
         }

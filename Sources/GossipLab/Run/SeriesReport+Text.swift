@@ -20,12 +20,15 @@ extension SeriesReport {
             outcomes: RunPool(scenarios: runs).outcomes(while: shouldContinue))
     }
 
+    var evidence: [ChallengeEvidence] { outcomes.map { ChallengeEvidence($0, of: scenario) } }
+
     /// The report as text: one metric per line, the verdict first.
     var text: String { text(challenge: nil, preset: nil) }
 
     /// Returns the text with the verdict of `--challenge`, and with a command that names `preset`.
-    func text(challenge: Fact?, preset: String?) -> String {
-        var lines = verdict.map(\.line) + (challenge?.lines() ?? [])
+    func text(challenge: BroadcastChallenge?, preset: String?) -> String {
+        var lines =
+            verdict.map(\.line) + (challenge.map { Fact($0.result(of: evidence)).lines() } ?? [])
         lines += Fact("scenario", scenario.summaryWithoutSeed).lines()
         lines += [
             Fact("seeds", seedsText).line, "",

@@ -86,7 +86,7 @@ extension SweepCommand {
                     + advice(for: failure, after: sweep, in: file))
         }
         if sweep.completedCount == runs.count { try measureQuantities(in: &sweep) }
-        try report(on: sweep, countBefore: countBefore)
+        try report(on: sweep, in: plan.challenge, countBefore: countBefore)
     }
 
     private func makeRuns(of sweep: inout Sweep, into file: SweepFile?, recorded: [Metric]) throws {
@@ -145,14 +145,16 @@ extension SweepCommand {
     }
 
     /// Prints the summary and draws the chart; throws the exit status unless it is 0.
-    private func report(on sweep: Sweep, countBefore: Int) throws {
+    private func report(on sweep: Sweep, in challenge: BroadcastChallenge?, countBefore: Int) throws
+    {
         let (count, completedCount) = (sweep.runs.count, sweep.completedCount)
         let isPartial = completedCount < count
-        let report = SweepReport(
+        var report = SweepReport(
             of: zip(sweep.runs, sweep.outcomes).compactMap { run, outcome in
                 outcome.map { (run, $0) }
             }
         ).choosingAxes(x: axes.xAxis, y: axes.yAxis)
+        report.chosenChallenge = challenge
         if !printsRuns {
             if completedCount > 0 {
                 try StandardOutput.writeLine(

@@ -83,6 +83,7 @@ final class SweepFile: Sendable {
     ) throws -> [Int: RunOutcome] {
         var combinations = plan.combinationIndices
         var hasProbes = false
+        var hasOlderModel = false
         let seeds = Dictionary(uniqueKeysWithValues: zip(plan.seeds, 0...))
         var found: [Int: (outcome: RunOutcome, line: Int)] = [:]
         var foreignOrigin: (origin: Origin, line: Int)?
@@ -90,10 +91,16 @@ final class SweepFile: Sendable {
             with: ScenarioReader(knowing: plan.combinations)
         ) { run, number throws(InvalidLine.Flaw) in
             let scenario = run.scenario.seeded(plan.seeds[0]).asStored
-            if combinations[scenario] == nil, !hasProbes, plan.addedOption == nil,
+            if combinations[scenario] == nil, !hasProbes, !hasOlderModel,
                 let older = scenario.workload.hasLegacyConvergence
                     ? plan.adding("--legacy-convergence") : plan.meaning(in: run.origin.engine),
                 older.combinations.count == combinations.count
+            {
+                (plan, combinations) = (older, older.combinationIndices)
+                hasOlderModel = true
+            }
+            if combinations[scenario] == nil, scenario.hasLegacyRestarts,
+                let older = plan.withLegacyRestarts
             {
                 (plan, combinations) = (older, older.combinationIndices)
             }
@@ -197,19 +204,16 @@ extension SweepPlan {
 
 /// Runs as rows of a CSV file (RFC 4180, but with plain line feeds); a row is always one line.
 enum RunRow {
-    /// Returns the names of the columns. The `recorded` metrics of protocol files come last.
+    /// Returns the names of the columns. `recorded` are the metrics of protocol files.
     static func header(with recorded: [Metric] = []) -> String {
-        (columns + recorded.map(\.name)).csvRow
+        (columns + withRecorded(Scenario().columns.newest.map(\.name), recorded.map(\.name))).csvRow
     }
 
     private static let columns: [String] =
         ["version"] + Scenario().columns.first.map(\.name)
         + ["latency-map-text", "digest", "valid"] + Metric.columns.map(\.key) + ["engine"]
         + withRounds(Scenario().columns.later.map(\.name), laterMetrics.map(\.key))
-        + newestColumns
-
-    private static let newestColumns: [String] =
-        Metric.deliveryColumns.map(\.key) + Scenario().columns.newest.map(\.name)
+        + Metric.deliveryColumns.map(\.key)
 
     private static let laterMetrics: [Metric] = [.reachedShare, .rounds]
 
@@ -217,6 +221,19 @@ enum RunRow {
     /// later options do not move them.
     private static func withRounds(_ options: [String], _ cells: [String]) -> [String] {
         Array(options.prefix(19)) + cells + Array(options.dropFirst(19))
+    }
+
+    /// The number of the newest options that version 0.9.0 had.
+    private static let countBeforeRecorded = Scenario().columns.newest.prefix {
+        $0.name != "batch-clock"
+    }.count
+
+    /// Inserts the cells for recorded metrics after the options of version 0.9.0, for the same
+    /// reason.
+    private static func withRecorded(_ options: [String], _ cells: [String]) -> [String] {
+        var row = options
+        row.insert(contentsOf: cells, at: countBeforeRecorded)
+        return row
     }
 
     /// Returns the row of a run. A cell is empty if the option is inactive for the run, or if
@@ -231,7 +248,7 @@ enum RunRow {
             [scenario.network.latencyMap.map { "\($0)" } ?? ""],
             [report.digest.digestText, "\(report.isValid)"], Metric.columns.map(cell),
             ["\(EngineVersion.current.number)"], later, Metric.deliveryColumns.map(cell),
-            options.newest.map(\.value.text), recorded.map(cell),
+            withRecorded(options.newest.map(\.value.text), recorded.map(cell)),
         ]
         return Array(cells.joined()).csvRow
     }

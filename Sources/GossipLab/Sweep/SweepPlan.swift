@@ -12,7 +12,7 @@ struct SweepPlan {
 
     /// One scenario per combination, with the first seed. The values of the last option change
     /// fastest.
-    let combinations: [Scenario]
+    private(set) var combinations: [Scenario]
     /// The seeds that every combination is run with.
     let seeds: [UInt64]
     /// The option that was added to reproduce an earlier engine; nil if there is none.
@@ -23,6 +23,8 @@ struct SweepPlan {
     private let commands: String?
     /// The warnings about options that have no effect in any combination.
     let warnings: [String]
+    /// The challenge that was named for all combinations; nil for none.
+    let challenge: BroadcastChallenge?
 
     /// Creates the plan for `arguments`: options of a scenario, with lists and ranges among the
     /// values.
@@ -50,6 +52,7 @@ struct SweepPlan {
         combinations = try Self.combinations(
             of: axes, settings, firstSeed: seeds[0], commands: commands)
         let given = settings.joined().reduce(GivenSettings()) { $0.adding($1) }
+        challenge = settings.joined().count { $0.challenge != nil } == 1 ? given.challenge : nil
         (self.commands, warnings) = (
             commands, commands == nil ? given.warnings(in: combinations) : []
         )
@@ -78,6 +81,18 @@ struct SweepPlan {
         var plan = try? SweepPlan(
             arguments: arguments + [option], seedCount: seedCount, commands: commands)
         plan?.addedOption = option
+        return plan
+    }
+
+    /// The plan that the same arguments meant in version 0.9.0; nil if they exclude its restarts.
+    var withLegacyRestarts: SweepPlan? {
+        guard !arguments.contains("--no-legacy-restarts") else { return nil }
+        var plan = self
+        plan.addedOption = "--legacy-restarts"
+        for index in combinations.indices {
+            plan.combinations[index].hasLegacyRestarts =
+                PlannedRun(combinations[index]).mayAnnounceRestarts
+        }
         return plan
     }
 

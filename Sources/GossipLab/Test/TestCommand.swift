@@ -52,8 +52,8 @@ struct TestCommand: ParsableCommand {
     @Flag(
         help: ArgumentHelp(
             "Fail a valid run that misses a limit or has a proven mistake (status 1), or that is "
-                + "not the challenge's run (status 2). Add a run with partitions if the challenge "
-                + "requires them."))
+                + "not the challenge's run (status 2). Add a run with partitions, or without faults, if the challenge "
+                + "requires it."))
     var mustPass = false
 
     @Flag(
@@ -95,7 +95,7 @@ struct TestCommand: ParsableCommand {
     struct Round {
         let status: Int32
         var failures: [TestPool.Outcome] = []
-        /// All runs of the test, without an added run with partitions.
+        /// The runs that decide the challenge, apart from an added run with partitions.
         var outcomes: [TestPool.Outcome] = []
 
         /// The reasons why the challenge is not judged, even with a run with partitions.
@@ -158,16 +158,7 @@ struct TestCommand: ParsableCommand {
     /// Runs the whole test.
     func runRound() throws -> Round {
         let round = isSeries ? try runMany() : try runOnce()
-        guard mustPass, round.status == 0 else { return round }
-        if round.outcomes.allSatisfy(\.lacksPartitions) {
-            let second = try runWithPartitions(isJudged: round.gaps.isEmpty)
-            if second.status != 0 { return second }
-        }
-        if !round.gaps.isEmpty {
-            let verdict = ChallengeVerdict.notJudged(round.gaps).text(under: nil)
-            StandardError.writeLine("'--must-pass' fails, because the challenge was \(verdict).")
-        }
-        return round
+        return mustPass && round.status == 0 ? try addingRequiredRuns(to: round) : round
     }
 
     /// Runs the test with many seeds.
@@ -215,7 +206,8 @@ struct TestCommand: ParsableCommand {
         return "\(text), about \(seconds) s left"
     }
 
-    /// Runs the test once, and again in real time if virtual time may be to blame for a failure.
+    /// Runs the test once, and again in real time if virtual time or the machine may be to blame
+    /// for a failure.
     private func runOnce() throws -> Round {
         var plan = try plan
         plan.reportsClientMessages = logNetSend
@@ -232,7 +224,7 @@ struct TestCommand: ParsableCommand {
 
     private enum Attempt {
         case ended(Round)
-        /// The run has no report. Its rerun is untraced, and therefore always conclusive.
+        /// The run has no report, because a rerun replaces it.
         case inconclusive(Rerun)
     }
 

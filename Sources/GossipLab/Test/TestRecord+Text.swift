@@ -180,9 +180,7 @@ private struct ResultText {
 
     private var challengeFacts: [Fact] {
         guard run.isJudged else { return [] }
-        return judgement.results.map {
-            Fact("challenge \($0.name)", $0.verdict.text(under: $0.limits))
-        }
+        return judgement.results.map(Fact.init)
     }
 
     private var messagesFact: Fact? {

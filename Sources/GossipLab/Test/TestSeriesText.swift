@@ -27,6 +27,14 @@ struct TestSeriesText {
 
     private var unpassedKinds: [Kind] { Self.kinds(of: unpassed) { $0.objection?.kind ?? "" } }
 
+    /// The result of all runs in the challenge that was named; nil for none.
+    private var result: ChallengeResult? {
+        let results = outcomes.compactMap(\.result)
+        return results.first.map {
+            ChallengeResult(name: $0.name, limits: $0.limits, verdicts: results.flatMap(\.verdicts))
+        }
+    }
+
     /// Returns the runs grouped by kind, the most common first.
     private static func kinds(
         of runs: [TestPool.Outcome], name: (TestPool.Outcome) -> String
@@ -38,7 +46,9 @@ struct TestSeriesText {
 
     /// The failure rate, a reproducing command for each kind of failure, and the machine's load.
     var text: String {
-        var lines = [sentence] + kinds.flatMap { self.lines(about: $0) }
+        var lines = [sentence]
+        if let result { lines.append(Fact(result).line) }
+        lines += kinds.flatMap { self.lines(about: $0) }
         lines += unpassedKinds.flatMap {
             self.lines(about: ("valid, but not passed (\($0.name))", $0.runs))
         }
@@ -162,18 +172,19 @@ struct TestSeriesText {
                 "failure": outcome.failure.map { .string($0) } ?? .null,
                 "failures": .array(outcome.failures.map { .string($0) }),
                 "passed": .bool(
-                    outcome.failure == nil && outcome.objection == nil && outcome.gaps.isEmpty),
+                    outcome.isPassed),
                 "objection": Self.json(of: outcome.objection),
                 "store": .string(outcome.path),
             ]
         }
-        return [
+        let report: JSONValue = [
             "requested-count": JSONValue(requestedCount),
             "failure-count": JSONValue(failures.count),
             "failure-share": MeanEstimate(successCount: failures.count, of: outcomes.count).json,
             "valid-but-not-passed-count": JSONValue(unpassed.count),
             "runs": .array(runs),
         ]
+        return report.with(ChallengeResult.key, result?.json)
     }
 
     private static func json(of objection: TestPool.Objection?) -> JSONValue {

@@ -10,3 +10,10 @@ extension Fact {
         self.init("caution", limit)
     }
 }
+
+extension Fact {
+    /// The advice for a split brain.
+    static let rejoinAdvice = Fact(
+        "advice",
+        "memberlist never contacts a dead node again: add " + "'--rejoin-interval 30s'".unbroken)
+}

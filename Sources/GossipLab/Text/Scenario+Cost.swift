@@ -7,9 +7,35 @@ extension Scenario {
     /// The largest cluster for which such a run takes only seconds.
     private static let maxNodesWithoutRemark = 500
 
-    /// Returns a warning about the cost if every node may come to suspect a large part of the
-    /// cluster; otherwise nil. `injected` are the faults from a session's commands.
+    /// The number of retries over one link from which they take seconds.
+    private static let maxRetriesWithoutRemark = 50_000.0
+
+    /// Returns a warning if the run's cost is quadratic; otherwise nil. `injected` are the faults
+    /// from a session's commands.
     func costRemark(with injected: [Fault] = []) -> String? {
+        var injected = injected
+        for case .strike(let fault) in script?.liveCommands ?? [] { injected.append(fault) }
+        return suspicionRemark(with: injected) ?? retryRemark(with: injected)
+    }
+
+    /// Returns a warning if values may be retried one by one throughout a long fault.
+    private func retryRemark(with injected: [Fault]) -> String? {
+        guard let interval = broadcastProtocol.singleRetryInterval, let limit = workload.timeLimit
+        else { return nil }
+
+        var lengths = faults.map { ($0.end ?? limit) - $0.start }
+        if !nemesis.families.isEmpty { lengths.append(min(limit, nemesis.interval * 2)) }
+        if !injected.isEmpty { lengths.append(limit) }
+        let seconds = lengths.max()?.inSeconds ?? 0
+        let retryCount = workload.valueRate * seconds * seconds / (2 * interval.inSeconds)
+        guard retryCount > Self.maxRetriesWithoutRemark else { return nil }
+
+        return "each value is retried in its own message, so time and memory grow with the square "
+            + "of an outage's length; with '--batch-interval 100ms', retries share a message."
+    }
+
+    /// Returns a warning if every node may come to suspect a large part of the cluster.
+    private func suspicionRemark(with injected: [Fault]) -> String? {
         guard detectsFailures, nodeCount > Self.maxNodesWithoutRemark,
             !nemesis.families.isEmpty || (faults.map(\.fault) + injected).contains(where: isWide)
         else { return nil }

@@ -127,7 +127,10 @@ extension Session {
         let run = history.run
         let again = Session(
             scenario: scenario, entries: entries, end: run.moment, digest: run.digest)
-        let report = origin.form(of: again.json(with: run.finalReport), like: text.text)
+        let results = run.finalReport
+        let new = again.json(with: results).withVerdict(
+            in: json.challenge, on: [ChallengeEvidence(results)])
+        let report = origin.form(of: new, like: text.text)
         try file.check(
             text.text, from: 1, is: report.prettyDescription,
             cause: origin.difference(in: scenario)?.cause,

@@ -99,7 +99,13 @@ struct RunFile: ~Copyable {
             if line.end == .endOfFile || text == "{" {
                 throw lines.failure("it is cut off", advice: NumberedLines.advice)
             }
-            let advice = error == .partial ? "give a file with whole runs" : NumberedLines.advice
+            let advice =
+                switch error {
+                case .partial: "give a file with whole runs"
+                case .series(let count):
+                    "repeat them with 'gossip-lab run --scenario \(lines.path == "-" ? "FILE" : lines.path.shellWord) --runs \(count) --format json', and compare the digests"
+                default: NumberedLines.advice
+                }
             throw lines.failure("\(error)", line: number, advice: advice)
         }
         let scenario = try run.scenario.withCode(from: code)
@@ -122,7 +128,9 @@ struct RunFile: ~Copyable {
             let experiment = Experiment(report.scenario)
             let groups = run.hasGroups ? experiment.runByGroups().groups : nil
             let membership = run.hasMembership ? experiment.membership() : nil
-            let json = run.origin.form(of: report.json(with: groups, membership), like: run.text)
+            let new = report.json(with: groups, membership).withVerdict(
+                in: run.challenge, on: [ChallengeEvidence(report)])
+            let json = run.origin.form(of: new, like: run.text)
             let text = entries[index].isPretty ? json.prettyDescription : json.description
             texts.withLock { $0.append(text) }
         }

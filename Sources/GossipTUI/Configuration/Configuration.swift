@@ -19,6 +19,8 @@ struct Configuration: Hashable {
     /// True to show a run's outcome in large letters; only an option sets it.
     var isForProjector = false
     var view: ViewKind?
+    /// The challenge in which runs are judged; only an option sets it.
+    var challenge: BroadcastChallenge?
 }
 
 /// An error in a configuration file, with its location and advice.

@@ -69,7 +69,8 @@ struct GossipTUI: ParsableCommand {
     func run() throws {
         // `--print` ignores the default configuration file, so that its output is the same for
         // everybody.
-        let configuration = try screen.configuration(readsDefaultFile: output.print == nil)
+        var configuration = try screen.configuration(readsDefaultFile: output.print == nil)
+        configuration.challenge = options.given.challenge
         if let session { return try open(session, configuration) }
         if let replay {
             let run = ClusterRun(try LeadingCommands.tester.replay(replay))

@@ -179,6 +179,7 @@ extension Configuration {
             glyphs: glyphs, columns: size.columns, rows: size.rows)
         (state.preferences.theme, state.preferences.keys) = (theme ?? .terminal, keys)
         state.preferences.isForProjector = isForProjector
+        state.preferences.challenge = challenge
         state.preferences.hasAutomaticSpeed = self.speed == nil
         if let view { state.open(view) }
         return state

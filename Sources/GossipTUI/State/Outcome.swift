@@ -19,23 +19,31 @@ package struct Outcome: Hashable, Sendable {
     }
 
     /// Creates the result for a challenge, with the first reason.
-    package init(_ verdict: ChallengeVerdict, in challenge: String, limits: ChallengeLimits?) {
-        var reason = verdict.reasons.first ?? limits?.proviso ?? ""
+    package init(_ result: ChallengeResult) {
+        let verdict = result.verdict
+        var reason = verdict.reasons.first ?? result.proviso ?? ""
         if case .excess(let excess)? = verdict.failures.first { reason = excess.text }
         let status: LimitStatus =
             verdict == .passed ? .kept : verdict.gaps.isEmpty ? .broken : .unmeasured
-        self.init("\(challenge) \(verdict.word.uppercased())", reason, status)
+        self.init("\(result.name) \(verdict.word.uppercased())", reason, status)
     }
 
     /// Creates the result so far of a simulated run.
-    init(of snapshot: ClusterSnapshot, under limits: ChallengeLimits) {
-        let verdict = limits.rules.verdict(on: ChallengeEvidence(snapshot))
-        if !verdict.gaps.contains(.unfinished) || verdict.gaps.contains(.faults) {
-            self.init(verdict, in: limits.shortName, limits: limits)
-        } else if verdict.gaps.contains(.unmeasured) {
-            self.init(limits.shortName, "not measured yet", .unmeasured)
+    init(of snapshot: ClusterSnapshot, in challenge: BroadcastChallenge) {
+        let result = challenge.result(of: [ChallengeEvidence(snapshot)])
+        let gaps = result.verdict.gaps
+        let isRunning = gaps.contains(.unfinished) && snapshot.phase != .finished
+        let hasOtherLoad =
+            challenge.limits != nil && !ChallengeLimits.areMeant(for: snapshot.scenario)
+
+        if !isRunning || gaps.contains(.faults) || hasOtherLoad {
+            self.init(result)
+        } else if challenge.limits == nil {
+            self.init("\(challenge.name) RUNNING", "the final reads decide", .unmeasured)
+        } else if gaps.contains(.unmeasured) {
+            self.init(challenge.name, "not measured yet", .unmeasured)
         } else {
-            self.init("\(limits.shortName) OK SO FAR", "within the limits", .kept)
+            self.init("\(challenge.name) OK SO FAR", "within the limits", .kept)
         }
     }
 }

@@ -114,12 +114,11 @@ extension ParetoPlan {
         0, 20, 50, 100, 150, 200, 300, 400, 500, 700, 1_000,
     ]
 
-    /// Every combination of topology and batches, with the challenge's cluster and load.
+    /// Every combination of topology and batches, with the challenge's whole run.
     static let challenge = ParetoPlan(
         subject: Scenario(),
         scenarios: batchIntervals.flatMap { milliseconds -> [Scenario] in
             var scenario = Scenario()
-            scenario.workload.timeLimit = .seconds(10)
             if milliseconds > 0 {
                 scenario.broadcastProtocol.batching = .every(
                     .milliseconds(milliseconds), sendsEmpty: false)
@@ -130,7 +129,7 @@ extension ParetoPlan {
                 scenario.overlay = overlay
                 return scenario
             } + [direct]
-        }, seedCount: 6, axes: [])
+        }, seedCount: 3, axes: [])
 }
 
 extension Scenario {

@@ -13,6 +13,9 @@ public struct BroadcastService: Sendable {
     private var hasStarted = false
     /// The time at which a node with stored values starts if no request arrives earlier.
     private var awakening: Instant?
+    /// The time at which the node concludes that it has restarted, unless a `topology` request
+    /// arrives earlier. Maelstrom sends that request only at the start of a test.
+    private var restartDeadline: Instant?
     var host: ServiceHost
 
     /// Creates a node that waits for its `init` request and writes to `output`.
@@ -53,12 +56,20 @@ public struct BroadcastService: Sendable {
     // MARK: Time
 
     /// The time at which `fireTimers` must be called; nil if no timer is set.
-    public var nextDeadline: Instant? { awakening ?? host.deadlines.earliest }
+    public var nextDeadline: Instant? {
+        let next = awakening ?? host.deadlines.earliest
+        return restartDeadline.map { min($0, next ?? $0) } ?? next
+    }
 
     /// Fires the timers that are due at `now`, the earliest deadline first. `now` must not decrease
     /// from call to call.
     public mutating func fireTimers(at now: Instant) {
         if let awakening, awakening <= now { start(at: now) }
+        if let deadline = restartDeadline, deadline <= now {
+            restartDeadline = nil
+            start(at: now)
+            node?.announceRestart(on: &host)
+        }
         // Avoids `nextDeadline`, which would copy the whole service for every line.
         while let deadline = host.deadlines.earliest, deadline <= now,
             let timer = host.deadlines.firstIndex(of: deadline)
@@ -187,6 +198,7 @@ extension BroadcastService {
         case .topology(let lists):
             let neighbors = try member.neighbors(in: lists)
             if settings.overlay == nil { host.neighbors = neighbors[...] }
+            restartDeadline = nil
             start(at: now)
             return .topologyOK
         case .broadcast(let message):
@@ -223,6 +235,7 @@ extension BroadcastService {
             id: id, nodeCount: nodeNames.count, protocol: settings.broadcastProtocol.withoutProbes,
             random: RandomStream(seed: settings.seed, purpose: .node, index: id.index))
         host.member = ClusterMember(name: name, names: nodeNames)
+        if settings.broadcastProtocol.announcesRestarts { restartDeadline = now + Self.dormancy }
     }
 
     /// Returns the neighbours of node `id` before any `topology` message.
@@ -259,7 +272,7 @@ extension BroadcastService {
         if !host.storedValues.isEmpty { awakening = now + Self.dormancy }
     }
 
-    /// The same as for durable nodes in the simulation.
+    /// The same as for restarted nodes in the simulation.
     private static let dormancy = TimeSpan.seconds(2)
 
     /// Passes gossip on to the node.

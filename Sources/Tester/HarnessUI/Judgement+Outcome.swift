@@ -14,7 +14,7 @@ extension Judgement {
     var challenges: [Outcome] {
         guard isValid == true else { return [] }
         return decisiveResults.map { result in
-            let outcome = Outcome(result.verdict, in: result.name, limits: result.limits)
+            let outcome = Outcome(result)
             // A run can pass by Maelstrom's rules without solving the task; show that caveat.
             guard let remark, defect != nil || result.verdict == .passed else { return outcome }
             return defect == nil

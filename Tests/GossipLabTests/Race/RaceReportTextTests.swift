@@ -134,7 +134,8 @@ import Testing
         #expect(rows.contains(["bytes/op", "-", "-", "-", "-", "-", "-"]))
         #expect(rows.contains(["valid", "runs", "3", "3", "0", "-"]))
         #expect(rows.contains(["topology", "grid", "heap"]))
-        #expect(text.contains("challenge 3e passed by grid in 0 of 3, by heap in 3 of 3 runs"))
+        #expect(text.contains("challenge 3e grid: in 3 of 3 runs, not passed: 20."))
+        #expect(text.contains(" heap: in 3 of 3 runs, passed\nrepeat A"))
         #expect(text.contains("\nrepeat A     gossip-lab run --runs 3 --seed 42\n"))
         #expect(text.hasSuffix("repeat B     gossip-lab run --runs 3 --topology heap --seed 42"))
     }

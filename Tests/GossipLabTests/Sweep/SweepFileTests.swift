@@ -166,9 +166,9 @@ import Testing
             + "\(report.digest.digestText),false,"
         #expect(RunRow.text(of: report).hasPrefix(start))
         let outcome = RunOutcome(report)
-        let metrics = cells.dropLast(57).suffix(RunFigure.all.count + 1).map { Double($0) }
+        let metrics = cells.dropLast(59).suffix(RunFigure.all.count + 1).map { Double($0) }
         #expect(metrics.dropLast() == RunFigure.all.map { outcome[$0] })
-        let deliveries = cells.dropLast(19).suffix(7).map { Double($0) }
+        let deliveries = cells.dropLast(21).suffix(7).map { Double($0) }
         #expect(deliveries == Metric.deliveryColumns.map { $0.value(in: report) })
         #expect(metrics.last == Double(EngineVersion.current.number))
         let header = """
@@ -193,7 +193,7 @@ import Testing
             propagation.duplicates-per-node,value-interval,warm-up,d,d-low,d-high,d-out,\
             heartbeat-interval,prune-backoff,d-lazy,gossip-factor,mcache-len,mcache-gossip,\
             idontwant,idontwant-threshold,validation,flood-publish,flood-publish-limit,\
-            silent-nodes,retry-interval
+            silent-nodes,retry-interval,batch-clock,legacy-restarts
             """
         #expect(RunRow.header() == header)
     }

@@ -87,7 +87,8 @@ import Testing
     @Test(arguments: [
         ("topo", "topology "), ("topology tr", "topology tree"), ("topology he", "topology heap "),
         ("gossip-mode push-pull-d", "gossip-mode push-pull-digest "), ("qu", "quit "),
-        ("topology heap batch", "topology heap batch-interval "),
+        ("topology heap batch", "topology heap batch-"),
+        ("topology heap batch-i", "topology heap batch-interval "),
         ("send-empty-batches topo", "send-empty-batches topology "),
         ("partition maj", "partition majorit"), ("speed x0.2", "speed x0.25 "),
         ("nonsense", "nonsense"), ("kill n", "kill n"), ("kill n3 topo", "kill n3 topo"),

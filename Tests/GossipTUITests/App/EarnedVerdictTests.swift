@@ -23,10 +23,10 @@ import Testing
         }
         player.play(to: .zero + .seconds(60))
         #expect(player.state.isOver && !player.state.outcomes.contains { $0.status == .kept })
-        for limits in ChallengeLimits.all {
+        for challenge in BroadcastChallenge.withLimits {
             #expect(
-                limits.rules.verdict(on: ChallengeEvidence(player.clusters.first.report)) != .passed
-            )
+                challenge.result(of: [ChallengeEvidence(player.clusters.first.report)]).verdict
+                    != .passed)
         }
     }
 

@@ -39,7 +39,8 @@ import Text
             "probe-interval", "probe-timeout", "suspicion-mult", "indirect-checks", "lifeguard",
             "stall", "no-stall", "probes", "no-probes", "legacy-memberlist",
             "no-legacy-memberlist", "rejoin-interval", "dead-gossip-time", "warm-up",
-            "no-idontwant", "no-flood-publish",
+            "no-idontwant", "no-flood-publish", "batch-clock", "legacy-restarts",
+            "no-legacy-restarts",
         ]
         let options = TypedCommand.all.filter { $0.kind != .command }.map(\.name)
         let offered = Set(Parameter.allCases.map(\.name))

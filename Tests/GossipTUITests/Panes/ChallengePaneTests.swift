@@ -26,7 +26,10 @@ import Testing
     }
 
     private func reasons(_ snapshot: ClusterSnapshot) -> String {
-        drawn(ChallengePane(snapshot: snapshot), columns: 200, rows: 5).text
+        drawn(
+            ChallengePane(snapshot: snapshot, challenges: BroadcastChallenge.withLimits),
+            columns: 200, rows: 5
+        ).text
             .split(separator: "\n").joined(separator: " ")
     }
 

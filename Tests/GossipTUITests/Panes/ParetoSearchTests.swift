@@ -13,7 +13,7 @@ import Testing
             ])
         #expect(front.others.map(\.x) == [800, 2_500])
         #expect(
-            front.combinations.map { $0.passed.map(\.shortName) } == [
+            front.combinations.map { $0.results.filter { $0.verdict == .passed }.map(\.name) } == [
                 [], ["3d", "3e"], ["3d", "3e"], ["3e"],
             ])
     }

@@ -137,7 +137,7 @@ import Testing
         }
         front.add(half)
         #expect(
-            drawn(pane(snapshot(), front), columns: 46, rows: 12).text.contains("▰▰▰▰▱▱▱▱ 50 %"))
+            drawn(pane(snapshot(), front), columns: 46, rows: 12).text.contains("▰▰▰▱▱▱▱▱ 49 %"))
     }
 
     // MARK: In a line

@@ -33,7 +33,7 @@ import Workloads
             Self.spread(from: node) { node.others }
             node.after(.seconds(1)) { if node.name == "n1" { node.hang() } }
         })
-        #expect(run.record.exitStatus == 0 && !run.record.isPassed, run.comment)
+        #expect(run.record.exitStatus == 0 && !run.outcome.isPassed, run.comment)
         #expect(run.verdict.hasPrefix("VALID as in Maelstrom, but n1 has sent nothing since 0."))
         #expect(run.observations.contains("requests of clients never got a reply"), run.comment)
     }
@@ -53,7 +53,7 @@ import Workloads
             (scenario.faults, scenario.workload.timeLimit) = ([pause], .seconds(8))
         }
         let run = try ScriptedRun.broadcast(change) { BroadcastNodes.repeats($0) }
-        #expect(run.record.observations.isEmpty && run.record.isPassed, run.comment)
+        #expect(run.record.observations.isEmpty && run.outcome.isPassed, run.comment)
     }
 
     @Test func finalReadsThatDifferDoNotPassInAnyOrder() throws {

@@ -41,7 +41,7 @@ import Workloads
                 }
             }
         }.investigate()
-        #expect(run.record.isPassed, "\(run.explanations)")
+        #expect(run.outcome.isPassed, "\(run.explanations)")
         #expect(run.observed.isEmpty)
     }
 }

@@ -22,7 +22,7 @@ import Workloads
 
     /// Expects a run that does not pass, and no inferred cause.
     private func expectNoCause(_ run: ScriptedRun, at location: SourceLocation = #_sourceLocation) {
-        #expect(!run.record.isPassed, run.comment, sourceLocation: location)
+        #expect(!run.outcome.isPassed, run.comment, sourceLocation: location)
         #expect(
             run.record.causes.filter(\.kind.isHypothesis).isEmpty, run.comment,
             sourceLocation: location)
@@ -49,7 +49,7 @@ import Workloads
             }
             node.on("read") { node.reply(to: $0, ["messages": .numbers(file)]) }
         })
-        #expect(run.record.isPassed, run.comment)
+        #expect(run.outcome.isPassed, run.comment)
     }
 
     // MARK: Forgotten values
@@ -172,7 +172,7 @@ import Workloads
             }
         }
         expect(run, .forwardingLoop, "values circulate for ever")
-        #expect(run.record.exitStatus == 0 && !run.record.isPassed)
+        #expect(run.record.exitStatus == 0 && !run.outcome.isPassed)
     }
 
     /// Nodes that repeat each value that they know, whatever `acknowledge` replies.
@@ -212,7 +212,7 @@ import Workloads
                 }
             }
         }
-        #expect(run.record.isPassed, run.comment)
+        #expect(run.outcome.isPassed, run.comment)
     }
 
     @Test func anAcknowledgementNamesNoRequest() throws {
@@ -223,7 +223,7 @@ import Workloads
     /// That is a near miss of both rules: the replies are right, and a timer sends the copies.
     @Test func repetitionsDespiteRepliesAreOnlyObserved() throws {
         let run = try repeating { $0.reply(to: $1) }
-        #expect(run.record.mistakes.isEmpty && run.record.isPassed, run.comment)
+        #expect(run.record.mistakes.isEmpty && run.outcome.isPassed, run.comment)
         #expect(run.observations.contains("about every 300 ms"), run.comment)
     }
 }

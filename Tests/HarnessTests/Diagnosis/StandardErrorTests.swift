@@ -199,7 +199,7 @@ import Workloads
     func onlyARuntimeProvesAnUncaughtError(index: Int) throws {
         let (text, finding) = Self.threads[index]
         let run = try run(printing: text) { _ in }
-        #expect(run.record.isPassed == (finding == nil))
+        #expect(run.outcome.isPassed == (finding == nil))
         #expect(run.explanations.contains("n0 runs on \(finding ?? "")") == (finding != nil))
     }
 

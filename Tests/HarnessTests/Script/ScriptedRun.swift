@@ -10,6 +10,10 @@ import Workloads
 struct ScriptedRun {
     /// The record at the end of the run.
     let record: TestRecord
+    /// The result under `--must-pass`.
+    let outcome: TestPool.Outcome
+    /// The run that would replace this run.
+    let rerun: Rerun?
     /// The log on the disk.
     let log: String
     /// The history beside it.
@@ -37,6 +41,8 @@ struct ScriptedRun {
         }
         _ = run.end()
         record = run.record
+        outcome = TestPool.Outcome(run, mustPass: true)
+        rerun = run.rerun
         log = try String(contentsOfFile: store.path + "/log.ndjson", encoding: .utf8)
         history = try String(contentsOfFile: store.path + "/history.edn", encoding: .utf8)
     }

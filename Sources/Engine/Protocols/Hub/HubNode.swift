@@ -5,8 +5,9 @@
 /// messages and receives at most as many.
 ///
 /// Failover: if the hub is silent, the next responsive node takes over, and the highest term wins.
-/// A node that has missed values sends its version vector with its next report. A value is lost if
-/// its origin crashes before reporting it, unless nodes are durable.
+/// A node that has missed values sends its version vector with its next report. A restarted node
+/// announces itself, because it may have been the hub. A value is lost if its origin crashes before
+/// reporting it, unless nodes are durable.
 struct HubNode: DisseminationStrategy {
     let id: NodeID
     let nodeCount: Int
@@ -17,8 +18,9 @@ struct HubNode: DisseminationStrategy {
     /// The time at which the node began to follow this hub.
     private var followingSince = Instant.zero
     /// The entries for the next batch or report.
-    private var pending: [SequencedValue] = []
+    var pending: [SequencedValue] = []
     private var sendingTime: Instant?
+    var announcement = RestartAnnouncement()
 
     // MARK: Hub
 
@@ -30,26 +32,26 @@ struct HubNode: DisseminationStrategy {
     // MARK: Spoke
 
     /// The reported entries that no batch or reply has acknowledged.
-    private var unacknowledged: [SequencedValue] = []
+    var unacknowledged: [SequencedValue] = []
     private var latestReport: Instant?
     /// The number of consecutive reports that timed out.
-    private var failureCount = 0
+    var failureCount = 0
     /// The round-trip time to the hub; a guess until the hub has said how long a report waited.
-    private var roundTrip = initialRoundTrip
+    var roundTrip = initialRoundTrip
     /// The arrival of the hub's latest batch.
-    private var lastHeartbeat: Instant?
+    var lastHeartbeat: Instant?
     /// True if the latest batch, sent or received, was an empty heartbeat.
-    private var isQuiet = false
-    private var gaps = BatchGaps()
+    var isQuiet = false
+    var gaps = BatchGaps()
     /// True if the node has asked the hub to compare vectors, and awaits the reply.
-    private var isComparing = false
+    var isComparing = false
     /// The time since which reports have been unacknowledged; nil if none is outstanding.
-    private var waitingSince: Instant?
+    var waitingSince: Instant?
     /// True if the hub is silent, and this node will take over unless another node does first.
-    private var isSuccessor = false
+    var isSuccessor = false
 
     /// The time for which a hub waits for other reports after the first one.
-    private static let margin = TimeSpan.milliseconds(20)
+    static let margin = TimeSpan.milliseconds(20)
     private static let initialRoundTrip = TimeSpan.milliseconds(250)
     private static let maxRoundTrip = TimeSpan.seconds(2)
     /// The number of pending entries that triggers an early send.
@@ -57,15 +59,16 @@ struct HubNode: DisseminationStrategy {
     /// An upper bound on the numbers in messages, so that sums cannot overflow.
     private static let numberLimit = 1 << 53
     /// The time between two heartbeats: batches without values.
-    private var quietInterval: TimeSpan { max(.seconds(3), interval * 2) }
+    var quietInterval: TimeSpan { max(.seconds(3), interval * 2) }
 
-    private enum Timer {
+    enum Timer {
         static let sending = firstStrategyTimer
         static let timeout = firstStrategyTimer + 1
+        static let announcement = firstStrategyTimer + 2
     }
 
     /// The verbs of messages. Their numbers begin with the leadership and the entries.
-    private enum Verb {
+    enum Verb {
         /// Carries new values to the hub, then the report number, and a vector to request a reply.
         static let report = "report"
         /// Carries new values to all nodes. Then come the batch number, the fingerprint of the
@@ -73,10 +76,15 @@ struct HubNode: DisseminationStrategy {
         static let batch = "batch"
         /// Carries what a report's vector lacks, the report number, and any request of the hub.
         static let answer = "answer"
+        /// Says that the sender has restarted.
+        static let hello = "hello"
+        /// Acknowledges a `hello`.
+        static let welcome = "welcome"
     }
 
     static let schedulesBatches = true
     static let usesVectors = true
+    static let announcesRestarts = true
 
     init(
         id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
@@ -87,7 +95,7 @@ struct HubNode: DisseminationStrategy {
         interval = broadcastProtocol.batching.interval ?? .zero
     }
 
-    private var isHub: Bool { leadership.hub == id }
+    var isHub: Bool { leadership.hub == id }
 
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
         NodeReport(
@@ -126,7 +134,7 @@ struct HubNode: DisseminationStrategy {
     // MARK: Sending
 
     /// Schedules the next message, unless an earlier send is already scheduled.
-    private mutating func schedule(on host: inout some NodeHost) {
+    mutating func schedule(on host: inout some NodeHost) {
         let next =
             isHub ? batchTime(host.now) : reportTime(host.now, headStart: host.headStart)
         guard let time = next else { return }
@@ -166,12 +174,13 @@ struct HubNode: DisseminationStrategy {
 
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         if timer == Timer.timeout { return handleTimeout(on: &host) }
+        if timer == Timer.announcement, announcement.hasBegun { return sendHellos(on: &host) }
         sendingTime = nil
         if isHub { sendBatch(on: &host) } else { sendReport(on: &host) }
         schedule(on: &host)
     }
 
-    private mutating func sendBatch(on host: inout some NodeHost) {
+    mutating func sendBatch(on host: inout some NodeHost) {
         let waits = reports.flatMap { source, number, arrival in
             [source.index, number, Int((host.now - arrival).microseconds)]
         }
@@ -212,7 +221,7 @@ struct HubNode: DisseminationStrategy {
         Int(time?.microseconds ?? -1)
     }
 
-    private func controlMessage(_ verb: String, _ entries: [SequencedValue], _ rest: [Int])
+    func controlMessage(_ verb: String, _ entries: [SequencedValue], _ rest: [Int])
         -> ControlMessage
     {
         ControlMessage(
@@ -244,13 +253,15 @@ struct HubNode: DisseminationStrategy {
         case Verb.report: receiveReport(numbers, from: source, on: &host)
         case Verb.batch where source == leadership.hub: receiveBatch(entries, numbers, on: &host)
         case Verb.answer: receiveAnswer(numbers, from: source, on: &host)
+        case Verb.hello: receiveHello(from: source, on: &host)
+        case Verb.welcome: announcement.acknowledge(by: source)
         default: break
         }
         schedule(on: &host)
     }
 
     /// Follows another hub if it outranks the current hub.
-    private mutating func follow(_ other: Leadership, on host: inout some NodeHost) {
+    mutating func follow(_ other: Leadership, on host: inout some NodeHost) {
         guard other > leadership else { return }
         leadership = other
         followingSince = host.now
@@ -340,56 +351,5 @@ struct HubNode: DisseminationStrategy {
         }
         guard let vector = OriginLog.wantedVector(numbers, nodeCount: nodeCount) else { return }
         pending = log.entries(missingFrom: vector)
-    }
-
-    // MARK: Failover
-
-    /// The time within which a report should be acknowledged.
-    private var timeout: TimeSpan {
-        interval + interval / 4 + roundTrip + .milliseconds(100)
-    }
-
-    private mutating func stopWaiting(on host: inout some NodeHost) {
-        (failureCount, isSuccessor, waitingSince) = (0, false, nil)
-        host.set(Timer.timeout, at: nil)
-    }
-
-    /// Starts the time-out for the outstanding reports.
-    private mutating func wait(on host: inout some NodeHost) {
-        waitingSince = host.now
-        host.set(Timer.timeout, at: host.now + timeout)
-    }
-
-    /// True if a batch or heartbeat from the hub is overdue.
-    private func isSilent(at now: Instant) -> Bool {
-        guard let lastHeartbeat else { return true }
-        return now > lastHeartbeat + timeout + (isQuiet ? quietInterval : .zero)
-    }
-
-    /// Retries the unacknowledged entries or, if the hub is silent, begins the failover.
-    private mutating func handleTimeout(on host: inout some NodeHost) {
-        waitingSince = nil
-        if isHub || (unacknowledged.isEmpty && !isComparing) { return }
-        if !isSilent(at: host.now) {
-            isComparing = false
-            failureCount += 1
-            pending = unacknowledged + pending
-            unacknowledged = []
-            return schedule(on: &host)
-        }
-        let rank = (id.index - leadership.hub.index + nodeCount) % nodeCount
-        if isSuccessor || rank == 1 {
-            follow(Leadership(term: leadership.term + 1, hub: id), on: &host)
-            (gaps.isUncertain, isSuccessor) = (false, false)
-            sendBatch(on: &host)
-            schedule(on: &host)
-        } else {
-            isSuccessor = true
-            // Later reports must not postpone the takeover.
-            waitingSince = host.now
-            // Long enough for the first batch of the preceding candidate to arrive.
-            let step = roundTrip / 2 + Self.margin * 2
-            host.set(Timer.timeout, at: host.now + step * Int64(rank - 1))
-        }
     }
 }

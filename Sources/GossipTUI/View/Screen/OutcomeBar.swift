@@ -75,10 +75,18 @@ extension LimitStatus {
 }
 
 extension DashboardState {
-    /// True if the run is judged: it has real nodes, or the challenge's limits apply to it.
+    /// The challenges in which a simulated run is judged.
+    var challenges: [BroadcastChallenge] {
+        let chosen = preferences.challenge
+        // The two challenges with limits have the same run.
+        let showsBoth = chosen?.limits != nil && ChallengeLimits.areMeant(for: snapshot.scenario)
+        return BroadcastChallenge.judging(snapshot.scenario, chosen: showsBoth ? nil : chosen)
+    }
+
+    /// True if the run is judged: it has real nodes, or a challenge applies to it.
     var hasOutcome: Bool {
         mode.traits.isJudged
-            && (realNodes != nil || ChallengeLimits.areMeant(for: snapshot.scenario))
+            && (realNodes != nil || !challenges.isEmpty)
     }
 
     /// The results so far.
@@ -86,7 +94,7 @@ extension DashboardState {
         guard hasOutcome else { return [] }
         if let realNodes { return realNodes.outcomes }
         if let failure = fileStatus.failure { return [Outcome("ERROR", failure.place, .broken)] }
-        return ChallengeLimits.all.map { Outcome(of: snapshot, under: $0) }
+        return challenges.map { Outcome(of: snapshot, in: $0) }
     }
 }
 

@@ -3,13 +3,14 @@ import Engine
 import Formats
 import Text
 
-/// The reasons why a run fails challenges 3d and 3e. `OutcomeBar` shows the result itself.
+/// The reasons why a run fails its challenges. `OutcomeBar` shows the result itself.
 ///
 /// ```
 ///  3d: The farthest nodes are 8 hops of 100 ms apart. 3e: 40 links, each used up to twice …
 /// ```
 struct ChallengePane: Pane {
     let snapshot: ClusterSnapshot
+    let challenges: [BroadcastChallenge]
 
     let title = "challenge"
 
@@ -24,10 +25,10 @@ struct ChallengePane: Pane {
             let advice = snapshot.repairAdvice.map { " \($0)" } ?? ""
             return groups.map { "\($0.text)." }.joined(separator: " ") + advice
         }
-        let verdicts = ChallengeLimits.all.map { $0.rules.verdict(on: ChallengeEvidence(snapshot)) }
+        let verdicts = challenges.map { $0.result(of: [ChallengeEvidence(snapshot)]).verdict }
         let cost = snapshot.settled(.messagesPerValue)
-        let causes: [(challenge: String, text: String)] = zip(ChallengeLimits.all, verdicts)
-            .compactMap { limits, verdict in
+        let causes: [(challenge: String, text: String)] = zip(challenges, verdicts)
+            .compactMap { challenge, verdict in
                 guard let excess = verdict.excesses.first else { return nil }
                 let cause = excess.cause(in: snapshot.scenario, messagesPerBroadcast: cost)
                 guard excess.metric != .messagesPerOperation,
@@ -35,34 +36,42 @@ struct ChallengePane: Pane {
                     let most = snapshot.valueStates.groups.first(where: {
                         $0.state.isUnderWay && !$0.state.isMoving
                     })
-                else { return (limits.shortName, cause) }
-                return (limits.shortName, "Values are held back: now \(most.text).")
+                else { return (challenge.name, cause) }
+                return (challenge.name, "Values are held back: now \(most.text).")
             }
-        guard let first = causes.first else {
-            if verdicts[0].gaps.contains(.unmeasured), let most = snapshot.valueStates.groups.first
-            {
-                return "No value has reached every node yet; \(most.text)."
-            }
-            if verdicts[0].gaps.contains(.faults) {
-                return "The limits are for runs without faults."
-            }
-            if snapshot.phase == .finished, let reason = verdicts[0].reasons.first {
-                return "The run is not judged: \(reason)."
-            }
-            return verdicts[0].gaps.contains(.unmeasured)
-                ? "Client reads will show how fast values spread."
-                : "Everything is below the limits of both challenges."
-        }
+        guard let first = causes.first else { return verdicts.first.map(textWithoutExcess) ?? "" }
         return causes.allSatisfy { $0.text == first.text }
             ? first.text : causes.map { "\($0.challenge): \($0.text)" }.joined(separator: " ")
     }
 
+    private func textWithoutExcess(_ verdict: ChallengeVerdict) -> String {
+        let gaps = verdict.gaps
+        if gaps.contains(.unmeasured), let most = snapshot.valueStates.groups.first {
+            return "No value has reached every node yet; \(most.text)."
+        }
+        if gaps.contains(.faults) { return "The limits are for runs without faults." }
+
+        let hasLimits = challenges.contains { $0.limits != nil }
+        let hasOtherLoad = hasLimits && !ChallengeLimits.areMeant(for: snapshot.scenario)
+        if snapshot.phase == .finished || hasOtherLoad, let reason = verdict.reasons.first {
+            return "The run is not judged: \(reason)."
+        }
+        guard hasLimits else {
+            return "This challenge has no limits: every node must have every value in the end."
+        }
+        return gaps.contains(.unmeasured)
+            ? "Client reads will show how fast values spread."
+            : "Everything is below the limits of both challenges."
+    }
 }
 
 extension ClusterSnapshot {
     /// A sentence that says what would deliver the values that have stopped; nil if there are none,
     /// or if nothing would.
     var repairAdvice: String? {
+        if valueStates.incomplete.contains(where: { $0.state == .splitBrain }) {
+            return "Only a rejoin repairs that: try :rejoin-interval 30s."
+        }
         let isRepairable = valueStates.incomplete.contains {
             $0.state.hasStopped && !$0.holders.isEmpty
         }

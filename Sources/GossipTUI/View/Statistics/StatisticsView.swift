@@ -19,7 +19,7 @@ enum StatisticsView: DashboardView {
         },
         PaneSource(.challenge, name: { $0.realNodes == nil ? nil : "advice" }) { state, _ in
             guard let nodes = state.realNodes else {
-                return ChallengePane(snapshot: state.snapshot)
+                return ChallengePane(snapshot: state.snapshot, challenges: state.challenges)
             }
             return VerdictPane(nodes: nodes, keys: state.keys)
         },

@@ -57,9 +57,9 @@ struct TradeOffPane: Pane {
 
     func summary(within columns: Int) -> StyledText {
         guard let place else { return .faint("nothing measured yet") }
-        let verdicts = (isChallenge ? ChallengeLimits.all : []).map { limits in
-            let status = Outcome(of: snapshot, under: limits).status
-            return .label("\(limits.name) ") + StyledText(status.glyph, status.style)
+        let verdicts = (isChallenge ? BroadcastChallenge.withLimits : []).map { challenge in
+            let status = Outcome(of: snapshot, in: challenge).status
+            return .label("challenge \(challenge.name) ") + StyledText(status.glyph, status.style)
         }
         let long = StyledText.joining(Self.statistics(of: place, " per operation") + verdicts)
         return long.columns <= columns
@@ -166,9 +166,9 @@ struct TradeOffPane: Pane {
             let hint = hints.first { $0.columns <= columns }
             return .joining(progress.isEmpty ? [.faint(hint ?? "")] : progress, within: columns)
         }
-        let verdicts = (front.isChallenge ? ChallengeLimits.all : []).map { limits in
-            let status = choice.passed.contains(limits) ? LimitStatus.kept : .broken
-            return .label("\(limits.shortName) ") + StyledText(status.glyph, status.style)
+        let verdicts = choice.results.map { result in
+            let status = Outcome(result).status
+            return .label("\(result.name) ") + StyledText(status.glyph, status.style)
         }
         let statistics = Self.statistics(of: choice.place)
         let isLong = StyledText.joining([.metric(choice.name)] + statistics).columns > columns

@@ -5,12 +5,6 @@ import Workloads
 
 /// The verdict on a run of real nodes in words.
 package struct Judgement: Hashable, Sendable {
-    /// The verdict in one challenge.
-    package struct ChallengeResult: Hashable, Sendable {
-        package let name: String
-        package let limits: ChallengeLimits?
-        package let verdict: ChallengeVerdict
-    }
 
     /// The verdict in capitals, such as `VALID`.
     package internal(set) var word: String
@@ -44,16 +38,25 @@ package struct Judgement: Hashable, Sendable {
         results.filter { challenge == nil || $0.name == challenge }
     }
 
+    /// The result in the run's own challenge; nil if it has none.
+    package var ownResult: ChallengeResult? { results.first { $0.name == challenge } }
+
     /// The missed limits that keep the run from passing; empty if it may still pass a challenge.
     package var excesses: [ChallengeLimits.Excess] {
         let all = decisiveResults.map(\.verdict.excesses)
         return all.contains([]) ? [] : all.flatMap(\.self)
     }
 
-    /// The reasons why the run is not judged; empty if it has passed or failed.
+    /// The reasons why the run is not judged; empty if it has passed or failed. A run without a
+    /// challenge need not resemble one, so only a busy machine counts there.
     package var gaps: [ChallengeVerdict.Gap] {
         let verdicts = decisiveResults.map(\.verdict)
-        return verdicts.contains(.passed) ? [] : verdicts.map(\.gaps).first { !$0.isEmpty } ?? []
+        guard !verdicts.contains(.passed) else { return [] }
+        let open = verdicts.map(\.gaps).filter { !$0.isEmpty }
+        guard challenge == nil else { return open.first ?? [] }
+
+        let delays = open.map { $0.filter(\.isBusyMachine) }
+        return delays.contains([]) ? [] : delays.first ?? []
     }
 
     /// Returns the judgement on a run that could not start.
@@ -89,11 +92,6 @@ extension TestRecord {
             judgement.mistakes += causes
         }
         return judgement
-    }
-
-    /// True if the run is valid and has no `defect`, and has passed its challenge if it has one.
-    package var isPassed: Bool {
-        exitStatus == 0 && defect == nil && judgement.excesses.isEmpty && judgement.gaps.isEmpty
     }
 
     /// The proof that the nodes are broken, whatever Maelstrom's verdict is, as a clause; nil if

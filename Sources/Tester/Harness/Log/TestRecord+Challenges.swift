@@ -7,7 +7,7 @@ import Workloads
 /// The verdicts in challenges, and the causes of missed limits.
 extension TestRecord {
     /// Returns the verdicts in the run's own challenge, and in those whose limits are meant for it.
-    func challengeResults(isValid: Bool?, _ findings: Findings) -> [Judgement.ChallengeResult] {
+    func challengeResults(isValid: Bool?, _ findings: Findings) -> [ChallengeResult] {
         let areLimitsMeant =
             ChallengeLimits.areMeant(for: plan.scenario) && !plan.scenario.hasFaults
             && !plan.isStressed
@@ -15,8 +15,6 @@ extension TestRecord {
             $0.name == plan.challenge
                 || (areLimitsMeant && $0.limits != nil && $0.workload.name == plan.workload.name)
         }
-        // After a change, the metrics of the whole run mix two settings.
-        let isMeasured = isJudged && !measurements.disturbances.hasChanges
         var values: [Metric: Double] = [:]
         values[.messagesPerOperation] = measurements.traffic.messagesPerOperation
         for entry in Quantiles(sorted: findings.stableLatencies).entries {
@@ -25,13 +23,23 @@ extension TestRecord {
         return challenges.map { challenge in
             var evidence = ChallengeEvidence(
                 plan.scenario, measurements.disturbances, isValid: isValid
-            ) { [values] in isMeasured ? values[$0] : nil }
+            ) { [values, isJudged] in isJudged ? values[$0] : nil }
+            evidence.lateness = lateness
+            if areLimitsMeant { evidence.longestPathTime = longestPathTime }
             if isValid == true && defect != nil { evidence.failures.append(.defect) }
             evidence.gaps += plan.options(differingFrom: challenge).map { .option($0) }
-            return Judgement.ChallengeResult(
+            return ChallengeResult(
                 name: challenge.name, limits: challenge.limits,
-                verdict: challenge.rules.verdict(on: evidence))
+                verdicts: [challenge.rules.verdict(on: evidence)])
         }
+    }
+
+    /// The latency along the diameter of the links in use; nil if values may also take other ways.
+    private var longestPathTime: TimeSpan? {
+        let usesServices = receivers.joined().contains { $0.index >= receivers.count }
+        guard !usesServices, forwardCount == 0 else { return nil }
+        let hops = TopologyGraph(neighbors: receivers.map(Array.init)).hopStatistics()?.diameter
+        return hops.map { plan.scenario.network.latency.mean * Int64($0) }
     }
 
     /// Returns a cause for each kind of limit among `excesses`, that of the latency first.

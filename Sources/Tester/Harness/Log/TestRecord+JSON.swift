@@ -167,7 +167,15 @@ extension TestRecord {
             "skipped-us": JSONValue(skippedTime.microseconds),
             "real-time": virtualTimeObstacle.map { .string($0) } ?? .null,
             "observations": .array(observations.map(\.json)),
-            "slowest-path": slowestPathJSON,
+            "slowest-path": slowestPathJSON, "lateness": latenessJSON,
+        ]
+    }
+
+    private var latenessJSON: JSONValue {
+        guard let lateness else { return .null }
+        return [
+            "total-us": JSONValue(lateness.total.microseconds),
+            "peak-us": JSONValue(lateness.peak.microseconds),
         ]
     }
 
@@ -184,6 +192,11 @@ extension TestRecord {
         skippedTime = .microseconds(Int64(line.value(at: "skipped-us")?.integer ?? 0))
         ends = line.value(at: "ends")?.list.compactMap(\.string) ?? []
         observations = line.value(at: "observations")?.list.compactMap { Observation($0) } ?? []
+        let delays = ["total-us", "peak-us"].compactMap { line.value(at: "lateness", $0)?.integer }
+        if delays.count == 2 {
+            lateness = Lateness(
+                total: .microseconds(Int64(delays[0])), peak: .microseconds(Int64(delays[1])))
+        }
         let path = ["hops", "wait-us"].compactMap { line.value(at: "slowest-path", $0)?.integer }
         if path.count == 2, path.allSatisfy((0..<1 << 40).contains) {
             slowestPath = DeliveryPath(hopCount: path[0], wait: .microseconds(Int64(path[1])))
@@ -205,6 +218,7 @@ extension TestRecord {
         }
         if let failure { parts.append(("failure", .string(failure))) }
         if !ends.isEmpty { parts.append(("ended-nodes", .array(ends.map { .string($0) }))) }
+        if let result = judgement.ownResult { parts.append((ChallengeResult.key, result.json)) }
         parts.append(("valid?", isJudged ? verdict.validity.json : "unknown"))
         return JSONValue(members: parts)
     }

@@ -35,6 +35,10 @@ package struct TestRecord: Sendable {
     package private(set) var outageCounts: [NodeChange: [NodeID: Int]] = [:]
     /// The path of the slowest delivery; nil unless the run is too slow and its messages show it.
     var slowestPath: DeliveryPath?
+    /// The delays of the machine; nil before the end, and if an old log does not have them.
+    var lateness: Lateness?
+    /// Entry i holds the nodes and services to which node i has sent a message.
+    private(set) var receivers: [NodeSet]
 
     /// True while a log is being read, until its last line, which alone says whether nodes exited.
     var lacksEnd = false
@@ -42,6 +46,7 @@ package struct TestRecord: Sendable {
     init(_ plan: TestPlan) {
         self.plan = plan
         judge = plan.judge
+        receivers = Array(repeating: NodeSet(), count: plan.names.count)
         measurements = Measurements(nodeCount: plan.names.count)
     }
 
@@ -54,6 +59,8 @@ package struct TestRecord: Sendable {
         end = entry.instant
         switch entry.event {
         case .entered(let phase): self.phase = phase
+        case .sent(let message) where message.source.index < receivers.count:
+            receivers[message.source.index].insert(message.destination)
         case .nodes(let nodes, let change) where change == .killed || change == .paused:
             for node in nodes { outageCounts[change, default: [:]][node, default: 0] += 1 }
         default: break
@@ -122,9 +129,14 @@ package struct TestRecord: Sendable {
 
     package var hasCutLinks: Bool { measurements.disturbances.hasCutLinks }
 
-    /// True if the run's challenge requires partitions, and the run has not had them.
+    /// True if the run's challenge requires partitions, and no random partition has separated nodes
+    /// for so long that even the slowest batches must have been lost.
     package var lacksPartitions: Bool {
-        plan.requiresPartitions && !measurements.disturbances.hasRandomPartitions(in: plan.scenario)
+        let scenario = plan.scenario
+        let minSeparation = min(.seconds(5), (scenario.workload.timeLimit ?? .never) / 4)
+        let areRandom = scenario.faults.isEmpty && scenario.nemesis.families.contains(.partition)
+        let isTested = areRandom && measurements.disturbances.longestSeparation >= minSeparation
+        return plan.requiresPartitions && !isTested
     }
 
     /// True if the run was ended early, or its log is cut off.

@@ -2,7 +2,8 @@ import Checkers
 import Engine
 import Workloads
 
-/// A second run in real time, after a failure for which virtual time may be to blame.
+/// A second run in real time, after a failure for which virtual time or the machine may be to
+/// blame.
 package struct Rerun: Sendable {
     /// The suspected cause of the first run's result.
     package enum Cause: Sendable {
@@ -46,7 +47,20 @@ extension TestRun {
     private var maxLateness: TimeSpan { .milliseconds(record.plan.isStressed ? 500 : 100) }
 
     /// The rerun that replaces this finished run; nil if the result stands.
-    package var rerun: Rerun? {
+    package var rerun: Rerun? { rerunWithoutTracing ?? rerunForLimits }
+
+    /// The second attempt at a run whose limits could not be judged, because the machine was busy.
+    private var rerunForLimits: Rerun? {
+        guard record.exitStatus == 0, record.plan.isUnattended, !record.plan.isSecondAttempt,
+            case let gaps = record.judgement.gaps, !gaps.isEmpty, gaps.allSatisfy(\.isBusyMachine)
+        else { return nil }
+
+        var plan = record.plan.untraced(because: record.plan.reasonForRealTime)
+        plan.isSecondAttempt = true
+        return Rerun(plan: plan, cause: .load)
+    }
+
+    private var rerunWithoutTracing: Rerun? {
         guard nodes.machine.isTraced, record.exitStatus != 0, !record.isPartial,
             store.failure == nil
         else { return nil }

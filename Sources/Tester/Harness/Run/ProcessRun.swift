@@ -95,7 +95,9 @@ package final class ProcessRun {
 
     /// The time zero of the run.
     var start: Instant
+    /// The time on the machine's clock at the latest call of `noteDelay`.
     private var latestTurn: Instant
+    private(set) var delays = DelayLog()
     /// The time up to which all output of the nodes has been read.
     var readUntil = Instant.zero
     /// The deadline for replies to setup requests. Missing it aborts the run.
@@ -130,8 +132,11 @@ package final class ProcessRun {
         for nodeIndex in plan.names.indices { initialize(nodeIndex) }
     }
 
-    /// The time since the first operation or, during setup, since the programs started.
-    package var now: Instant { .zero + (machine.time - start) }
+    /// The time since the first operation or, during setup, since the programs started. It stands
+    /// still during a suspension, which the next turn takes out of the run.
+    package var now: Instant {
+        .zero + (min(machine.time, latestTurn + Self.maxTurnDuration) - start)
+    }
 
     /// Returns everything that has happened since the last call, in order.
     package func takeUpdates() -> [Notification] {
@@ -142,7 +147,7 @@ package final class ProcessRun {
     /// Runs one turn of the event loop, waiting at most `limit` for something to happen.
     package func turn(atMost limit: TimeSpan = .milliseconds(50)) {
         guard state.isActive else { return }
-        skipSuspension()
+        noteDelay(afterWaiting: .zero)
         deliver()
         flush()
         var wait = limit
@@ -150,6 +155,7 @@ package final class ProcessRun {
             wait = min(wait, max(.zero, next - now))
         }
         let printing = waitForOutput(atMost: wait)
+        noteDelay(afterWaiting: wait)
         let heard = now
         // Advance the network first, because output is timestamped when it is read.
         deliver()
@@ -168,12 +174,19 @@ package final class ProcessRun {
     /// The maximum time that a turn counts for. Turns are shorter unless the machine is overloaded.
     private static let maxTurnDuration = TimeSpan.milliseconds(200)
 
+    /// Records how late this process is, if it has waited for at most `wait` since the last call.
+    private func noteDelay(afterWaiting wait: TimeSpan) {
+        let time = machine.time
+        let elapsed: TimeSpan = time - latestTurn
+        latestTurn = time
+
+        skipSuspension(elapsed - max(wait, Self.maxTurnDuration))
+        if state == .running { delays.record(elapsed - wait, endingAt: now) }
+    }
+
     /// Excludes time in which this process was suspended, as after Ctrl-Z or on a busy machine.
     /// Otherwise requests would time out before their nodes had seen them.
-    private func skipSuspension() {
-        let time = machine.time
-        let suspension = time - latestTurn - Self.maxTurnDuration
-        latestTurn = time
+    private func skipSuspension(_ suspension: TimeSpan) {
         guard suspension > .zero else { return }
         start = start + suspension
         setupDeadline = setupDeadline + suspension

@@ -49,6 +49,8 @@ package struct TestPlan: Sendable {
     /// True if the run has no dashboard, so that it ends when its last node exits, or in a message
     /// storm.
     package var isUnattended = false
+    /// True if the run replaces an attempt that a busy machine has spoiled.
+    var isSecondAttempt = false
     /// True if the run ends as soon as it can no longer be valid.
     package var failsFast = false
     /// True if the nodes run at low scheduling priority.

@@ -5,20 +5,26 @@ extension TestPlan {
     /// The number of seeds among which one with a partition is sought.
     private static let seedCount: UInt64 = 50
 
-    /// The same test with partitions as its only faults, and a seed with which they cut a link; nil
-    /// unless `requiresPartitions`.
-    package var partitioned: TestPlan? {
-        guard requiresPartitions else { return nil }
+    /// The same test without scheduled or random faults.
+    package var withoutFaults: TestPlan {
         var plan = self
         plan.scenario.faults = []
         plan.scenario.nemesis = Nemesis()
+        return plan
+    }
+
+    /// The same test with partitions as its only faults, and a seed with which they separate nodes;
+    /// nil unless `requiresPartitions`.
+    package var partitioned: TestPlan? {
+        guard requiresPartitions else { return nil }
+        var plan = withoutFaults
         plan.scenario.nemesis.families = [.partition]
         // Faults do not depend on requests, so a few requests suffice.
         var probe = plan
         probe.scenario.workload.rate = 1
         for offset in 0..<Self.seedCount {
             probe.scenario.seed = scenario.seed &+ offset
-            guard probe.referenceRecord?.hasCutLinks == true else { continue }
+            guard probe.referenceRecord?.lacksPartitions == false else { continue }
             plan.scenario.seed = probe.scenario.seed
             return plan
         }

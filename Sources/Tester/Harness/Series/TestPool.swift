@@ -48,6 +48,8 @@ package final class TestPool: Sendable {
         package var faultFamilies: [Nemesis.Family] = []
         /// True if the challenge requires partitions, and the run has not had them.
         package var lacksPartitions = false
+        /// The result in the challenge that was named; nil for none.
+        package var result: ChallengeResult?
         /// The reasons why the run is not judged in its challenge.
         package var gaps: [ChallengeVerdict.Gap] = []
         /// True if the replies prove the nodes wrong, whatever size of test they are meant for.
@@ -55,6 +57,9 @@ package final class TestPool: Sendable {
 
         /// The most important kind of failure; nil for a valid run.
         package var failure: String? { failures.first }
+
+        /// True if the run is valid, has no objection, and has passed its challenge if it has one.
+        package var isPassed: Bool { failure == nil && objection == nil && gaps.isEmpty }
 
         /// False if the program did not even start.
         package var hasStarted: Bool { failure != TestRecord.neverReady }
@@ -211,6 +216,7 @@ extension TestPool.Outcome {
             NodeLogs.last(1, of: $0, in: path).first
         }
         let objection = record.objection
+        let judgement = record.judgement
         let rejection = mustPass && record.exitStatus == 0 ? objection?.failure : nil
         self.init(
             seed: record.plan.scenario.seed, status: rejection == nil ? record.exitStatus : 1,
@@ -220,7 +226,8 @@ extension TestPool.Outcome {
             isStressedInRealTime: record.isStressedInRealTime,
             errorLine: errors.first ?? record.failure, objection: objection,
             faultFamilies: record.plan.scenario.nemesis.families,
-            lacksPartitions: record.lacksPartitions, gaps: record.judgement.gaps,
+            lacksPartitions: record.lacksPartitions, result: judgement.ownResult,
+            gaps: judgement.gaps,
             isProof: record.isProof)
     }
 }

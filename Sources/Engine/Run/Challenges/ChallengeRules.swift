@@ -5,6 +5,9 @@
 package struct ChallengeRules: Sendable {
     package typealias Gap = ChallengeVerdict.Gap
 
+    /// The shortest time for which a partition must separate nodes to test them.
+    package static let minSeparation = TimeSpan.seconds(1)
+
     /// The run that the challenge's command describes.
     private let required: Scenario
     private let limits: ChallengeLimits?
@@ -24,8 +27,14 @@ package struct ChallengeRules: Sendable {
         if let limits, areLimitsMeant {
             // Periodic messages in the recovery period weigh more in a shorter run.
             let isCostComparable = gapsInTime.isEmpty || run.gaps.contains(.unfinished)
-            failures += limits.excesses(measuring: run.measure)
-                .filter { isCostComparable || $0.metric.isTime }.map { .excess($0) }
+            let excesses = limits.excesses(measuring: run.measure).filter {
+                isCostComparable || $0.metric.isTime
+            }
+            let proven = excesses.filter(run.proves)
+            failures += proven.map { .excess($0) }
+            if let lateness = run.lateness, proven != excesses {
+                gaps.append(.busyMachine(lateness))
+            }
             if limits.bounds.contains(where: { run.measure($0.metric) == nil }) {
                 gaps.append(.unmeasured)
             }
@@ -70,7 +79,9 @@ package struct ChallengeRules: Sendable {
             gaps.append(.duration(duration, required: limit))
         }
         // A shorter recovery period is the harder test.
-        if !suffices(required.recovery, for: scenario.recovery) { gaps.append(.option("recovery")) }
+        if !suffices(required.recovery, for: scenario.recovery) {
+            gaps.append(.recovery(scenario.recovery, required: required.recovery))
+        }
         return gaps
     }
 
@@ -82,14 +93,16 @@ package struct ChallengeRules: Sendable {
             return hasFaults ? [.faults] : []
         }
         let isRequired = required.nemesis.families.contains(.partition)
-        return isRequired && !run.disturbances.hasRandomPartitions(in: scenario)
-            ? [.noPartitions] : []
+        let isTested =
+            scenario.nemesis.families.contains(.partition)
+            && run.disturbances.longestSeparation >= Self.minSeparation
+        return isRequired && !isTested ? [.noPartitions] : []
     }
 }
 
 extension ChallengeLimits {
     /// The rules of the challenge, whose run is the default scenario.
-    package var rules: ChallengeRules { ChallengeRules(Scenario(), limits: self) }
+    var rules: ChallengeRules { ChallengeRules(Scenario(), limits: self) }
 
     /// True if the challenge also asks for a second, valid run with partitions.
     package var needsSecondRun: Bool { self == .challenge3d }

@@ -1,5 +1,5 @@
 /// One of the broadcast challenges 3a to 3e, which simulated and real nodes can both take.
-package struct BroadcastChallenge: Sendable {
+package struct BroadcastChallenge: Hashable, Sendable {
     package let name: String
     package let nodeCount: Int
     /// Client operations per second.
@@ -17,6 +17,21 @@ package struct BroadcastChallenge: Sendable {
         Self(name: "3e", nodeCount: 25, rate: 100, latency: 100, limits: .challenge3e),
     ]
 
+    /// The challenges 3d and 3e.
+    package static let withLimits = all.filter { $0.limits != nil }
+
+    package static func named(_ name: String) -> BroadcastChallenge? {
+        all.first { $0.name == name }
+    }
+
+    /// Returns the challenges in which a run of `scenario` is judged: the `chosen` challenge, or
+    /// else those whose load it has.
+    package static func judging(_ scenario: Scenario, chosen: BroadcastChallenge?)
+        -> [BroadcastChallenge]
+    {
+        chosen.map { [$0] } ?? (ChallengeLimits.areMeant(for: scenario) ? withLimits : [])
+    }
+
     /// Gives `scenario` the challenge's size, clients, latency and partitions.
     package func apply(to scenario: inout Scenario) {
         let usual = Scenario()
@@ -28,7 +43,16 @@ package struct BroadcastChallenge: Sendable {
         scenario.nemesis.families = hasPartitions ? [.partition] : []
     }
 
-    package var rules: ChallengeRules {
+    package func result(of runs: [ChallengeEvidence]) -> ChallengeResult {
+        ChallengeResult(name: name, limits: limits, verdicts: runs.map(rules.verdict))
+    }
+
+    /// Returns the result of runs that differ only in their seeds.
+    package func result(of outcomes: [RunOutcome], in scenario: Scenario) -> ChallengeResult {
+        result(of: outcomes.map { ChallengeEvidence($0, of: scenario) })
+    }
+
+    private var rules: ChallengeRules {
         var required = Scenario()
         apply(to: &required)
         return ChallengeRules(required, limits: limits)

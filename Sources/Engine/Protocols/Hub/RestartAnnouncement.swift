@@ -1,0 +1,27 @@
+/// The nodes that a restarted node has yet to tell of its restart.
+///
+/// A crash erases the knowledge that a node was the hub, and its followers write to it only when
+/// they have new values. Any node may be such a follower, so each must acknowledge the news.
+struct RestartAnnouncement: Sendable {
+    /// The number of nodes that are told at a time, which limits the burst in a large cluster.
+    private static let roundSize = 32
+
+    private(set) var hasBegun = false
+    private var unaware: [NodeID] = []
+
+    mutating func begin(at id: NodeID, nodeCount: Int) {
+        hasBegun = true
+        unaware = (1..<max(1, nodeCount)).map { NodeID((id.index + $0) % nodeCount) }
+    }
+
+    /// Returns the nodes to tell now, and moves them to the end of the queue. O(nodes).
+    mutating func nextReceivers() -> [NodeID] {
+        let receivers = Array(unaware.prefix(Self.roundSize))
+        unaware = unaware.dropFirst(receivers.count) + receivers
+        return receivers
+    }
+
+    mutating func acknowledge(by node: NodeID) {
+        if let index = unaware.lastIndex(of: node) { unaware.remove(at: index) }
+    }
+}

@@ -1,0 +1,51 @@
+/// The result of a run in one of the Gossip Glomers challenges.
+package enum ChallengeVerdict: Hashable, Sendable {
+    /// Every condition was checked, and met.
+    case passed
+    case notPassed([Failure])
+    /// Nothing failed, but the run could not check every condition.
+    case notJudged([Gap])
+
+    /// A condition that the run has missed.
+    package enum Failure: Hashable, Sendable {
+        case invalid
+        /// The nodes have a proven mistake, although the run is valid.
+        case defect
+        /// Some node will never get a value.
+        case missingValues
+        case excess(ChallengeLimits.Excess)
+    }
+
+    /// A reason why a run says nothing about some condition.
+    package enum Gap: Hashable, Sendable {
+        case nodeCount(Int, required: Int)
+        case rate(Double, required: Double)
+        /// The time for which clients operate; nil if they never stop.
+        case duration(TimeSpan?, required: TimeSpan)
+        /// The quiet time before the final reads.
+        case recovery(TimeSpan, required: TimeSpan)
+        /// The option with this name differs from the challenge's.
+        case option(String)
+        /// Settings were changed during the run.
+        case changed
+        /// The run has faults, and the limits are for runs without any.
+        case faults
+        /// The challenge has random partitions, and none has separated nodes for long enough.
+        case noPartitions
+        /// A limit was missed, but the machine was late by enough to explain that.
+        case busyMachine(Lateness)
+        case unmeasured
+        case unfinished
+
+        package var isBusyMachine: Bool { if case .busyMachine = self { true } else { false } }
+    }
+
+    package var failures: [Failure] { if case .notPassed(let all) = self { all } else { [] } }
+
+    package var gaps: [Gap] { if case .notJudged(let all) = self { all } else { [] } }
+
+    /// The limits that the run has missed.
+    package var excesses: [ChallengeLimits.Excess] {
+        failures.compactMap { if case .excess(let excess) = $0 { excess } else { nil } }
+    }
+}

@@ -1,0 +1,27 @@
+/// The time that a run of real nodes has lost, because its machine was busy or suspended.
+package struct Lateness: Hashable, Sendable {
+    /// The time lost while clients worked.
+    package let total: TimeSpan
+    /// The most time lost within any period as long as the run's maximum latency.
+    package let peak: TimeSpan
+
+    package init(total: TimeSpan, peak: TimeSpan) {
+        self.total = total
+        self.peak = peak
+    }
+
+    /// Returns true if a run of this `duration` might have kept the limit on an idle machine.
+    func canExplain(_ excess: ChallengeLimits.Excess, in duration: TimeSpan) -> Bool {
+        // Only the tester's delays are measured, and the nodes suffer as much again.
+        let factor = 2.0
+        let share = total.inSeconds / duration.inSeconds
+        let allowance =
+            switch excess.metric {
+            case .stable(1): factor * peak.inMilliseconds
+            // Timers and retries keep sending during the time that is lost.
+            case .messagesPerOperation: share * excess.limit
+            default: factor * share * excess.value
+            }
+        return excess.value - allowance < excess.limit
+    }
+}
