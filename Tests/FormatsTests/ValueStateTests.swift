@@ -69,9 +69,11 @@ import Testing
         let states = counts.keys
         #expect(states.contains(.complete) && states.contains(.inFlight), "\(counts)")
         #expect(states.contains { $0.isStranded }, "\(counts)")
-        // The plans of a protocol file cannot be seen, and a mesh may change before a heartbeat.
+        // The plans of a protocol file cannot be seen, a mesh may change before a heartbeat, and
+        // push-sum may run out of weight.
         #expect(
-            options[0] == "--protocol" || options[1] == "gossipsub" || !states.contains(.unknown),
+            options[0] == "--protocol" || ["gossipsub", "push-sum"].contains(options[1])
+                || !states.contains(.unknown),
             "\(counts)")
     }
 
@@ -145,6 +147,19 @@ import Testing
         #expect(Self.state(in: run) == (rejoins ? .waiting(for: .rejoin) : .splitBrain))
         run.run(until: .zero + .seconds(500))
         #expect(Self.state(in: run) == (rejoins ? .complete : .splitBrain))
+    }
+
+    @Test func `A node that is down is no way around a cut`() throws {
+        let run = try Self.run(
+            "--protocol push --node-count 3", "cut n1|n2", "kill n0", "broadcast n1", for: 200)
+        #expect(Self.state(in: run) == .blocked(by: .cut))
+    }
+
+    @Test func `No round is promised by a node whose weight has drained`() throws {
+        var run = try Self.run("--protocol push-sum --node-count 3", "kill n0", for: 40_000)
+        run.apply(LiveCommand.broadcast(at: NodeID(1)))
+        run.run(until: run.now + .seconds(5))
+        #expect(Self.state(in: run) == .unknown)
     }
 
     @Test func `No heartbeat is promised to a peer in the mesh`() throws {

@@ -46,7 +46,18 @@ final class ValueReach {
     func canExchange(from holders: NodeSet) -> Bool? {
         let hasOneWayLinks =
             spreading.gossipsWithNeighbors && !cluster.simulation.current.overlay.isUndirected
-        guard hasOneWayCut || hasOneWayLinks else { return isMixed(parts, by: holders) }
+        if hasOneWayCut || hasOneWayLinks { return hasExchange(across: holders) }
+
+        guard isMixed(parts, by: holders) else { return false }
+        // The only way around a cut may lead through a node that is down.
+        let mayLackDetour =
+            cluster.simulation.outages.areAnyStopped
+            && !cluster.simulation.network.blockedLinks.isEmpty
+        return !mayLackDetour || hasExchange(across: holders) != false
+    }
+
+    /// Like `canExchange`, by examining all pairs of nodes.
+    private func hasExchange(across holders: NodeSet) -> Bool? {
         // Push-sum pushes its values. The hub's repair depends on the node that leads.
         guard let mode = spreading.antiEntropy?.mode else {
             return spreading.traits.goal == nil ? nil : canPush(from: holders)

@@ -116,6 +116,7 @@ final class ValueSurvey {
     private func add(_ plan: PlannedSend, of node: NodeID, isPaused: Bool) {
         let receivers = receivers(of: plan, at: node)
         let waiting = ValueState.waiting(for: plan.event)
+        let needsConnections = spreading.traits.hasMesh
 
         for index in plan.values.compactMap(entries.index(of:))
         where entries[index].state != .inFlight && entries[index].state != waiting {
@@ -124,7 +125,10 @@ final class ValueSurvey {
                 continue
             }
             for receiver in receivers where !entries[index].holders.contains(receiver) {
-                if let obstacle = isPaused ? .pause : obstacle(from: node, to: receiver) {
+                // A mesh needs connections, which a cut in either direction closes.
+                let wayBack = needsConnections ? obstacle(from: receiver, to: node) : nil
+                if let obstacle = isPaused ? .pause : obstacle(from: node, to: receiver) ?? wayBack
+                {
                     raise(index, to: .blocked(by: obstacle))
                 } else if plan.skippedPeers.contains(receiver) {
                     _ = uncertain.insert(entries[index].value)
@@ -188,10 +192,19 @@ final class ValueSurvey {
 
         guard let isReachable = reach.canExchange(from: holders) else { return .unknown }
         if !isReachable, let obstacle = obstacle(before: others) { return .blocked(by: obstacle) }
-        if isOpaque { return .unknown }
+        if isOpaque || mayHaveFallenSilent(holders) { return .unknown }
 
         guard isReachable else { return nil }
         return splitState ?? .waiting(for: spreadsByExchanges ? .round : .antiEntropy)
+    }
+
+    /// Returns true if the protocol's own repair may never send again.
+    private func mayHaveFallenSilent(_ holders: NodeSet) -> Bool {
+        if spreading.traits.goal != nil {
+            return !holders.contains { nodes[$0.index].maySendLater }
+        }
+        return spreading.announcesRestarts && simulation.scenario.hasLegacyRestarts
+            && simulation.effort.crashCount > 0
     }
 
     /// True if the periodic exchanges are the protocol itself, and not its repair.

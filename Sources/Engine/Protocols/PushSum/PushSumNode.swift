@@ -23,6 +23,9 @@ struct PushSumNode: DisseminationStrategy {
         mass = PushSumMass(sum: input, weight: 1)
     }
 
+    /// False once lost shares have drained the weight.
+    var maySendLater: Bool { mass.half != nil }
+
     mutating func start(on host: inout some NodeHost) { rounds.setTimer(on: &host) }
 
     mutating func take(_ value: ValueID, on host: inout some NodeHost) {}
