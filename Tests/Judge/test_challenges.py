@@ -73,8 +73,13 @@ def test_a_run_without_a_challenge_may_be_short():
 @pytest.mark.parametrize("seed", range(50, 58))
 def test_a_flood_never_passes_3c_and_says_why(seed):
     ended = must_pass(
-        "3c", ["--seed", str(seed)], ["--topology", "total", "--batch-interval", f"{seed % 2}s"])
+        "3c", ["--seed", str(seed)], ["--topology", "total", "--batch-interval", f"{seed % 4 * 3}s"])
     assert ended.returncode == 1 and "nothing repairs losses" in ended.stdout, ended.stdout
+
+
+def test_an_added_run_does_not_find_the_values_of_the_first(tmp_path):
+    ended = must_pass("3c", ["--seed", "54"], ["--data-dir", str(tmp_path / "values")])
+    assert ended.returncode == 0 and "a second run" in ended.stdout, ended.stdout
 
 
 @pytest.mark.parametrize("node", range(5))

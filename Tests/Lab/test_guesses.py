@@ -36,7 +36,9 @@ def report(line, *words):
     ("-w broadcast --challenge 3c", "--node-count 5 --rate 10 --latency 0 --nemesis partition"),
 ])
 def test_a_guess_gives_the_same_run(guess, spelled_out):
-    assert report(guess, *SHORT) == report(spelled_out, *SHORT)
+    guessed = report(guess, *SHORT)
+    assert ("--challenge" in guess) == bool(guessed.pop("challenge", None))
+    assert guessed == report(spelled_out, *SHORT)
 
 
 @pytest.mark.parametrize("line", [

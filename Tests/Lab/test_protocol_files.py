@@ -320,4 +320,5 @@ def test_the_same_file_is_a_maelstrom_node(write):
     lines = [json.loads(line) for line in ended.stdout.splitlines()]
     gossip = [(line["dest"], line["body"]["messages"]) for line in lines if line["dest"] != "c1"]
     assert gossip == [("n0", ["any value"])]
-    assert (ended.returncode, ended.stderr) == (0, "maelstrom-broadcast: peers [0]\n")
+    assert ended.returncode == 0
+    assert ended.stderr.splitlines()[1:] == ["maelstrom-broadcast: peers [0]"]

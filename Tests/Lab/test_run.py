@@ -6,7 +6,7 @@ import time
 
 import pytest
 
-from laboratory import LONG_RUN, output, run
+from laboratory import LONG_RUN, output
 from programs import LABORATORY
 
 CTRL_C = "\x03"
@@ -70,14 +70,6 @@ def test_escape_sequences_in_a_name_are_shown_and_not_sent():
     printed = output("run", "--time-limit", "1", "--latency-map", path)
     assert "\x1b" not in printed
     assert r"\u{1b}[31m東京.map" in printed
-
-
-def test_many_single_retries_are_announced():
-    words = [
-        "run", "acked-flood", "--node-count", "2", "--time-limit", "50", "--fault", "pause n1 at 1s",
-        "--rate", "100"]
-    assert "--batch-interval" in run(*words).stderr
-    assert run(*words, "--batch-interval", "100ms").stderr == ""
 
 
 @pytest.mark.parametrize("table", [

@@ -27,7 +27,8 @@ CASES = [
     ("3d", ["--latency", "1"], (OPEN, OPEN, FAILED)),
     ("3d", ["--do", "rate 0@0.1"], (OPEN, OPEN, FAILED)),
     ("3e", ["--do", "pause n3@1 resume n3@2"], (OPEN, OPEN, FAILED)),
-    ("3b", ["--do", "end@0.001"], (OPEN, OPEN, OPEN))]
+    ("3b", ["--do", "end@0.001"], (OPEN, OPEN, OPEN)),
+    ("3d", ["--do", "link n0 n24@1"], (OPEN, OPEN, FAILED))]
 
 
 def verdict_after(label, text):
@@ -136,3 +137,11 @@ def test_replay_names_the_command_that_repeats_a_series():
     words = ["run", "--scenario", "series.json", "--runs", "2", "--format", "json"]
     refusal("replay", "series.json", says=[" ".join(words)])
     assert output(*words) == series
+
+
+def test_many_single_retries_are_announced():
+    words = [
+        "run", "acked-flood", "--node-count", "2", "--time-limit", "50", "--fault", "pause n1 at 1s",
+        "--rate", "100"]
+    assert "--batch-interval" in run(*words).stderr
+    assert run(*words, "--batch-interval", "100ms").stderr == ""

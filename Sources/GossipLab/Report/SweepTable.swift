@@ -119,10 +119,14 @@ struct SweepTable {
         }) {
             notes.append("(1) mean over this many runs: the others had nothing to measure")
         }
-        let verdicts = report.combinations.flatMap {
-            report.challenges.map($0.result).map(\.verdict)
+        let results = report.combinations.flatMap { report.challenges.map($0.result) }
+        if results.contains(where: { $0.verdict == .passed && $0.passedCount < $0.verdicts.count })
+        {
+            notes.append("runs without a lasting partition neither pass nor fail")
         }
-        if let open = verdicts.first(where: { !$0.gaps.isEmpty }), let reason = open.reasons.first {
+        if let open = results.map(\.verdict).first(where: { !$0.gaps.isEmpty }),
+            let reason = open.reasons.first
+        {
             notes.append("? \(open.word): \(reason)")
         }
         let hasIntervals = report.combinations.contains { $0.outcomes.count > 1 }

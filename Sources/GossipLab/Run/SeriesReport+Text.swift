@@ -92,7 +92,14 @@ extension SeriesReport {
             facts.append(
                 Fact("PARTIAL", "ended after \(outcomes.count) of \(requestedCount) runs"))
         }
-        return facts.isEmpty ? [Fact("valid", "every run")] : facts
+        if facts.isEmpty { facts = [Fact("valid", "every run")] }
+        if scenario.endsBeforeFinalReads, scenario.hasClients, !scenario.endsAtConvergence {
+            facts.insert(
+                Fact(
+                    "caution", "'end' comes before the final reads: values may still be in flight"),
+                at: 1)
+        }
+        return facts
     }
 
     /// Returns a line of a table with a title and several metrics.

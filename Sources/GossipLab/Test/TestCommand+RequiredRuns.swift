@@ -41,6 +41,7 @@ extension TestCommand {
     private func addRun(
         _ plan: TestPlan, titled title: String, verdict: (TestPool.Outcome) -> String
     ) throws -> Round {
+        let plan = plan.usingDataSubfolder(title.replacing(" ", with: "-"))
         let line = ProgressLine()
         let pool = TestPool(storingIn: store, mustPass: true)
         let latest = FileIdentity.resolved("\(store)/latest")

@@ -40,7 +40,8 @@ import Testing
         #expect(text.contains("best: tree4, 100 ms ★"))
         #expect(text.contains("messages per operation") && text.contains("latency"))
         #expect(text.count { $0 == "●" } == 3 && text.count { $0 == "◦" } == 2)
-        #expect(text.hasSuffix("tree4, 100 ms  3.00 messages  500 ms  3d ✓ 3e ✓"))
+        #expect(
+            text.hasSuffix("tree4, 100 ms  3.00 messages  500 ms  3d ✓ 3e ✓  without partitions"))
     }
 
     @Test func `The axes stay where they are, whatever is in the picture`() {

@@ -52,7 +52,7 @@ package struct ChallengeEvidence {
         self.init(report.scenario, report.disturbances, isValid: isValid) { $0.value(in: report) }
     }
 
-    /// Creates the evidence so far, with the metrics since the last change.
+    /// Creates the evidence so far. Until the end, it has the metrics since the last change.
     package init(_ snapshot: ClusterSnapshot) {
         let isFinished = snapshot.phase == .finished && !snapshot.scenario.endsBeforeFinalReads
         self.init(snapshot.scenario, snapshot.disturbances, isValid: isFinished ? true : nil) { _ in
@@ -60,7 +60,8 @@ package struct ChallengeEvidence {
         }
 
         let statistics = snapshot.statistics
-        if statistics.stable.count > 0 { measure = { $0.value(in: statistics) ?? 0 } }
+        let isMixed = isFinished && snapshot.disturbances.hasChanges
+        if statistics.stable.count > 0, !isMixed { measure = { $0.value(in: statistics) ?? 0 } }
         if snapshot.missingValues.contains(where: { isFinished || $0.state.hasStopped }) {
             failures = [.missingValues]
         }
@@ -69,7 +70,7 @@ package struct ChallengeEvidence {
 
 extension Scenario {
     /// True if the script stops the run before clients can check the nodes.
-    fileprivate var endsBeforeFinalReads: Bool {
+    package var endsBeforeFinalReads: Bool {
         guard let end = script?.end else { return false }
         return workload.timeLimit.map { end.sinceStart < $0 + recovery } ?? true
     }

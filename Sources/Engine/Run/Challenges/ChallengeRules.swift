@@ -55,8 +55,10 @@ package struct ChallengeRules: Sendable {
         if !suffices(scenario.nodeCount, for: required.nodeCount) {
             gaps.append(.nodeCount(scenario.nodeCount, required: required.nodeCount))
         }
-        if workload.isPaced || scenario.endsAtConvergence {
-            gaps.append(.option("rate"))
+        if scenario.endsAtConvergence {
+            gaps.append(.option("until-converged"))
+        } else if workload.isPaced {
+            gaps.append(.option(workload.rest == nil ? "value-interval" : "rest"))
         } else if !suffices(workload.rate, for: required.workload.rate) {
             gaps.append(.rate(workload.rate, required: required.workload.rate))
         }
@@ -67,7 +69,9 @@ package struct ChallengeRules: Sendable {
         }
         let network = scenario.network
         if limits != nil, network.latency != required.network.latency || !network.hasEqualLinks {
-            gaps.append(.option("latency"))
+            let hasOtherDistribution =
+                network.latency.distribution != required.network.latency.distribution
+            gaps.append(.option(hasOtherDistribution ? "latency-dist" : "latency"))
         }
         return gaps
     }

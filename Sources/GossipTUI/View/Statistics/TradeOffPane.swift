@@ -1,6 +1,7 @@
 import Charts
 import Drawing
 import Engine
+import Formats
 import Text
 
 /// A chart of messages against latency, with the current run and the Pareto front of all
@@ -170,11 +171,12 @@ struct TradeOffPane: Pane {
             let status = Outcome(result).status
             return .label("\(result.name) ") + StyledText(status.glyph, status.style)
         }
+        let provisos: [StyledText] = choice.results.compactMap(\.proviso).map { .faint($0) }
         let statistics = Self.statistics(of: choice.place)
         let isLong = StyledText.joining([.metric(choice.name)] + statistics).columns > columns
         return .joining(
             progress + [.metric(isLong ? choice.label : choice.name)] + statistics
-                + [.joining(verdicts, by: " "), searchAgain], within: columns)
+                + [.joining(verdicts, by: " "), searchAgain] + provisos, within: columns)
     }
 
     /// The key that starts a search, or the reason why the last search found nothing, in ever

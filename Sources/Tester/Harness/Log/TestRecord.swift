@@ -130,10 +130,10 @@ package struct TestRecord: Sendable {
     package var hasCutLinks: Bool { measurements.disturbances.hasCutLinks }
 
     /// True if the run's challenge requires partitions, and no random partition has separated nodes
-    /// for so long that even the slowest batches must have been lost.
+    /// for as long as the usual recovery period, within which even slow batches must be sent.
     package var lacksPartitions: Bool {
         let scenario = plan.scenario
-        let minSeparation = min(.seconds(5), (scenario.workload.timeLimit ?? .never) / 4)
+        let minSeparation = min(Scenario().recovery, (scenario.workload.timeLimit ?? .never) / 2)
         let areRandom = scenario.faults.isEmpty && scenario.nemesis.families.contains(.partition)
         let isTested = areRandom && measurements.disturbances.longestSeparation >= minSeparation
         return plan.requiresPartitions && !isTested

@@ -47,7 +47,11 @@ extension TestRun {
     private var maxLateness: TimeSpan { .milliseconds(record.plan.isStressed ? 500 : 100) }
 
     /// The rerun that replaces this finished run; nil if the result stands.
-    package var rerun: Rerun? { rerunWithoutTracing ?? rerunForLimits }
+    package var rerun: Rerun? {
+        (rerunWithoutTracing ?? rerunForLimits).map {
+            Rerun(plan: $0.plan.usingDataSubfolder("again"), cause: $0.cause)
+        }
+    }
 
     /// The second attempt at a run whose limits could not be judged, because the machine was busy.
     private var rerunForLimits: Rerun? {

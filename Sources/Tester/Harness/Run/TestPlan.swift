@@ -58,10 +58,12 @@ package struct TestPlan: Sendable {
     /// True if the run's notifications include the messages of clients.
     package var reportsClientMessages = false
 
+    var runsOwnNode: Bool { program.hasSuffix("maelstrom-broadcast") }
+
     /// True if the program is our node with a protocol file. Its time-outs rule out virtual time,
     /// and tracing its Python processes would only make it too slow to pass.
     package var runsProtocolFile: Bool {
-        program.hasSuffix("maelstrom-broadcast")
+        runsOwnNode
             && zip(arguments, arguments.dropFirst() + [""]).contains { option, next in
                 let words = option.split(separator: "=", maxSplits: 1).map(String.init) + [next]
                 return words[0] == "--protocol" && words.count > 1
