@@ -72,8 +72,8 @@ def test_a_run_without_a_challenge_may_be_short():
 
 @pytest.mark.parametrize("seed", range(50, 58))
 def test_a_flood_never_passes_3c_and_says_why(seed):
-    ended = must_pass(
-        "3c", ["--seed", str(seed)], ["--topology", "total", "--batch-interval", f"{seed % 4 * 3}s"])
+    flood = ["--topology", "total", "--batch-interval", f"{seed % 4 * 3}s"]
+    ended = must_pass("3c", ["--seed", str(seed)], flood)
     assert ended.returncode == 1 and "nothing repairs losses" in ended.stdout, ended.stdout
 
 

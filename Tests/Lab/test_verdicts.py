@@ -32,7 +32,8 @@ CASES = [
 
 
 def verdict_after(label, text):
-    return re.search(label + r".*?(not passed|not judged|passed)", " ".join(text.lower().split()))[1]
+    words = " ".join(text.lower().split())
+    return re.search(label + r".*?(not passed|not judged|passed)", words)[1]
 
 
 def verdict_of_sweep(challenge, text):
@@ -125,7 +126,8 @@ def test_commands_work_in_series_sweeps_and_races(seed):
     ["line", "--challenge", "3d"], ["--challenge", "3b", "--do", "heap@1"],
     ["memberlist-wan", "--protocol", "flood", "--node-count", "5", "--time-limit", "3",
      "--do", "protocol swim@1"],
-    ["tree7", "--batch-interval", "50ms", "--time-limit", "2", "--do", "batch-clock synchronous@1"]])
+    ["tree7", "--batch-interval", "50ms", "--time-limit", "2",
+     "--do", "batch-clock synchronous@1"]])
 def test_a_report_can_be_replayed(words):
     report = run("run", *words, "--format", "json").stdout
     assert "as in the file" in output("replay", "-", input=report)
@@ -141,7 +143,7 @@ def test_replay_names_the_command_that_repeats_a_series():
 
 def test_many_single_retries_are_announced():
     words = [
-        "run", "acked-flood", "--node-count", "2", "--time-limit", "50", "--fault", "pause n1 at 1s",
-        "--rate", "100"]
+        "run", "acked-flood", "--node-count", "2", "--time-limit", "50", "--rate", "100",
+        "--fault", "pause n1 at 1s"]
     assert "--batch-interval" in run(*words).stderr
     assert run(*words, "--batch-interval", "100ms").stderr == ""
