@@ -96,13 +96,15 @@ final class SweepFile: Sendable {
                     ? plan.adding("--legacy-convergence") : plan.meaning(in: run.origin.engine),
                 older.combinations.count == combinations.count
             {
-                (plan, combinations) = (older, older.combinationIndices)
+                plan = older
+                combinations = older.combinationIndices
                 hasOlderModel = true
             }
             if combinations[scenario] == nil, scenario.hasLegacyRestarts,
                 let older = plan.withLegacyRestarts
             {
-                (plan, combinations) = (older, older.combinationIndices)
+                plan = older
+                combinations = older.combinationIndices
             }
             hasProbes = hasProbes || scenario.detectsFailures
             guard let seed = seeds[run.scenario.seed], let combination = combinations[scenario]

@@ -8,7 +8,9 @@ extension HubNode {
     }
 
     mutating func stopWaiting(on host: inout some NodeHost) {
-        (failureCount, isSuccessor, waitingSince) = (0, false, nil)
+        failureCount = 0
+        isSuccessor = false
+        waitingSince = nil
         host.set(Timer.timeout, at: nil)
     }
 
@@ -38,7 +40,8 @@ extension HubNode {
         let rank = (id.index - leadership.hub.index + nodeCount) % nodeCount
         if isSuccessor || rank == 1 {
             follow(Leadership(term: leadership.term + 1, hub: id), on: &host)
-            (gaps.isUncertain, isSuccessor) = (false, false)
+            gaps.isUncertain = false
+            isSuccessor = false
             sendBatch(on: &host)
             schedule(on: &host)
         } else {
