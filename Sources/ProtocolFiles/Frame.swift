@@ -1,103 +1,93 @@
-/// A request to a Python process, in the format that `Kit/gossip_lab/_frames.py` describes.
-struct Frame: Equatable {
-    enum Kind: Int {
-        case start, values, message, timer, stop, connect, batch, fields, echo, restore, release
-    }
+/// The type codes of Python's `marshal` format, in its version 2.
+enum MarshalCode: UInt8 {
+    case tuple = 0x28
+    case endOfDictionary = 0x30
+    case no = 0x46
+    case absent = 0x4E
+    case yes = 0x54
+    case list = 0x5B
+    case float = 0x67
+    case integer = 0x69
+    /// An integer as a signed number of digits, each with `digitBits` bits in two bytes.
+    case longInteger = 0x6C
+    case bytes = 0x73
+    /// Text that Python interns, which makes it fast as the name of an attribute.
+    case name = 0x74
+    case text = 0x75
 
-    /// The bytes of the two sizes with which each frame begins.
-    static let headerSize = 16
-
-    private var words: [Int] = []
-    /// The bytes after the words.
-    var tail: [UInt8] = []
-
-    init(words: [Int], tail: [UInt8] = []) { (self.words, self.tail) = (words, tail) }
-
-    init(_ kind: Kind, slot: Int) {
-        words.reserveCapacity(24)
-        append(kind.rawValue)
-        append(slot)
-    }
-
-    mutating func append(_ word: Int) { words.append(word) }
-
-    mutating func append(list: some Collection<Int>) {
-        words.append(list.count)
-        for word in list { words.append(word) }
-    }
-
-    /// Returns the request with events and connections, which has one reply.
-    static func batch(_ frames: [Frame]) -> Frame {
-        var batch = Frame(words: [Kind.batch.rawValue])
-        batch.words.reserveCapacity(16 * frames.count)
-        for frame in frames {
-            batch.append(frame.tail.count)
-            batch.append(list: frame.words)
-            batch.tail += frame.tail
-        }
-        return batch
-    }
-
-    var bytes: [UInt8] {
-        var bytes = [UInt8](repeating: 0, count: Self.headerSize + 8 * words.count)
-        func write(_ word: Int, at start: Int) {
-            var (rest, place) = (UInt(bitPattern: word), start)
-            while rest != 0 {
-                bytes[place] = UInt8(truncatingIfNeeded: rest)
-                (rest, place) = (rest >> 8, place + 1)
-            }
-        }
-        write(8 * words.count, at: 0)
-        write(tail.count, at: 8)
-        for index in words.indices { write(words[index], at: Self.headerSize + 8 * index) }
-        return tail.isEmpty ? bytes : bytes + tail
-    }
+    static let digitBits = 15
 }
 
-/// A reply of a Python process, which is read from front to back. Beyond its end, it has zeros.
-struct Reply {
-    private let bytes: [UInt8]
-    private var nextWord = 0
-    private var wordEnd = Frame.headerSize
-    private var nextByte = 0
-
-    /// Creates the reply in `bytes`; nil if they are only its beginning.
-    init?(_ bytes: [UInt8]) {
-        guard bytes.count >= Frame.headerSize else { return nil }
-        self.bytes = bytes
-        let (wordSize, tailSize) = (word(), word())
-        guard bytes.indices.contains(wordSize), tailSize >= 0,
-            bytes.count - Frame.headerSize - wordSize >= tailSize
-        else { return nil }
-        wordEnd += wordSize
-        nextByte = wordEnd
+/// A request to a Python process, or a part of one. `Kit/gossip_lab/_frames.py` is the other side.
+struct Frame {
+    enum Kind: Int {
+        case load, batch, fields, echo, restore, `repeat`, release
     }
 
-    var hasWords: Bool { nextWord + 8 <= wordEnd }
+    /// The number of bytes that give the size of a frame.
+    static let headerSize = 4
 
-    var tail: ArraySlice<UInt8> { bytes[nextByte...] }
+    private(set) var bytes: [UInt8] = []
 
-    mutating func word() -> Int {
-        guard hasWords else { return 0 }
-        var (word, place) = (0, nextWord + 8)
-        while place > nextWord {
-            place -= 1
-            word = word << 8 | Int(bytes[place])
+    init() { bytes.reserveCapacity(128) }
+
+    /// Returns a whole request. `arguments` appends `argumentCount` values.
+    static func request(_ kind: Kind, argumentCount: Int, _ arguments: (inout Frame) -> Void)
+        -> [UInt8]
+    {
+        var frame = Frame()
+        frame.append(bits: 0, byteCount: headerSize)
+        frame.begin(.tuple, count: 1 + argumentCount)
+        frame.append(kind.rawValue)
+        arguments(&frame)
+
+        let size = frame.bytes.count - headerSize
+        for place in 0..<headerSize {
+            frame.bytes[place] = UInt8(truncatingIfNeeded: size >> (8 * place))
         }
-        nextWord += 8
-        return word
+        return frame.bytes
     }
 
-    mutating func list<Element>(_ element: (inout Reply) -> Element) -> [Element] {
-        (0..<min(max(0, word()), bytes.count)).map { _ in element(&self) }
+    mutating func append(_ code: MarshalCode) { bytes.append(code.rawValue) }
+
+    /// Begins a value with `count` elements or bytes.
+    mutating func begin(_ code: MarshalCode, count: Int) {
+        append(code)
+        append(bits: count, byteCount: 4)
     }
 
-    mutating func data() -> ArraySlice<UInt8> {
-        let size = max(0, word())
-        let data = tail.prefix(size)
-        nextByte += data.count
-        return data
+    mutating func append(_ flag: Bool) { append(flag ? .yes : .no) }
+
+    mutating func append(_ integer: Int) {
+        if Int32(exactly: integer) != nil { return begin(.integer, count: integer) }
+        let width = MarshalCode.digitBits
+        let digitCount = (Int.bitWidth - integer.magnitude.leadingZeroBitCount - 1) / width + 1
+        begin(.longInteger, count: integer.signum() * digitCount)
+        for place in 0..<digitCount {
+            append(bits: Int((integer.magnitude >> (width * place)) % (1 << width)), byteCount: 2)
+        }
     }
 
-    mutating func text() -> String { String(decoding: data(), as: UTF8.self) }
+    mutating func append(floatWithBits bits: Int) {
+        append(.float)
+        append(bits: bits, byteCount: 8)
+    }
+
+    mutating func append(list: some Collection<Int>) {
+        begin(.list, count: list.count)
+        for integer in list { append(integer) }
+    }
+
+    /// Appends bytes, or text in UTF-8.
+    mutating func append(_ content: some Collection<UInt8>, as code: MarshalCode) {
+        begin(code, count: content.count)
+        bytes += content
+    }
+
+    mutating func append(_ part: Frame) { bytes += part.bytes }
+
+    @inline(__always)
+    private mutating func append(bits: Int, byteCount: Int) {
+        for place in 0..<byteCount { bytes.append(UInt8(truncatingIfNeeded: bits &>> (8 * place))) }
+    }
 }

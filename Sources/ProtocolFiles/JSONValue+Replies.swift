@@ -25,6 +25,8 @@ extension ProtocolFile.Declarations {
         records = json.value(at: "records")?.elements.map(\.text) ?? []
         className = json.value(at: "class")?.text ?? ""
         pythonVersion = json.value(at: "python")?.text ?? ""
+        legacyHash = json.value(at: "legacy_hash")?.text ?? ""
+        hasSideEffects = json.value(at: "has_side_effects") == true
         starts = json.value(at: "starts") != false
         stops = json.value(at: "stops") == true
         spreadsValues = json.value(at: "spreads") != false

@@ -1,131 +1,133 @@
 import Engine
 import JSON
 
-/// The requests about a node. `verbs` are the file's verbs and timers, which frames give by index.
+/// The requests about a node.
 extension NodeContext {
-    /// Returns the request that creates the node in `slot`, and repeats the events in its `state`.
-    func restoring(in slot: Int) -> Frame {
+    /// Returns the request that creates the node in `slot`, as it was at its checkpoint.
+    func restoring(in slot: Int) -> [UInt8] {
         let members = settings.map { setting in
             let value = setting.kind == .text ? "\(JSONValue.string(setting.value))" : setting.value
             return "\(JSONValue.string(setting.name)):\(value)"
         }
-        var frame = Frame(.restore, slot: slot)
-        frame.append(id.index)
-        frame.append(nodeCount)
-        let json = Array("{\(members.joined(separator: ","))}".utf8)
-        for part in [json, state.checkpoint, state.history] {
-            frame.append(part.count)
-            frame.tail += part
+        return Frame.request(.restore, argumentCount: 4) { frame in
+            frame.append(slot)
+            frame.begin(.tuple, count: 3)
+            frame.append(id.index)
+            frame.append(nodeCount)
+            frame.append(hasLegacyCopying)
+            frame.append("{\(members.joined(separator: ","))}".utf8, as: .name)
+            frame.append(state.checkpoint, as: .bytes)
         }
-        return frame
     }
 
-    /// Returns the request with the node's connections. Consecutive neighbours make one range.
-    private func connecting(in slot: Int) -> Frame {
-        var frame = Frame(.connect, slot: slot)
-        frame.append(valueSize)
-        frame.append(list: disconnected.map(\.index))
-        var end: Int?
-        for neighbor in neighbors {
-            if neighbor.index != end {
-                if let end { frame.append(end) }
-                frame.append(neighbor.index)
-            }
-            end = neighbor.index + 1
+    /// Returns the request that repeats the last `byteCount` bytes of the node's history.
+    func repeating(_ byteCount: Int, in slot: Int) -> [UInt8] {
+        guard byteCount > 0 else { return [] }
+        return Frame.request(.repeat, argumentCount: 2) { frame in
+            frame.append(slot)
+            frame.append(state.history.suffix(byteCount), as: .bytes)
         }
-        if let end { frame.append(end) }
-        return frame
     }
 
-    /// Returns the requests to handle `event`.
-    func requests(for event: NodeEvent, in slot: Int, verbs: [String]) -> [Frame] {
-        let frame = handling(event, in: slot, verbs: verbs)
-        return hasNewConnections ? [connecting(in: slot), frame] : [frame]
-    }
-
-    private func handling(_ event: NodeEvent, in slot: Int, verbs: [String]) -> Frame {
-        var frame = Frame(event.kind, slot: slot)
+    /// Returns an event as a part of a batch, or of the node's history.
+    func frame(of event: NodeEvent) -> Frame {
+        var frame = Frame()
+        frame.begin(.tuple, count: 7)
+        frame.append(event.kindNumber)
         frame.append(Int(now.microseconds))
         frame.append(Int(seed >> 4))
         frame.append(valueLimit)
-        frame.append(list: changedWords)
-        switch event {
-        case .start, .stop: break
-        case .timer(let timer):
-            frame.append(verbs.firstIndex(of: timer.name) ?? 0)
-            frame.append(timer.key)
-        case .values(let new, let source):
-            frame.append(source?.index ?? -1)
-            frame.append(list: new.lazy.map { $0.index })
-        case .message(let control, let values, let new, let source):
-            frame.append(source.index)
-            frame.append(verbs.firstIndex(of: control.verb) ?? 0)
-            for list in [new, values, control.named] {
-                frame.append(list: list.lazy.map { $0.index })
-            }
-            frame.append(list: control.numbers)
-            frame.tail = control.data
-        }
+        appendChangedWords(to: &frame)
+        appendConnections(to: &frame)
+        event.appendDetails(to: &frame)
         return frame
     }
 
-    /// The index and the bits of each of the `heldWords` that the runner does not know yet.
-    private var changedWords: [Int] {
-        var changes: [Int] = []
+    /// Appends the index and the bits of each of the `heldWords` that the runner does not know yet.
+    private func appendChangedWords(to frame: inout Frame) {
         let known = state.heldWords
+        var changed: [Int] = []
         for index in heldWords.indices
         where heldWords[index] != (index < known.count ? known[index] : 0) {
-            changes += [index, Int(truncatingIfNeeded: heldWords[index])]
+            changed.append(index)
         }
-        return changes
+        frame.begin(.tuple, count: changed.count)
+        for index in changed {
+            frame.begin(.tuple, count: 2)
+            frame.append(index)
+            frame.append(Int(truncatingIfNeeded: heldWords[index]))
+        }
+    }
+
+    /// Appends the node's connections if they are new. Consecutive neighbours make one range.
+    private func appendConnections(to frame: inout Frame) {
+        guard hasNewConnections else { return frame.append(.absent) }
+        var bounds: [Int] = []
+        for neighbor in neighbors {
+            if bounds.last == neighbor.index {
+                bounds[bounds.count - 1] += 1
+            } else {
+                bounds += [neighbor.index, neighbor.index + 1]
+            }
+        }
+        frame.begin(.tuple, count: 3)
+        frame.append(list: bounds)
+        frame.append(list: disconnected.map(\.index))
+        frame.append(valueSize)
     }
 }
 
 extension NodeEvent {
-    fileprivate var kind: Frame.Kind {
+    fileprivate var kindNumber: Int {
         switch self {
-        case .start: .start
-        case .timer: .timer
-        case .values: .values
-        case .message: .message
-        case .stop: .stop
+        case .start: 0
+        case .values: 1
+        case .message: 2
+        case .timer: 3
+        case .stop: 4
+        }
+    }
+
+    fileprivate func appendDetails(to frame: inout Frame) {
+        switch self {
+        case .start, .stop: frame.append(.absent)
+        case .timer(let timer):
+            frame.begin(.tuple, count: 2)
+            frame.append(handlerOf: timer.name)
+            frame.append(timer.key)
+        case .values(let new, let source):
+            frame.begin(.tuple, count: 2)
+            if let source { frame.append(source.index) } else { frame.append(.absent) }
+            frame.append(new)
+        case .message(let control, let values, let new, let source):
+            frame.begin(.tuple, count: 7)
+            frame.append(handlerOf: control.verb)
+            frame.append(source.index)
+            frame.append(new)
+            frame.append(values)
+            frame.append(control.named)
+            frame.append(control.fileNumbers)
+            frame.append(control.data, as: .text)
         }
     }
 }
 
-extension NodeEffects {
-    /// Reads the reply to an event, and the node's `checkpoint` if it has one. The process has
-    /// checked the nodes and values in it.
-    init(_ reply: inout Reply, verbs: [String], checkpoint: inout [UInt8]) {
-        self.init()
-        let verb = { (index: Int) in verbs.indices.contains(index) ? verbs[index] : "" }
-        for _ in 0..<max(0, reply.word()) {
-            let (destinations, name) = (reply.list { NodeID($0.word()) }, verb(reply.word()))
-            let values = reply.list { ValueID($0.word()) }
-            let control = ControlMessage(
-                name, naming: reply.list { ValueID($0.word()) }, numbers: reply.list { $0.word() },
-                data: Array(reply.data()))
-            sends.reserveCapacity(destinations.count)
-            for destination in destinations {
-                sends.append(Send(control, carrying: values, to: destination))
+extension Frame {
+    fileprivate mutating func append(handlerOf name: String) {
+        append(("on_" + name).utf8, as: .name)
+    }
+
+    fileprivate mutating func append(_ values: [ValueID]) {
+        append(list: values.lazy.map { $0.index })
+    }
+
+    fileprivate mutating func append(_ numbers: [ControlMessage.Number]) {
+        begin(.list, count: numbers.count)
+        for number in numbers {
+            switch number {
+            case .integer(let integer): append(integer)
+            case .float(let bits): append(floatWithBits: bits)
             }
         }
-        timers = reply.list { reply in
-            let delay = TimeSpan.microseconds(Int64(reply.word()))
-            return Timer(verb(reply.word()), after: delay, key: reply.word())
-        }
-        guard reply.word() != 0 else { return }
-        records = reply.list { reply in
-            let name = reply.text()
-            let number = Double(bitPattern: UInt64(truncatingIfNeeded: reply.word()))
-            return (name, number.isFinite ? number : nil)
-        }
-        if reply.word() != 0 {
-            let (mark, hasLinks) = (reply.word(), reply.word() != 0)
-            let links = reply.list { NodeID($0.word()) }
-            appearance = (mark > 0 ? Unicode.Scalar(mark) : nil, hasLinks ? links : nil)
-        }
-        printed = reply.list { $0.text() }
-        checkpoint = Array(reply.data())
     }
 }

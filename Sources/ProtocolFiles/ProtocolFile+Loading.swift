@@ -11,8 +11,9 @@ extension ProtocolFile {
 
     /// Runs the file at `path`, and returns its protocol with the default settings.
     ///
-    /// A file is code. Call this only for a path that the user has typed.
-    package static func load(_ path: String) throws(ProtocolFailure) -> ProtocolFile {
+    /// A file is code. Call this only for a path that the user has typed. The `seed` is that
+    /// of the first run, which then need not load the file again.
+    package static func load(_ path: String, seed: UInt64) throws(ProtocolFailure) -> ProtocolFile {
         if let known = loaded.withLock({ $0[path] }), known.versions == known.file.sourceVersions {
             return known.file
         }
@@ -26,7 +27,7 @@ extension ProtocolFile {
                 " in \(FileIdentity.resolved(".")); if it is in another folder, give its absolute path"
             throw ProtocolFailure("\(error)\(isElsewhere ? advice : "")", in: path)
         }
-        let runner = try PythonRunner(path: path, code: code)
+        let runner = try PythonRunner(path: path, code: code, seed: seed)
         let file = ProtocolFile(
             path: path, hash: runner.description.value(at: "hash")?.text ?? "",
             declarations: Declarations(runner.description), runner: runner)

@@ -31,13 +31,17 @@ struct PythonProcess: Sendable {
             unsafe getenv(name).map { unsafe String(cString: $0) + "/bin/python3" }
         }
         var started = kit_process()
+        var obstacle: Errno?
         let python = (environments + Self.ownEnvironment + ["python3", "python"]).first { python in
-            Self.startLock.withLock { _ in
-                unsafe kit_process_start(python, Self.timeout, &started) == 0
+            let status = Self.startLock.withLock { _ in
+                unsafe kit_process_start(python, Self.timeout, &started)
             }
+            if ![0, ENOENT, ENOTDIR].contains(status) { obstacle = Errno(rawValue: status) }
+            return status == 0
         }
         let need = "a protocol file needs Python 3.9 or newer"
         guard let python else {
+            if let obstacle { throw InputFailure("Python cannot be started: \(obstacle)") }
             throw InputFailure("\(need), and PATH has no python3: install it, or add its folder")
         }
         process = started

@@ -4,9 +4,6 @@ import JSON
 import Synchronization
 
 /// Runs one version of a protocol file in Python processes.
-///
-/// A node stays alive in a slot of a process. If the slot has another state than the one that the
-/// engine passes, as after a rewind, the node is restored from its checkpoint and its history.
 final class PythonRunner: ProtocolRunner {
     private static let lastNumber = Atomic(0)
 
@@ -14,149 +11,114 @@ final class PythonRunner: ProtocolRunner {
     let description: JSONValue
     /// The path as the user gave it.
     private let path: String
-    private let number = nextNumber()
-    private let verbs: [String]
+    private let number = lastNumber.add(1, ordering: .relaxed).newValue
+    private let recent = Mutex(RecentResults())
     /// True if the file draws random numbers while it loads, so that each seed needs its own
     /// process.
     private let dependsOnSeed: Bool
 
-    /// Loads `code`, the text of the file at `path`.
-    init(path: String, code: String) throws(ProtocolFailure) {
-        let (worker, description) = try Self.start(
-            path, sources: JSONValue(members: [(path, .string(code))]), seed: 0)
-        (self.path, self.description) = (path, description)
-        verbs = description.value(at: "verbs")?.elements.map(\.text) ?? []
+    /// Loads `code`, the text of the file at `path`, in the process for the runs of `seed`.
+    init(path: String, code: String, seed: UInt64) throws(ProtocolFailure) {
+        let started = try Self.start(
+            path, sources: JSONValue(members: [(path, .string(code))]), seed: seed)
+        self.path = path
+        description = started.description
         dependsOnSeed = description.value(at: "depends_on_seed") == true
-        WorkerPool.add(worker, key: WorkerPool.Key(file: number))
+        WorkerPool.add(started.worker, key: key(for: seed))
     }
-
-    private static func nextNumber() -> Int { lastNumber.add(1, ordering: .relaxed).newValue }
 
     func handle(_ event: NodeEvent, at node: inout NodeContext) throws(ProtocolFailure)
         -> NodeEffects
     {
-        let transition: Worker.Transition
-        if let known = prefetched(event, at: node) {
-            transition = known
+        let transition = Transition(event, at: node, from: node.state.version)
+        let result =
+            if let known = recall(transition, at: &node) { known } else {
+                try compute(transition, at: &node)
+            }
+        if result.checkpoint.isEmpty {
+            node.state.history += transition.event.bytes
         } else {
-            transition = try compute(event, at: &node)
+            node.state.checkpoint = result.checkpoint
+            node.state.history = []
         }
-        let effects = try transition.result.get()
-        if transition.checkpoint.isEmpty {
-            for request in transition.requests { node.state.history += request.bytes }
-        } else {
-            (node.state.checkpoint, node.state.history) = (transition.checkpoint, [])
-        }
-        (node.state.heldWords, node.state.version) = (node.heldWords, transition.versions.after)
-        return effects
+        node.state.heldWords = node.heldWords
+        node.state.version = transition.after
+        return result.effects
     }
 
-    private func compute(_ event: NodeEvent, at node: inout NodeContext) throws(ProtocolFailure)
-        -> Worker.Transition
+    /// Returns the result of an event that a watched run has had before; nil if it is not kept.
+    private func recall(_ transition: Transition, at node: inout NodeContext) -> EventResult? {
+        guard node.isWatched, let result = recent.withLock({ $0[transition.after] }) else {
+            return nil
+        }
+        if node.slot == nil { node.state.cache = try? newSlot(seed: node.runSeed) }
+        if result.checkpoint.isEmpty, let slot = node.slot {
+            slot.worker.withNodes { $0.skip(transition, in: slot.number) }
+        }
+        return result
+    }
+
+    private func compute(_ transition: Transition, at node: inout NodeContext)
+        throws(ProtocolFailure) -> EventResult
     {
-        let version = Self.nextNumber()
-        var requests: [Frame] = []
-        var (reply, slot) = try ask(about: node, leaving: version) { slot in
-            requests = node.requests(for: event, in: slot, verbs: verbs)
-            return Frame.batch(requests).bytes
+        while true {
+            if let slot = node.slot {
+                let result = try slot.worker.withNodes { nodes throws(ProtocolFailure) in
+                    try nodes.result(of: transition, at: node, in: slot.number)
+                }
+                if let result {
+                    if node.isWatched {
+                        recent.withLock { $0.insert(result, leadingTo: transition.after) }
+                    }
+                    return result
+                }
+            }
+            // The node is new, or the failure of another event has ended its process.
+            node.state.cache = try newSlot(seed: node.runSeed)
         }
-        node.state.cache = slot
-        var transition = Worker.Transition(
-            requests: requests, versions: (node.state.version, version))
-        transition.read(&reply, verbs: verbs)
-        return transition
-    }
-
-    /// Returns the result that was computed in advance for exactly this state and event.
-    private func prefetched(_ event: NodeEvent, at node: NodeContext) -> Worker.Transition? {
-        guard let slot = node.state.cache as? Worker.Slot,
-            let next = slot.prefetched.withLock({ $0.popLast() }),
-            next.versions.before == node.state.version,
-            next.requests == node.requests(for: event, in: slot.number, verbs: verbs)
-        else { return nil }
-        return next
     }
 
     func prefetch(_ events: [ExpectedEvent]) -> Int {
-        guard let worker = (events.first?.node.state.cache as? Worker.Slot)?.worker else {
-            return 0
+        guard let worker = events.first?.node.slot?.worker else { return 0 }
+        var slots: [Int] = []
+        for next in events {
+            guard let slot = next.node.slot, slot.worker === worker else { break }
+            slots.append(slot.number)
         }
-        let start = Self.nextNumber()
-        var batch: [(slot: Worker.Slot, transition: Worker.Transition)] = []
-        for expected in events {
-            guard let slot = expected.node.state.cache as? Worker.Slot, slot.worker === worker
-            else { break }
-            let versions = (before: slot.version.load(ordering: .relaxed), after: Self.nextNumber())
-            // The slot must hold the node's present state, or that after an event of this batch.
-            guard versions.before == expected.node.state.version || versions.before > start else {
-                break
-            }
-            slot.version.store(versions.after, ordering: .relaxed)
-            let requests = expected.node.requests(
-                for: expected.event, in: slot.number, verbs: verbs)
-            batch.append((slot, Worker.Transition(requests: requests, versions: versions)))
-        }
-        guard !batch.isEmpty else { return 0 }
-        var count = 0
-        do {
-            if var reply = try worker.exchange({
-                Frame.batch(batch.flatMap(\.transition.requests)).bytes
-            }) {
-                while reply.hasWords, count < batch.count {
-                    batch[count].transition.read(&reply, verbs: verbs)
-                    count += 1
-                }
-            }
-        } catch {
-            // The process reports a failure only after the events before it.
-            (batch[0].transition.result, count) = (.failure(error), 1)
-        }
-        for (slot, transition) in batch[count...].reversed() {
-            slot.version.store(transition.versions.before, ordering: .relaxed)
-        }
-        for (slot, transition) in batch[..<count].reversed() {
-            slot.prefetched.withLock { $0.append(transition) }
-        }
-        return count
+        return worker.withNodes { $0.prefetch(events, in: slots) }
+    }
+
+    func expect(_ next: ExpectedEvent) {
+        guard let slot = next.node.slot else { return }
+        let transition = Transition(next.event, at: next.node, from: next.node.state.version)
+        slot.worker.withNodes { $0.expect(transition, in: slot.number) }
     }
 
     func fields(of node: NodeContext) -> [ProtocolField] {
-        guard node.state.version > 0 else { return [] }
-        let answer = try? ask(about: node, leaving: node.state.version) {
-            Frame(.fields, slot: $0).bytes
+        let usable = node.slot?.worker.isUsable == true ? node.slot : nil
+        guard node.state.version != 0, let slot = usable ?? (try? newSlot(seed: node.runSeed))
+        else { return [] }
+        return slot.worker.withNodes { nodes in
+            nodes.prepare(slot.number, for: node)
+            let request = Frame.request(.fields, argumentCount: 1) { $0.append(slot.number) }
+            return nodes.exchange(request).reply?.json?.fields ?? []
         }
-        return answer?.reply.json?.fields ?? []
     }
 
     func echo(count: Int) throws(ProtocolFailure) {
-        let worker = try newSlot(seed: 0).worker
-        for _ in 0..<count { _ = try worker.exchange { Frame(.echo, slot: 0).bytes } }
-    }
-
-    /// Sends the `requests` for a slot that holds `node`. Afterwards, the slot holds `version`.
-    private func ask(
-        about node: NodeContext, leaving version: Int, _ requests: (_ slot: Int) -> [UInt8]
-    ) throws(ProtocolFailure) -> (reply: Reply, slot: Worker.Slot) {
-        var known = node.state.cache as? Worker.Slot
-        while true {
-            let slot: Worker.Slot
-            if let known = known.take() {
-                slot = known
-            } else {
-                slot = try newSlot(seed: node.runSeed)
-            }
-            let reply = try slot.worker.exchange {
-                let held = slot.version.exchange(version, ordering: .relaxed)
-                if held > 0, held == node.state.version { return requests(slot.number) }
-                return node.restoring(in: slot.number).bytes + requests(slot.number)
-            }
-            // Without a reply, the failure of another run has ended the process.
-            if let reply { return (reply, slot) }
+        let worker = try newSlot(seed: Scenario().seed).worker
+        let request = Frame.request(.echo, argumentCount: 0) { _ in }
+        for _ in 0..<count {
+            if let failure = worker.withNodes({ $0.exchange(request).failure }) { throw failure }
         }
     }
 
+    private func key(for seed: UInt64) -> WorkerPool.Key {
+        WorkerPool.Key(file: number, seed: dependsOnSeed ? seed : 0)
+    }
+
     private func newSlot(seed: UInt64) throws(ProtocolFailure) -> Worker.Slot {
-        let key = WorkerPool.Key(file: number, seed: dependsOnSeed ? seed : 0)
+        let key = key(for: seed)
         if let slot = WorkerPool.slot(key) { return slot }
         let sources = description.value(at: "sources") ?? .null
         let slot = Worker.Slot(in: try Self.start(path, sources: sources, seed: key.seed).worker)
@@ -168,10 +130,19 @@ final class PythonRunner: ProtocolRunner {
         _ path: String, sources: JSONValue, seed: UInt64
     ) throws(ProtocolFailure) -> (worker: Worker, description: JSONValue) {
         let worker = try Worker(path: path)
-        var request = Frame(words: [Int(truncatingIfNeeded: seed)])
-        JSONValue.array([.string(path), sources]).write(into: &request.tail)
-        return (worker, try worker.exchange { request.bytes }?.json ?? .null)
+        let request = Frame.request(.load, argumentCount: 3) { frame in
+            frame.append(Int(truncatingIfNeeded: seed))
+            frame.append(path.utf8, as: .text)
+            frame.append("\(sources)".utf8, as: .text)
+        }
+        let answer = worker.withNodes { $0.exchange(request) }
+        if let failure = answer.failure { throw failure }
+        return (worker, answer.reply?.json ?? .null)
     }
+}
+
+extension NodeContext {
+    fileprivate var slot: Worker.Slot? { state.cache as? Worker.Slot }
 }
 
 /// The runner of a file that a stored run only names. Opening stored data never runs code.

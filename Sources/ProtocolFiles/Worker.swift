@@ -1,6 +1,5 @@
 import Engine
 import Files
-import JSON
 import Synchronization
 
 /// A Python process that keeps the nodes of one protocol file alive. Any thread may use it.
@@ -10,17 +9,14 @@ final class Worker: Sendable {
     final class Slot: Sendable {
         let worker: Worker
         let number: Int
-        /// The `StoredNode.version` of the node that is in the slot; 0 if it is empty.
-        let version = Atomic(0)
-        /// The events that the node has handled ahead of the simulation, the last one first.
-        let prefetched = Mutex<[Transition]>([])
 
         init(in worker: Worker) {
             self.worker = worker
             number = worker.slots.withLock { slots in
                 slots.usedCount += 1
-                slots.lastNumber += 1
-                return slots.lastNumber
+                if let number = slots.free.popLast() { return number }
+                slots.totalCount += 1
+                return slots.totalCount - 1
             }
         }
 
@@ -29,92 +25,63 @@ final class Worker: Sendable {
                 slots.usedCount -= 1
                 slots.released.append(number)
             }
-        }
-    }
-
-    /// One event of a node, with its result.
-    struct Transition: Sendable {
-        let requests: [Frame]
-        /// The `StoredNode.version` before the event, and after it.
-        let versions: (before: Int, after: Int)
-        var result = Result<NodeEffects, ProtocolFailure>.success(NodeEffects())
-        /// The node's state after the event; empty if no checkpoint was due.
-        var checkpoint: [UInt8] = []
-
-        mutating func read(_ reply: inout Reply, verbs: [String]) {
-            result = .success(NodeEffects(&reply, verbs: verbs, checkpoint: &checkpoint))
+            worker.hasReleasedSlots.store(true, ordering: .releasing)
         }
     }
 
     private struct Slots {
         var usedCount = 0
-        var lastNumber = 0
-        /// The slots whose nodes the process may forget.
+        var totalCount = 0
+        /// The slots whose nodes the process may forget, and those that it has been told about.
         var released: [Int] = []
+        var free: [Int] = []
     }
 
-    /// The path of the file, as the user gave it.
-    private let path: String
-    /// Nil once the process has ended.
-    private let process: Mutex<PythonProcess?>
+    private let nodes: Mutex<LiveNodes>
     private let slots = Mutex(Slots())
-    private let hasFailed = Atomic(false)
+    private let hasReleasedSlots = Atomic(false)
+    private let hasEnded = Atomic(false)
 
+    /// Starts a process for the file at `path`.
     init(path: String) throws(ProtocolFailure) {
-        let started: PythonProcess
+        let process: PythonProcess
         do {
-            started = try PythonProcess()
+            process = try PythonProcess()
         } catch {
             throw ProtocolFailure("\(error)", in: path)
         }
-        self.path = path
-        process = Mutex(started)
+        nodes = Mutex(LiveNodes(process, path: path))
     }
 
     deinit { endIfWaiting() }
 
-    var isUsable: Bool { !hasFailed.load(ordering: .relaxed) }
+    var isUsable: Bool { !hasEnded.load(ordering: .relaxed) }
 
     var hasNodes: Bool { slots.withLock { $0.usedCount > 0 } }
 
-    /// Sends the frames that `requests` returns while no other thread uses the process, and returns
-    /// the reply; nil if the process had ended before. If it throws, the process has ended.
-    func exchange(_ requests: () -> [UInt8]) throws(ProtocolFailure) -> Reply? {
-        try process.withLock { process throws(ProtocolFailure) in
-            let failure: ProtocolFailure
-            do throws(InputFailure) {
-                let reply = try process?.exchange(releasingSlots(before: requests()))
-                guard let json = reply?.json, let reported = ProtocolFailure(json, in: path) else {
-                    return reply
-                }
-                process?.end()
-                failure = reported
-            } catch {
-                failure = ProtocolFailure("\(error)", in: path)
-            }
-            process = nil
-            hasFailed.store(true, ordering: .relaxed)
-            throw failure
+    /// Calls `body` while no other thread uses the process.
+    func withNodes<Value: Sendable, Failure>(_ body: (inout LiveNodes) throws(Failure) -> Value)
+        throws(Failure) -> Value
+    {
+        try nodes.withLock { nodes throws(Failure) in
+            if hasReleasedSlots.exchange(false, ordering: .acquiring) { nodes.release(freeSlots()) }
+            defer { if !nodes.isRunning { hasEnded.store(true, ordering: .relaxed) } }
+            return try body(&nodes)
         }
     }
 
-    private func releasingSlots(before requests: [UInt8]) -> [UInt8] {
-        let released = slots.withLock { slots in
+    /// Makes the released slots available again, and returns them.
+    private func freeSlots() -> [Int] {
+        slots.withLock { slots in
             defer { slots.released = [] }
+            slots.free += slots.released
             return slots.released
         }
-        guard !released.isEmpty else { return requests }
-        return Frame(words: [Frame.Kind.release.rawValue] + released).bytes + requests
     }
 
     /// Ends the process, unless it is answering a request.
     func endIfWaiting() {
-        hasFailed.store(true, ordering: .relaxed)
-        process.withLockIfAvailable { $0.take()?.end() }
+        hasEnded.store(true, ordering: .relaxed)
+        nodes.withLockIfAvailable { $0.end() }
     }
-}
-
-extension Reply {
-    /// The content of a reply without words; nil for any other.
-    var json: JSONValue? { hasWords ? .none : try? JSONValue(parsing: tail) }
 }

@@ -12,7 +12,7 @@ enum WorkerPool {
         /// The number of the file's version among all that the program has loaded.
         let file: Int
         /// The seed of the random numbers while the file was loading.
-        var seed: UInt64 = 0
+        let seed: UInt64
     }
 
     private struct Entry {

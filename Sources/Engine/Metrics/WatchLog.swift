@@ -25,6 +25,9 @@ struct WatchLog: Sendable {
     /// The latest lines that a protocol file has printed, each with the number of the next event.
     private(set) var printed = RingBuffer<(number: Int, line: PrintedLine)>(
         capacity: Journal.capacity)
+    /// The first of those lines that are warnings.
+    private(set) var warnings: [String] = []
+    private static let maxWarnings = 8
 
     /// Creates an empty log of a cluster of `nodeCount` nodes.
     init(nodeCount: Int) {
@@ -33,7 +36,10 @@ struct WatchLog: Sendable {
         redundancy = RedundancyLog(nodeCount: nodeCount)
     }
 
-    mutating func record(_ line: PrintedLine) { _ = printed.append((journal.eventCount, line)) }
+    mutating func record(_ line: PrintedLine) {
+        _ = printed.append((journal.eventCount, line))
+        if line.isWarning, warnings.count < Self.maxWarnings { warnings.append(line.text) }
+    }
 
     /// Records the time that a message, which has just been sent, spends in its uplink.
     mutating func record(_ transmission: Transmission, of message: Message) {

@@ -14,15 +14,33 @@ package struct ControlMessage: Hashable, Sendable {
     /// True if a protocol file sent the message, whose verb then has no built-in meaning.
     var isFromFile = false
 
-    /// The numbers as text. A protocol file sends a float as `Int.min`, followed by its bits.
-    var numberTexts: [String] {
-        var (texts, rest) = ([String](), numbers[...])
+    /// A number in a message of a protocol file.
+    package enum Number {
+        case integer(Int)
+        case float(bits: Int)
+    }
+
+    /// The element of `numbers` with which a protocol file announces the bits of a float.
+    package static let floatMark = Int.min
+
+    /// The `numbers` as a protocol file means them.
+    package var fileNumbers: [Number] {
+        var decoded: [Number] = []
+        var rest = numbers[...]
         while let number = rest.popFirst() {
-            let bits = number == .min ? rest.popFirst() : nil
-            texts.append(
-                bits.map { "\(Double(bitPattern: UInt64(truncatingIfNeeded: $0)))" } ?? "\(number)")
+            let bits = number == Self.floatMark ? rest.popFirst() : nil
+            decoded.append(bits.map(Number.float) ?? .integer(number))
         }
-        return texts
+        return decoded
+    }
+
+    var numberTexts: [String] {
+        fileNumbers.map { number in
+            switch number {
+            case .integer(let integer): "\(integer)"
+            case .float(let bits): "\(Double(bitPattern: UInt64(truncatingIfNeeded: bits)))"
+            }
+        }
     }
 
     var dataText: String { String(decoding: data, as: UTF8.self) }

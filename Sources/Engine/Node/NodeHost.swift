@@ -66,6 +66,9 @@ package protocol NodeHost {
     /// Records that this node changed its view of the status of `node`.
     mutating func note(_ status: MemberStatus, of node: NodeID)
 
+    /// True if the dashboard shows the run.
+    var isObserved: Bool { mutating get }
+
     /// True if the host only collects the events of a protocol file with `expect`.
     var isLookingAhead: Bool { mutating get }
 
@@ -108,6 +111,8 @@ extension NodeHost {
     }
 
     package mutating func note(_ status: MemberStatus, of node: NodeID) {}
+
+    package var isObserved: Bool { mutating get { false } }
 
     package var isLookingAhead: Bool { mutating get { false } }
 

@@ -22,6 +22,9 @@ public struct TracedRun: Sendable {
     /// The digest of the trace returned so far.
     public var digest: UInt64 { cluster.simulation.digest.value }
 
+    /// The numbers that a protocol file has recorded so far; nil if there are none.
+    package var recordedCurves: RecordedCurves? { RecordedCurves(cluster) }
+
     /// The progress of the run.
     public var progress: RunProgress {
         RunProgress(share: cluster.simulation.scenario.share(overAt: now), eventCount: eventCount)

@@ -215,6 +215,14 @@ public struct WatchedRun: Sendable {
     /// The mistake in a protocol file that has ended the run.
     package var failure: ProtocolFailure? { (cluster as? SimulatedCluster)?.simulation.failure }
 
+    /// The numbers and marks of a protocol file so far; nil if there are none.
+    package var recordedCurves: RecordedCurves? {
+        (cluster as? SimulatedCluster).flatMap(RecordedCurves.init)
+    }
+
+    /// The first warnings about a protocol file, oldest first.
+    package var warnings: [String] { cluster.watchLog.warnings }
+
     /// The latest lines that a protocol file has printed, oldest first, each with the number of the
     /// event in the `journal` that follows it.
     package var printedLines: [(number: Int, line: PrintedLine)] {

@@ -5,27 +5,38 @@
 /// latency. For that long, a copy of the run whose handlers do nothing has the same events.
 struct Lookahead: Sendable {
     /// The simulation's `eventCount` at which the next attempt is due.
-    private(set) var nextAttempt = 0
+    private var nextAttempt = 0
+    /// The `eventCount` up to which the runner has the results.
+    private(set) var coveredCount = 0
     /// The number of events to skip after an attempt that has not paid for its copy of the run.
     private var backoff = 0
+    /// True from a success of `isDue` until the attempt.
+    private(set) var isReady = false
     /// The number of events to look for, which follows the success of the previous attempt.
     private var wantedCount = 256
+
+    /// Returns true if an attempt is due and can succeed. It takes the simulation as `inout` only
+    /// to avoid copying it.
+    mutating func isDue(in simulation: inout Simulation) -> Bool {
+        guard simulation.eventCount >= nextAttempt else { return false }
+        isReady = simulation.lookahead != nil && simulation.inboxes.allSatisfy { $0.isBusy }
+        if !isReady { nextAttempt = simulation.eventCount + 16 + simulation.inboxes.count / 16 }
+        return isReady
+    }
 
     /// Gives the runner the events up to `limit` that are certain.
     mutating func prefetch(
         for cluster: SimulatedCluster, by runner: any ProtocolRunner, until limit: Instant
     ) {
-        guard cluster.simulation.inboxes.allSatisfy({ $0.isBusy }) else {
-            nextAttempt = cluster.eventCount + cluster.nodes.all.count / 16
-            return
-        }
         let (events, eventCounts) = cluster.certainEvents(atMost: wantedCount, until: limit)
         let count = runner.prefetch(events)
+        isReady = false
         let worthwhileCount = 6 + cluster.nodes.all.count / 32
         backoff = count >= worthwhileCount ? 0 : min(2 * backoff + 2, 256 * worthwhileCount)
         wantedCount = min(
             4_096, count == events.count ? 2 * wantedCount : 2 * max(count, worthwhileCount))
-        nextAttempt = (count > 0 ? eventCounts[count - 1] : cluster.eventCount) + backoff
+        coveredCount = count > 0 ? eventCounts[count - 1] : cluster.eventCount
+        nextAttempt = coveredCount + backoff
     }
 }
 

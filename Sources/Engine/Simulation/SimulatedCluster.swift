@@ -8,6 +8,7 @@ struct SimulatedCluster: Sendable {
     /// The time of the script's next command, or of its end.
     private var nextCommand = Instant.distantFuture
     private var lookahead = Lookahead()
+    private var nodeLookahead = NodeLookahead()
 
     /// Creates a cluster at time zero, with all nodes started and nothing sent yet.
     init(_ scenario: Scenario, isMeasured: Bool, isObserved: Bool = false) {
@@ -131,10 +132,7 @@ struct SimulatedCluster: Sendable {
         if !simulation.isObserved,
             let runner = simulation.current.broadcastProtocol.traits.file?.runner
         {
-            while step(until: instant) {
-                guard simulation.eventCount >= lookahead.nextAttempt else { continue }
-                lookahead.prefetch(for: self, by: runner, until: nextCommand - .microseconds(1))
-            }
+            runInBatches(by: runner, until: instant)
         }
         while simulation.convergence.nextSample < instant || nextCommand < .distantFuture,
             step(until: instant)
@@ -143,6 +141,22 @@ struct SimulatedCluster: Sendable {
         }
         if simulation.phase == .finished { stopNodes() }
         moveClock(to: instant)
+    }
+
+    /// Handles the events of a protocol file, and lets its runner compute several at a time.
+    private mutating func runInBatches(by runner: any ProtocolRunner, until instant: Instant) {
+        let looksAtNodes = simulation.allowsNodeLookahead
+        while step(until: instant) {
+            // A sequence needs all nodes in their present states.
+            let areNodesAhead = simulation.now <= nodeLookahead.latest
+            if areNodesAhead && lookahead.isReady { continue }
+            if lookahead.isDue(in: &simulation) {
+                if areNodesAhead { continue }
+                lookahead.prefetch(for: self, by: runner, until: nextCommand - .microseconds(1))
+            } else if looksAtNodes, simulation.eventCount >= lookahead.coveredCount {
+                nodeLookahead.update(&simulation, &nodes, nextCommand: nextCommand)
+            }
+        }
     }
 
     /// Handles events until there have been `eventCount` or the run is finished, and moves the

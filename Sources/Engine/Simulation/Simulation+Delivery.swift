@@ -161,6 +161,12 @@ extension Simulation {
     @inline(never)
     mutating func wakeThread(_ node: NodeID) {
         guard let instant = takeNext(for: node, isAsleep: true) else { return }
+        scheduleWaking(of: node, at: instant)
+    }
+
+    @inline(__always)
+    private mutating func scheduleWaking(of node: NodeID, at instant: Instant) {
+        inboxes[node.index].wakeTime = instant
         queue.insert(.waking(node), at: instant)
     }
 
@@ -175,7 +181,7 @@ extension Simulation {
                 deliver(message, to: &nodes)
             }
             guard let next = takeNext(for: node) else { return }
-            if next > now { return queue.insert(.waking(node), at: next) }
+            if next > now { return scheduleWaking(of: node, at: next) }
         }
     }
 

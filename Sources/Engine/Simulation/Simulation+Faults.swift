@@ -44,6 +44,9 @@ extension Simulation {
             if isEndOverdue { return }
             queue.insert(.finalReads, at: now + scenario.recovery)
         }
+        if scenario.recovery == .zero {
+            convergence.lateRestarts = union(of: faults.compactMap(\.killed))
+        }
         if !keepsFaults { endFaults(&nodes) { _ in true } }
         enter(.recovering)
     }

@@ -5,7 +5,10 @@ struct ConvergenceLog: Sendable {
     /// The monitor of the present protocol; nil if it has none, and for real nodes.
     var monitor: (any ProtocolMonitor)?
     var ending: RunEnding?
-    /// The monitor's `nextSample` if the run is watched. It is cached, because every step reads it.
+    /// The nodes that were down until the final reads, because there is no recovery period.
+    var lateRestarts = NodeSet()
+    /// The monitor's `nextSample` if the run keeps samples. It is cached, because every step reads
+    /// it.
     var nextSample = Instant.distantFuture
 }
 
@@ -79,7 +82,11 @@ extension Simulation {
     private mutating func adoptMonitor() {
         convergence.monitor = isLive ? nil : current.broadcastProtocol.traits.monitor
         convergence.monitor?.restart(at: now)
-        if isObserved { convergence.nextSample = convergence.monitor?.nextSample ?? .distantFuture }
+        let hasRecords =
+            current.broadcastProtocol.traits.file?.declarations?.records.isEmpty == false
+        let isTraced = !isMeasured && hasRecords
+        let first = isObserved || isTraced ? convergence.monitor?.nextSample : nil
+        convergence.nextSample = first ?? .distantFuture
     }
 
     /// Gives the monitor the sample that is due. All events up to its time must be over.
@@ -148,6 +155,8 @@ extension Simulation {
             dormantNodes: stores.isEmpty ? dormantNodes : NodeSet(),
             finalParts: { areFaultsFinal ? liveParts() : nil },
             hasValues: current.hasClients || measurements.traffic.broadcastCount > 0,
-            inFlightCount: max(0, measurements.traffic.inFlightCount))
+            inFlightCount: max(0, measurements.traffic.inFlightCount),
+            hasTimeLimit: scenario.workload.timeLimit != nil, lateRestarts: convergence.lateRestarts
+        )
     }
 }

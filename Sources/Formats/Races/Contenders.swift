@@ -197,7 +197,7 @@ private struct ContenderReader {
     private static func scenario(
         in json: JSONValue, _ common: [RaceArguments.Option]
     ) throws -> Scenario {
-        let base = try Scenario(json.value(at: "scenario") ?? .null, allowsNoTimeLimit: true)
+        let base = try Scenario(json.storedScenario, allowsNoTimeLimit: true)
         // The file replaces the preset.
         let options = common.filter { $0.name != "--preset" }
         guard base.network.hasEqualLinks || !options.contains(where: { $0.name == "--latency" })

@@ -29,14 +29,24 @@ package struct PlannedRun {
     var hasProbes: Bool { stages.contains(where: \.detectsFailures) }
 
     /// True if the scenario has faults, or a command of the session brings them about.
-    var hasFaults: Bool {
-        scenario.hasFaults
-            || commands.contains {
-                switch $0 {
-                case .strike, .partition, .change(.nemesis): true
-                default: false
-                }
-            }
+    var hasFaults: Bool { scenario.hasFaults || commands.contains(where: Self.causesFaults) }
+
+    private static func causesFaults(_ command: LiveCommand) -> Bool {
+        switch command {
+        case .strike, .partition, .change(.nemesis): true
+        default: false
+        }
+    }
+
+    /// The time limit, if the run reaches it and faults may last until then; otherwise nil.
+    package var forcedEndOfFaults: TimeSpan? {
+        guard let limit = scenario.workload.timeLimit, !scenario.endsAtConvergence,
+            scenario.script?.end?.sinceStart ?? limit >= limit
+        else { return nil }
+        let mayLast =
+            scenario.faults.contains { $0.end == nil || $0.end ?? limit > limit }
+            || !scenario.nemesis.families.isEmpty || allCommands.contains(where: Self.causesFaults)
+        return mayLast ? limit : nil
     }
 
     /// True if nodes may crash, and run a protocol that announces restarts.

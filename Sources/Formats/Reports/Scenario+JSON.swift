@@ -217,6 +217,17 @@ extension SettingValue {
 }
 
 extension JSONValue {
+    /// The scenario of this stored run, with the option that its version implies; null if it has
+    /// none.
+    package var storedScenario: JSONValue {
+        let scenario = value(at: "scenario") ?? .null
+        let option = Setting.legacyCopying.name
+        guard value(at: "version") == "0.8.0", scenario.value(at: option) == .none,
+            case .string? = scenario.value(at: Setting.protocolFile.name)
+        else { return scenario }
+        return scenario.with(option, true)
+    }
+
     /// Reads the object with a scenario at the start of a file: of a session, the report of a run,
     /// or a trace.
     ///

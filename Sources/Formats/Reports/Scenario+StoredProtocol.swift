@@ -15,7 +15,8 @@ extension Scenario {
             guard isGiven else { return self }
             throw ValidationError("the run has a built-in protocol: leave '--protocol' out.")
         }
-        guard isGiven, let file = try given.protocolOnly.scenario().protocolFile else {
+        let base = Scenario().seeded(seed)
+        guard isGiven, let file = try given.protocolOnly.scenario(base: base).protocolFile else {
             return try withCode(from: [])
         }
         return replacing(stored, with: file)
@@ -24,7 +25,7 @@ extension Scenario {
     /// Returns the scenario with the one of `files` that it ran. Throws if there is none.
     package func withCode(from files: [ProtocolFile]) throws(InputFailure) -> Scenario {
         guard let stored = protocolFile else { return self }
-        if var file = files.first(where: { $0.hash == stored.hash }) {
+        if var file = files.first(where: { $0.keepingSettings(of: stored).hash == stored.hash }) {
             file.path = stored.path
             return replacing(stored, with: file)
         }

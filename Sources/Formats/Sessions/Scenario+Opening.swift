@@ -75,11 +75,11 @@ extension Scenario {
     }
 
     /// The `firstBroadcast` at the middle node, whatever the faults. Without clients, a
-    /// protocol file that ignores values gets none.
+    /// protocol file that ignores values gets none, except as in version 0.8.0.
     var broadcastInTheMiddle: LiveCommand? {
         let isIgnored =
             !hasClients && broadcastProtocol.antiEntropy == nil
-            && protocolFile?.declarations?.spreadsValues == false
+            && protocolFile?.declarations?.spreadsValues == false && !hasLegacyCopying
         return workload.timeLimit == nil && workload.warmUp == .zero && !isIgnored && script == nil
             ? .broadcast(at: NodeID(nodeCount / 2)) : nil
     }

@@ -272,6 +272,7 @@ extension Scenario {
         var base = Scenario.opening
         if var file = protocolFile {
             file.settings = []
+            file.hasLegacyCopying = false
             base.broadcastProtocol.adopt(DisseminationRule(file))
         }
         return candidates.filter {

@@ -21,8 +21,10 @@ package struct Session: Hashable {
     var isConvergenceAssumed = false
     /// True if the commands were taken to mean `--legacy-restarts`.
     var areRestartsAssumed = false
-    /// True if the protocol file is not the one with which the session was saved.
-    private var hasChangedProtocol = false
+    /// A warning that the protocol file does not run as it did when the session was saved.
+    private var protocolRemark: String?
+    /// The version that has saved the session; nil unless that is another version.
+    private var otherVersion: String?
 
     /// Creates a session from a run of `scenario` up to `end`.
     package init(
@@ -48,9 +50,7 @@ package struct Session: Hashable {
 
     /// A warning that the run may differ from the one that was saved; otherwise nil.
     package var remark: String? {
-        if hasChangedProtocol, let file = scenario.protocolFile {
-            return "\(file.name) has changed since this run was saved, so the run may differ"
-        }
+        if let protocolRemark { return protocolRemark }
         if isConvergenceAssumed && !isEngineAssumed {
             return "failed nodes as in 0.7.0; begin '--do' with "
                 + "engine=\(EngineVersion.current.number) for results about live nodes"
@@ -59,6 +59,22 @@ package struct Session: Hashable {
             ? "memberlist as in 0.6.0; begin '--do' with engine=\(EngineVersion.current.number) for "
                 + "today's, engine=2 for 0.5.0's"
             : engine.remark
+    }
+
+    /// The same commands at the same times, for a session of another version whose protocol file
+    /// gives other events today; nil for any other session.
+    var approximated: Session? {
+        guard let otherVersion, let file = scenario.protocolFile else { return nil }
+        var session = Session(
+            scenario: scenario,
+            entries: entries.map {
+                RunHistory.Entry(moment: $0.moment.byTimeOnly, command: $0.liveCommand)
+            },
+            end: end?.byTimeOnly, engine: engine)
+        session.protocolRemark =
+            "this run differs from the saved run: version \(otherVersion), or its Python, "
+            + "ran \(file.name) differently"
+        return session
     }
 
     var planned: PlannedRun { PlannedRun(scenario, commands: entries.map(\.liveCommand)) }
@@ -107,10 +123,16 @@ extension Session {
         guard let scenario = json.value(at: "scenario") else {
             throw ValidationError("it has no scenario")
         }
-        let stored = try Scenario(scenario, allowsNoTimeLimit: true)
+        let stored = try Scenario(json.storedScenario, allowsNoTimeLimit: true)
         self.scenario = try load(stored)
         let isChanged = self.scenario.protocolFile?.hash != stored.protocolFile?.hash
-        hasChangedProtocol = isChanged
+        if isChanged, let file = self.scenario.protocolFile {
+            protocolRemark =
+                "\(file.name) has changed since this run was saved, so the run may differ"
+        }
+        if case .string(let version)? = json.value(at: "version"), version != Release.version {
+            otherVersion = version
+        }
         let engine = try EngineVersion(of: json)
         self.engine = engine
         guard let commands = json.value(at: "commands") else {
@@ -168,9 +190,9 @@ extension Session {
             throw ValidationError(
                 "\(name) must have 'us', at most \(longest) microseconds, and 'events'")
         }
-        return WatchedRun.Moment(
-            instant: Instant(microseconds: Int64(microseconds)),
-            eventCount: hasSameEvents || events == 0 ? events : .max)
+        let moment = WatchedRun.Moment(
+            instant: Instant(microseconds: Int64(microseconds)), eventCount: events)
+        return hasSameEvents ? moment : moment.byTimeOnly
     }
 
     /// Thirty years in microseconds, a limit that keeps times from overflowing.
@@ -186,5 +208,12 @@ extension Session {
             let text = "'--scenario \(path)': \(error)"
             throw ValidationError(text.last.map(".?!".contains) ?? false ? text : text + ".")
         }
+    }
+}
+
+extension WatchedRun.Moment {
+    /// The moment after all events of the same instant, unless it is before the first event.
+    fileprivate var byTimeOnly: Self {
+        Self(instant: instant, eventCount: eventCount == 0 ? 0 : .max)
     }
 }

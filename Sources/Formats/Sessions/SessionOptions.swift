@@ -80,18 +80,18 @@ package struct SessionOptions: ParsableArguments {
         try session(with: options)?.scripted() ?? options.scenario()
     }
 
-    /// Throws a `ValidationError` if the repeated run does not end with the digest of the session,
-    /// as it must with the same engine.
-    package func check(_ session: Session, against digest: UInt64?) throws {
-        guard session.digest ?? digest == digest || !session.engine.hasSameDigests(as: .current)
-        else {
-            let python =
-                session.scenario.protocolFile == nil
-                ? "" : ", or made with another version of Python"
-            throw ValidationError(
-                "'--scenario \(scenario ?? "")' was edited\(python): its commands do not lead to its digest. "
-                    + "Use the file as it was exported.")
+    /// Returns the session to run instead if the repeated run does not end with the digest of
+    /// `session`; nil if it does. Throws a `ValidationError` unless the version may be the cause.
+    package func substitute(for session: Session, endingWith digest: UInt64?) throws -> Session? {
+        guard session.digest ?? digest != digest, session.engine.hasSameDigests(as: .current) else {
+            return nil
         }
+        if let approximated = session.approximated { return approximated }
+        let python =
+            session.scenario.protocolFile == nil ? "" : ", or made with another version of Python"
+        throw ValidationError(
+            "'--scenario \(scenario ?? "")' was edited\(python): "
+                + "its commands do not lead to its digest. Use the file as it was exported.")
     }
 
     /// Returns the session that the options describe, together with those of a scenario; nil if

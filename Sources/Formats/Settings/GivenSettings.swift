@@ -108,7 +108,8 @@ package struct GivenSettings: Sendable {
             (values["topology"] ?? format.map { _ in GivenSetting(base.overlay) })?
             .topology(in: format)
         values[Setting.protocolFile.name] = try protocolFile(
-            values[Setting.protocolFile.name], assignments: assignments, over: base,
+            values[Setting.protocolFile.name], assignments: assignments,
+            over: loadingBase(base, isForNode: !knowsNodeCount),
             skipsInactive: skipsInactive
         ).map(GivenSetting.init)
         if let challenge {

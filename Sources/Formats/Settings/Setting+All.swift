@@ -5,7 +5,7 @@ extension Setting {
     package static let all: [Setting] = [
         [preset], cluster, clients, [untilConverged], network, [roundTrip], bandwidth, faults,
         spreading, rounds, repair, peers, run, [tcp], membership, [legacyConvergence], schedule,
-        gossipSub, [retryInterval, batchClock, legacyRestarts],
+        gossipSub, [retryInterval, batchClock, legacyRestarts, legacyCopying],
     ].flatMap { (settings: [Setting]) in settings }
 
     static let preset = Setting(

@@ -32,11 +32,33 @@ extension Setting {
             }, value: { .texts($0) }), placeholder: "name=value", example: "fanout=4",
         get: { $0.protocolFile.flatMap { $0.settings.isEmpty ? nil : $0.assignments } },
         set: { _, _ in })
+
+    package static let legacyCopying = Setting(
+        "legacy-copying", .run, isLive: false,
+        """
+        Copy the fields and timer arguments of a protocol file after each event, as version \
+        0.8.0 did. (default: off)
+        """, .flag, steps: [], neutral: false,
+        get: { $0.hasLegacyCopying ? true : nil }, set: { $0.hasLegacyCopying = $1 },
+        inactivity: { $0.protocolFile == nil ? noFile : nil })
+
+    private static let noFile = Inactivity(
+        reason: "no protocol file", advice: "is for a protocol file: add '--protocol FILE'.")
 }
 
 extension Scenario {
     /// The file that defines the protocol; nil for a built-in protocol.
     package var protocolFile: ProtocolFile? { broadcastProtocol.traits.file }
+
+    /// The `hasLegacyCopying` of that file; always false for a built-in protocol.
+    package var hasLegacyCopying: Bool {
+        get { protocolFile?.hasLegacyCopying ?? false }
+        set {
+            guard var file = protocolFile else { return }
+            file.hasLegacyCopying = newValue
+            broadcastProtocol.rule = DisseminationRule(file)
+        }
+    }
 }
 
 extension GivenSetting {
@@ -78,7 +100,7 @@ extension GivenSettings {
         {
             file = known
         } else {
-            file = try Self.load(given)
+            file = try Self.load(given, seed: base.seed)
             // Another version of the same file keeps the settings that it still has.
             if let previous, previous.name == file.name {
                 file = file.keepingSettings(of: previous)
@@ -87,7 +109,15 @@ extension GivenSettings {
         return try file.assigning(assignments, skipsUnknown: skipsInactive)
     }
 
-    private static func load(_ given: GivenSetting) throws -> ProtocolFile {
+    /// Returns `base` with the seed for which a protocol file is loaded. All nodes under Maelstrom
+    /// use the seed 0.
+    func loadingBase(_ base: Scenario, isForNode: Bool) -> Scenario {
+        guard contains(Setting.protocolFile.name) else { return base }
+        let seed = values["seed"].flatMap { UInt64($0.text) } ?? base.seed
+        return base.seeded(isForNode ? 0 : seed)
+    }
+
+    private static func load(_ given: GivenSetting, seed: UInt64) throws -> ProtocolFile {
         guard given.isTyped else {
             throw ValidationError(
                 "'--protocol' starts code, so it cannot stand here: give it on the command line of "
@@ -101,28 +131,31 @@ extension GivenSettings {
                     or: ": give a Python file, or one of \(names.joined(separator: ", ")).")
             throw ValidationError("there is no protocol '\(given.text)'\(advice)")
         }
-        return try ProtocolFile.typed(given.text)
+        return try ProtocolFile.typed(given.text, seed: seed)
     }
 }
 
 extension ProtocolFile {
     /// Loads the file at a path that the user has typed. Throws a `ValidationError`.
-    package static func typed(_ path: String) throws -> ProtocolFile {
+    package static func typed(_ path: String, seed: UInt64 = Scenario().seed) throws -> ProtocolFile
+    {
         guard !Formats.Setting.isBuiltInProtocol(path) else {
             throw ValidationError(
                 "'\(path)' is built in, and this command needs only protocol files: leave '--protocol' out."
             )
         }
         do {
-            return try load(path)
+            return try load(path, seed: seed)
         } catch {
             throw ValidationError("\(error)")
         }
     }
 
-    /// Returns the file with those settings of `other` that it also has.
+    /// Returns the file with those settings of `other` that it also has, and with its copying.
     package func keepingSettings(of other: ProtocolFile) -> ProtocolFile {
-        other.assignments.reduce(self) { (try? $0.assigning([$1])) ?? $0 }
+        var file = self
+        file.hasLegacyCopying = other.hasLegacyCopying
+        return other.assignments.reduce(file) { (try? $0.assigning([$1])) ?? $0 }
     }
 
     /// Returns the file with settings such as `fanout=4`. Throws a `ValidationError`.

@@ -13,7 +13,7 @@ extension Setting {
             ),
             (
                 "Repeating runs of earlier versions",
-                names([legacyMemberlist, legacyConvergence, legacyRestarts])
+                names([legacyMemberlist, legacyConvergence, legacyRestarts, legacyCopying])
             ),
         ]
         let general: [(title: String, group: Group)] = [

@@ -19,6 +19,7 @@ extension RaceReport {
         }
         lines += Fact("verdict", verdictText).lines()
         lines += Self.challengeLines(ofPairs: [self])
+        lines += Fact(endOfFaultsIn: series)?.lines() ?? []
         lines += Fact(limitOfModelIn: [a.scenario, b.scenario])?.lines() ?? []
         return (lines + lastLines(repeating: [a, b])).joined(separator: "\n")
     }
@@ -53,8 +54,13 @@ extension RaceReport {
             lines += Fact("verdict " + sides.joined(separator: ", "), pair.verdictText).lines()
         }
         lines += challengeLines(ofPairs: pairs)
+        lines += Fact(endOfFaultsIn: pairs.flatMap(\.series))?.lines() ?? []
         lines += Fact(limitOfModelIn: columns.map(\.0.scenario))?.lines() ?? []
         return (lines + first.lastLines(repeating: columns.map(\.0))).joined(separator: "\n")
+    }
+
+    private var series: [(scenario: Scenario, outcomes: [RunOutcome])] {
+        [(a.scenario, heats.map(\.a)), (b.scenario, heats.map(\.b))]
     }
 
     private func lastLines(repeating contenders: [Contender]) -> [String] {

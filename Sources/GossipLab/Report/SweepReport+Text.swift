@@ -59,6 +59,8 @@ extension SweepReport {
                 "the runs have \($0.versionCount) versions of \($0.path), which the column protocol-hash keeps apart"
             )
         }
+        let series = combinations.map { ($0.scenario, $0.outcomes) }
+        facts += Fact(endOfFaultsIn: series)?.wrapped() ?? []
         facts += Fact(limitOfModelIn: combinations.map(\.scenario))?.wrapped() ?? []
         if endsAtConvergence {
             return facts + [Fact(downNodesOf: runs), unconvergedFact].compactMap(\.self)

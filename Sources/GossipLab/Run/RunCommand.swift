@@ -170,8 +170,11 @@ struct RunCommand: ParsableCommand {
             StandardError.writeLine(
                 "gossip-lab: '\(command.line)' had no effect: no such message was sent")
         }
-        if session.digest != nil && !ProgressLine.isInterrupted {
-            try repetition.check(session, against: report.digest)
+        if !ProgressLine.isInterrupted,
+            let substitute = try repetition.substitute(for: session, endingWith: report.digest)
+        {
+            for note in substitute.notes { StandardError.writeLine("gossip-lab: \(note)") }
+            return try run(substitute)
         }
         let repeated = Session(
             scenario: session.scenario, entries: history.entries, end: history.end,
@@ -181,7 +184,7 @@ struct RunCommand: ParsableCommand {
         try end(
             report.text(
                 repeatedBy: command, challenge: challenge,
-                session: facts(about: session)),
+                session: (facts(about: session), session.entries.map(\.liveCommand))),
             repeated.json(with: report).withVerdict(in: challenge, on: [ChallengeEvidence(report)]),
             isPartial: ProgressLine.isInterrupted, isValid: report.isPartial || report.isValid)
     }

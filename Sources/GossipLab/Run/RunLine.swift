@@ -96,7 +96,7 @@ struct RunLine {
         origin = Origin(version: version, engine: engine)
         guard json.value(at: "partial") == nil else { throw .partial }
         do {
-            scenario = try scenarios.scenario(json.value(at: "scenario") ?? .null)
+            scenario = try scenarios.scenario(json.storedScenario)
         } catch {
             throw .scenario("\(error)")
         }

@@ -8,20 +8,28 @@ extension RunReport {
 
     /// Returns the report, with `command` as the command that repeats the run, and with the group
     /// and failure detection results if there are any. `challenge` is the value of `--challenge`,
-    /// and `session` describes the commands.
+    /// and `session` has the commands with their description.
     func text(
         repeatedBy command: String, groups: GroupReport? = nil, membership: MembershipReport? = nil,
-        challenge: BroadcastChallenge? = nil, session: [Fact] = []
+        challenge: BroadcastChallenge? = nil,
+        session: (facts: [Fact], commands: [LiveCommand]) = ([], [])
     ) -> String {
         var head = [verdict] + challengeFacts(challenge)
         if !missingValues.isEmpty, protocolReport.progress == nil {
             head.append(Fact("missing", missingValues.map(\.text).joined(separator: "; ")))
         }
         head += [advice, Fact(limitOfModelIn: [scenario])].compactMap(\.self)
+        if !isPartial,
+            let caution = Fact(
+                endOfFaultsIn: scenario, commands: session.commands, metrics: protocolReport.metrics
+            )
+        {
+            head.append(caution)
+        }
         let detection = membership.map { [Experiment(scenario).probeTraffic.fact] + $0.facts } ?? []
         let setting =
             [Fact("scenario", scenario.summary.brokenAtCommas)]
-            + session + [Fact("digest", digest.digestText)]
+            + session.facts + [Fact("digest", digest.digestText)]
         let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
         let parts: [[String]] = [
             lines(head + epidemicFacts + figures), groups?.lines ?? [],
@@ -180,8 +188,8 @@ extension RunReport {
         if isPartial {
             return Fact(
                 "PARTIAL",
-                "ended after \(duration.inSeconds.fixed(3)) simulated seconds: "
-                    + "missing values may still have been on their way")
+                "ended after \(duration.inSeconds.fixed(3)) simulated seconds"
+                    + (hasValues ? ": missing values may still have been on their way" : ""))
         }
         if areAllDown && !isValid { return Fact("INVALID", "all nodes are down in the end") }
         if let goalVerdict { return goalVerdict }

@@ -59,6 +59,7 @@ extension SeriesReport {
         }
         lines += [Self.row("valid runs, %", validShare, times: 100), ""]
         lines += Fact("by kind", kindsOf: outcomes)?.lines() ?? []
+        lines += Fact(endOfFaultsIn: [(scenario, outcomes)])?.lines() ?? []
         lines += Fact(limitOfModelIn: [scenario])?.lines() ?? []
         if let fact = Fact(downNodesOf: outcomes) { lines.append(fact.line) }
         if scenario.network.latencyMap?.groups.count ?? 0 > 1 {

@@ -90,7 +90,15 @@ final class SweepFile: Sendable {
         let unfinished = try lines.readRuns(
             with: ScenarioReader(knowing: plan.combinations)
         ) { run, number throws(InvalidLine.Flaw) in
-            let scenario = run.scenario.seeded(plan.seeds[0]).asStored
+            var scenario = run.scenario.seeded(plan.seeds[0]).asStored
+            if combinations[scenario] == nil, let older = plan.copying(like: scenario) {
+                plan = older
+                combinations = older.combinationIndices
+            }
+            // Version 0.9.0 continued the sweeps of 0.8.0 without copying.
+            if run.origin.version == "0.9.0", combinations[scenario] == nil {
+                scenario.hasLegacyCopying = true
+            }
             if combinations[scenario] == nil, !hasProbes, !hasOlderModel,
                 let older = scenario.workload.hasLegacyConvergence
                     ? plan.adding("--legacy-convergence") : plan.meaning(in: run.origin.engine),

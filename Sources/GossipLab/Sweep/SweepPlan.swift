@@ -96,6 +96,15 @@ struct SweepPlan {
         return plan
     }
 
+    /// Returns the plan with `--legacy-copying`; nil unless `stored` has it and the arguments allow
+    /// it.
+    func copying(like stored: Scenario) -> SweepPlan? {
+        guard stored.hasLegacyCopying, !arguments.contains("--no-legacy-copying") else {
+            return nil
+        }
+        return adding("--legacy-copying")
+    }
+
     /// All runs: every combination with the first seed, then every combination with the second, and
     /// so on. If the sweep ends early, it has about as many runs of each combination.
     var runs: [Scenario] {

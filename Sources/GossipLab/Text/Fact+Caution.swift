@@ -1,4 +1,6 @@
 import Engine
+import Formats
+import Text
 
 extension Fact {
     /// Creates the caution that the model is unreliable for one of `scenarios`; nil if it is not.
@@ -8,6 +10,36 @@ extension Fact {
         }
         guard let limit = limits.first else { return nil }
         self.init("caution", limit)
+    }
+
+    /// Creates the caution that the `metrics` of a protocol file were read after the time limit had
+    /// ended the faults; nil if they were not, or if there are none.
+    init?(
+        endOfFaultsIn scenario: Scenario, commands: [LiveCommand] = [],
+        metrics: ProtocolMetricValues?
+    ) {
+        guard scenario.protocolFile != nil, metrics?.entries.isEmpty == false,
+            let limit = PlannedRun(scenario, commands: commands).forcedEndOfFaults
+        else { return nil }
+        let end = (scenario.script?.end?.sinceStart ?? limit + scenario.recovery).inSeconds.plain
+        let reading =
+            scenario.recovery == .zero
+            ? "nodes that were down until then do not count"
+            : "the recorded numbers and marks were read at \(end) s"
+        let option = "'--do end@\(end)'".unbroken
+        self.init(
+            "caution",
+            "all faults ended at the time limit of \(limit.inSeconds.plain) s, and \(reading): "
+                + "to keep the faults, end the run with \(option) in place of a time limit")
+    }
+
+    /// Creates that caution for the first of `series` that needs it.
+    init?(endOfFaultsIn series: [(scenario: Scenario, outcomes: [RunOutcome])]) {
+        let cautions = series.lazy.compactMap {
+            Fact(endOfFaultsIn: $0.scenario, metrics: $0.outcomes.first?.protocolMetrics)
+        }
+        guard let caution = cautions.first else { return nil }
+        self = caution
     }
 }
 

@@ -2,6 +2,7 @@ import Engine
 import Files
 import Formats
 import Maelstrom
+import Text
 
 /// Comparison of stored runs with new runs, across versions whose JSON members differ.
 extension Origin {
@@ -18,7 +19,22 @@ extension Origin {
         if ["0.7.0", "0.8.0"].contains("\(version)"), Metric.down.value(inReport: new) != 0 {
             corrected.insert("duplicates-per-node")
         }
+        if version == "0.9.0" { corrected.formUnion(Self.recountedKeys(in: stored, by: new)) }
         return stored.updated(with: new, except: ignoredKeys.union(corrected))
+    }
+
+    /// Returns the statistics of the recorded numbers that version 0.9.0 took from other nodes. It
+    /// sometimes skipped `on_stop`, and counted nodes that had restarted in the last instant.
+    private static func recountedKeys(in stored: JSONValue, by new: JSONValue) -> [String] {
+        guard case .string(let path)? = stored.value(at: "scenario", "protocol"),
+            case .object(let metrics)? = stored.value(at: path.pathParts.name)
+        else { return [] }
+        let recounted = metrics.members.filter {
+            $0.key.hasSuffix(".count") && $0.value != new.value(at: path.pathParts.name, $0.key)
+        }
+        return recounted.flatMap {
+            ProtocolMetric.statistics(of: String($0.key.prefix { $0 != "." })).map(\.name)
+        }
     }
 
     /// Returns the members in which a report of version 0.7.0 describes the same run differently:
@@ -59,6 +75,13 @@ extension Origin {
     /// Like `difference`, but a protocol file may also depend on its Python.
     func difference(in scenario: Scenario) -> (cause: String, advice: String)? {
         guard scenario.protocolFile != nil, difference == nil else { return difference }
+        guard self == .current else {
+            return (
+                "version \(version) ran this protocol file differently, or the run depends on the "
+                    + "version of Python or cannot be repeated",
+                "store the run again, or replay it with gossip-lab \(version) and its Python"
+            )
+        }
         return (
             "it was edited, or the protocol depends on the version of Python or on the order of a set",
             "replay it with gossip-lab \(version) and the Python that made it"

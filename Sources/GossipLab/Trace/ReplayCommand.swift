@@ -47,7 +47,7 @@ struct ReplayCommand: ParsableCommand {
 
     /// Runs everything in the file again, and returns the result.
     func replay() throws -> [Fact] {
-        let code = try protocols.map(ProtocolFile.typed)
+        let code = try protocols.map { try ProtocolFile.typed($0) }
         var lines = try NumberedLines(path: file)
         let first = try lines.first()
         let json = try? JSONValue(parsing: first.bytes[...])

@@ -71,7 +71,7 @@ struct TraceFile: ~Copyable {
         let python: String? =
             if case .string(let version)? = head.value(at: "python") { version } else { nil }
         do {
-            return (try Scenario(head.value(at: "scenario") ?? .null), try Origin(of: head), python)
+            return (try Scenario(head.storedScenario), try Origin(of: head), python)
         } catch {
             throw lines.failure("\(error)", advice: Self.advice)
         }
@@ -90,13 +90,15 @@ struct TraceFile: ~Copyable {
     ) throws(InputFailure) -> (eventCount: Int, digest: UInt64)? {
         let loaded = try scenario.withCode(from: code)
         if let python, let present = loaded.protocolFile?.declarations?.pythonVersion {
-            difference =
-                python == present
-                ? origin.difference
-                : (
-                    "it was made with Python \(python), and Python \(present) gives another run, for example because it orders sets of strings differently",
-                    "replay it with Python \(python), and sort sets before you use their order"
+            if python != present {
+                difference = (
+                    "it was made with Python \(python), and Python \(present) gives another run, "
+                        + "for example in the order of a set of strings, or in sum() of floats",
+                    "replay it with Python \(python); sorted() and math.fsum() avoid both"
                 )
+            } else if origin == .current {
+                difference = nil
+            }
         }
         var run = TracedRun(loaded)
         let encoder = NDJSONTrace(scenario)

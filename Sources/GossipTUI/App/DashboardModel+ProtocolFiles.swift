@@ -20,6 +20,23 @@ extension DashboardModel {
         return clusters.all.map { $0.protocolFile?.declarations == nil ? nil : $0.protocolFile }
     }
 
+    /// The commands of the user's run; nil unless it has a protocol file.
+    var fileSession: Session? {
+        guard state.mode.traits.isUserRun, clusters.first.protocolFile != nil else { return nil }
+        let history = clusters.first.history
+        return Session(scenario: history.run.scenario, entries: history.entries, end: history.end)
+    }
+
+    /// Shows a warning about a protocol file that the user has not seen, if no notice is in the
+    /// way.
+    mutating func showNextWarning() {
+        let warnings = clusters.all.flatMap(\.history.run.warnings)
+        guard state.notice == nil, let next = warnings.first(where: { !shownWarnings.contains($0) })
+        else { return }
+        shownWarnings.insert(next)
+        showNotice(next, for: Self.longNoticeDuration)
+    }
+
     /// Replays the runs whose protocol file has changed. While a file cannot be loaded, its last
     /// good version keeps running.
     mutating func reloadProtocols() {
@@ -28,7 +45,7 @@ extension DashboardModel {
         let latest: [ProtocolFile?] = present.map { file in
             guard let file else { return nil }
             switch load(file) {
-            case .success(let new)? where new.hash != file.hash:
+            case .success(let new)? where new.codeHash != file.codeHash:
                 return new.keepingSettings(of: file)
             case .failure(let failure)?: rejected = failure
             case .success?, nil: break
@@ -38,7 +55,8 @@ extension DashboardModel {
         if rejected != state.fileStatus.rejectedSave {
             (state.fileStatus.rejectedSave, state.notice) = (rejected, nil)
         }
-        guard case let file?? = zip(latest, present).first(where: { $0 != $1 })?.0,
+        let changed = zip(latest, present).first { $0?.codeHash != $1?.codeHash }
+        guard let file = changed?.0,
             replay(with: latest)
         else { return }
         // The clock of a race depends on the state.
@@ -55,8 +73,9 @@ extension DashboardModel {
             return known?.result
         }
         var sources = FileVersions(file.declarations?.paths ?? [])
+        let seed = clusters.first.scenario.seed
         let result = try? compute(watching: sources) { _ in
-            Result { () throws(ProtocolFailure) in try ProtocolFile.load(path) }
+            Result { () throws(ProtocolFailure) in try ProtocolFile.load(path, seed: seed) }
         }
         guard let result else { return nil }
         switch result {
@@ -82,6 +101,7 @@ extension DashboardModel {
         (clusters, pace) = (replayed, SpeedMeter())
         // The run before the new code is the comparison now.
         if let change = state.latestChange.comparison?.id { clusters.first.closedChange = change }
+        shownWarnings = []
         state.noteReplay(with: files)
         return true
     }

@@ -111,7 +111,11 @@ struct GossipTUI: ParsableCommand {
         let known =
             isExported ? session : Session(scenario: session.scenario, entries: session.entries)
         var run = session.isRecorded ? ClusterRun(known) : ClusterRun(session.scenario)
-        if isExported { try repetition.check(session, against: run.session.digest) }
+        if isExported,
+            let substitute = try repetition.substitute(for: session, endingWith: run.session.digest)
+        {
+            return try open(substitute, configuration)
+        }
         let speed: Speed =
             isExported || !session.isRecorded || options.presetWasGiven ? .real : .opening
         if output.print != nil {

@@ -74,6 +74,7 @@ struct PrintOptions: ParsableArguments {
         let text = text(in: state.preferences.theme, still: { state.screen(following: run) }) {
             state.forEachScreen(from: start, to: run, rate: $0, $1)
         }
+        for warning in run.history.run.warnings { StandardError.writeLine(warning) }
         try finish(with: text, after: run.failure)
         return true
     }

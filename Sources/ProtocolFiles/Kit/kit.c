@@ -39,14 +39,23 @@ static const struct {
     {"gossip_lab._sets", (const unsigned char[]){
 #embed "gossip_lab/_sets.py"
     , 0}},
+    {"gossip_lab._aliases", (const unsigned char[]){
+#embed "gossip_lab/_aliases.py"
+    , 0}},
     {"gossip_lab._events", (const unsigned char[]){
 #embed "gossip_lab/_events.py"
     , 0}},
     {"gossip_lab._sources", (const unsigned char[]){
 #embed "gossip_lab/_sources.py"
     , 0}},
+    {"gossip_lab._outline", (const unsigned char[]){
+#embed "gossip_lab/_outline.py"
+    , 0}},
     {"gossip_lab._shared", (const unsigned char[]){
 #embed "gossip_lab/_shared.py"
+    , 0}},
+    {"gossip_lab._caches", (const unsigned char[]){
+#embed "gossip_lab/_caches.py"
     , 0}},
     {"gossip_lab._program", (const unsigned char[]){
 #embed "gossip_lab/_program.py"
@@ -56,6 +65,9 @@ static const struct {
     , 0}},
     {"gossip_lab._frames", (const unsigned char[]){
 #embed "gossip_lab/_frames.py"
+    , 0}},
+    {"gossip_lab._checks", (const unsigned char[]){
+#embed "gossip_lab/_checks.py"
     , 0}},
     {"gossip_lab._host", (const unsigned char[]){
 #embed "gossip_lab/_host.py"

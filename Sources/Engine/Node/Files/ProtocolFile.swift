@@ -48,25 +48,39 @@ package struct ProtocolFile: Hashable, Sendable {
         package var pythonVersion = ""
         /// The paths of the file and of the files beside it that it imports.
         package var paths: [String] = []
+        /// The hash of the code as version 0.8.0 computed it, without files on Python's search
+        /// path.
+        package var legacyHash = ""
+        /// True if handlers may change something outside their node, such as a log file, so that
+        /// the events of different nodes must keep their order.
+        package var hasSideEffects = false
 
         package init() {}
     }
 
     /// The path as the user gave it.
     package var path: String
-    /// A hash of the code.
-    package let hash: String
+    /// A hash of all the code.
+    package let codeHash: String
     /// Nil if the code was not loaded, because a stored run only names the file.
     package let declarations: Declarations?
     package var runner: any ProtocolRunner
     /// The settings that the user has given, in the order of the file.
     package var settings: [Setting] = []
+    /// True if fields and the arguments of timers are copied after each event, as in version 0.8.0.
+    package var hasLegacyCopying = false
 
     package init(
         path: String, hash: String, declarations: Declarations?, runner: any ProtocolRunner
     ) {
-        (self.path, self.hash, self.declarations, self.runner) = (path, hash, declarations, runner)
+        self.path = path
+        codeHash = hash
+        self.declarations = declarations
+        self.runner = runner
     }
+
+    /// The hash by which a stored run knows the code.
+    package var hash: String { hasLegacyCopying ? declarations?.legacyHash ?? codeHash : codeHash }
 
     /// The name of the file, without its folder.
     package var name: String { path.pathParts.name }
@@ -82,6 +96,7 @@ package struct ProtocolFile: Hashable, Sendable {
 
     package static func == (left: Self, right: Self) -> Bool {
         left.hash == right.hash && left.path == right.path && left.assignments == right.assignments
+            && left.hasLegacyCopying == right.hasLegacyCopying
     }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(hash) }

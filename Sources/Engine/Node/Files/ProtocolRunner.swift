@@ -11,6 +11,10 @@ package protocol ProtocolRunner: Sendable {
     /// other thread may use a copy of the same run meanwhile.
     func prefetch(_ events: [ExpectedEvent]) -> Int
 
+    /// Announces the next event of a node, which may be computed together with any earlier event of
+    /// another node. A wrong forecast only costs time.
+    func expect(_ next: ExpectedEvent)
+
     /// Returns the fields of the node's state.
     func fields(of node: NodeContext) -> [ProtocolField]
 
@@ -20,6 +24,8 @@ package protocol ProtocolRunner: Sendable {
 
 extension ProtocolRunner {
     package func prefetch(_ events: [ExpectedEvent]) -> Int { 0 }
+
+    package func expect(_ next: ExpectedEvent) {}
 }
 
 /// An event that the simulation expects at a node. The node's `state` lacks the events before it.
@@ -39,7 +45,7 @@ package struct StoredNode: Sendable {
     /// The place where the runner may still have the node itself. It only saves time.
     package var cache: (any AnyObject & Sendable)?
     /// A number by which the runner tells if `cache` holds this state; 0 before the first event.
-    package var version = 0
+    package var version: UInt64 = 0
 }
 
 /// Everything that a node of a protocol file can know during one event.
@@ -47,6 +53,9 @@ package struct NodeContext: Sendable {
     package let id: NodeID
     package let nodeCount: Int
     package let settings: [ProtocolFile.Setting]
+    package var hasLegacyCopying = false
+    /// True if the run is on the dashboard, where it may be rewound.
+    package var isWatched = false
     package var state = StoredNode()
     /// The seed that all nodes of the run share.
     package var runSeed: UInt64 = 0
@@ -118,4 +127,7 @@ package struct PrintedLine: Hashable, Sendable {
     package let node: NodeID
     package let instant: Instant
     package let text: String
+
+    /// True if the line begins as the warnings of the Python kit do.
+    var isWarning: Bool { text.hasPrefix("Warning: ") }
 }

@@ -17,8 +17,8 @@ protocol ProtocolMonitor: Sendable {
     /// broadcast a value.
     mutating func restart(at now: Instant)
 
-    /// The time at which the dashboard's simulation calls `sample` next. A sample is no event, so
-    /// stored sessions do not count it.
+    /// The time at which a watched or traced simulation calls `sample` next. A sample is no event,
+    /// so stored sessions do not count it.
     var nextSample: Instant { get }
 
     /// Keeps the cluster's state for a chart.
@@ -85,6 +85,9 @@ struct MonitoredCluster {
     let hasValues: Bool
     /// The number of messages in flight; 0 unless the simulation measures its trace.
     let inFlightCount: Int
+    let hasTimeLimit: Bool
+    /// The nodes that have restarted only for the final reads.
+    let lateRestarts: NodeSet
     /// The number of broadcasts, and of messages sent to disseminate them; 0 except in a report.
     var broadcastCount = 0
     var disseminationCount = 0

@@ -31,7 +31,7 @@ extension FileMonitor {
             }
         }
         if cluster.hasValues {
-            state.charts = census.summaries.prefix(1).map(rangeChart)
+            state.charts = census.summaries.prefix(1).map { rangeChart(of: $0, in: census) }
             state.markings = marking.groups.isEmpty ? [] : [marking]
             return state
         }
@@ -106,7 +106,7 @@ extension FileMonitor {
     private func charts(of census: NodeCensus, _ symbols: [Unicode.Scalar], nodeCount: Int)
         -> [ProtocolChart]
     {
-        let ranges = census.summaries.prefix(3).map(rangeChart)
+        let ranges = census.summaries.prefix(3).map { rangeChart(of: $0, in: census) }
         let marks = marksChart(of: census, symbols, nodeCount: nodeCount)
         let traffic = ProtocolChart(
             name: "in flight", subtitle: "messages over time", axis: .linear, target: 0,
@@ -122,7 +122,9 @@ extension FileMonitor {
             + (symbols.isEmpty ? [marks] : [])
     }
 
-    private func rangeChart(of summary: NodeCensus.Summary) -> ProtocolChart {
+    private func rangeChart(of summary: NodeCensus.Summary, in census: NodeCensus) -> ProtocolChart
+    {
+        let absence = census.missesStop ? "on_stop needs --time-limit" : "no node has recorded it"
         let range =
             "\(summary.range.lowerBound.significant()) to \(summary.range.upperBound.significant())"
         let notes: [ProtocolChart.Note] = [
@@ -132,7 +134,7 @@ extension FileMonitor {
         return ProtocolChart(
             name: summary.name, subtitle: "lowest to highest", axis: .linear, target: summary.mean,
             samples: samples { $0[summary.name]?.range },
-            notes: summary.count == 0 ? [.init(label: "no node has recorded it")] : notes)
+            notes: summary.count == 0 ? [.init(label: absence)] : notes)
     }
 
     private func varianceChart(of summary: NodeCensus.Summary) -> ProtocolChart {

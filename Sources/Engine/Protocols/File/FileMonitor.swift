@@ -5,7 +5,7 @@ struct FileMonitor: ProtocolMonitor {
     /// The number of samples at which every second one is dropped.
     private static let historyLength = 240
 
-    /// Samples of the whole run, at equal distances. Only the dashboard keeps them.
+    /// Samples of the whole run, at equal distances. Only the dashboard and traces keep them.
     private(set) var history: [NodeCensus] = []
     private var interval = TimeSpan.milliseconds(100)
     private(set) var nextSample = Instant.zero

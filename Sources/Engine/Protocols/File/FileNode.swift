@@ -31,6 +31,7 @@ struct FileNode: DisseminationStrategy {
         (path, runner) = (file.path, file.runner)
         declarations = file.declarations ?? ProtocolFile.Declarations()
         context = NodeContext(id: id, nodeCount: nodeCount, settings: file.settings)
+        context.hasLegacyCopying = file.hasLegacyCopying
         // Drawing from a copy leaves the node's anti-entropy as it is under a built-in rule.
         var copy = random
         self.random = RandomStream(state: copy.next())
@@ -61,7 +62,10 @@ struct FileNode: DisseminationStrategy {
 
     mutating func start(on host: inout some NodeHost) {
         context.valueLimit = host.values.max().map { $0.index + 1 } ?? 0
-        (context.runSeed, context.valueSize, isRunning) = (host.runSeed, host.valueSize, true)
+        context.runSeed = host.runSeed
+        context.valueSize = host.valueSize
+        context.isWatched = host.isObserved
+        isRunning = true
         if declarations.starts { handle(.start, on: &host) }
     }
 
@@ -76,7 +80,7 @@ struct FileNode: DisseminationStrategy {
     }
 
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
-        hear(of: [value])
+        context.hear(of: value)
         handle(.values(new: [value], source: source), on: &host)
     }
 
@@ -85,12 +89,20 @@ struct FileNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         let new = values.filter { host.learn($0, from: source) }
-        hear(of: values + controlMessage.named)
-        if hasHandler(controlMessage.verb) {
-            handle(.message(controlMessage, values: values, new: new, source: source), on: &host)
-        } else if !new.isEmpty {
-            handle(.values(new: new, source: source), on: &host)
+        context.hear(of: values, controlMessage)
+        if let event = event(controlMessage, carrying: values, new: new, from: source) {
+            handle(event, on: &host)
         }
+    }
+
+    /// Returns the event that a message causes; nil if no handler runs.
+    private func event(
+        _ control: ControlMessage?, carrying values: [ValueID], new: [ValueID], from source: NodeID
+    ) -> NodeEvent? {
+        if let control, hasHandler(control.verb) {
+            return .message(control, values: values, new: new, source: source)
+        }
+        return new.isEmpty ? nil : .values(new: new, source: source)
     }
 
     /// Fires all timers that are due, including those that their handlers set without a delay.
@@ -100,10 +112,6 @@ struct FileNode: DisseminationStrategy {
             handle(.timer(next.entry), on: &host)
         }
         arm(on: &host)
-    }
-
-    private mutating func hear(of values: [ValueID]) {
-        for value in values { context.valueLimit = max(context.valueLimit, value.index + 1) }
     }
 
     private func hasHandler(_ verb: String) -> Bool {
@@ -156,6 +164,35 @@ struct FileNode: DisseminationStrategy {
             log(failure.printed, on: &host)
             host.stop(after: failure)
         }
+    }
+
+    // MARK: Forecasts
+
+    /// Tells the runner that the node's next event is at `instant`: the arrival of `message` or, if
+    /// that is nil, its first timer. The node holds the values `held` until then.
+    func expect(
+        _ message: Message?, at instant: Instant, held: consuming ValueSet, connectionVersion: Int
+    ) {
+        guard connectionVersion == self.connectionVersion else { return }
+        var next = context
+        let expected: NodeEvent?
+        if let message {
+            let values = message.content.values
+            let control = message.content.controlMessage
+            let new = values.filter { held.insert($0) }
+            next.hear(of: values, control)
+            expected = event(control, carrying: values, new: new, from: message.source)
+        } else {
+            expected = timers.min.map { .timer($0.entry) }
+        }
+        guard let expected else { return }
+
+        var random = random
+        next.seed = random.next()
+        next.now = instant
+        next.heldWords = held.words
+        next.hasNewConnections = false
+        runner.expect(ExpectedEvent(event: expected, node: next))
     }
 
     // MARK: Effects
@@ -229,6 +266,17 @@ struct FileNode: DisseminationStrategy {
 
     private func log(_ lines: [String], on host: inout some NodeHost) {
         for text in lines { host.log(PrintedLine(node: context.id, instant: host.now, text: text)) }
+    }
+}
+
+extension NodeContext {
+    fileprivate mutating func hear(of value: ValueID) {
+        valueLimit = max(valueLimit, value.index + 1)
+    }
+
+    fileprivate mutating func hear(of values: [ValueID], _ control: ControlMessage?) {
+        for value in values { hear(of: value) }
+        for value in control?.named ?? [] { hear(of: value) }
     }
 }
 

@@ -38,12 +38,17 @@ struct NodeCensus: Sendable {
     /// The number of nodes with each mark, by character.
     private(set) var marks: [ProtocolChart.Part] = []
     let inFlightCount: Int
+    /// True if the nodes have an `on_stop`, and the run has no end.
+    let missesStop: Bool
 
     init(_ cluster: MonitoredCluster) {
         (instant, inFlightCount) = (cluster.now, cluster.inFlightCount)
-        summaries = (cluster.broadcastProtocol.traits.file?.declarations?.records ?? []).map(
+        let declarations = cluster.broadcastProtocol.traits.file?.declarations
+        missesStop = declarations?.stops == true && !cluster.hasTimeLimit
+        summaries = (declarations?.records ?? []).map(
             Summary.init)
-        for (_, node) in cluster.liveNodes(running: FileNode.self) {
+        for (id, node) in cluster.liveNodes(running: FileNode.self)
+        where !cluster.lateRestarts.contains(id) {
             for (name, number) in node.records {
                 let place = summaries.firstIndex { $0.name >= name } ?? summaries.count
                 if place == summaries.count || summaries[place].name != name {

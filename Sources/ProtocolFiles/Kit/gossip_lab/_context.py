@@ -15,8 +15,8 @@ from ._errors import ProtocolError, is_typo
 from ._message import encode, unboxed
 from ._random import GENERATOR
 
-#: The wire has only 64-bit integers. This one announces the bits of a float.
-FLOAT_MARK = -(1 << 63)
+# The wire has only 64-bit integers, and the lowest of them announces a float.
+_NUMBER_LIMIT = 1 << 63
 #: The name of a recorded number, as a regular expression.
 RECORD_NAME = r"[A-Za-z][A-Za-z0-9_-]{0,39}"
 _LONGEST_DELAY = 1e9
@@ -27,6 +27,8 @@ _MAX_EFFECTS = 200_000
 _MAX_LISTED = 64
 # The default of the lists of `Node.send`. Python has only one empty tuple.
 _ABSENT = ()
+# The names of recorded numbers that have been checked.
+_record_names: set[str] = set()
 _Send = tuple[list[int], str, Any, Any, Any, str]
 
 
@@ -46,6 +48,8 @@ class Context:
     value_size = property(operator.attrgetter("connections.value_size"))
 
     def __init__(self, handlers: frozenset[str], id: int, node_count: int) -> None:
+        #: True if the node runs with `--legacy-copying`.
+        self.is_legacy = False
         self.handlers = handlers
         self.id = id
         self.node_count = node_count
@@ -54,8 +58,8 @@ class Context:
         self.held: dict[int, int] = {}
         #: The node has heard of no value with this number or a higher one.
         self.value_limit = 0
-        #: The arguments of the pending timers that have any, by keys from 1.
-        self.arguments: dict[int, tuple[Any, ...]] = {}
+        #: The arguments of pending timers, by keys from 1: a tuple, or with `is_legacy` its pickle.
+        self.arguments: dict[int, Any] = {}
         self.last_key = 0
         self.begin(0, 0)
 
@@ -79,7 +83,8 @@ class Context:
         self.records: dict[str, float] = {}
         #: This event's own list of the neighbours, which a handler may shuffle or keep.
         self.listed_neighbors: list[int] | None = None
-        GENERATOR.state, GENERATOR.gauss_next = seed, None
+        GENERATOR.state = seed
+        GENERATOR.gauss_next = None
 
     @property
     def neighbors(self) -> list[int]:
@@ -130,13 +135,15 @@ class Context:
         if about is not _ABSENT:
             about = _values(about, "about")
         if numbers is not _ABSENT:
-            numbers = _numbers(numbers, data)
+            numbers = _numbers(_listed(numbers, "numbers") if self.is_legacy else numbers, data)
         if type(verb) is not str or verb not in self.handlers:
             if not isinstance(verb, str):
                 raise ProtocolError(
                     f"send(): the verb is a word such as 'push', not {reprlib.repr(verb)}; "
                     "write send(peer, 'push', values=[value])"
                 )
+            if type(verb) is not str:
+                verb = _plain_text(verb)
             _check_verb(verb, self.handlers, is_batch and not (about or numbers or data))
         for value in about:
             if not 0 <= value < self.value_limit:
@@ -144,7 +151,7 @@ class Context:
                     f"send(): n{self.id} has not heard of a value {value}; "
                     "numbers= is for other numbers"
                 )
-        if data and data.pop("sender", self.id) != self.id:
+        if "sender" in data and data.pop("sender") != self.id:
             raise ProtocolError("send(): every message has a sender already: write origin=")
         send = ([peer], verb, values, about, numbers, encode(data) if data else "")
         self.sends.append(send)
@@ -167,10 +174,8 @@ class Context:
             raise ProtocolError(
                 f"after(): the delay is 0 or more seconds, not {reprlib.repr(seconds)}"
             )
-        if not isinstance(name, str):
-            raise ProtocolError(
-                "after(): give the timer's name as text, such as after(0.1, 'retry') for on_retry"
-            )
+        if type(name) is not str:
+            name = _timer_name(name)
         if name not in self.handlers:
             raise _unhandled("timer", name, "*numbers" if arguments else "", self.handlers)
         key = 0
@@ -182,11 +187,17 @@ class Context:
             raise _too_many("timers")
 
     def record(self, name: Any, number: Any) -> None:
-        if not isinstance(name, str) or not _is_record_name(name):
+        is_known = type(name) is str and name in _record_names
+        if is_known and type(number) is float and abs(number) < _LARGEST_RECORD:
+            self.records[name] = number
+            return
+        if not isinstance(name, str) or not (is_known or re.fullmatch(RECORD_NAME, name)):
             raise ProtocolError(
                 "record(name, number): the name is a word of up to 40 letters, digits, '_' and "
                 f"'-', such as 'estimate', not {reprlib.repr(name)}"
             )
+        name = _plain_text(name)
+        _record_names.add(name)
         number = unboxed(number)
         if number is None:
             self.records[name] = math.nan
@@ -199,9 +210,17 @@ class Context:
             )
 
 
-@functools.lru_cache(maxsize=256)
-def _is_record_name(name: str) -> bool:
-    return re.fullmatch(RECORD_NAME, name) is not None
+def _plain_text(text: str) -> str:
+    """Returns the text of a subclass of str, such as an enum, which no frame can hold."""
+    return str.__str__(text)
+
+
+def _timer_name(name: Any) -> str:
+    if not isinstance(name, str):
+        raise ProtocolError(
+            "after(): give the timer's name as text, such as after(0.1, 'retry') for on_retry"
+        )
+    return _plain_text(name)
 
 
 @functools.lru_cache(maxsize=256)
@@ -271,7 +290,7 @@ def _numbers(numbers: Any, data: dict[str, Any]) -> list[Any]:
             number = unboxed(number)
         if isinstance(number, float):
             converted.append(float(number))
-        elif isinstance(number, int) and FLOAT_MARK < number < -FLOAT_MARK:
+        elif isinstance(number, int) and abs(number) < _NUMBER_LIMIT:
             converted.append(int(number))
         else:
             data["numbers"] = listed

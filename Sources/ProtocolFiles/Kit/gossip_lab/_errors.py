@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from types import CodeType
+
+#: The receivers of warnings. A unit test has none.
+WARNING_HANDLERS: list[Callable[[str], None]] = []
 
 
 class ProtocolError(Exception):
@@ -15,6 +19,12 @@ class DefinitionError(ProtocolError):
     def __init__(self, text: str, code: CodeType) -> None:
         super().__init__(text)
         self.code = code
+
+
+def warn(text: str) -> None:
+    """Reports a likely mistake that does not end the run."""
+    for handler in WARNING_HANDLERS:
+        handler(text)
 
 
 def is_typo(word: str, intended: str) -> bool:

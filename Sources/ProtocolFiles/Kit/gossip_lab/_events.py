@@ -3,25 +3,28 @@
 from __future__ import annotations
 
 import collections
+import contextlib
 import copy
 import reprlib
 import unicodedata
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import Any
 
+from . import _aliases
 from ._context import Context
 from ._errors import DefinitionError, ProtocolError
 from ._fields import fields_of, slot_names
 from ._message import ATOMS, Message
 from ._node import GIVEN, Node
 from ._sets import SetRebuilder
-from ._storage import Storage
+from ._storage import LegacyStorage, Storage
 
 SCALARS = (bool, int, float, str)
 # The flag of a code object that takes *args.
 _VARIADIC = 0x04
 # The attributes of a context that outlast an event.
 _LASTING = ("connections", "held", "arguments", "last_key", "now")
+_NOTHING_SHOWN = (None, None)
 
 
 def handler_names(protocol: type[Node]) -> frozenset[str]:
@@ -68,12 +71,13 @@ class LiveNode:
         self.node = protocol.__new__(protocol)
         self.node._context = self.context = context
         self.storage = storage
+        context.is_legacy = isinstance(storage, LegacyStorage)
         self.sets = SetRebuilder(storage.indices)
         self.event_count = 0
         #: True if the latest event has changed the mark or the links.
         self.has_new_appearance = False
         #: The mark and the links after the latest event.
-        self.shown: tuple[str | None, list[Any] | None] = (None, None)
+        self.shown: tuple[str | None, list[Any] | None] = _NOTHING_SHOWN
 
     def start(self) -> None:
         node, protocol = self.node, type(self.node)
@@ -85,28 +89,54 @@ class LiveNode:
                     setattr(node, name, value)
         node.on_start()
 
-    def deliver(self, verb: str, message: Message, new_values: list[int]) -> None:
+    def deliver(self, handler: str, message: Message, new_values: list[int]) -> None:
         try:
-            getattr(self.node, "on_" + verb)(message)
+            getattr(self.node, handler)(message)
         except TypeError:
-            check_signature(type(self.node), verb, "self, message")
+            check_signature(type(self.node), handler[3:], "self, message")
             raise
         for value in new_values:
             self.node.on_value(value, message.sender)
 
-    def fire(self, name: str, key: int) -> None:
+    def fire(self, handler: str, key: int) -> None:
         arguments = self.context.arguments.pop(key, ())
+        if type(arguments) is bytes:
+            arguments = self.storage.load(arguments, self.node)
         try:
-            getattr(self.node, "on_" + name)(*arguments)
+            getattr(self.node, handler)(*arguments)
         except TypeError:
             names = [f"number{place + 1}" for place in range(len(arguments))]
-            check_signature(type(self.node), name, ", ".join(["self", *names]))
+            check_signature(type(self.node), handler[3:], ", ".join(["self", *names]))
             raise
 
     def end_event(self) -> None:
         context = self.context
         self.event_count += 1
-        mark, links = self.node.mark, self.node.links
+        mark = self.node.mark
+        links = self.node.links
+        self.has_new_appearance = False
+        if mark is not None or links is not None or self.shown != _NOTHING_SHOWN:
+            self._show(mark, links)
+        if context.listed_neighbors is not None:
+            if len(context.listed_neighbors) != context.connections.neighbor_count:
+                raise ProtocolError(f"self.neighbors cannot be changed: {GIVEN['neighbors']}")
+            context.listed_neighbors = None
+        for _, name, key in context.timers:
+            if key and not ATOMS.issuperset(map(type, context.arguments[key])):
+                context.arguments[key] = self._kept(context.arguments[key], name)
+
+    def _kept(self, arguments: tuple[Any, ...], timer: str) -> Any:
+        """Returns the arguments of a new timer in the form in which they wait."""
+        if self.context.is_legacy:
+            with self._naming_failures():
+                return self.storage.dump(arguments, self.node)
+        originals: list[Any] = []
+        copies = _copied(arguments, originals)
+        if originals:
+            _aliases.check_timer(timer, originals, self.node)
+        return copies
+
+    def _show(self, mark: Any, links: Any) -> None:
         if links is not None and not isinstance(links, (list, set, dict, Iterable)):
             raise ProtocolError(
                 f"self.links is a list, set or dict of peers, or None, not {reprlib.repr(links)}"
@@ -114,17 +144,11 @@ class LiveNode:
         if mark is not None and not isinstance(mark, str):
             mark = str(mark)
         shown = (mark, None if links is None else list(links))
-        self.has_new_appearance, self.shown = shown != self.shown, shown
-        if context.listed_neighbors is not None:
-            if len(context.listed_neighbors) != context.connections.neighbor_count:
-                raise ProtocolError(f"self.neighbors cannot be changed: {GIVEN['neighbors']}")
-            context.listed_neighbors = None
-        for _, _, key in context.timers:
-            if key and not ATOMS.issuperset(map(type, context.arguments[key])):
-                context.arguments[key] = _copied(context.arguments[key])
+        self.has_new_appearance = shown != self.shown
+        self.shown = shown
 
-    def appearance(self) -> tuple[str | None, list[int] | None]:
-        """Returns the mark and the links that the map draws."""
+    def appearance(self) -> tuple[int, list[int] | None]:
+        """Returns the code point of the mark, or else 0, and the links that the map draws."""
         mark, links = self.shown
         if mark and (
             len(mark) > 1
@@ -135,7 +159,8 @@ class LiveNode:
             raise ProtocolError(
                 f"self.mark is one narrow character such as 'L', or None, not {reprlib.repr(mark)}"
             )
-        return mark, links and sorted({self.context.peer(peer, "self.links") for peer in links})
+        peers = links and sorted({self.context.peer(peer, "self.links") for peer in links})
+        return ord(mark or "\0"), peers
 
     def checkpoint(self) -> bytes:
         """Returns the node's state as bytes, and continues from those.
@@ -144,35 +169,72 @@ class LiveNode:
         """
         fields = fields_of(self.node)
         lasting = [getattr(self.context, name) for name in _LASTING]
-        try:
+        with self._naming_failures():
             stored = self.storage.dump((fields, lasting, self.event_count, self.shown), self.node)
+            if not self.context.is_legacy:
+                _aliases.check_views(self.storage.arrays, self.node)
             self.restore(stored)
-        except Exception:
-            for name, value in fields.items():
-                self.storage.check(value, f"self.{name}", self.node)
-            self.storage.check(self.context.arguments, "a timer's argument", self.node)
-            raise
         return stored
 
     def restore(self, stored: bytes) -> None:
-        node: Any = self.node
-        fields, lasting, self.event_count, self.shown = self.storage.load(stored, node)
+        context = self.context
+        lasting, self.event_count, self.shown = self._load_fields(stored)
+        for name, value in zip(_LASTING, lasting):
+            setattr(context, name, value)
+        if context.is_legacy:
+            # The order of this set must not depend on the number of checkpoints.
+            disconnected = frozenset(sorted(context.disconnected))
+            context.connections = context.connections._replace(disconnected=disconnected)
+        self.sets = SetRebuilder(self.storage.indices)
+
+    def settle(self, fields: dict[str, Any]) -> None:
+        """Does the part of a checkpoint that results depend on, after an event without one."""
+        if self.context.is_legacy:
+            with self._naming_failures():
+                self._load_fields(self.storage.dump((fields_of(self.node),), self.node))
+        else:
+            self.sets.rebuild(fields)
+
+    def _next_node(self) -> Node:
+        """Returns the object that gets the fields of a checkpoint."""
+        return self.node
+
+    def _load_fields(self, stored: bytes) -> list[Any]:
+        """Gives the node the fields at the start of a stored tuple, and returns the rest."""
+        node: Any = self._next_node()
+        rest: list[Any]
+        fields, *rest = self.storage.load(stored, node)
         for name in slot_names(node.__class__):
             if name in fields:
                 setattr(node, name, fields.pop(name))
         node.__dict__ = fields
-        for name, value in zip(_LASTING, lasting):
-            setattr(self.context, name, value)
-        self.sets = SetRebuilder(self.storage.indices)
+        self.node = node
+        return rest
+
+    @contextlib.contextmanager
+    def _naming_failures(self) -> Iterator[None]:
+        """Replaces an error of pickle by an error that names the field or the argument."""
+        try:
+            yield
+        except Exception:
+            for name, value in fields_of(self.node).items():
+                self.storage.check(value, f"self.{name}", self.node)
+            self.storage.check(self.context.arguments, "a timer's argument", self.node)
+            raise
 
 
-def _copied(value: Any) -> Any:
-    """Returns a copy of nested containers, with the same objects in them."""
+def _copied(value: Any, originals: list[Any]) -> Any:
+    """Returns a copy of nested containers, with the same objects in them.
+
+    It adds the mutable containers that it has copied to `originals`.
+    """
     kind = type(value)
+    if kind in (list, set, collections.deque, bytearray) or isinstance(value, dict):
+        originals.append(value)
     if kind in (list, tuple, set):
-        return kind(map(_copied, value))
+        return kind([part if type(part) in ATOMS else _copied(part, originals) for part in value])
     if isinstance(value, dict):
         value = copy.copy(value)
         for key in list(value):
-            value[key] = _copied(value[key])
+            value[key] = _copied(value[key], originals)
     return copy.copy(value) if kind in (collections.deque, bytearray) else value

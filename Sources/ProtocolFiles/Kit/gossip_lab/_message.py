@@ -7,19 +7,22 @@ from __future__ import annotations
 
 import ast
 import collections
-import contextlib
 import enum
 import marshal
 import reprlib
 from collections.abc import Mapping, MappingView
 from typing import Any, NamedTuple
 
-from ._errors import ProtocolError
+from ._errors import ProtocolError, warn
 
 #: The types of data without parts.
 ATOMS = frozenset([type(None), bool, int, float, str, bytes])
+# The collections that arrive unchanged, or as a type that raises an error where it differs.
+_HARMLESS = (list, dict, set, frozenset, range, collections.defaultdict, collections.OrderedDict)
 _MAX_BYTES = 1_000_000
 _MAX_DEPTH = 50
+# This is twice as fast as the constructor of a named tuple.
+_new_tuple = tuple.__new__
 _CACHE_BYTES = 4_000_000
 _DISPLAYS: dict[type, Any] = {ast.List: list, ast.Tuple: tuple, ast.Set: set}
 _NAMES: dict[str, Any] = dict(inf=float("inf"), nan=float("nan"), set=set, frozenset=frozenset)
@@ -60,23 +63,29 @@ def received(
 ) -> Message:
     """Returns a message with its own copy of the data in `text`."""
     if not text:
-        return Message(sender, values, about, numbers)
+        return _new_tuple(Message, (sender, values, about, numbers))
     data = marshal.loads(_cache.get(text) or _cache.add(text, _parse(text)))
-    message = Message(sender, values, about, data.pop("numbers", numbers))
+    message = _new_tuple(Message, (sender, values, about, data.pop("numbers", numbers)))
     message.__dict__ = data
     return message
 
 
 def encode(data: dict[str, Any]) -> str:
     """Returns named data as ASCII text."""
-    plain = {name: _plain(value, name, 0) for name, value in data.items()}
+    plain = data
+    for value in data.values():
+        if type(value) not in ATOMS:
+            plain = {name: _plain(value, name, 0) for name, value in data.items()}
+            break
     text = ascii(plain)
     if len(text) > _MAX_BYTES:
         raise ProtocolError(f"send(): the data has more than {_MAX_BYTES:,} bytes: split it")
     if text not in _cache:
-        # Data with a set is parsed by its receiver.
-        with contextlib.suppress(ValueError):
+        try:
             _cache.add(text, plain)
+        except ValueError:
+            # Data with a set is parsed by its receiver.
+            return text
     return text
 
 
@@ -126,20 +135,36 @@ def _plain(value: Any, name: str, depth: int) -> Any:
     if depth == _MAX_DEPTH:
         raise ProtocolError(f"send(): {name}= is nested more than {_MAX_DEPTH} deep: flatten it")
     if isinstance(value, Mapping):
+        _check_conversion(value, name, "dict")
         return {_plain(key, name, depth + 1): _plain(value[key], name, depth + 1) for key in value}
     if kind is tuple or isinstance(
         value, (list, set, frozenset, range, collections.deque, MappingView)
     ):
         elements = [_plain(element, name, depth + 1) for element in value]
         if isinstance(value, (set, frozenset)):
+            _check_conversion(value, name, "set")
             return _SetLiteral(elements, kind is frozenset)
-        return tuple(elements) if kind is tuple else elements
+        if kind is tuple:
+            return tuple(elements)
+        _check_conversion(value, name, "list")
+        return elements
     if type(unboxed(value)) in ATOMS:
         return unboxed(value)
     raise ProtocolError(
         f"send(): {name}= holds {reprlib.repr(value)}, but a message carries only numbers, text, "
         f"bytes, None, and lists, tuples, sets and dicts of them: send {_plain_form(value)}"
     )
+
+
+def _check_conversion(value: Any, name: str, plain: str) -> None:
+    """Warns if a collection behaves differently as the `plain` type in which it arrives."""
+    kind = type(value)
+    is_unbounded_deque = kind is collections.deque and value.maxlen is None
+    if not (kind in _HARMLESS or is_unbounded_deque or isinstance(value, MappingView)):
+        warn(
+            f"send(): the {kind.__name__} in {name}= arrives as a plain {plain}, which behaves "
+            f"differently: send {plain}() of it, and convert message.{name} back in the handler"
+        )
 
 
 def _plain_form(value: Any) -> str:

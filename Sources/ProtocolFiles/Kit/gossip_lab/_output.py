@@ -11,6 +11,8 @@ import weakref
 from collections.abc import Iterator
 from typing import Any
 
+from ._errors import WARNING_HANDLERS
+
 _MAX_CHARACTERS = 20_000
 
 
@@ -24,6 +26,7 @@ class Output(io.StringIO):
         self._is_muted = False
         self._files: weakref.WeakSet[Any] = weakref.WeakSet()
         self._warnings: set[str] = set()
+        WARNING_HANDLERS.append(self._warn)
         self._real_open = io.open
         sys.stdout = sys.stderr = self
         vars(builtins)["open"] = vars(io)["open"] = self._open
@@ -37,7 +40,7 @@ class Output(io.StringIO):
                 super().write(f"\n(an event prints at most {_MAX_CHARACTERS:,} characters)")
         return len(text)
 
-    def warn(self, text: str) -> None:
+    def _warn(self, text: str) -> None:
         """Prints a warning, unless it has been printed before."""
         if text not in self._warnings and not self._is_muted:
             self._warnings.add(text)
@@ -60,7 +63,8 @@ class Output(io.StringIO):
             os.dup2(1, descriptor)
         self._is_muted = True
         try:
-            yield
+            with _without_new_log_handlers():
+                yield
         finally:
             self._is_muted = False
             self._flush()
@@ -84,6 +88,26 @@ class Output(io.StringIO):
         self._files.add(stream)
         self.is_used = True
         return stream
+
+
+@contextlib.contextmanager
+def _without_new_log_handlers() -> Iterator[None]:
+    """Keeps a logger from getting the same handler again, which would print each line twice."""
+    logger_class = getattr(sys.modules.get("logging"), "Logger", None)
+    if logger_class is None:
+        yield
+        return
+    add_handler = logger_class.addHandler
+
+    def add_first_handler(logger: Any, handler: Any) -> None:
+        if not logger.handlers:
+            add_handler(logger, handler)
+
+    logger_class.addHandler = add_first_handler
+    try:
+        yield
+    finally:
+        logger_class.addHandler = add_handler
 
 
 def printable(text: str) -> str:

@@ -2,29 +2,24 @@
 
 from __future__ import annotations
 
-import ast
-import hashlib
-import importlib
-import random
 import re
 import sys
-from collections.abc import Callable
 from typing import Any
 
+from ._caches import Caches
 from ._context import RECORD_NAME
-from ._errors import DefinitionError, ProtocolError, is_typo
+from ._errors import DefinitionError, ProtocolError, is_typo, warn
 from ._events import check_signature, handler_names, settings_of, takes
 from ._node import GIVEN, Node
-from ._random import GENERATOR, RandomModule
+from ._outline import Outline
+from ._random import GlobalGenerators
 from ._shared import SharedState
 from ._sources import Sources
-from ._storage import Storage, classes_of
+from ._storage import LegacyStorage, Storage, classes_of
 
 _VERB_LISTS = ("reliable_verbs", "repair_verbs")
 # The flags of a code object whose call only creates an object.
 _DEFERRED = 0x20 | 0x80 | 0x200
-# A use of numpy's global generator.
-_NUMPY_RANDOM = r"(?m)^[^#\n]*\b(np|numpy)\.random(\.| import )(?!default_rng)[a-z]"
 
 
 class Program:
@@ -33,16 +28,17 @@ class Program:
     def __init__(self, path: str, sources: Sources, seed: int) -> None:
         """Runs the file. Its random numbers follow `seed` meanwhile."""
         self.sources = sources
-        #: Seeds numpy's global generator; None if the file does not use it.
-        self.seed_numpy: Callable[[int], None] | None = None
-        if re.search(_NUMPY_RANDOM, sources.texts[path]):
-            self.seed_numpy = seed_numpy = importlib.import_module("numpy.random").seed
-            seed_numpy(seed % 2**32)
-        module = RandomModule(random.Random(seed))
-        unused = random.getstate()
+        generators = GlobalGenerators(seed)
+        sources.import_hooks["numpy.random"] = generators.adopt_numpy
         classes = [kind for kind in classes_of(sources.run(path)) if issubclass(kind, Node)]
-        self._depends_on_seed = random.getstate() != unused or self.seed_numpy is not None
-        module.generator = GENERATOR
+        self.outline = Outline(sources.texts.values())
+        self._depends_on_seed = generators.finish_loading(self.outline.names_numpy_random)
+        self.seed_numpy = generators.seed_numpy
+        if generator := self.outline.unseeded_generator():
+            warn(
+                f"{generator}() without a seed gives other numbers in each run: "
+                f"write {generator}(random.getrandbits(32))"
+            )
         if not classes:
             raise ProtocolError(
                 "the file defines no protocol: begin with 'from gossip_lab import Node' and "
@@ -60,26 +56,25 @@ class Program:
         self._starts = not self._owners.keys().isdisjoint(["__init__", "on_start", "mark", "links"])
         self._check_class()
         self.defaults = settings_of(self.protocol)
-        #: The verbs and timers that the simulator tells apart, which frames give by their index.
-        self.verbs = sorted(
-            self.handlers.union(self.protocol.reliable_verbs, self.protocol.repair_verbs)
-        )
-        self.shared = SharedState(sources.modules)
+        self.shared = SharedState(sources.modules, self.outline)
         self.storage = Storage(sources.modules)
+        self.caches = Caches(sources.modules)
+        self.legacy_storage = LegacyStorage(sources.modules)
         #: True if `on_stop` is for the end of the run, and not for a verb or a timer.
         self.stops = (
             "stop" in self.handlers
             and takes(self.protocol.on_stop, 1)
-            and "stop" not in self._literal_arguments("after", "send")
-            and not any(isinstance(text, str) and text == "stop" for text in self.storage.constants)
+            and "stop" not in self.outline.literals("after", "send")
+            and not self._may_set_stop_timer()
         )
 
     def description(self) -> dict[str, Any]:
         """Returns what the simulator needs to know without running a node."""
         texts = self.sources.texts
-        records = [] if "record" in self._owners else self._literal_arguments("record")
+        records = [] if "record" in self._owners else self.outline.literals("record")
         return {
-            "hash": hashlib.sha256("\0".join(texts.values()).encode()).hexdigest()[:16],
+            "hash": self.sources.hash,
+            "legacy_hash": self.sources.legacy_hash,
             "sources": texts,
             "summary": (self.protocol.__doc__ or "").strip().partition("\n")[0],
             "handlers": sorted(self.handlers),
@@ -87,7 +82,7 @@ class Program:
             "settings": [
                 [name, type(value).__name__, str(value)] for name, value in self.defaults.items()
             ],
-            "verbs": self.verbs,
+            "has_side_effects": self.outline.has_side_effects,
             "class": self.protocol.__name__ if self._is_one_of_several else "",
             "records": [name for name in records if re.fullmatch(RECORD_NAME, name)],
             "starts": self._starts,
@@ -97,26 +92,25 @@ class Program:
             "python": "{}.{}".format(*sys.version_info),
         }
 
-    def _literal_arguments(self, *methods: str) -> list[str]:
-        """Returns the literal texts among the first two arguments in calls of these methods."""
-        texts = [
-            argument.value
-            for text in self.sources.texts.values()
-            if any(f".{method}(" in text for method in methods)
-            for call in ast.walk(ast.parse(text))
-            if isinstance(call, ast.Call) and getattr(call.func, "attr", None) in methods
-            for argument in call.args[:2]
-            if isinstance(argument, ast.Constant) and isinstance(argument.value, str)
-        ]
-        return sorted(set(texts))
+    def _may_set_stop_timer(self) -> bool:
+        """Returns true if a constant "stop" may reach `after` as the name of a timer."""
+        names = self.outline.computed_timer_names()
+        if not names or not any(map(_is_stop, self.storage.constants)):
+            return False
+        variables = self.shared.variables().items()
+        if not any(_is_stop(text) and name.rpartition(".")[2] in names for name, text in variables):
+            warn(
+                'on_stop does not run at the end, because a constant "stop" may be the name of a '
+                "timer: change that constant, or give after() its names as literals"
+            )
+        return True
 
     def configure(self, settings: dict[str, Any]) -> None:
         """Gives the class these settings, and the defaults of all others."""
-        self.shared.check()
         for name, default in self.defaults.items():
             value = settings.get(name, default)
             setattr(self._owners[name], name, float(value) if type(default) is float else value)
-        self.shared = SharedState(self.sources.modules)
+        self.shared = SharedState(self.sources.modules, self.outline)
 
     def _check_class(self) -> None:
         for name in self._owners:
@@ -148,3 +142,7 @@ class Program:
                 f"{self.protocol.__name__} would never do anything: "
                 "add 'def on_value(self, value, sender)'"
             )
+
+
+def _is_stop(constant: Any) -> bool:
+    return isinstance(constant, str) and constant == "stop"

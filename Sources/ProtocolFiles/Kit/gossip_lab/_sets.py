@@ -1,7 +1,7 @@
 """The order of the sets in a node's fields.
 
-A set's order depends on its history, and a checkpoint rebuilds it. Version 0.8.0 made a checkpoint
-after every event. Rebuilding the sets of small fields just as often keeps its results.
+A set's order depends on its history, and a checkpoint rebuilds it. Stored runs of version 0.9.0
+depend on the sets of small fields being rebuilt after every event, too.
 """
 
 from __future__ import annotations
@@ -39,6 +39,11 @@ class SetRebuilder:
 
     def rebuild(self, fields: dict[str, Any]) -> None:
         if len(fields) == len(self._skipped):
+            return
+        for value in fields.values():
+            if type(value) not in ATOMS:
+                break
+        else:
             return
         places: _Places = {}
         for name, value in fields.items():

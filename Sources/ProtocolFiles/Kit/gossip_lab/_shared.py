@@ -8,9 +8,9 @@ import functools
 from types import FunctionType, ModuleType, SimpleNamespace
 from typing import Any
 
-from ._errors import ProtocolError
 from ._fields import fields_of
 from ._message import ATOMS
+from ._outline import Outline
 from ._storage import classes_of
 
 _PRINTABLE = (list, tuple, dict, set, bytearray, collections.deque, enum.Enum)
@@ -21,30 +21,42 @@ _LARGE = 4_000
 class SharedState:
     """Remembers the contents of the variables that all nodes share."""
 
-    def __init__(self, modules: list[ModuleType]) -> None:
+    def __init__(self, modules: list[ModuleType], outline: Outline) -> None:
         """`modules` grows if a handler imports another file."""
         self._modules, self._module_count = modules, len(modules)
-        self._texts = {name: self._text(value) for name, value in self._variables().items()}
+        self._texts = {name: self._text(value) for name, value in self.variables().items()}
+        self._outline = outline
         self._check_count = 0
 
-    def check(self, is_thorough: bool = False) -> None:
-        """Raises an error if a variable has changed. `is_thorough` includes the large ones."""
+    def problem(self, is_thorough: bool = False) -> str | None:
+        """Returns a sentence if a variable has changed. `is_thorough` includes the large ones."""
         self._check_count += 1
         is_thorough |= self._check_count & (self._check_count - 1) == 0
         has_imported = len(self._modules) > self._module_count
         self._module_count = len(self._modules)
-        for name, value in self._variables().items():
+        for name, value in self.variables().items():
             known = self._texts.get(name)
             if known is None and has_imported:
                 self._texts[name] = self._text(value)
             elif (is_thorough or len(known or "") < _LARGE) and self._text(value) != (known or ""):
-                raise ProtocolError(
+                return (
                     f"{name} has changed, but all nodes share it, and rewinding would not restore "
-                    f"it: create self.{name.rpartition('.')[2]} in on_start, or report a result "
-                    "with self.record(name, number)"
+                    f"it: {self._advice(name)}"
                 )
+        return None
 
-    def _variables(self) -> dict[str, Any]:
+    def _advice(self, name: str) -> str:
+        variable = name.rpartition(".")[2]
+        if field := self._outline.field_set_to(variable):
+            return (
+                f"give self.{field} a copy, such as copy.deepcopy({variable}), or add "
+                "'--legacy-copying' for a file of version 0.8.0"
+            )
+        return (
+            f"create self.{variable} in on_start, or report a result with self.record(name, number)"
+        )
+
+    def variables(self) -> dict[str, Any]:
         variables = {}
         for module in self._modules:
             # An enum caches its members.

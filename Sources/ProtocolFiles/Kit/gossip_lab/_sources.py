@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import hashlib
 import importlib.machinery
 import importlib.util
 import os
 import sys
+from collections.abc import Callable, Iterable
 from types import ModuleType
 from typing import Any
 
@@ -23,6 +25,18 @@ class Sources:
         self.texts = texts
         #: The modules below the folder of the main file. Others are libraries.
         self.modules: list[ModuleType] = []
+        #: The functions that get a library as soon as it is imported, by its name.
+        self.import_hooks: dict[str, Callable[[ModuleType], None]] = {}
+        self._on_search_path: set[str] = set()
+
+    @property
+    def hash(self) -> str:
+        return _hash(self.texts.values())
+
+    @property
+    def legacy_hash(self) -> str:
+        """The hash of version 0.8.0, which leaves out the files that `sys.path` leads to."""
+        return _hash(text for file, text in self.texts.items() if file not in self._on_search_path)
 
     def find_spec(self, name: str, path: Any, target: Any = None) -> Any:
         found = importlib.machinery.PathFinder.find_spec(name, path)
@@ -33,6 +47,10 @@ class Sources:
         is_installed = file.startswith(_STANDARD_LIBRARY) or f"-packages{os.sep}" in file
         if file.endswith(".py") and not is_installed and os.path.isfile(file):
             vars(found)["loader"] = self
+            if file not in self.texts:
+                self._on_search_path.add(file)
+        elif name in self.import_hooks:
+            _call_after_import(found.loader, self.import_hooks.pop(name))
         return found
 
     def find_beside(self, name: str) -> Any:
@@ -73,3 +91,17 @@ class Sources:
     def line(self, file: str, number: int) -> str:
         lines = self.texts.get(file, "").split("\n")
         return lines[number - 1].strip() if 0 < number <= len(lines) else ""
+
+
+def _hash(texts: Iterable[str]) -> str:
+    return hashlib.sha256("\0".join(texts).encode()).hexdigest()[:16]
+
+
+def _call_after_import(loader: Any, hook: Callable[[ModuleType], None]) -> None:
+    execute = loader.exec_module
+
+    def exec_module(module: ModuleType) -> None:
+        execute(module)
+        hook(module)
+
+    loader.exec_module = exec_module

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import ast
 import functools
 import importlib
 import io
+import itertools
 import marshal
 import pickle
 import sys
@@ -16,6 +18,9 @@ from ._errors import ProtocolError
 from ._node import Node
 
 _IMMUTABLE = (object, str, bytes, float, tuple, FunctionType, ModuleType)
+_FILE_MODULES = ("_io", "_csv")
+# The objects to which the pickle that `LegacyStorage` is loading may refer.
+_REFERENCES: list[Any] = []
 # A linked list, such as a chain of blocks, takes several levels for each link.
 _RECURSION_LIMIT = 10_000
 
@@ -27,6 +32,13 @@ def classes_of(module: ModuleType) -> Iterator[type[Any]]:
             yield value
 
 
+def members_of(modules: list[ModuleType]) -> Iterator[Any]:
+    """Yields the globals and class attributes."""
+    spaces: list[Any] = [space for module in modules for space in (module, *classes_of(module))]
+    for space in spaces:
+        yield from (value for name, value in vars(space).items() if not name.startswith("__"))
+
+
 class Storage:
     """Converts a node's state to bytes and back."""
 
@@ -34,13 +46,18 @@ class Storage:
         # The objects that are stored as their index. The index -1 stands for the node.
         self.constants = list(_constants(list(modules)))
         self.indices = {id(constant): index for index, constant in enumerate(self.constants)}
+        #: The arrays that the latest `dump` has stored.
+        self.arrays: list[Any] = []
+        self._pickler_class: type[_Pickler] = _SharingPickler
 
     def dump(self, state: Any, node: Node) -> bytes:
         stream, limit = io.BytesIO(), sys.getrecursionlimit()
         self.indices[id(node)] = -1
         sys.setrecursionlimit(max(limit, _RECURSION_LIMIT))
         try:
-            _Pickler(stream, self.indices).dump(state)
+            pickler = self._pickler_class(stream, self.indices)
+            pickler.dump(state)
+            self.arrays = pickler.arrays
         finally:
             sys.setrecursionlimit(limit)
             del self.indices[id(node)]
@@ -54,28 +71,46 @@ class Storage:
         try:
             self.load(self.dump(value, node), node)
         except Exception as error:
-            advice = (
-                "link long chains of objects through the keys of a dict"
-                if isinstance(error, RecursionError)
-                else "keep a list in place of a generator or a view, and define classes and open "
-                "files at the top of the file"
-            )
             raise ProtocolError(
-                f"{name} cannot be stored, which rewinding needs ({error}): {advice}"
+                f"{name} cannot be stored, which rewinding needs ({error}): {_advice(error)}"
             ) from None
+
+
+class LegacyStorage(Storage):
+    """Copies the constants that are data, too, as version 0.8.0 did."""
+
+    def __init__(self, modules: Iterable[ModuleType]) -> None:
+        super().__init__(modules)
+        self._pickler_class = _CopyingPickler
+        for constant in self.constants:
+            kind = type(constant)
+            if kind not in (FunctionType, ModuleType) and kind.__module__ not in _FILE_MODULES:
+                self.indices.pop(id(constant), None)
+
+    def load(self, stored: bytes, node: Node) -> Any:
+        _REFERENCES[:] = [*self.constants, node]
+        return pickle.loads(stored)
+
+
+def _advice(error: Exception) -> str:
+    if isinstance(error, RecursionError):
+        return "link long chains of objects through the keys of a dict"
+    if "itertools." in str(error):
+        return "Python 3.14 dropped that ability of itertools, so keep a list and an index"
+    return (
+        "keep a list in place of a generator or a view, and define classes and open files at the "
+        "top of the file"
+    )
 
 
 def _constants(modules: list[ModuleType]) -> Iterator[Any]:
     """Yields the globals and class attributes that code may compare with `is`."""
     names = {module.__name__ for module in modules}
-    spaces: list[Any] = [space for module in modules for space in (module, *classes_of(module))]
-    for name, value in (member for space in spaces for member in vars(space).items()):
-        if name.startswith("__"):
-            continue
+    for value in members_of(modules):
         parts = [*value, *value.values()] if type(value) is dict else value
         for part in [value, *parts[:256]] if type(parts) in (list, tuple) else [value]:
             kind = type(part)
-            if kind in _IMMUTABLE or kind.__module__ in (*names, "_io", "_csv"):
+            if kind in _IMMUTABLE or kind.__module__ in (*names, *_FILE_MODULES):
                 yield part
 
 
@@ -83,9 +118,7 @@ class _Pickler(pickle.Pickler):
     def __init__(self, stream: io.BytesIO, indices: dict[int, int]) -> None:
         super().__init__(stream, 4)
         self.indices = indices
-
-    def persistent_id(self, value: Any) -> int | None:
-        return self.indices.get(id(value))
+        self.arrays: list[Any] = []
 
     def reducer_override(self, value: Any) -> Any:
         """Stores lambdas, inner functions and private methods, which pickle cannot find by name."""
@@ -98,7 +131,25 @@ class _Pickler(pickle.Pickler):
             return _cell, (), (None, {"cell_contents": value.cell_contents})
         if kind is MethodType and id(value.__func__) in self.indices:
             return _method, (value.__func__, value.__self__)
+        if kind is itertools.count and sys.hexversion >= 0x030E0000:
+            # Python 3.14 shows the state of a counter only in its text.
+            return kind, ast.literal_eval(repr(value)[len("count(") : -1] + ",")
+        if kind.__name__ == "ndarray":
+            self.arrays.append(value)
         return NotImplemented
+
+
+class _SharingPickler(_Pickler):
+    def persistent_id(self, value: Any) -> int | None:
+        return self.indices.get(id(value))
+
+
+class _CopyingPickler(_Pickler):
+    """Runs after every event, so it avoids `persistent_id`, which is called even for numbers."""
+
+    def reducer_override(self, value: Any) -> Any:
+        index = self.indices.get(id(value))
+        return super().reducer_override(value) if index is None else (_reference, (index,))
 
 
 class _Unpickler(pickle.Unpickler):
@@ -118,6 +169,10 @@ def _marshalled(code: CodeType) -> bytes:
 
 def _function(code: bytes, module: str, cells: tuple[CellType, ...] | None) -> FunctionType:
     return FunctionType(marshal.loads(code), vars(importlib.import_module(module)), closure=cells)
+
+
+def _reference(index: int) -> Any:
+    return _REFERENCES[index]
 
 
 def _cell() -> CellType:

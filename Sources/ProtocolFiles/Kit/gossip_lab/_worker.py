@@ -39,7 +39,7 @@ class Worker:
         self.host: Host | None = None
         # The watchdog's readings of the processor time, all during the same request.
         self.readings: list[float] = []
-        self.watched: list[int] | None = None
+        self.watched: _frames.Event | None = None
         self.is_watching = self.is_waiting = False
         signal.signal(signal.SIGALRM, self.watch)
         self.real_sleep = time.sleep
@@ -63,12 +63,11 @@ class Worker:
         raise ProtocolError(_NO_DEBUGGER)
 
     def serve(self) -> NoReturn:
-        words, tail = _frames.read(self.requests) or os._exit(0)
-        path, texts = json.loads(tail)
-        self.sources = Sources(path, texts)
+        _, seed, path, texts = _frames.read(self.requests) or os._exit(0)
+        self.sources = Sources(path, json.loads(texts))
         try:
             self.set_watchdog(True)
-            program = Program(path, self.sources, seed=words[0])
+            program = Program(path, self.sources, seed)
             self.host = Host(program, self.output)
             self.reply(program.description())
             # Events make little cyclic garbage, and a collection visits the state of all nodes.
@@ -80,26 +79,30 @@ class Worker:
     def answer_requests(self, host: Host) -> NoReturn:
         while True:
             self.is_waiting = True
-            words, tail = _frames.read(self.requests) or os._exit(0)
+            request = _frames.read(self.requests) or os._exit(0)
             self.is_waiting = False
             if not self.is_watching:
                 self.set_watchdog(True)
-            kind = words[0]
+            kind = request[0]
             if kind == _frames.BATCH:
-                host.handle(words, tail)
-                self.write(host.reply.take())
+                host.handle(request[1], request[2])
+                self.write(_frames.reply("", host.effects))
+                host.effects = []
             elif kind == _frames.RESTORE:
-                host.restore(words, tail)
+                host.restore(*request[1:])
+            elif kind == _frames.REPEAT:
+                host.repeat(*request[1:])
             elif kind == _frames.RELEASE:
-                for slot in words[1:]:
-                    host.slots.pop(slot, None)
+                host.release(*request[1:])
             elif kind == _frames.FIELDS:
-                self.reply(field_texts(host.slots[words[1]].node))
+                self.reply(field_texts(host.slots[request[1]].node))
             else:
-                self.write(_frames.frame(words, tail))
+                self.write(_frames.reply("", []))
 
     def reply(self, content: Any) -> None:
-        self.write(_frames.frame([], printable(json.dumps(content, ensure_ascii=False)).encode()))
+        """Sends JSON, with the effects of any events before a failure."""
+        text = printable(json.dumps(content, ensure_ascii=False))
+        self.write(_frames.reply(text, self.host.effects if self.host else []))
 
     def write(self, frame: bytes) -> None:
         while frame:
@@ -183,11 +186,6 @@ class Worker:
                 "fields": [] if self.node is None else field_texts(self.node),
                 "printed": self.output.take(),
             }
-            if self.host and self.host.reply.words:
-                # The simulator takes the events before the failure, and then asks for that one.
-                self.set_watchdog(False)
-                self.write(self.host.reply.take())
-                _frames.read(self.requests)
             self.reply(failure)
         finally:
             os._exit(1)

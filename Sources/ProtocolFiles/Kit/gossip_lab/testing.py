@@ -24,7 +24,7 @@ from ._errors import ProtocolError
 from ._message import received
 from ._node import Node
 from ._random import SplitMix64
-from ._storage import Storage
+from ._storage import LegacyStorage, Storage
 
 __all__ = ["Driver", "Sent"]
 
@@ -73,6 +73,7 @@ class Driver(Generic[_Protocol]):
         settings: Mapping[str, bool | float | str] | None = None,
         seed: int = 0,
         value_size: int = 0,
+        legacy_copying: bool = False,
     ) -> None:
         """Starts a node at the time 0. `settings` apply to this node only."""
         self._protocol = _configured(protocol, settings or {})
@@ -83,7 +84,8 @@ class Driver(Generic[_Protocol]):
                 raise ValueError(f"a cluster of {node_count} has no node {number}: set node_count=")
         self._value_size, self.disconnected = value_size, set()
         names = dict.fromkeys(kind.__module__ for kind in protocol.__mro__ if kind is not object)
-        self._storage = Storage(sys.modules[name] for name in names if name in sys.modules)
+        storage_class = LegacyStorage if legacy_copying else Storage
+        self._storage = storage_class(sys.modules[name] for name in names if name in sys.modules)
         self._seeds = SplitMix64(seed)
         self._microseconds = 0
         self._ranks = itertools.count()
@@ -121,12 +123,13 @@ class Driver(Generic[_Protocol]):
         # A peer sends it, so the checks of `send` apply.
         peer = _Peer(self._handlers, sender, self._node_count)
         peer.value_limit = _VALUE_LIMIT
+        peer.is_legacy = self._live.context.is_legacy
         peer.send(peer.peer(sender, "receive()"), verb, values, about, numbers, data)
         _, _, values, about, numbers, text = peer.sends[0]
         message = received(sender, list(values), list(about), list(numbers), text)
         new = self._learn(message.values, message.about)
         if verb in self._handlers:
-            return self._handle(self._live.deliver, verb, message, new)
+            return self._handle(self._live.deliver, "on_" + verb, message, new)
         return self._handle(self._take, new, sender)
 
     def advance(self, seconds: float) -> list[Sent]:
@@ -142,7 +145,7 @@ class Driver(Generic[_Protocol]):
             if fired > _MAX_TIMERS_PER_INSTANT:
                 raise ProtocolError(f"timers without end: give {name!r} a longer delay")
             self._microseconds = deadline
-            sent += self._handle(self._live.fire, name, key)
+            sent += self._handle(self._live.fire, "on_" + name, key)
         self._microseconds = end
         self.node._context.now = end / 1e6
         return sent

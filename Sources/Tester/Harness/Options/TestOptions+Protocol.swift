@@ -10,7 +10,8 @@ extension TestOptions {
     /// them.
     var protocolArguments: [String] {
         get throws {
-            let settings = set.flatMap { ["--set", $0] } + (fanout.map { ["--fanout", $0] } ?? [])
+            var settings = set.flatMap { ["--set", $0] } + (fanout.map { ["--fanout", $0] } ?? [])
+            if legacyCopying { settings.append("--legacy-copying") }
             let chosen = `protocol`.map { ["--protocol", $0] } ?? []
             _ = try ScenarioOptions.parse(reading: chosen + settings, isTyped: true).scenario(
                 knowsNodeCount: false)

@@ -34,6 +34,9 @@ package struct TestOptions: ParsableArguments {
     @Option(text: "n", "The fan-out of that protocol.")
     var fanout: String?
 
+    @Flag(help: ArgumentHelp("Run that file as version 0.8.0 did.", visibility: .hidden))
+    var legacyCopying = false
+
     @Option(
         text: "command",
         "A shell command that builds the program first, such as 'go build -o node .'.")

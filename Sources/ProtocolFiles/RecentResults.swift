@@ -1,0 +1,23 @@
+/// The results of the latest events of watched runs, so that a rewind need not run handlers again.
+///
+/// It keeps two generations, and drops the older one when the newer one is full.
+struct RecentResults {
+    private static let generationBytes = 16_000_000
+
+    private var newer: [UInt64: EventResult] = [:]
+    private var older: [UInt64: EventResult] = [:]
+    private var newerBytes = 0
+
+    /// The result that has led to this `StoredNode.version`; nil if it is not kept.
+    subscript(version: UInt64) -> EventResult? { newer[version] ?? older[version] }
+
+    mutating func insert(_ result: EventResult, leadingTo version: UInt64) {
+        if newerBytes > Self.generationBytes {
+            older = newer
+            newer = [:]
+            newerBytes = 0
+        }
+        newer[version] = result
+        newerBytes += result.estimatedBytes
+    }
+}
