@@ -1,16 +1,21 @@
 import Dispatch
 import Drawing
 import Files
+import Formats
 import Platform
+import Text
 
 /// The main loop, which connects the keyboard, the model and the screen. It never blocks for long
 /// on the simulation.
 struct Dashboard: ~Copyable {
     /// The time to wait for the model before keys are handled without it.
     private static let timeout = Duration.milliseconds(40)
-    /// The polling interval for a busy model, and the delay before the screen reports that it is
-    /// busy.
-    private static let interval = (look: Duration.milliseconds(15), remark: Duration.seconds(2))
+    /// The polling interval for a busy model.
+    private static let pollInterval = Duration.milliseconds(15)
+    /// The delay before the screen reports that the model is busy, and between updates of that.
+    private static let progressInterval = Duration.milliseconds(500)
+    /// The time for reading the response to a key that is pressed meanwhile.
+    private static let readingTime = Duration.seconds(2)
 
     private let clock = ContinuousClock()
     private let terminal: Terminal
@@ -30,6 +35,8 @@ struct Dashboard: ~Copyable {
     private var crashReport: CrashReport
     /// The time to wait for the next turn of the model.
     private var waitLimit: Duration
+    /// The `DashboardModel.Report.session` of the latest turn.
+    private var session: Session?
     /// Records the whole session; nil if not wanted.
     var recorder: Recorder?
 
@@ -54,31 +61,29 @@ struct Dashboard: ~Copyable {
             model.begin(input)
             input = DashboardInput()
             let begin = clock.now
-            // A puzzle answers every move within a second, if only with the remark.
-            let delay =
-                state.mode.traits.commandsAreMoves ? .milliseconds(700) : Self.interval.remark
-            var remarkTime: ContinuousClock.Instant? = begin + delay
+            var remarkTime = begin + Self.progressInterval
             var report = model.report(waitingAtMost: waitLimit)
             while report == nil {
-                // Leave the user time to read the response to a key.
-                if !pendingKeys.isEmpty { remarkTime = clock.now + delay }
+                let notice = state.notice
                 if ClusterLayout.$avoidsWaiting.withValue(true, operation: { applyPendingKeys() }) {
                     return nil
                 }
-                if let time = remarkTime, clock.now > time {
-                    let words = ["still computing", UnoptimizedBuild.advice].compactMap(\.self)
-                    (state.notice, isShown, remarkTime) = (
-                        words.joined(separator: "; "), false, nil
-                    )
+                if state.notice != notice, state.notice != nil {
+                    remarkTime = clock.now + Self.readingTime
+                }
+                if clock.now > remarkTime {
+                    noteProgress(after: clock.now - begin)
+                    remarkTime += Self.progressInterval
                 }
                 if !isShown { ClusterLayout.$avoidsWaiting.withValue(true) { show() } }
-                if let signal = takeEvents(waitingAtMost: Self.interval.look) { return signal }
+                if let signal = takeEvents(waitingAtMost: Self.pollInterval) { return signal }
                 report = model.report(waitingAtMost: .zero)
             }
             guard let report else { continue }
             // Do not wait for a model whose last turn was slow.
             waitLimit = clock.now - begin > Self.timeout ? .zero : Self.timeout
             (state, pendingKeys, isShown) = (report.state, input.keys, false)
+            session = report.session
             if hasInput { painter.invalidate() }
             if let text = report.copiedText { terminal.copy(text) }
             if report.hasQuit { return nil }
@@ -92,6 +97,13 @@ struct Dashboard: ~Copyable {
             input.elapsed = input.hasResumed ? .zero : now - last
             last = now
         }
+    }
+
+    private mutating func noteProgress(after time: Duration) {
+        let progress = "still computing, \((time / .seconds(1)).fixed(1)) s"
+        state.notice = [progress, UnoptimizedBuild.advice].compactMap(\.self).joined(
+            separator: "; ")
+        isShown = false
     }
 
     /// Waits for terminal events and queues them. Returns the signal number if a signal ends the
@@ -157,6 +169,15 @@ struct Dashboard: ~Copyable {
     /// code may never return.
     func isStuckInProtocolFile() -> Bool {
         state.snapshots.contains(where: \.runsProtocolFile) && !model.ends(within: .seconds(2))
+    }
+
+    /// The exit message if the model is stuck, with the command for the run before its last turn.
+    var stuckMessage: [String] {
+        let reason = "gossip-tui: the protocol file is still running"
+        guard let arguments = session?.arguments else {
+            return ["\(reason), so the session is not kept"]
+        }
+        return ["\(reason); this repeats the session so far:", ClusterRun.command(arguments)]
     }
 
     /// Waits for the model, and returns the lines that `body` produces for printing on exit, or a

@@ -154,9 +154,7 @@ struct ScreenOptions: ParsableArguments {
         let lines = Dashboard.announcingDelay {
             guard !isStuck else {
                 terminal.close()
-                return [
-                    "gossip-tui: the protocol file is still running, so the session is not kept"
-                ]
+                return dashboard.stuckMessage
             }
             let results = dashboard.lastLines { try $0.stop() }
             // From here on, Ctrl-C ends the program.
