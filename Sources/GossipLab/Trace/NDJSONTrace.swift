@@ -51,6 +51,17 @@ struct NDJSONTrace: TraceEncoder {
             "event-count": JSONValue(run.eventCount),
             "digest": .string(run.digest.digestText),
         ]
-        return "\(end)\n"
+        return "\(end.with("recorded", run.recordedCurves?.json))\n"
+    }
+}
+
+extension RecordedCurves {
+    /// The times and each metric as arrays of the same length.
+    fileprivate var json: JSONValue {
+        let times = JSONValue.array(instants.map { JSONValue($0.microseconds) })
+        let metrics: [(String, JSONValue)] = curves.map { name, values in
+            (name, .array(values.map { JSONValue($0) }))
+        }
+        return JSONValue(members: [("at-us", times)] + metrics)
     }
 }

@@ -175,6 +175,7 @@ extension DashboardModel {
         if !names.isEmpty { table = MetricsTable(clusters.all.map(\.stretches), names: names) }
         let exports = Exports(
             screen: screen, session: run.session, report: run.report, table: table,
+            curves: CurveTable(clusters.all.map(\.history.live.recordedCurves), names: names),
             contender: names.first, store: run.store, theme: state.shownTheme,
             cast: replayBuffer.cast, ownFiles: exportedFiles)
         let receipt = path.map(exports.write) ?? exports.writeAll()

@@ -11,6 +11,8 @@ struct Exports {
     let session: Session
     let report: RunReport
     let table: MetricsTable
+    /// The recorded numbers, which are written beside the `table`; nil if there are none.
+    var curves: CurveTable?
     /// The name of the first cluster of a race; nil if there is no race.
     var contender: String?
     /// The folder of a run of real nodes, which has no session; nil for a simulated cluster.
@@ -45,7 +47,7 @@ struct Exports {
         var replaced: [FileKind] {
             switch self {
             case .json: Self.sessions
-            case .csv: MetricsTable.kinds
+            case .csv: MetricsTable.kinds + CurveTable.kinds
             case .txt: [Self.screen]
             case .svg: [ScreenSVG.kind]
             case .cast: [Asciicast.kind]
@@ -90,7 +92,21 @@ struct Exports {
             return Receipt(notice: "'\(path)' cannot be written: \(error)")
         }
         let part = kind == .json ? contender.map { " with \($0) only" } : nil
-        return Receipt(notice: "wrote \(path)" + (part ?? ""), files: [path])
+        let addition = kind == .csv ? writeCurves(beside: path) : Receipt(notice: "")
+        return Receipt(
+            notice: "wrote \(path)\(part ?? "")\(addition.notice)", files: [path] + addition.files)
+    }
+
+    /// Writes the `curves`, if there are any. The notice continues a list of written files.
+    private func writeCurves(beside path: String) -> Receipt {
+        guard let curves else { return Receipt(notice: "") }
+        let path = CurveTable.path(beside: path)
+        do {
+            try Kind.csv.write(curves.text, to: path, ownFiles: ownFiles)
+        } catch {
+            return Receipt(notice: ", but not \(path): \(error)")
+        }
+        return Receipt(notice: " and \(path)", files: [path])
     }
 
     /// Writes all kinds, to the first free names.
@@ -98,6 +114,7 @@ struct Exports {
         let maxFiles = 999
         let isFree = { (number: Int) in
             !Kind.allCases.contains { LineFile.exists(at: "gossip-\(number).\($0.rawValue)") }
+                && !LineFile.exists(at: CurveTable.path(beside: "gossip-\(number).csv"))
         }
         guard let number = (1...maxFiles).first(where: isFree) else {
             return Receipt(
@@ -116,7 +133,10 @@ struct Exports {
             if let contender { "the session has \(contender) only" } else if let store {
                 "--replay \(store.shellWord) shows the run again"
             } else { "--scenario gossip-\(number).json\(file) opens it again" }
-        return Receipt(notice: "wrote gossip-\(number) \(endings); \(use)", files: files)
+        let addition = writeCurves(beside: "gossip-\(number).csv")
+        return Receipt(
+            notice: "wrote gossip-\(number) \(endings)\(addition.notice); \(use)",
+            files: files + addition.files)
     }
 
     private func write(_ kind: Kind, to path: String) throws(SystemFailure) {
