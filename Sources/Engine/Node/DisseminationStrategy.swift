@@ -95,6 +95,9 @@ protocol DisseminationStrategy: Sendable {
 
     /// Tells the node that the run is over. It sends nothing.
     mutating func stop(on host: inout some NodeHost)
+
+    /// Tells the node of its next event, for which it may prepare.
+    func expect(_ forecast: NodeForecast)
 }
 
 /// The first timer of a strategy, after those of `NodeTimer`.
@@ -149,6 +152,8 @@ extension DisseminationStrategy {
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {}
 
     mutating func stop(on host: inout some NodeHost) {}
+
+    func expect(_ forecast: NodeForecast) {}
 
     mutating func stall() {}
 

@@ -84,8 +84,11 @@ extension Simulation {
             guard isOneEvent else { return }
             message = Message(queued, content)
         }
-        nodes.all[node.index].strategy(as: FileNode.self)?.expect(
-            message, at: instant, held: holdings.values(at: node),
+        let forecast = NodeForecast(
+            instant: instant, message: message, held: holdings.values(at: node),
             connectionVersion: connectionVersion)
+        if !nodes.all[node.index].strategy.isEmpty {
+            nodes.all[node.index].strategy[0].expect(forecast)
+        }
     }
 }

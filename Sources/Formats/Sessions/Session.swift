@@ -73,7 +73,7 @@ package struct Session: Hashable {
             end: end?.byTimeOnly, engine: engine)
         session.protocolRemark =
             "this run differs from the saved run: version \(otherVersion), or its Python, "
-            + "ran \(file.name) differently"
+            + "may have run \(file.name) differently"
         return session
     }
 

@@ -77,8 +77,8 @@ extension Origin {
         guard scenario.protocolFile != nil, difference == nil else { return difference }
         guard self == .current else {
             return (
-                "version \(version) ran this protocol file differently, or the run depends on the "
-                    + "version of Python or cannot be repeated",
+                "version \(version) may have run this protocol file differently, or the run depends "
+                    + "on the version of Python or cannot be repeated",
                 "store the run again, or replay it with gossip-lab \(version) and its Python"
             )
         }

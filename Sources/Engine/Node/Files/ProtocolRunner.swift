@@ -34,6 +34,16 @@ package struct ExpectedEvent: Sendable {
     package let node: NodeContext
 }
 
+/// The next event of a node, as the simulation knows it.
+struct NodeForecast {
+    let instant: Instant
+    /// The message that arrives; nil if the node's first timer fires.
+    let message: Message?
+    /// The values of the node, and the `NodeHost.connectionVersion`, until then.
+    let held: ValueSet
+    let connectionVersion: Int
+}
+
 /// The state of a node in its runner's format. It is a value, so a copy of a run can continue.
 package struct StoredNode: Sendable {
     /// The node's fields at some earlier time; empty if that is before its start.

@@ -168,15 +168,12 @@ struct FileNode: DisseminationStrategy {
 
     // MARK: Forecasts
 
-    /// Tells the runner that the node's next event is at `instant`: the arrival of `message` or, if
-    /// that is nil, its first timer. The node holds the values `held` until then.
-    func expect(
-        _ message: Message?, at instant: Instant, held: consuming ValueSet, connectionVersion: Int
-    ) {
-        guard connectionVersion == self.connectionVersion else { return }
+    func expect(_ forecast: NodeForecast) {
+        guard forecast.connectionVersion == connectionVersion else { return }
+        var held = forecast.held
         var next = context
         let expected: NodeEvent?
-        if let message {
+        if let message = forecast.message {
             let values = message.content.values
             let control = message.content.controlMessage
             let new = values.filter { held.insert($0) }
@@ -189,7 +186,7 @@ struct FileNode: DisseminationStrategy {
 
         var random = random
         next.seed = random.next()
-        next.now = instant
+        next.now = forecast.instant
         next.heldWords = held.words
         next.hasNewConnections = false
         runner.expect(ExpectedEvent(event: expected, node: next))

@@ -19,6 +19,7 @@ from ._random import GENERATOR
 _NUMBER_LIMIT = 1 << 63
 #: The name of a recorded number, as a regular expression.
 RECORD_NAME = r"[A-Za-z][A-Za-z0-9_-]{0,39}"
+_REAL = (float, int, Real)
 _LONGEST_DELAY = 1e9
 # The variance of the variances of several runs must fit into a float.
 _LARGEST_RECORD = 1e60
@@ -170,7 +171,8 @@ class Context:
         return listed
 
     def after(self, seconds: Any, name: Any, arguments: tuple[Any, ...]) -> None:
-        if not isinstance(seconds, (float, int, Real)) or not 0 <= float(seconds) <= _LONGEST_DELAY:
+        delay = float(seconds) if isinstance(seconds, _REAL) else math.nan
+        if not 0.0 <= delay <= _LONGEST_DELAY:
             raise ProtocolError(
                 f"after(): the delay is 0 or more seconds, not {reprlib.repr(seconds)}"
             )
@@ -182,7 +184,7 @@ class Context:
         if arguments:
             key = self.last_key = self.last_key + 1
             self.arguments[key] = arguments
-        self.timers.append((round(float(seconds) * 1e6), name, key))
+        self.timers.append((round(delay * 1e6), name, key))
         if len(self.timers) > _MAX_EFFECTS:
             raise _too_many("timers")
 
@@ -201,7 +203,7 @@ class Context:
         number = unboxed(number)
         if number is None:
             self.records[name] = math.nan
-        elif isinstance(number, (float, int, Real)) and abs(float(number)) < _LARGEST_RECORD:
+        elif isinstance(number, _REAL) and abs(float(number)) < _LARGEST_RECORD:
             self.records[name] = float(number)
         else:
             raise ProtocolError(

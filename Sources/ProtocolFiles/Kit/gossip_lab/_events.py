@@ -6,6 +6,7 @@ import collections
 import contextlib
 import copy
 import reprlib
+import sys
 import unicodedata
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -115,7 +116,7 @@ class LiveNode:
         mark = self.node.mark
         links = self.node.links
         self.has_new_appearance = False
-        if mark is not None or links is not None or self.shown != _NOTHING_SHOWN:
+        if mark is not None or links is not None or self.shown is not _NOTHING_SHOWN:
             self._show(mark, links)
         if context.listed_neighbors is not None:
             if len(context.listed_neighbors) != context.connections.neighbor_count:
@@ -178,7 +179,8 @@ class LiveNode:
 
     def restore(self, stored: bytes) -> None:
         context = self.context
-        lasting, self.event_count, self.shown = self._load_fields(stored)
+        lasting, self.event_count, shown = self._load_fields(stored)
+        self.shown = _NOTHING_SHOWN if shown == _NOTHING_SHOWN else shown
         for name, value in zip(_LASTING, lasting):
             setattr(context, name, value)
         if context.is_legacy:
@@ -192,8 +194,11 @@ class LiveNode:
         if self.context.is_legacy:
             with self._naming_failures():
                 self._load_fields(self.storage.dump((fields_of(self.node),), self.node))
-        else:
-            self.sets.rebuild(fields)
+            return
+        # A variable with a field's value would count as another reference to a set.
+        for name in fields:
+            if type(fields[name]) not in ATOMS:
+                return self.sets.rebuild(fields)
 
     def _next_node(self) -> Node:
         """Returns the object that gets the fields of a checkpoint."""
@@ -207,7 +212,8 @@ class LiveNode:
         for name in slot_names(node.__class__):
             if name in fields:
                 setattr(node, name, fields.pop(name))
-        node.__dict__ = fields
+        # Python finds an attribute much faster if its name is interned.
+        node.__dict__ = {_interned(name): value for name, value in fields.items()}
         self.node = node
         return rest
 
@@ -221,6 +227,10 @@ class LiveNode:
                 self.storage.check(value, f"self.{name}", self.node)
             self.storage.check(self.context.arguments, "a timer's argument", self.node)
             raise
+
+
+def _interned(name: Any) -> Any:
+    return sys.intern(name) if type(name) is str else name
 
 
 def _copied(value: Any, originals: list[Any]) -> Any:

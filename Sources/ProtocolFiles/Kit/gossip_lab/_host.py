@@ -134,6 +134,8 @@ class Host:
             self.effects.append((context.sends, context.timers, context.records, rest))
             if is_sequence and context.timers:
                 limit = min(limit, event[1] + min(context.timers)[0])
+            # Freeing them with the reply is faster, since they are still in the processor's cache.
+            del context.sends, context.timers, context.records
             if self.is_hurried or (is_sequence and rest and live.shown[1] != shown[1]):
                 return
 

@@ -23,7 +23,7 @@ _MAX_BYTES = 1_000_000
 _MAX_DEPTH = 50
 # This is twice as fast as the constructor of a named tuple.
 _new_tuple = tuple.__new__
-_CACHE_BYTES = 4_000_000
+_GENERATION_BYTES = 2_000_000
 _DISPLAYS: dict[type, Any] = {ast.List: list, ast.Tuple: tuple, ast.Set: set}
 _NAMES: dict[str, Any] = dict(inf=float("inf"), nan=float("nan"), set=set, frozenset=frozenset)
 
@@ -64,7 +64,7 @@ def received(
     """Returns a message with its own copy of the data in `text`."""
     if not text:
         return _new_tuple(Message, (sender, values, about, numbers))
-    data = marshal.loads(_cache.get(text) or _cache.add(text, _parse(text)))
+    data = marshal.loads(_cache.newer.get(text) or _cache.find(text))
     message = _new_tuple(Message, (sender, values, about, data.pop("numbers", numbers)))
     message.__dict__ = data
     return message
@@ -80,7 +80,7 @@ def encode(data: dict[str, Any]) -> str:
     text = ascii(plain)
     if len(text) > _MAX_BYTES:
         raise ProtocolError(f"send(): the data has more than {_MAX_BYTES:,} bytes: split it")
-    if text not in _cache:
+    if text not in _cache.newer:
         try:
             _cache.add(text, plain)
         except ValueError:
@@ -94,19 +94,26 @@ def unboxed(value: Any) -> Any:
     return value.item() if getattr(value, "shape", None) == () else value
 
 
-class _Cache(dict[str, bytes]):
-    """The marshalled data of recent texts, since parsing is slow."""
+class _Cache:
+    """The marshalled data of recent texts in two generations, since parsing is slow."""
 
-    size = 0
+    def __init__(self) -> None:
+        self.newer: dict[str, bytes] = {}
+        self.older: dict[str, bytes] = {}
+        self.size = 0
+
+    def find(self, text: str) -> bytes:
+        return self.older.get(text) or self.add(text, _parse(text))
 
     def add(self, text: str, data: dict[str, Any]) -> bytes:
         # Version 2 shares no objects, so that a hit and a miss give exactly the same copy.
         marshalled = marshal.dumps(data, 2)
         self.size += 200 + len(text) + len(marshalled)
-        if self.size > _CACHE_BYTES:
-            self.clear()
+        if self.size > _GENERATION_BYTES:
+            self.older = self.newer
+            self.newer = {}
             self.size = 0
-        self[text] = marshalled
+        self.newer[text] = marshalled
         return marshalled
 
 

@@ -40,11 +40,6 @@ class SetRebuilder:
     def rebuild(self, fields: dict[str, Any]) -> None:
         if len(fields) == len(self._skipped):
             return
-        for value in fields.values():
-            if type(value) not in ATOMS:
-                break
-        else:
-            return
         places: _Places = {}
         for name, value in fields.items():
             if type(value) not in ATOMS and name not in self._skipped:
