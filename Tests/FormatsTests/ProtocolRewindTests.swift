@@ -43,7 +43,8 @@ import Testing
                     self.send(peer, "push", values=[value])
         """
 
-    @Test(arguments: 1...3) func randomRewindsAndBranchesEqualTheStraightRun(seed: Int) throws {
+    /// Returns the scenario with a file of its own, whose runner knows no results of other runs.
+    private func scenario(seed: Int) throws -> Scenario {
         let file = FileManager.default.temporaryDirectory.appending(path: "churn-\(UUID()).py")
         try Self.code.write(to: file, atomically: true, encoding: .utf8)
         defer { try? FileManager.default.removeItem(at: file) }
@@ -51,7 +52,33 @@ import Testing
             "--protocol", file.path, "--node-count", "4", "--rate", "10", "--seed", "\(seed)",
             "--fault", "kill n1 at 0.5s for 0.3s",
         ]
-        let scenario = try ScenarioOptions.parse(reading: options, isTyped: true).scenario()
+        return try ScenarioOptions.parse(reading: options, isTyped: true).scenario()
+    }
+
+    @Test(arguments: [150, 700, 1_300]) func aBranchEqualsARunThatWasNeverRewound(start: Int64)
+        throws
+    {
+        let fork = Instant.zero + .milliseconds(start + 60)
+        let end = Instant.zero + .seconds(2)
+        var rewound = RunHistory(try scenario(seed: 1))
+        rewound.advance(to: end)
+        rewound.seek(to: .zero + .milliseconds(start))
+        // This restores one node, which then lags behind the known results.
+        #expect(rewound.run.report(of: NodeID(2))?.fields.isEmpty == false)
+
+        let digests = try [rewound, RunHistory(scenario(seed: 1))].map { history in
+            var history = history
+            history.advance(to: fork)
+            history.apply(LiveCommand.broadcast(at: NodeID(0)))
+            history.advance(to: end)
+            try #require(history.run.failure == nil)
+            return history.run.digest
+        }
+        #expect(digests[0] == digests[1])
+    }
+
+    @Test(arguments: 1...3) func randomRewindsAndBranchesEqualTheStraightRun(seed: Int) throws {
+        let scenario = try scenario(seed: seed)
         let instant = { (step: Int) in Instant.zero + .milliseconds(Int64(70 * step)) }
         var straight = WatchedRun(scenario)
         let copies = (0...30).map { step in

@@ -4,6 +4,7 @@ import contextlib
 import os
 import shutil
 import subprocess
+import sys
 
 import pytest
 
@@ -52,3 +53,9 @@ def small_disk(folder):
         pytest.skip("this machine lets nobody mount a disk")
     yield disk
     subprocess.run(["umount", disk], check=True)
+
+
+@pytest.fixture
+def python_with_numpy(monkeypatch):
+    """Lets protocol files run in the Python of the tests, which has numpy."""
+    monkeypatch.setenv("VIRTUAL_ENV", sys.prefix)

@@ -218,3 +218,25 @@ Driver(Fanout).node.send("push", 1)
         [sys.executable, "-m", "mypy", "--check-untyped-defs", "--no-error-summary", "fanout.py"],
         capture_output=True, text=True, timeout=PATIENCE)
     assert {line.split(":")[1] for line in ended.stdout.splitlines()} == {"12"}, ended
+
+
+@dataclasses.dataclass
+class Budget:
+    left: int = 1
+
+
+class Twice(Node):
+    def on_start(self):
+        budget = Budget()
+        for peer in 1, 2:
+            self.after(1, "spend", peer, budget)
+
+    def on_spend(self, peer, budget):
+        if budget.left:
+            budget.left -= 1
+            self.send(peer, "push", values=[])
+
+
+def test_timers_share_an_object_except_with_legacy_copying():
+    assert [sent.peer for sent in Driver(Twice).advance(1)] == [1]
+    assert [sent.peer for sent in Driver(Twice, legacy_copying=True).advance(1)] == [1, 2]

@@ -230,3 +230,29 @@ def test_keys_answer_and_q_ends_python_while_a_handler_never_returns(played):
         lambda: subprocess.run(status, capture_output=True, check=False).stdout.strip()[:1] in b"Z",
         "the end of Python",
     )
+
+
+def test_the_recorded_curves_are_exported_beside_the_statistics(played):
+    save(flood('self.record("at", self.id)'))
+    session = played("end@1")
+    session.press("e")
+    session.wait_for("gossip-1-curves.csv")
+    rows = pathlib.Path("gossip-1-curves.csv").read_text().splitlines()
+    assert rows[0] == "seconds,metric,value"
+    assert {"0,at.count,1", "1,at.count,5", "1,at.variance,2"} <= set(rows)
+
+
+def test_a_warning_is_shown_without_the_log(dashboard):
+    save(flood("self.random.seed(7)"))
+    dashboard(*LINE).wait_for("seed() lasts only")
+
+
+def test_a_slow_key_shows_progress_and_q_keeps_the_commands(played):
+    save(flood("import itertools; value and sum(itertools.repeat(0))"))
+    session = played("kill n4@0.5 end@1")
+    session.press(":broadcast n0\r}")
+    session.wait_for("still computing")
+    first = session.text
+    session.wait_until(lambda: session.text != first, "the progress")
+    session.assert_quits()
+    assert "kill n4@0.5" in session.text.replace("\n", "")

@@ -193,7 +193,7 @@ import Testing
             propagation.duplicates-per-node,value-interval,warm-up,d,d-low,d-high,d-out,\
             heartbeat-interval,prune-backoff,d-lazy,gossip-factor,mcache-len,mcache-gossip,\
             idontwant,idontwant-threshold,validation,flood-publish,flood-publish-limit,\
-            silent-nodes,retry-interval,batch-clock,legacy-restarts
+            silent-nodes,retry-interval,batch-clock,legacy-restarts,legacy-copying
             """
         #expect(RunRow.header() == header)
     }

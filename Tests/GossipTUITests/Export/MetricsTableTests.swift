@@ -82,7 +82,7 @@ struct MetricsTableTests {
             propagation.duplicates-per-node,value-interval,warm-up,d,d-low,d-high,d-out,\
             heartbeat-interval,prune-backoff,d-lazy,gossip-factor,mcache-len,mcache-gossip,\
             idontwant,idontwant-threshold,validation,flood-publish,flood-publish-limit,\
-            silent-nodes,retry-interval,batch-clock,legacy-restarts
+            silent-nodes,retry-interval,batch-clock,legacy-restarts,legacy-copying
             """
         #expect(header == expected)
         let options = Scenario().options.map(\.name)
