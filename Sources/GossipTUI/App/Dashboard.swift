@@ -14,8 +14,6 @@ struct Dashboard: ~Copyable {
     private static let pollInterval = Duration.milliseconds(15)
     /// The delay before the screen reports that the model is busy, and between updates of that.
     private static let progressInterval = Duration.milliseconds(500)
-    /// The time for reading the response to a key that is pressed meanwhile.
-    private static let readingTime = Duration.seconds(2)
 
     private let clock = ContinuousClock()
     private let terminal: Terminal
@@ -62,17 +60,16 @@ struct Dashboard: ~Copyable {
             input = DashboardInput()
             let begin = clock.now
             var remarkTime = begin + Self.progressInterval
+            var response: String?
             var report = model.report(waitingAtMost: waitLimit)
             while report == nil {
                 let notice = state.notice
                 if ClusterLayout.$avoidsWaiting.withValue(true, operation: { applyPendingKeys() }) {
                     return nil
                 }
-                if state.notice != notice, state.notice != nil {
-                    remarkTime = clock.now + Self.readingTime
-                }
+                if state.notice != notice { response = state.notice }
                 if clock.now > remarkTime {
-                    noteProgress(after: clock.now - begin)
+                    noteProgress(after: clock.now - begin, keeping: response)
                     remarkTime += Self.progressInterval
                 }
                 if !isShown { ClusterLayout.$avoidsWaiting.withValue(true) { show() } }
@@ -99,9 +96,11 @@ struct Dashboard: ~Copyable {
         }
     }
 
-    private mutating func noteProgress(after time: Duration) {
+    /// Shows how long the model has been busy, beside the `response` to the latest key.
+    private mutating func noteProgress(after time: Duration, keeping response: String?) {
         let progress = "still computing, \((time / .seconds(1)).fixed(1)) s"
-        state.notice = [progress, UnoptimizedBuild.advice].compactMap(\.self).joined(
+        let parts = [progress, response ?? UnoptimizedBuild.advice]
+        state.notice = parts.compactMap(\.self).joined(
             separator: "; ")
         isShown = false
     }
