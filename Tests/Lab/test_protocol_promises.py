@@ -65,8 +65,19 @@ def test_the_option_gives_a_line_without_clients_its_first_value():
     assert report(*line, "--legacy-copying")["digest"] == "791c86cdf82f48fc"
 
 
-def test_the_option_needs_a_file():
-    refusal("run", "--legacy-copying", says=["add '--protocol FILE'"])
+@pytest.mark.parametrize("command", ["run", "race grid --runs 2", "sweep --runs 1 --list-jobs"])
+def test_a_printed_command_keeps_the_option(command):
+    words = [*command.split(), "backoff.py", *SHORT, "--legacy-copying"]
+    lines = run(*words, cwd=COPYING).stdout.splitlines()
+    assert "gossip-lab run" in lines[-1] and "--legacy-copying" in lines[-1]
+
+
+def test_a_report_that_gives_another_run_gets_a_notice():
+    stored = json.loads((SHARING / "backoff.json").read_text())
+    for digest, has_notice in (stored["digest"], False), ("0" * 16, True):
+        pathlib.Path("old.json").write_text(json.dumps(stored | {"digest": digest}))
+        ended = run("run", "--scenario", "old.json", SHARING / "backoff.py")
+        assert ("differs from the saved run" in ended.stderr) == has_notice
 
 
 def test_a_field_that_is_a_global_is_told_to_take_a_copy():

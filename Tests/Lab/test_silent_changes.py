@@ -52,6 +52,7 @@ def test_a_change_of_meaning_gets_one_warning(statement, part):
     "statement",
     [
         "self.send(0, 'x', counts=collections.defaultdict(int), keys={}.keys())",
+        "self.seed = np.random.seed",
         "self.first, self.second = np.zeros((2, 2))",
         "self.open = {}; self.after(1, 'x', copy.deepcopy(self.open))",
         "self.parts = [functools.partial(max, 1), io.StringIO(), itertools.count(3)]",
@@ -76,6 +77,17 @@ def on_stop(self): print(self.now, "stops")
 """)
     (line,) = printed(*IDLE, "--node-count", "1")
     assert expected in line
+
+
+def test_a_stop_timer_that_is_set_through_an_alias_fires_once():
+    body = "def on_start(self): later = self.after; later(1, S)\ndef on_stop(self): print(self.now)"
+    write(body, head="S = 'stop'")
+    assert printed(*PAIR)[1:] == ["1.0", "1.0"]
+
+
+def test_a_change_of_a_cached_array_gets_a_warning():
+    starting_with("zeros()[0] += 1", f"{HEAD}\n@functools.cache\ndef zeros(): return np.zeros(2)")
+    assert "a result of zeros() has changed" in printed(*PAIR)[0]
 
 
 def test_numbers_of_any_size_arrive_unchanged():
@@ -192,7 +204,7 @@ KILL = ["--rate", "0", "--fault", "kill n24@10"]
 def test_a_report_says_when_faults_ended(command):
     write(NUMBERS)
     text = " ".join(run(*command.split(), *KILL).stdout.split())
-    assert "faults ended at the time limit of 20 s" in text and "'--do end@30'" in text
+    assert "had ended by the time limit of 20 s" in text and "'--do end@30'" in text
 
 
 @pytest.mark.parametrize("ending", [["--do", "end@30"], ["--recovery", "0s"]])

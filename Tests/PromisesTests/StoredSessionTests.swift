@@ -39,7 +39,9 @@ import Testing
         #expect((session.remark == nil) == StoredFile.hasSameEvents)
         let run = ClusterRun(session)
         Self.check(run.session)
-        try SessionOptions.parse([]).check(session, against: run.session.digest)
+        #expect(
+            try SessionOptions.parse([]).substitute(for: session, endingWith: run.session.digest)
+                == nil)
         guard StoredFile.hasSameEvents else { return }
         #expect(run.session.entries == session.entries && run.session.end == session.end)
         let text = try StoredFile.text("0.4.0/session.json")
@@ -75,7 +77,7 @@ import Testing
             session.remark == "this run is from engine 1000; with engine "
                 + "\(EngineVersion.current.number), details may differ")
         // Even a run with another digest is no error.
-        try SessionOptions.parse([]).check(session, against: 0)
+        #expect(try SessionOptions.parse([]).substitute(for: session, endingWith: 0) == nil)
         let run = ClusterRun(session)
         Self.check(run.session)
         // Saved again, it is a session of this engine.

@@ -25,6 +25,8 @@ package struct Session: Hashable {
     private var protocolRemark: String?
     /// The version that has saved the session; nil unless that is another version.
     private var otherVersion: String?
+    /// The digest in the report of an ordinary run; nil for anything else.
+    private var reportedDigest: JSONValue?
 
     /// Creates a session from a run of `scenario` up to `end`.
     package init(
@@ -64,17 +66,28 @@ package struct Session: Hashable {
     /// The same commands at the same times, for a session of another version whose protocol file
     /// gives other events today; nil for any other session.
     var approximated: Session? {
-        guard let otherVersion, let file = scenario.protocolFile else { return nil }
+        guard let versionRemark else { return nil }
         var session = Session(
             scenario: scenario,
             entries: entries.map {
                 RunHistory.Entry(moment: $0.moment.byTimeOnly, command: $0.liveCommand)
             },
             end: end?.byTimeOnly, engine: engine)
-        session.protocolRemark =
-            "this run differs from the saved run: version \(otherVersion), or its Python, "
-            + "may have run \(file.name) differently"
+        session.protocolRemark = versionRemark
         return session
+    }
+
+    /// Returns a warning if the session is a report of another version, whose protocol file does
+    /// not lead to `digest` there; otherwise nil.
+    package func remark(onDigest digest: UInt64) -> String? {
+        guard let reportedDigest, reportedDigest != .string(digest.digestText) else { return nil }
+        return versionRemark
+    }
+
+    private var versionRemark: String? {
+        guard let otherVersion, let file = scenario.protocolFile else { return nil }
+        return "this run differs from the saved run: version \(otherVersion), or its Python, "
+            + "may have run \(file.name) differently"
     }
 
     var planned: PlannedRun { PlannedRun(scenario, commands: entries.map(\.liveCommand)) }
@@ -137,6 +150,7 @@ extension Session {
         self.engine = engine
         guard let commands = json.value(at: "commands") else {
             (entries, end, digest) = ([], nil, nil)
+            if !isChanged { reportedDigest = json.value(at: "digest") }
             return
         }
         guard case .array(let list) = commands else {

@@ -296,6 +296,7 @@ extension Scenario {
             standard.broadcastProtocol.adopt(rule ?? broadcastProtocol.rule)
             standard.recovery = recoveryForExchanges
             stated.formUnion(["dissemination", Setting.protocolFile.name, Setting.assignments.name])
+            standard.hasLegacyCopying = false
         }
         for setting in Setting.all {
             guard let leader = setting.leader, text(of: leader) != standard.text(of: leader) else {

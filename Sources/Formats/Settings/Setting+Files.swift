@@ -39,11 +39,7 @@ extension Setting {
         Copy the fields and timer arguments of a protocol file after each event, as version \
         0.8.0 did. (default: off)
         """, .flag, steps: [], neutral: false,
-        get: { $0.hasLegacyCopying ? true : nil }, set: { $0.hasLegacyCopying = $1 },
-        inactivity: { $0.protocolFile == nil ? noFile : nil })
-
-    private static let noFile = Inactivity(
-        reason: "no protocol file", advice: "is for a protocol file: add '--protocol FILE'.")
+        get: { $0.hasLegacyCopying ? true : nil }, set: { $0.hasLegacyCopying = $1 })
 }
 
 extension Scenario {

@@ -63,6 +63,9 @@ struct BenchCommand: ParsableCommand {
         completion: .file())
     var protocolFile: String?
 
+    @Flag(help: ArgumentHelp("Run that file as version 0.8.0 did.", visibility: .hidden))
+    var legacyCopying = false
+
     func validate() throws {
         if protocolFile != nil && (large || nodeCount != nil || topology != nil) {
             throw ValidationError("--protocol has its own clusters: leave the other options out")
@@ -77,7 +80,9 @@ struct BenchCommand: ParsableCommand {
 
     func run() throws {
         if let protocolFile {
-            let benchmark = try ProtocolBenchmark(.typed(protocolFile))
+            var file = try ProtocolFile.typed(protocolFile)
+            file.hasLegacyCopying = legacyCopying
+            let benchmark = try ProtocolBenchmark(file)
             return try format.write(benchmark.text, benchmark.json)
         }
         let report = measured()

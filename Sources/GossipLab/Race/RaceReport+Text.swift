@@ -19,7 +19,7 @@ extension RaceReport {
         }
         lines += Fact("verdict", verdictText).lines()
         lines += Self.challengeLines(ofPairs: [self])
-        lines += Fact(endOfFaultsIn: series)?.lines() ?? []
+        lines += Fact(endOfFaultsIn: series, isRace: true)?.lines() ?? []
         lines += Fact(limitOfModelIn: [a.scenario, b.scenario])?.lines() ?? []
         return (lines + lastLines(repeating: [a, b])).joined(separator: "\n")
     }
@@ -54,7 +54,7 @@ extension RaceReport {
             lines += Fact("verdict " + sides.joined(separator: ", "), pair.verdictText).lines()
         }
         lines += challengeLines(ofPairs: pairs)
-        lines += Fact(endOfFaultsIn: pairs.flatMap(\.series))?.lines() ?? []
+        lines += Fact(endOfFaultsIn: pairs.flatMap(\.series), isRace: true)?.lines() ?? []
         lines += Fact(limitOfModelIn: columns.map(\.0.scenario))?.lines() ?? []
         return (lines + first.lastLines(repeating: columns.map(\.0))).joined(separator: "\n")
     }

@@ -140,6 +140,9 @@ struct RunCommand: ParsableCommand {
                     line.update { "failure detection: \(progress.text)" }
                 } : nil
             line.clear()
+            if !report.isPartial, let remark = session?.remark(onDigest: report.digest) {
+                StandardError.writeLine("gossip-lab: \(remark)")
+            }
             try end(
                 report.text(
                     repeatedBy: scenario.command(beside: [], preset: preset), groups: groups,

@@ -65,9 +65,12 @@ extension SweepCommand {
         let file = try output.map { try SweepFile(path: $0, plan: plan, for: .appending) }
         let runs = (file?.plan ?? plan).runs
         if let output, let option = file?.plan.addedOption {
+            let mixture =
+                file?.plan.hasRunsWithoutOption == true
+                ? "; its runs from 0.9.0 lack that, and only 'report' keeps them apart" : ""
             StandardError.writeLine(
                 "gossip-lab: '\(output)' was begun with an earlier model, so the sweep "
-                    + "continues with '\(option)'")
+                    + "continues with '\(option)'" + mixture)
         }
         var sweep = Sweep(runs: runs, outcomes: file?.outcomes ?? [:], workerCount: parallel)
         Scenario.announceCost(

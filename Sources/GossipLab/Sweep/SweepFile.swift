@@ -83,6 +83,7 @@ final class SweepFile: Sendable {
     ) throws -> [Int: RunOutcome] {
         var combinations = plan.combinationIndices
         var hasProbes = false
+        var firstVersion: String?
         var hasOlderModel = false
         let seeds = Dictionary(uniqueKeysWithValues: zip(plan.seeds, 0...))
         var found: [Int: (outcome: RunOutcome, line: Int)] = [:]
@@ -96,7 +97,10 @@ final class SweepFile: Sendable {
                 combinations = older.combinationIndices
             }
             // Version 0.9.0 continued the sweeps of 0.8.0 without copying.
-            if run.origin.version == "0.9.0", combinations[scenario] == nil {
+            firstVersion = firstVersion ?? run.origin.version
+            if firstVersion == "0.8.0", run.origin.version == "0.9.0", combinations[scenario] == nil
+            {
+                plan.hasRunsWithoutOption = true
                 scenario.hasLegacyCopying = true
             }
             if combinations[scenario] == nil, !hasProbes, !hasOlderModel,
@@ -203,6 +207,7 @@ extension SweepPlan {
                 option.name == "seed"
                 ? seeds.contains(scenario.seed)
                 : known.contains { $0[index] == option.value }
+            if !isKnown, option.value == .absent { return "no --\(option.name)" }
             if !isKnown { return "--\(option.name) \(option.value.text)" }
         }
         guard let file = scenario.protocolFile,

@@ -17,6 +17,8 @@ struct SweepPlan {
     let seeds: [UInt64]
     /// The option that was added to reproduce an earlier engine; nil if there is none.
     private(set) var addedOption: String?
+    /// True if the file also has runs without that option.
+    var hasRunsWithoutOption = false
     private let arguments: [String]
     private let seedCount: Int?
     /// The text of `--do`; nil if there is none.

@@ -16,7 +16,7 @@ extension Fact {
     /// ended the faults; nil if they were not, or if there are none.
     init?(
         endOfFaultsIn scenario: Scenario, commands: [LiveCommand] = [],
-        metrics: ProtocolMetricValues?
+        metrics: ProtocolMetricValues?, isRace: Bool = false
     ) {
         guard scenario.protocolFile != nil, metrics?.entries.isEmpty == false,
             let limit = PlannedRun(scenario, commands: commands).forcedEndOfFaults
@@ -27,16 +27,22 @@ extension Fact {
             ? "nodes that were down until then do not count"
             : "the recorded numbers and marks were read at \(end) s"
         let option = "'--do end@\(end)'".unbroken
+        // A race takes no commands.
+        let action = isRace ? "use 'sweep' with" : "end the run with"
         self.init(
             "caution",
-            "all faults ended at the time limit of \(limit.inSeconds.plain) s, and \(reading): "
-                + "to keep the faults, end the run with \(option) in place of a time limit")
+            "all faults had ended by the time limit of \(limit.inSeconds.plain) s, and \(reading): "
+                + "to keep the faults, \(action) \(option) in place of a time limit")
     }
 
     /// Creates that caution for the first of `series` that needs it.
-    init?(endOfFaultsIn series: [(scenario: Scenario, outcomes: [RunOutcome])]) {
+    init?(
+        endOfFaultsIn series: [(scenario: Scenario, outcomes: [RunOutcome])], isRace: Bool = false
+    ) {
         let cautions = series.lazy.compactMap {
-            Fact(endOfFaultsIn: $0.scenario, metrics: $0.outcomes.first?.protocolMetrics)
+            Fact(
+                endOfFaultsIn: $0.scenario, metrics: $0.outcomes.first?.protocolMetrics,
+                isRace: isRace)
         }
         guard let caution = cautions.first else { return nil }
         self = caution

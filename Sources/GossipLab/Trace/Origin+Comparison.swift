@@ -23,18 +23,23 @@ extension Origin {
         return stored.updated(with: new, except: ignoredKeys.union(corrected))
     }
 
-    /// Returns the statistics of the recorded numbers that version 0.9.0 took from other nodes. It
+    /// Returns the recorded numbers and marks that version 0.9.0 took from other nodes. It
     /// sometimes skipped `on_stop`, and counted nodes that had restarted in the last instant.
     private static func recountedKeys(in stored: JSONValue, by new: JSONValue) -> [String] {
         guard case .string(let path)? = stored.value(at: "scenario", "protocol"),
             case .object(let metrics)? = stored.value(at: path.pathParts.name)
         else { return [] }
+        let hasNoRecovery = stored.value(at: "scenario", "recovery") == "0ms"
+        let marks = metrics.members.map(\.key).filter {
+            hasNoRecovery && ProtocolMetric.countsMarks($0)
+        }
         let recounted = metrics.members.filter {
             $0.key.hasSuffix(".count") && $0.value != new.value(at: path.pathParts.name, $0.key)
         }
-        return recounted.flatMap {
-            ProtocolMetric.statistics(of: String($0.key.prefix { $0 != "." })).map(\.name)
-        }
+        return marks
+            + recounted.flatMap {
+                ProtocolMetric.statistics(of: String($0.key.prefix { $0 != "." })).map(\.name)
+            }
     }
 
     /// Returns the members in which a report of version 0.7.0 describes the same run differently:
@@ -77,8 +82,8 @@ extension Origin {
         guard scenario.protocolFile != nil, difference == nil else { return difference }
         guard self == .current else {
             return (
-                "version \(version) may have run this protocol file differently, or the run depends "
-                    + "on the version of Python or cannot be repeated",
+                "version \(version) may have run this protocol file differently, or the run "
+                    + "depends on the version of Python or cannot be repeated",
                 "store the run again, or replay it with gossip-lab \(version) and its Python"
             )
         }

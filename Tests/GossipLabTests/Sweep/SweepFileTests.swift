@@ -166,9 +166,9 @@ import Testing
             + "\(report.digest.digestText),false,"
         #expect(RunRow.text(of: report).hasPrefix(start))
         let outcome = RunOutcome(report)
-        let metrics = cells.dropLast(59).suffix(RunFigure.all.count + 1).map { Double($0) }
+        let metrics = cells.dropLast(60).suffix(RunFigure.all.count + 1).map { Double($0) }
         #expect(metrics.dropLast() == RunFigure.all.map { outcome[$0] })
-        let deliveries = cells.dropLast(21).suffix(7).map { Double($0) }
+        let deliveries = cells.dropLast(22).suffix(7).map { Double($0) }
         #expect(deliveries == Metric.deliveryColumns.map { $0.value(in: report) })
         #expect(metrics.last == Double(EngineVersion.current.number))
         let header = """

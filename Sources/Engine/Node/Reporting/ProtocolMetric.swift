@@ -37,7 +37,8 @@ extension ProtocolMetric {
     }
 
     /// Returns true if the metric called `name` counts the nodes with a mark.
-    fileprivate static func countsMarks(_ name: String) -> Bool { name.dropLast() == markPrefix }
+    /// Returns true if the metric called `name` is the number of nodes with a mark.
+    package static func countsMarks(_ name: String) -> Bool { name.dropLast() == markPrefix }
 }
 
 /// The values of a protocol's own metrics at one instant.

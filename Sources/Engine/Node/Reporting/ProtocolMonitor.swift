@@ -23,6 +23,9 @@ protocol ProtocolMonitor: Sendable {
 
     /// Keeps the cluster's state for a chart.
     mutating func sample(_ cluster: MonitoredCluster)
+
+    /// Returns the metrics at each sample and at present; empty if no samples are kept.
+    func metricSamples(of cluster: MonitoredCluster) -> [MetricSample]
 }
 
 extension ProtocolMonitor {
@@ -37,6 +40,14 @@ extension ProtocolMonitor {
     var nextSample: Instant { .distantFuture }
 
     mutating func sample(_ cluster: MonitoredCluster) {}
+
+    func metricSamples(of cluster: MonitoredCluster) -> [MetricSample] { [] }
+}
+
+/// The metrics of a protocol at one time.
+struct MetricSample {
+    let instant: Instant
+    let metrics: ProtocolMetricValues
 }
 
 /// The reason why a run that waits for convergence has ended.

@@ -21,6 +21,12 @@ struct FileMonitor: ProtocolMonitor {
         nextSample = nextSample + interval
     }
 
+    func metricSamples(of cluster: MonitoredCluster) -> [MetricSample] {
+        if history.isEmpty { return [] }
+        let censuses = history.filter { $0.instant < cluster.now } + [NodeCensus(cluster)]
+        return censuses.map { MetricSample(instant: $0.instant, metrics: $0.metrics) }
+    }
+
     func report(on cluster: MonitoredCluster) -> ProtocolReport {
         let census = NodeCensus(cluster)
         var lines = census.summaries.flatMap { summary -> [ProtocolField] in

@@ -41,7 +41,7 @@ class Caches:
 
     def check(self) -> None:
         for name, result, text in self._watched.values():
-            if repr(result) != text:
+            if _text(result) != text:
                 warn(
                     f"a result of {name}() has changed, but its cache gives the same object to all "
                     "nodes: copy it before you change it"
@@ -49,8 +49,15 @@ class Caches:
         for function in self._functions:
             for result in _first_results(function):
                 is_new = id(result) not in self._watched and len(self._watched) < _MAX_WATCHED
-                if is_new and isinstance(result, _MUTABLE) and len(result) <= _MAX_LENGTH:
-                    self._watched[id(result)] = (function.__name__, result, repr(result))
+                if is_new and (first_text := _text(result)):
+                    self._watched[id(result)] = (function.__name__, result, first_text)
+
+
+def _text(result: Any) -> str:
+    """Returns a text that changes with a small mutable result; "" for any other result."""
+    if type(result).__name__ == "ndarray" and result.size <= _MAX_LENGTH:
+        return str(result.tobytes().hex())
+    return repr(result) if isinstance(result, _MUTABLE) and len(result) <= _MAX_LENGTH else ""
 
 
 def _first_results(function: Any) -> list[Any]:

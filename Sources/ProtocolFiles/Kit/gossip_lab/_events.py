@@ -168,7 +168,7 @@ class LiveNode:
 
         A restored set may have another order, so the straight run must use it, too.
         """
-        fields = fields_of(self.node)
+        fields = vars(self.node) if self.context.is_legacy else fields_of(self.node)
         lasting = [getattr(self.context, name) for name in _LASTING]
         with self._naming_failures():
             stored = self.storage.dump((fields, lasting, self.event_count, self.shown), self.node)
@@ -193,7 +193,7 @@ class LiveNode:
         """Does the part of a checkpoint that results depend on, after an event without one."""
         if self.context.is_legacy:
             with self._naming_failures():
-                self._load_fields(self.storage.dump((fields_of(self.node),), self.node))
+                self._load_fields(self.storage.dump((fields,), self.node))
             return
         # A variable with a field's value would count as another reference to a set.
         for name in fields:

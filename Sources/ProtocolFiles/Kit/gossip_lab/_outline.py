@@ -24,6 +24,7 @@ class Outline:
         self._calls = [tree for tree in trees if isinstance(tree, ast.Call)]
         self._assignments = [tree for tree in trees if isinstance(tree, ast.Assign)]
         self._names = set(map(_name, trees))
+        self._after_count = sum(getattr(tree, "attr", "") == "after" for tree in trees)
         #: True if the code names numpy's global generator.
         self.names_numpy_random = "numpy" in "".join(texts) and any(
             re.search(_NUMPY_RANDOM, text) for text in texts
@@ -49,7 +50,9 @@ class Outline:
         for call in self._calls_of(["after"]):
             named = [word.value for word in call.keywords if word.arg == "name"]
             arguments += named or call.args[:2][-1:]
-        return {_name(name) for name in arguments if not isinstance(name, ast.Constant)}
+        names = {_name(name) for name in arguments if not isinstance(name, ast.Constant)}
+        has_alias = self._after_count > len(arguments)
+        return names | {""} if has_alias else names
 
     def field_set_to(self, variable: str) -> str | None:
         """Returns the name of a field to which the code assigns `variable` itself."""

@@ -6,7 +6,7 @@ import contextlib
 import importlib
 import random
 from collections.abc import Callable
-from types import SimpleNamespace
+from types import FunctionType, MethodType, SimpleNamespace
 from typing import Any
 
 _MASK = (1 << 64) - 1
@@ -52,6 +52,16 @@ GENERATOR = SplitMix64()
 
 #: The functions of the module `random` during loading, where pickle finds them by name.
 REDIRECTED = SimpleNamespace()
+#: The generator of the module `random` itself, which libraries such as networkx use directly.
+LOADING_GENERATOR: random.Random = vars(random)["_inst"]
+
+
+def is_module_function(value: Any) -> bool:
+    """Returns true for `random.choice` and the like, but not for `self.random.choice`."""
+    name = value.__name__ if isinstance(value, (FunctionType, MethodType)) else ""
+    return name in vars(REDIRECTED) and any(
+        value is getattr(space, name) for space in (random, REDIRECTED)
+    )
 
 
 class GlobalGenerators:
@@ -60,8 +70,7 @@ class GlobalGenerators:
     def __init__(self, seed: int) -> None:
         """Prepares for loading a file."""
         self._seed = seed
-        # Libraries such as networkx use this instance directly.
-        self._generator: random.Random = vars(random)["_inst"]
+        self._generator = LOADING_GENERATOR
         self._generator.seed(seed)
         self._has_been_called = False
         self._numpy: Any = None
@@ -99,6 +108,9 @@ class GlobalGenerators:
             GENERATOR.given_seed = -1
             real_seed(seed)
 
+        # With these names, pickle finds the function.
+        noted_seed.__module__ = module.__name__
+        noted_seed.__qualname__ = "seed"
         module.seed = noted_seed
 
     def _redirect(self, name: str) -> None:

@@ -14,10 +14,13 @@ from collections.abc import Iterable, Iterator
 from types import CellType, CodeType, FunctionType, MethodType, ModuleType
 from typing import Any
 
-from ._errors import ProtocolError
+from ._context import Context
+from ._errors import ProtocolError, warn
 from ._node import Node
+from ._random import LOADING_GENERATOR, is_module_function
 
 _IMMUTABLE = (object, str, bytes, float, tuple, FunctionType, ModuleType)
+_COPIED_CONTEXT = ("connections", "held", "value_limit", "now", "is_legacy")
 _FILE_MODULES = ("_io", "_csv")
 # The objects to which the pickle that `LegacyStorage` is loading may refer.
 _REFERENCES: list[Any] = []
@@ -77,7 +80,7 @@ class Storage:
 
 
 class LegacyStorage(Storage):
-    """Copies the constants that are data, too, as version 0.8.0 did."""
+    """Copies the node and the constants that are data, too, as version 0.8.0 did."""
 
     def __init__(self, modules: Iterable[ModuleType]) -> None:
         super().__init__(modules)
@@ -88,7 +91,7 @@ class LegacyStorage(Storage):
                 self.indices.pop(id(constant), None)
 
     def load(self, stored: bytes, node: Node) -> Any:
-        _REFERENCES[:] = [*self.constants, node]
+        _REFERENCES[:] = self.constants
         return pickle.loads(stored)
 
 
@@ -148,6 +151,18 @@ class _CopyingPickler(_Pickler):
     """Runs after every event, so it avoids `persistent_id`, which is called even for numbers."""
 
     def reducer_override(self, value: Any) -> Any:
+        if isinstance(value, Node):
+            warn(
+                "with '--legacy-copying', a field or a timer that refers to the node holds a copy "
+                "of it, whose messages are lost and whose clock stands still"
+            )
+            return NotImplemented
+        if type(value) is Context:
+            place = (value.handlers, value.id, value.node_count)
+            return Context, place, {name: getattr(value, name) for name in _COPIED_CONTEXT}
+        if is_module_function(value):
+            # A copy of the function has its own copy of the generator.
+            return getattr, (LOADING_GENERATOR, value.__name__)
         index = self.indices.get(id(value))
         return super().reducer_override(value) if index is None else (_reference, (index,))
 
