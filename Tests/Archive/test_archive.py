@@ -121,7 +121,7 @@ def test_a_run_is_the_same_as_on_the_machine_that_built_it(inside):
 def test_everything_that_is_installed_can_be_removed(folder):
     # The script installs what another one packs, which is done already.
     os.mkdir("scripts")
-    for name in ("install", "prerequisites.sh"):
+    for name in ("install", "process.sh"):
         shutil.copy(ROOT / "scripts" / name, "scripts")
     package = pathlib.Path("scripts/package")
     package.write_text(f"#!/bin/sh\necho {ARCHIVE.resolve()}\n")
