@@ -64,4 +64,6 @@ jobs:
       - name: Print the first picture
         run: scripts/run --print 120x40 --at 3850ms
       - name: Build all products and tests, and run the short tier
+        env:
+          GOSSIP_REQUIRE_TOOLS: 1
         run: scripts/test
