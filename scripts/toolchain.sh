@@ -33,3 +33,15 @@ swift_resources() {
     swiftc -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)".*/\1/p' | grep . ||
         die "swiftc -print-target-info does not name the folder of the toolchain"
 }
+
+# restore_resolved_on_exit: undoes the script's changes to Package.resolved, also after a failure.
+# All builds share that file, whichever folder they have.
+restore_resolved_on_exit() {
+    if [[ -e $root/Package.resolved ]]; then
+        saved_resolved=$(mktemp)
+        cp "$root/Package.resolved" "$saved_resolved"
+        trap 'cp "$saved_resolved" "$root/Package.resolved" && rm "$saved_resolved"' EXIT
+    else
+        trap 'rm -f "$root/Package.resolved"' EXIT
+    fi
+}
