@@ -179,3 +179,10 @@ def test_a_swift_that_does_not_start_is_quoted(machine, script):
 def test_an_unusable_swift_is_explained(machine, cases, message):
     machine.add_swift(cases)
     assert message in machine.run("scripts/run", status=1)
+
+
+@pytest.mark.parametrize("arguments", [[], ["EngineTests"]])
+def test_the_linker_finds_the_library_that_debian_omits(machine, arguments):
+    machine.add_swift("""*--build-tests | *PackageTests)
+        grep -x '!<arch>' "$LIBRARY_PATH/lib_Testing_Foundation.a" ;;""")
+    assert "7 tests" in machine.run("scripts/test", *arguments)
