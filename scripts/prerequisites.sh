@@ -14,8 +14,8 @@ missing=''
 # The checks that do not run, a line each.
 left_out=''
 
-# need TOOL… [--optional TOOL…]: installs what it can. If a required tool is still missing, it names
-# all missing tools and ends the script. With GOSSIP_REQUIRE_TOOLS, no tool is optional.
+# need TOOL… [--optional TOOL…]: installs what it can. If a required tool is still missing, it
+# names all missing tools and ends the script. With GOSSIP_REQUIRE_TOOLS, no tool is optional.
 need() {
     local tool tools=" $* " required
     required=${tools%% --optional *}
@@ -128,7 +128,10 @@ describe_missing() {
 
     if [[ ! $manager && $(missing_packages dnf) ]]; then
         echo "to install, run the command for your system:"
-        for manager in apt-get dnf brew; do echo "  $(install_command "$manager")"; done
+        for manager in apt-get dnf brew; do
+            command=$(install_command "$manager")
+            [[ ! $command ]] || echo "  $command"
+        done
     else
         command=$(install_command "${manager:-dnf}")
         [[ ! $command ]] || echo "to install, run: $command"

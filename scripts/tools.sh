@@ -47,12 +47,16 @@ apt_package() {
     if [[ $1 == chromium ]] && grep -qs '^ID.*ubuntu' /etc/os-release; then
         # Ubuntu has Chromium only as a snap, which a container cannot run.
         if [[ -S /run/snapd.socket ]]; then echo chromium-browser; else echo -; fi
-    elif [[ $(dpkg-query --show --showformat '${Status}' "$1" 2>/dev/null) == *' installed' ]]; then
+    elif has apt-get && is_installed "$1"; then
         # Installing it again would not help. Debian 11, for example, has only Python 3.9.
         echo -
     else
         echo "$1"
     fi
+}
+
+is_installed() {
+    [[ $(dpkg-query --show --showformat '${Status}' "$1" 2>/dev/null) == *' installed' ]]
 }
 
 # has TOOL: true if the tool is there, or has no use on this system.

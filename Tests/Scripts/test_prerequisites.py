@@ -35,6 +35,7 @@ def test_all_checks_pass_with_all_tools(equipped):
 
 
 def test_swift_git_and_ncurses_suffice_for_the_swift_tests(machine):
+    machine.add("dpkg-query", "echo install ok installed")
     said = machine.run("scripts/test")
     assert left_out(said) == [
         "the Swift tests of protocol files, and the time limits", "linting of Python files",
