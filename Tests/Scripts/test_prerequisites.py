@@ -187,3 +187,12 @@ def test_the_linker_finds_the_library_that_debian_omits(machine, arguments):
     machine.add_swift("""*--build-tests | *PackageTests)
         grep -x '!<arch>' "$LIBRARY_PATH/lib_Testing_Foundation.a" ;;""")
     assert "7 tests" in machine.run("scripts/test", *arguments)
+
+
+@pytest.mark.parametrize("absent, is_static", [("-lother", True), ("-lstdc++", False)])
+def test_a_program_is_static_only_if_the_system_has_all_libraries(machine, absent, is_static):
+    os.makedirs("usr/lib/swift/linux")
+    (machine.folder / "usr/lib/swift/linux/static-executable-args.lnk").touch()
+    machine.add("clang", f'cat >/dev/null; case "$*" in *{absent}*) exit 1 ;; esac')
+    machine.run("scripts/build-node")
+    assert ("-static-executable" in machine.calls("swift build")[0]) == is_static
