@@ -91,7 +91,9 @@ has_python() {
 
 # The Python that makes virtual environments, preferably the system's. Sets venv_python.
 has_venv() {
-    local names=(python3 python3.{15,14,13,12,11,10})
+    local names
+    # Bash 3.2 expands these braces wrongly in an argument of `local`.
+    names=(python3 python3.{15,14,13,12,11,10})
     [[ :$PATH: != *:/usr/bin:* ]] || names=(/usr/bin/python3 "${names[@]}")
     for venv_python in "${names[@]}"; do
         "$venv_python" -c 'import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 10))' &&
