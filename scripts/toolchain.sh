@@ -34,17 +34,6 @@ swift_resources() {
         die "swiftc -print-target-info does not name the folder of the toolchain"
 }
 
-# supply_testing_library: lets tests link with Debian's Swift, which has the module
-# _Testing_Foundation without its library. Our tests call nothing in it, so an empty archive does.
-# The linker searches LIBRARY_PATH last, and so prefers the library of any other toolchain.
-supply_testing_library() {
-    local stubs=$root/.build/stubs
-    [[ $(uname) == Linux ]] || return 0
-    mkdir -p "$stubs"
-    echo '!<arch>' >"$stubs/lib_Testing_Foundation.a"
-    export LIBRARY_PATH=${LIBRARY_PATH:+$LIBRARY_PATH:}$stubs
-}
-
 # restore_resolved_on_exit: undoes the script's changes to Package.resolved, also after a failure.
 # All builds share that file, whichever folder they have.
 restore_resolved_on_exit() {

@@ -182,13 +182,6 @@ def test_an_unusable_swift_is_explained(machine, cases, message):
     assert message in machine.run("scripts/run", status=1)
 
 
-@pytest.mark.parametrize("arguments", [[], ["EngineTests"]])
-def test_the_linker_finds_the_library_that_debian_omits(machine, arguments):
-    machine.add_swift("""*--build-tests | *PackageTests)
-        grep -x '!<arch>' "$LIBRARY_PATH/lib_Testing_Foundation.a" ;;""")
-    assert "7 tests" in machine.run("scripts/test", *arguments)
-
-
 @pytest.mark.parametrize("absent, is_static", [("-lother", True), ("-lstdc++", False)])
 def test_a_program_is_static_only_if_the_system_has_all_libraries(machine, absent, is_static):
     os.makedirs("usr/lib/swift/linux")
