@@ -2,6 +2,7 @@ import ArgumentParser
 import Checkers
 import Engine
 import JSON
+import TestSupport
 import Testing
 import Workloads
 
@@ -42,6 +43,25 @@ import Workloads
             #expect(
                 record.judgement.cause?.finding
                     == "are too slow: the slowest value took 8 hops of 100 ms")
+        }
+    }
+
+    @Test(arguments: [(10, false), (60, true)])
+    func `Slow nodes that waited for a CPU are not blamed for batches`(percent: Int64, isBusy: Bool)
+        throws
+    {
+        var plan = try Self.plan(["--challenge", "3d", "--time-limit", "1", "--topology", "line"])
+        plan.scenario.seed = 5
+        let run = try ScriptedRun(plan) { node in
+            BroadcastNodes.flood(node)
+            // The wait while a program starts does not count.
+            node.cpuWait = .seconds(9)
+            node.after(.milliseconds(900)) { node.cpuWait = .milliseconds(9_000 + 10 * percent) }
+        }
+        for record in [run.record, try run.part(until: .distantFuture)] {
+            let cause = try #require(record.judgement.cause)
+            #expect(cause.finding.contains("waited 0.6 s in all for a CPU") == isBusy)
+            #expect(cause.advice.contains("batch") != isBusy)
         }
     }
 
@@ -87,35 +107,40 @@ import Workloads
             try ScriptedRun(#require(plan.partitioned), BroadcastNodes.flood).outcome.status == 1)
     }
 
-    /// Plays challenge 3d with a flood, on a machine that freezes four times after ten seconds.
-    private func frozenRun(over topology: String, isSecondAttempt: Bool = false) throws
+    /// Plays challenge 3d with a flood, on a machine that freezes four times at half time.
+    private func frozenRun(
+        over topology: String, seconds: Int64 = 20, isSecondAttempt: Bool = false
+    ) throws
         -> ScriptedRun
     {
-        var plan = try Self.plan(["--challenge", "3d", "--topology", topology])
+        var plan = try Self.plan([
+            "--challenge", "3d", "--topology", topology, "--time-limit", "\(seconds)",
+        ])
         plan.isUnattended = true
         plan.isSecondAttempt = isSecondAttempt
         var freezeCount = 0
         return try ScriptedRun(
             plan,
             intervene: { run, machine in
-                guard run.now > .zero + .seconds(10), freezeCount < 4 else { return }
+                guard run.now > .zero + .seconds(seconds / 2), freezeCount < 4 else { return }
                 machine.stand(still: .seconds(2))
                 freezeCount += 1
             }, BroadcastNodes.flood)
     }
 
-    @Test(arguments: [false, true])
+    @Test(arguments: LongTests.areWanted ? [false, true] : [false])
     func `A busy machine gets a second attempt, and no verdict`(isSecondAttempt: Bool) throws {
         let run = try frozenRun(over: "tree4", isSecondAttempt: isSecondAttempt)
         #expect((run.rerun == nil) == isSecondAttempt)
-        for record in [run.record, try run.part(until: .distantFuture)] {
+        let stored = LongTests.areWanted ? [try run.part(until: .distantFuture)] : []
+        for record in [run.record] + stored {
             #expect(record.judgement.gaps.map(\.isBusyMachine) == [true], run.comment)
             #expect(record.judgement.cause == nil)
         }
     }
 
     @Test func `A slow design fails on a busy machine too`() throws {
-        let run = try frozenRun(over: "line")
+        let run = try frozenRun(over: "line", seconds: LongTests.areWanted ? 20 : 4)
         #expect(run.outcome.status == 1 && run.rerun == nil)
         #expect(run.record.judgement.cause?.kind == .tooSlow)
     }

@@ -45,18 +45,7 @@ extension TestRecord {
     /// Returns a cause for each kind of limit among `excesses`, that of the latency first.
     func causes(of excesses: [ChallengeLimits.Excess]) -> [Mistake] {
         var causes: [Mistake] = []
-        let hop = plan.scenario.network.latency.mean
-        if excesses.contains(where: \.metric.isTime) {
-            let finding =
-                slowestPath.map { "the slowest value took \($0.text(withHopsOf: hop))" }
-                ?? "values take too many hops of \(hop.spaced), or wait too long for batches"
-            causes.append(
-                Mistake(
-                    .tooSlow, of: Mistake.allNodes, at: end, "are too slow: \(finding)",
-                    advice:
-                        "Over a star, where one node forwards everything, a value needs 2 hops. "
-                        + "A batch adds up to its interval to each hop."))
-        }
+        if excesses.contains(where: \.metric.isTime) { causes.append(causeOfLatency) }
         if excesses.contains(where: { !$0.metric.isTime }),
             let count = measurements.traffic.messagesPerBroadcast
         {
@@ -69,6 +58,33 @@ extension TestRecord {
                         + "Batches need fewer, because values share a message."))
         }
         return causes
+    }
+
+    /// True if a node waited for a CPU for a quarter of the time in which clients worked.
+    private var isStarved: Bool {
+        plan.scenario.workload.timeLimit.map { cpuWait.inSeconds > $0.inSeconds / 4 } ?? false
+    }
+
+    private var causeOfLatency: Mistake {
+        let hop = plan.scenario.network.latency.mean
+        let path = slowestPath.map {
+            "the slowest value took \($0.text(withHopsOf: hop, isStarved: isStarved))"
+        }
+        if isStarved {
+            let wait = "a node waited \(cpuWait.inSeconds.fixed(1)) s in all for a CPU"
+            return Mistake(
+                .tooSlow, of: Mistake.allNodes, at: end,
+                "are too slow: \([wait, path].compactMap(\.self).joined(separator: "; "))",
+                advice: "The machine is too busy, with other programs or with the nodes "
+                    + "themselves. Try again when it is idle, or on more cores. "
+                    + "Fewer hops help too: over a star, a value needs 2.")
+        }
+        let finding =
+            path ?? "values take too many hops of \(hop.spaced), or wait too long for batches"
+        return Mistake(
+            .tooSlow, of: Mistake.allNodes, at: end, "are too slow: \(finding)",
+            advice: "Over a star, where one node forwards everything, a value needs 2 hops. "
+                + "A batch adds up to its interval to each hop.")
     }
 }
 

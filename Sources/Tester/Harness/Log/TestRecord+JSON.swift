@@ -176,6 +176,7 @@ extension TestRecord {
         return [
             "total-us": JSONValue(lateness.total.microseconds),
             "peak-us": JSONValue(lateness.peak.microseconds),
+            "cpu-wait-us": JSONValue(cpuWait.microseconds),
         ]
     }
 
@@ -197,6 +198,7 @@ extension TestRecord {
             lateness = Lateness(
                 total: .microseconds(Int64(delays[0])), peak: .microseconds(Int64(delays[1])))
         }
+        cpuWait = .microseconds(Int64(line.value(at: "lateness", "cpu-wait-us")?.integer ?? 0))
         let path = ["hops", "wait-us"].compactMap { line.value(at: "slowest-path", $0)?.integer }
         if path.count == 2, path.allSatisfy((0..<1 << 40).contains) {
             slowestPath = DeliveryPath(hopCount: path[0], wait: .microseconds(Int64(path[1])))

@@ -35,6 +35,8 @@ package struct TestRecord: Sendable {
     package private(set) var outageCounts: [NodeChange: [NodeID: Int]] = [:]
     /// The path of the slowest delivery; nil unless the run is too slow and its messages show it.
     var slowestPath: DeliveryPath?
+    /// The longest total time that a node waited for a CPU; zero unless the run is too slow.
+    var cpuWait = TimeSpan.zero
     /// The delays of the machine; nil before the end, and if an old log does not have them.
     var lateness: Lateness?
     /// Entry i holds the nodes and services to which node i has sent a message.

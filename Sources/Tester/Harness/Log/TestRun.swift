@@ -205,6 +205,7 @@ package final class TestRun {
         }
         record.observations = nodes.observe(diagnosis, in: record)
         if record.judgement.cause?.kind == .tooSlow {
+            record.cpuWait = nodes.longestCPUWait
             record.slowestPath = diagnosis.valueFlow?.slowestPath
         }
         return news

@@ -86,10 +86,17 @@ final class LocalMachine: Machine {
         .microseconds(virtualClock?.takeLatenessInMicroseconds() ?? 0)
     }
 
+    private func threads(of nodeIndex: Int) -> [SystemProcess.ThreadSample] {
+        guard let process = processes[nodeIndex] else { return [] }
+        return SystemProcess(id: process.number).family.flatMap { $0.sampleThreads() }
+    }
+
+    func totalCPUWait(of nodeIndex: Int) -> TimeSpan {
+        threads(of: nodeIndex).map(\.cpuWait).max() ?? .zero
+    }
+
     func cpuWait(of nodeIndex: Int) -> TimeSpan {
-        guard let process = processes[nodeIndex] else { return .zero }
-        let threads = SystemProcess(id: process.number).family.flatMap { $0.sampleThreads() }
-        return threads.filter { thread in
+        threads(of: nodeIndex).filter { thread in
             thread.isRunnable
                 && thread.cpuWait.microseconds > 3 * thread.processorTime.microseconds
         }

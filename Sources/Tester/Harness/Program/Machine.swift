@@ -39,6 +39,9 @@ protocol Machine: AnyObject {
     /// as it has run.
     func cpuWait(of nodeIndex: Int) -> TimeSpan
 
+    /// Returns that time for any thread of a program, whatever it does now.
+    func totalCPUWait(of nodeIndex: Int) -> TimeSpan
+
     /// Collects stack dumps from running programs, appends them to their standard error, and kills
     /// the programs. Takes at most a second. Returns nothing on systems without `/proc`.
     func takeStacks(of nodeIndices: [Int]) -> [Int: StackDump]
@@ -83,6 +86,7 @@ extension Machine {
     func allowStalls(seed: UInt64) {}
     func setStalling(_ isOn: Bool) {}
     func takeLateness() -> TimeSpan { .zero }
+    func totalCPUWait(of nodeIndex: Int) -> TimeSpan { cpuWait(of: nodeIndex) }
 }
 
 /// A signal to a program.

@@ -92,6 +92,13 @@ extension ProcessRun {
 
     // MARK: Load
 
+    /// The longest time that a node has waited for a CPU since the clients began; zero if unknown.
+    var longestCPUWait: TimeSpan {
+        initialCPUWaits.enumerated().reduce(.zero) { longest, node in
+            max(longest, machine.totalCPUWait(of: node.offset) - node.element)
+        }
+    }
+
     /// Returns a line about machine load if the node is runnable and has waited long for a CPU; an
     /// empty string otherwise.
     func loadAdvice(for nodeIndex: Int) -> String {

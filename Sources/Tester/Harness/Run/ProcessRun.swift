@@ -98,6 +98,8 @@ package final class ProcessRun {
     /// The time on the machine's clock at the latest call of `noteDelay`.
     private var latestTurn: Instant
     private(set) var delays = DelayLog()
+    /// The time that each node waited for a CPU while it started; empty unless latencies count.
+    private(set) var initialCPUWaits: [TimeSpan] = []
     /// The time up to which all output of the nodes has been read.
     var readUntil = Instant.zero
     /// The deadline for replies to setup requests. Missing it aborts the run.
@@ -235,6 +237,9 @@ package final class ProcessRun {
         if let obstacle = plan.workload.obstacle(to: plan.setup) {
             state = .abandoned(obstacle)
             return
+        }
+        if ChallengeLimits.areMeant(for: plan.scenario) {
+            initialCPUWaits = plan.names.indices.map(machine.totalCPUWait)
         }
         start = Self.nextStart(after: machine.time)
         readUntil = .zero
