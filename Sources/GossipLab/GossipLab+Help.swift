@@ -47,7 +47,7 @@ extension RaceCommand: DocumentedCommand {
             [
                 "gossip-lab race grid heap",
                 "gossip-lab race flood plumtree push-pull --runs 5",
-                "gossip-lab race grid '--topology tree4 --batch-interval 50ms' --loss 1%",
+                "gossip-lab race grid 'tree4 --batch-interval 50ms' --loss 1%",
             ], options: ShortHelp.scenarioOptions + ["runs", "format"], takesScenario: true)
     }
 }
@@ -85,9 +85,10 @@ extension ExplainCommand: DocumentedCommand {
         ShortHelp(
             [
                 "gossip-lab explain 17 heap",
-                "gossip-lab explain 3 --loss 20%",
-                "gossip-lab explain 3 --trace store/latest",
-            ], options: ShortHelp.scenarioOptions + ["seed", "do", "trace"], takesScenario: true)
+                "gossip-lab explain --lost --loss 20%",
+                "gossip-lab explain --slowest store/latest",
+            ], options: ["lost", "slowest"] + ShortHelp.scenarioOptions + ["seed", "do", "trace"],
+            takesScenario: true)
     }
 }
 

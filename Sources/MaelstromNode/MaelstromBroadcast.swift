@@ -88,7 +88,7 @@ struct MaelstromBroadcast: DocumentedCommand {
                 "'--durable' is for simulated nodes: a real one needs a folder for its values, "
                     + "'--data-dir FOLDER'.")
         }
-        _ = try settings
+        _ = try scenario
     }
 
     func run() throws {
@@ -101,7 +101,11 @@ struct MaelstromBroadcast: DocumentedCommand {
                 "maelstrom-broadcast: '--\(setting.name)' has no effect here: Maelstrom plays the clients and the network"
             )
         }
-        try Self.serve(try settings, in: try folder)
+        let scenario = try scenario
+        for warning in options.given.ambiguities(in: [scenario]) {
+            StandardError.writeLine("maelstrom-broadcast: \(warning)")
+        }
+        try Self.serve(Self.settings(of: scenario, given: options.given.contains), in: try folder)
     }
 
     private var folder: DataFolder? {
@@ -123,11 +127,10 @@ struct MaelstromBroadcast: DocumentedCommand {
         }
     }
 
-    private var settings: NodeSettings {
+    private var scenario: Scenario {
         get throws {
             let base = hasProtocolOptions ? Scenario() : Self.standard
-            let scenario = try options.scenario(base: base, knowsNodeCount: false)
-            return Self.settings(of: scenario, given: options.given.contains)
+            return try options.scenario(base: base, knowsNodeCount: false)
         }
     }
 

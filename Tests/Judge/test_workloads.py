@@ -49,7 +49,7 @@ def test_a_lost_value_comes_with_the_command_that_explains_it():
     assert ended.returncode == 1
     assert ended.stdout.startswith("INVALID")
     words = ended.stdout.partition("gossip-lab explain ")[2].partition(" shows")[0].split()
-    assert "lacks it in the end" in run(LABORATORY, "explain", *words).stdout
+    assert "lacks value" in run(LABORATORY, "explain", *words).stdout
 
 
 def test_a_line_that_is_too_long_is_skipped_and_named():

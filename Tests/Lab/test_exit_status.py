@@ -47,8 +47,8 @@ def test_wrong_words_end_with_status_2_and_no_report(words, says):
 
 def test_a_race_ends_well_be_its_runs_valid_or_not():
     race = ["race", "grid", "heap", *SHORT, "--seeds", "2"]
-    assert "both lose values" not in output(*race)
-    assert "both lose values" in output(*race, "--loss", "1")
+    assert "both leave values missing" not in output(*race)
+    assert "both leave values missing" in output(*race, "--loss", "1")
 
 
 def test_an_explanation_ends_well_be_the_value_lost_or_not():

@@ -49,7 +49,7 @@ def test_a_report_begins_with_its_verdict_and_can_be_repeated(line):
     lines = run("run", *line.split()).stdout.splitlines()
     (repeat,) = (line for line in lines if line.startswith("repeat"))
     assert lines[0].split()[0] in ("valid", "INVALID")
-    assert all(len(line) <= 80 for line in lines if line != repeat)
+    assert all(len(line) <= 80 for line in lines if not line.startswith(("repeat", "explain")))
     again = run(*shlex.split(repeat)[2:])
     assert again.stderr == "" and set(lines) - {repeat} <= set(again.stdout.splitlines())
 
@@ -88,7 +88,7 @@ def test_the_hint_for_an_option_works(line):
 
 
 @pytest.mark.parametrize("line, part", [
-    ("compare grid heap", "gossip-lab race grid heap"), ("presets", "blog-heap"),
+    ("compare grid heap", "gossip-lab race grid heap"),
     ("heap", "gossip-lab run heap"), ("run grid heap", "race grid heap"), ("run hepa", "'heap'"),
     ("run --fanout 3", "--protocol push-pull"), ("replay .", "gossip-tui --replay"),
     ("judge --challenge 3b --bin node", "'gossip-lab test'"),

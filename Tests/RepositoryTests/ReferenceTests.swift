@@ -89,7 +89,41 @@ import Testing
             return rows.isEmpty
                 ? [] : ["## \(group.rawValue)", Self.table(["key", "action", "meaning"], rows)]
         }
-        try Self.check("keys", parts)
+        try Self.check("keys", parts + ["## Commands", Self.commandIntroduction, commandTable()])
+    }
+
+    private static let commandIntroduction =
+        "Type these after `:`. [Cluster commands](cluster-commands.md) and settings work there too."
+
+    private static let commandMeanings = [
+        "save": "save the topology", "play": "resume the clock",
+        "again": "run again with the same seed", "shortest": "shrink to a minimal run",
+        "step": "step forward", "back": "step back", "seek": "go to a time",
+        "value": "follow a value",
+        "messages": "list the messages of the value, all, those in flight, or those of some nodes",
+        "message": "select a message", "log": "filter the log by kind of event, or by nodes",
+        "view": "open a view",
+        "tab": "show a pane", "uplink": "show the queue of the selected node",
+        "zoom": "show the main pane on the whole screen",
+        "histogram": "choose the measure of the histogram", "speed": "set the playback speed",
+        "theme": "choose the colours; also `:colours`",
+        "glyphs": "choose the symbols; also `:symbols`",
+        "race": "race the cluster against a topology, a protocol, a preset or a file",
+        "select": "select a node", "lesson": "open a course or a lesson file, at any chapter",
+        "export": "write files", "share": "give the command that repeats the session",
+        "help": "open the help", "quit": "quit",
+    ]
+
+    private func commandTable() throws -> String {
+        let rows = try TypedCommand.commands.map { command in
+            let hasFewChoices = (command.example == nil ? 1...16 : 3...16).contains(
+                command.choices.count)
+            let arguments =
+                hasFewChoices ? command.choices.joined(separator: ", ") : command.example
+            let meaning = try #require(Self.commandMeanings[command.name])
+            return ["`:\(command.name)`", meaning, arguments ?? ""]
+        }
+        return Self.table(["command", "meaning", "arguments"], rows)
     }
 
     /// Neighbours with the same definition share a row.

@@ -12,6 +12,45 @@ package struct FaultLog: Sendable {
         }
     }
 
+    /// The part of the cluster from which a cut must separate a node to be named after it.
+    package enum Isolation: Sendable {
+        case fromHalf
+        case fromAll
+    }
+
+    /// A set of blocked links with its time.
+    package struct Cut: Sendable {
+        package let links: BlockedLinks
+        package fileprivate(set) var period: Period
+        /// The number of destinations for each of the links' source sets.
+        private var destinationCounts: [Int]
+
+        fileprivate init(_ links: BlockedLinks, from start: Instant) {
+            self.links = links
+            period = Period(obstacle: .cut, start: start)
+            destinationCounts = Array(repeating: 0, count: links.sourceSets.count)
+            for index in links.sourceSetIndex where index >= 0 {
+                destinationCounts[Int(index)] += 1
+            }
+        }
+
+        /// Returns the end of a blocked link that is cut off from more nodes; nil if neither is
+        /// isolated that far. Between two halves, it is the destination.
+        fileprivate func cutOffEnd(
+            from source: NodeID, to destination: NodeID, _ isolation: Isolation
+        ) -> NodeID? {
+            let inward = links.sourceSets[Int(links.sourceSetIndex[destination.index])].count
+            let outward = zip(links.sourceSets, destinationCounts).reduce(0) { sum, pair in
+                sum + (pair.0.contains(source) ? pair.1 : 0)
+            }
+            let nodeCount = links.sourceSetIndex.count
+            let required = isolation == .fromAll ? nodeCount - 1 : (nodeCount + 1) / 2
+            guard max(inward, outward) >= required else { return nil }
+            return outward > inward + 1 || (isolation == .fromAll && inward < required)
+                ? source : destination
+        }
+    }
+
     /// The receivers of the dropped messages with one value, for one reason.
     private struct Drops: Sendable {
         let reason: DropReason
@@ -22,7 +61,7 @@ package struct FaultLog: Sendable {
     private static let maxCutCount = 64
 
     /// The latest sets of blocked links, oldest first.
-    package private(set) var cuts: [(links: BlockedLinks, period: Period)] = []
+    package private(set) var cuts: [Cut] = []
     /// Entry i holds the crashes and pauses of node i, oldest first; later nodes had none.
     private var outages: [[Period]] = []
     private var drops = ValueTable<[Drops]>()
@@ -31,7 +70,7 @@ package struct FaultLog: Sendable {
         switch event {
         case .cut(let links):
             if cuts.last?.period.end == .distantFuture { cuts[cuts.count - 1].period.end = instant }
-            if !links.isEmpty { cuts.append((links, Period(obstacle: .cut, start: instant))) }
+            if !links.isEmpty { cuts.append(Cut(links, from: instant)) }
             if cuts.count > Self.maxCutCount { cuts.removeFirst() }
         case .nodes(let nodes, let change):
             for node in nodes { record(change, of: node.index, at: instant) }
@@ -85,6 +124,24 @@ package struct FaultLog: Sendable {
         } ?? false
     }
 
+    /// Returns the times for which a link was cut without a break, oldest first. The node is the
+    /// end that was isolated throughout; nil if there is none.
+    package func cuts(from source: NodeID, to destination: NodeID, isolation: Isolation)
+        -> [(node: NodeID?, period: Period)]
+    {
+        var found: [(node: NodeID?, period: Period)] = []
+        for cut in cuts where cut.links.contains(from: source, to: destination) {
+            let node = cut.cutOffEnd(from: source, to: destination, isolation)
+            if let last = found.last, last.period.end == cut.period.start {
+                if last.node != node { found[found.count - 1].node = nil }
+                found[found.count - 1].period.end = cut.period.end
+            } else {
+                found.append((node, cut.period))
+            }
+        }
+        return found
+    }
+
     /// The crashes of all nodes.
     var crashes: [Period] { outages.joined().filter { $0.obstacle == .crash } }
 
@@ -108,17 +165,12 @@ package struct FaultLog: Sendable {
 
     /// Returns the fault that covers most of the `times` for which `source` had a value that
     /// `destination` lacked, with the node that it struck; nil unless it covers a quarter of them.
+    /// The node is nil for a cut that falls short of the `isolation`.
     package func obstacle(
-        from source: NodeID, to destination: NodeID, during times: ClosedRange<Instant>
-    ) -> (node: NodeID, period: Period)? {
-        var found: [(node: NodeID, period: Period)] = []
-        for cut in cuts where cut.links.contains(from: source, to: destination) {
-            if let last = found.last, last.period.end == cut.period.start {
-                found[found.count - 1].period.end = cut.period.end
-            } else {
-                found.append((destination, cut.period))
-            }
-        }
+        from source: NodeID, to destination: NodeID, during times: ClosedRange<Instant>,
+        isolation: Isolation = .fromHalf
+    ) -> (node: NodeID?, period: Period)? {
+        var found = cuts(from: source, to: destination, isolation: isolation)
         for node in [destination, source] { found += outages(of: node).map { (node, $0) } }
         let longest = found.max { $0.period.overlap(with: times) < $1.period.overlap(with: times) }
         return longest.flatMap {

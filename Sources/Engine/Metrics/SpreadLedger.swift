@@ -175,6 +175,16 @@ extension SpreadLedger {
     /// The latencies of all values that every live node has held at some time, ascending.
     public var latencies: [TimeSpan] { entries.indices.compactMap { entries[$0].latency }.sorted() }
 
+    /// The first of the values with the highest latency; nil if none has reached all live nodes.
+    package var slowestValue: ValueID? {
+        entries.indices.lazy.filter { entries[$0].latency != nil }
+            .max { entries[$0].latency ?? .zero < entries[$1].latency ?? .zero }
+            .map { ValueID($0) }
+    }
+
+    /// The first value that a live node lacks; nil if there is none.
+    package var firstMissingValue: ValueID? { values(heldByFewerThan: max(1, liveCount)).first }
+
     /// Returns the times until all live nodes, or only 99 % of them, held each accepted value for
     /// the first time, ascending. `never` stands for values that never got that far.
     func waits(forNearlyAll isNearly: Bool, never: TimeSpan) -> [TimeSpan] {

@@ -36,6 +36,9 @@ public struct ValueJourney: Sendable {
     /// The state at the end; unknown unless the run was simulated for the journey.
     package var state = ValueState.unknown
 
+    /// The scenario with its changes up to the broadcast; nil before, and if it is not known.
+    package private(set) var scenarioAtBroadcast: Scenario?
+
     /// Maelstrom's checker, which sees only this value.
     private var checker: SetFullChecker
     private var nodes: [NodeRecord]
@@ -256,6 +259,7 @@ public struct ValueJourney: Sendable {
             valueCount += 1
             guard broadcast == value else { return checker.skip() }
             checker.invoke(Self.alone(operation), at: now)
+            scenarioAtBroadcast = scenario
             self.broadcast = Broadcast(node: operation.node, invokedAt: now)
         case .call:
             checker.skip()

@@ -35,6 +35,11 @@ public struct RunReport: Sendable {
     package let deliveredShare: Double?
     /// The values that a live node lacks, by their states; empty for real nodes.
     package private(set) var missingValues: [ValueStates.Group] = []
+    /// A missing value that is worth explaining: a lost one, or else one that is no longer under
+    /// way. Nil if no value is missing.
+    package private(set) var missingExample: ValueID?
+    /// The value with the highest latency; nil if none has reached all nodes.
+    package let slowestValue: ValueID?
     /// The number of values that a live node lacks.
     let missingCount: Int
     /// The cost of the values that have spread; nil unless the run is watched.
@@ -89,6 +94,7 @@ public struct RunReport: Sendable {
         deliveries = measurements.periods.deliveries
         self.workload = workload ?? measurements.workload
         missingCount = ledger.incompleteCount(among: 0..<Int.max)
+        slowestValue = ledger.slowestValue
         let latencies = ledger.latencies
         let judgedCount = scenario.judgesLiveNodes ? max(1, ledger.liveCount) : ledger.nodeCount
         propagation = Propagation(
@@ -123,6 +129,8 @@ public struct RunReport: Sendable {
     func addingConvergence(of cluster: SimulatedCluster, _ states: ValueStates) -> RunReport {
         var report = self
         report.missingValues = states.groups
+        let entry = states.incomplete.first(where: \.state.isStranded) ?? states.incomplete.first
+        report.missingExample = (isPartial ? nil : workload.lost.first) ?? entry?.value
         let simulation = cluster.simulation
         if let monitor = simulation.convergence.monitor {
             var monitored = simulation.monitored(cluster.nodes)

@@ -72,6 +72,8 @@ public struct SweepReport: Sendable {
     package var chosenAxes: Axes?
     /// The challenge that the user has named; nil for none.
     package var chosenChallenge: BroadcastChallenge?
+    /// The presets that were named for the combinations, by their scenarios with seed 0.
+    package var chosenPresets: [Scenario: String] = [:]
 
     /// Creates the report on `combinations`.
     public init(_ combinations: [Combination]) {

@@ -9,7 +9,9 @@ extension Metric {
     /// is the setting, and `latency` the metric.
     static func find(_ name: some StringProtocol) -> Metric? {
         let word = name.lowercased()
-        if let metric = byName[word] { return metric }
+        // Tables call the median p50.
+        if let metric = byName[word.replacing("p50", with: "median")] { return metric }
+        if word == "latency-max" { return .latency(1) }
         guard let setting = Setting.named(word.trimmingPrefix("--")), let unit = setting.unit else {
             return nil
         }

@@ -7,14 +7,14 @@ import Text
 enum CommandHints {
     /// Our options, each with the names that people try in its place.
     private static let synonyms: KeyValuePairs<String, String> = [
-        "--node-count": "n count numNodes num-nodes cluster-size",
+        "--node-count": "n nodes count numNodes num-nodes cluster-size",
         "--protocol": "p algorithm algo strategy mode", "--topology": "t graph overlay",
         "--batch-interval": "interval batch batches batching", "--retransmit-mult": "retransmit",
         "--time-limit": "duration time seconds timeout", "--latency": "latency-ms delay",
         "--loss": "packet-loss drop drop-rate loss-rate", "--rate": "ops qps load",
         "--fault": "faults",
         "--nemesis partition": "partition partitions split",
-        "--nemesis kill": "kill crash crashes churn",
+        "--nemesis kill": "crashes churn",
         "--latency-dist uniform": "jitter", "--gossip-mode push": "anti-entropy gossip repair",
         "--protocol acked-flood": "ack acks retry retries", "--fanout": "f peers",
         "--gossip-peers neighbors": "neighbors neighbours", "--rumor-counter": "k counter",
@@ -56,7 +56,7 @@ enum CommandHints {
     /// Returns the error for the first of `arguments` that is none of the `entries`; nil if all
     /// exist.
     ///
-    /// `others` returns the pages of the program's other commands.
+    /// `others` returns the pages of the program's other commands that take all of the options.
     static func unknownOption(
         in arguments: [String], among entries: [HelpEntry], others: () -> [HelpPage] = { [] }
     ) -> String? {
@@ -69,8 +69,9 @@ enum CommandHints {
             if let entry = entries.first(where: { $0.names.contains(option) }) {
                 if entry.label.hasSuffix(">"), word == option { _ = rest.popFirst() }
             } else if !entries.contains(where: { $0.names.contains(String(option.prefix(2))) }) {
-                return "Unknown option '\(option)'."
-                    + (hint(for: option, among: entries, others).map { " " + $0 } ?? "")
+                let use = MistakenOption(at: rest.startIndex - 1, in: arguments, among: entries)
+                let hint = use.advice ?? hint(for: option, among: entries, others)
+                return "Unknown option '\(option)'." + (hint.map { " " + $0 } ?? "")
             }
         }
         return nil
@@ -94,18 +95,10 @@ enum CommandHints {
             let words = text.split(separator: " ").map(String.init)
             return entries.contains {
                 $0.names.contains(words[0])
-                    && (words[0] != "--format" || $0.summary.contains(" " + words[1]))
+                    && (words[0] != "--format" || $0.offers(format: words[1]))
             }
         }
         if let meant = byMeaning.first(where: works) { return "Did you mean '\(meant)'?" }
-        if let setting = Setting(option: option), [.spreading, .repair].contains(setting.group),
-            names.contains("bin")
-        {
-            return "Options for the node stand at the end, after '--'."
-        }
-        if ["output", "o", "out", "save"].contains(word), names.contains("format") {
-            return "To keep the result, add '> FILE'."
-        }
         if entries.contains(where: { $0.label == "<\(word)>" }) {
             return "Give the \(word) without an option."
         }
@@ -116,10 +109,9 @@ enum CommandHints {
             return "To record the events, use 'gossip-lab trace --output FILE'."
         }
         if word.hasPrefix("list") { return list(String(word.dropFirst(5))) }
-        let owners = others().filter { $0.entries.contains { $0.names.contains(option) } }
-        if !owners.isEmpty {
-            return
-                "It is an option of \(owners.prefix(3).map { "'\($0.name)'" }.joined(separator: " and "))."
+        if let owner = others().first(where: { $0.entries.contains { $0.names.contains(option) } })
+        {
+            return "It is an option of '\(owner.name)'."
         }
         let longer = names.filter { word.count > 2 && $0.hasPrefix(word) }
         return (word.nearest(among: names) ?? (longer.count == 1 ? longer[0] : nil)).map {
@@ -132,6 +124,9 @@ enum CommandHints {
     static func misplacedName(in arguments: [String]) -> String? {
         for (option, value) in zip(arguments, arguments.dropFirst())
         where ["--topology", "--protocol", "--preset"].contains(option) {
+            if MemberlistNames.isProgram(value), let advice = BareWord.advice(for: value) {
+                return "'\(value)' is not a \(option.dropFirst(2))\(advice)"
+            }
             let names = value.split(separator: ",").map(String.init)
             guard names.allSatisfy(BareWord.names.contains),
                 let right = names.first.flatMap(BareWord.option)
@@ -145,6 +140,15 @@ enum CommandHints {
             }
         }
         return nil
+    }
+
+    /// Returns the list that `words` ask for, as `presets` and `list presets` do; nil if they ask
+    /// for none.
+    static func list(requestedBy words: [String]) -> String? {
+        let requests = ["list", "ls", "presets", "protocols", "topologies"]
+        guard let first = words.first, requests.contains(first), BareWord.option(for: first) == nil
+        else { return nil }
+        return list(words.last ?? first).helpLines().joined(separator: "\n")
     }
 
     /// Returns the names of all `presets`, `protocols` or `topologies`; for any other word, all
@@ -163,9 +167,7 @@ enum CommandHints {
     /// Returns the advice for a first word of `program` that is not among its `names`; nil if there
     /// is none.
     static func advice(forCommand word: String, of program: String, names: [String]) -> String? {
-        if ["list", "ls", "presets", "protocols", "topologies"].contains(word) {
-            return ".\n" + list(word)
-        }
+        if MemberlistNames.isProgram(word) { return BareWord.advice(for: word) }
         if ["new", "init", "template"].contains(word) {
             return ". To write a protocol, copy docs/examples/protocols/flood.py from the manual."
         }

@@ -17,6 +17,9 @@ extension ParsableCommand {
                 if let text = help(requestedBy: arguments) {
                     return try StandardOutput.writeLine(text)
                 }
+                if !commandNames.isEmpty, let text = CommandHints.list(requestedBy: arguments) {
+                    return try StandardOutput.writeLine(text)
+                }
                 try checkCommand(arguments)
                 var command: any ParsableCommand
                 do {
@@ -92,14 +95,18 @@ extension ParsableCommand {
             : CommandHints.unknownOption(
                 in: arguments.filter { !isMemberlist($0) }, among: own.entries
             ) {
-                let others = commandNames.map(page).filter { $0.name != own.name }
-                let fitting = others.filter {
+                commandNames.map(page).filter {
                     CommandHints.unknownOption(in: arguments, among: $0.entries) == nil
                 }
-                return fitting.isEmpty ? others : fitting
             }
         let misplaced = own.takesScenario ? CommandHints.misplacedName(in: arguments) : nil
-        return "\(unknown ?? misplaced ?? text)\n  See '\(own.name) --help' for more information."
+        // '--format csv' means the same as the unknown '--csv'.
+        let csv = arguments.firstRange(of: ["--format", "csv"]).flatMap { range in
+            let words = arguments.replacing(arguments[range], with: ["--csv"])
+            return MistakenOption(at: range.lowerBound, in: words, among: own.entries).advice
+        }
+        let reason = unknown ?? misplaced ?? csv ?? text
+        return "\(reason)\n  See '\(own.name) --help' for more information."
     }
 
     /// Runs `work` as the whole program, and exits as `runAndExit` does.

@@ -58,9 +58,14 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     package mutating func add(_ option: String, _ value: String) throws {
         let new = try Self.parse(reading: [option, value], isTyped: true).given
         if let other = new.values.keys.compactMap({ given.values[$0] }).first {
+            let words = [other.text, value]
+            let advice =
+                words.first(where: Setting.challenge.choices.contains)
+                .map { "for the challenge, write '--challenge \($0)'" }
+                ?? "leave one out, or compare them with 'race \(words.shellCommand)'"
             throw ValidationError(
-                "'\(other.text)' and '\(value)' both choose the \(Setting.usualName(of: other.name)): leave one out, or compare them with 'race \(other.text.shellWord) \(value.shellWord)'."
-            )
+                "'\(other.text)' and '\(value)' both choose the "
+                    + "\(Setting.usualName(of: other.name)): \(advice).")
         }
         given = given.adding(new)
     }

@@ -19,7 +19,7 @@ package struct Contenders: Hashable, Sendable {
     package let names: [String?]
     /// A note that the commands in the files are ignored; nil if there are none.
     package let ignoredCommandsNote: String?
-    /// The warnings about options for all contenders that have no effect on any.
+    /// The warnings about options without an effect on any contender, and about ambiguous values.
     package let warnings: [String]
     /// The challenge that was named for all contenders; nil for none.
     package let challenge: BroadcastChallenge?
@@ -60,7 +60,9 @@ package struct Contenders: Hashable, Sendable {
         scenarios = readers.map { $0.scenario.seeded(seed) }
         names = readers.map(\.name)
         challenge = arguments.given.challenge
-        warnings = arguments.given.warnings(in: scenarios)
+        warnings =
+            arguments.given.warnings(in: scenarios)
+            + Set(readers.flatMap { $0.given.ambiguities(in: [$0.scenario]) }).sorted()
         let omissions = zip(readers, words).filter { $0.0.commandCount > 0 }.map { reader, word in
             let count = reader.commandCount
             return "the \(count == 1 ? "command" : "\(count) commands") in '\(word)'"
@@ -115,6 +117,8 @@ private struct ContenderReader {
     let scenario: Scenario
     /// The names of the contender's own options, such as `--topology`.
     private(set) var ownOptions: Set<String> = []
+    /// The settings in its quotes, or its named topology.
+    private(set) var given = GivenSettings()
     /// The number of commands in the file, which are ignored; 0 if it is not a session.
     private(set) var commandCount = 0
 
@@ -124,9 +128,15 @@ private struct ContenderReader {
     /// Throws a `ValidationError` if `word` is not a contender.
     init(_ word: String, common: [RaceArguments.Option]) throws {
         do {
-            if word.hasPrefix("--") || word.hasPrefix(" ") {
-                let words = try word.shellWords()
+            if Self.holdsArguments(word) {
+                let words = try BareWord.spellingOut(word.shellWords())
                 ownOptions = Set(words.map { RaceArguments.Option(words: [$0]).name })
+                given = try ScenarioOptions.parse(reading: words).given
+                guard !given.contains("seed") else {
+                    throw ValidationError(
+                        "both contenders have the same seeds: give '--seed' once, outside of quotes."
+                    )
+                }
                 scenario = try Self.scenario(with: words, common)
             } else if NamedScenario.named(word) != nil {
                 name = word
@@ -151,6 +161,9 @@ private struct ContenderReader {
                 ownOptions = ["--topology"]
                 scenario = try Self.scenario(with: ["--topology", word], common)
                 name = Overlay.named(word) == nil ? scenario.overlay.title : word
+                if Overlay.named(word) != nil {
+                    given = try GivenSettings(arguments: ["--topology", word])
+                }
             } else {
                 let json = try Self.json(inFileAt: word)
                 if case .array(let commands) = json.value(at: "commands") {
@@ -163,14 +176,18 @@ private struct ContenderReader {
         }
     }
 
+    /// Returns true if `word` has several arguments of `run`, and is not one name with blanks.
+    private static func holdsArguments(_ word: String) -> Bool {
+        if word.hasPrefix("--") || word.hasPrefix(" ") { return true }
+        let parts = word.split(whereSeparator: \.isWhitespace)
+        return parts.count > 1 && !LineFile.exists(at: word) && (try? Overlay.read(word)) == nil
+            && BareWord.option(for: String(parts[0])) != nil
+    }
+
     private static func scenario(
         with own: [String], _ common: [RaceArguments.Option]
     ) throws -> Scenario {
-        guard try !ScenarioOptions.parse(reading: own).seedWasGiven else {
-            throw ValidationError(
-                "both contenders have the same seeds: give '--seed' once, outside of quotes.")
-        }
-        return try ScenarioOptions.parse(reading: common.flatMap(\.words) + own, isTyped: true)
+        try ScenarioOptions.parse(reading: common.flatMap(\.words) + own, isTyped: true)
             .scenario()
     }
 
@@ -181,6 +198,9 @@ private struct ContenderReader {
         do {
             return try JSONValue(scenarioFileAt: path)
         } catch let failure as SystemFailure {
+            if let advice = BareWord.advice(for: path) {
+                throw ValidationError("'\(path)' is not a contender\(advice)")
+            }
             let (presets, topologies) = (NamedScenario.all.map(\.name), Overlay.all.map(\.name))
             throw ValidationError(
                 """

@@ -25,6 +25,17 @@ package struct PlannedRun {
         return stages
     }
 
+    /// The scenario at the start, and after each command that changes settings.
+    package var scenarios: [Scenario] {
+        var current = scenario
+        var all = [current]
+        for case .change(let change) in allCommands {
+            change.apply(to: &current)
+            all.append(current)
+        }
+        return all
+    }
+
     /// True if memberlist probes are on at any time.
     var hasProbes: Bool { stages.contains(where: \.detectsFailures) }
 

@@ -77,6 +77,13 @@ extension Scenario {
         return "the one-way links of \(name) do not lead from every node to every other"
     }
 
+    /// The `connectivityWarning`, if the protocol sends values along the links.
+    package var disconnection: String? {
+        let spreading = broadcastProtocol
+        return spreading.routing == .given || spreading.gossipsWithNeighbors
+            ? connectivityWarning : nil
+    }
+
     /// Returns the number of depth-first searches that it takes to visit all nodes.
     private static func searchCount(along graphs: [[[NodeID]]]) -> Int {
         var isVisited = [Bool](repeating: false, count: graphs[0].count)

@@ -60,10 +60,7 @@ package struct SessionOptions: ParsableArguments {
     }
 
     private static func advice(for word: String) -> String {
-        if Int(word) != nil { return "; did you mean '--node-count \(word)'?" }
-        if Setting.challenge.choices.contains(word) {
-            return "; did you mean '--challenge \(word)'?"
-        }
+        if let advice = BareWord.advice(for: word) { return advice }
         if word.hasSuffix(".md") {
             return ". For a lesson, try: gossip-tui lesson \(word.shellWord)"
         }
@@ -73,6 +70,13 @@ package struct SessionOptions: ParsableArguments {
         return word.suggestion(
             among: BareWord.names,
             or: ".\n" + CommandHints.list() + "\nAny other protocol can be a Python file.")
+    }
+
+    /// Returns the warnings about `options`. In a session, a command may yet give any option an
+    /// effect.
+    package func warnings(about options: ScenarioOptions, in scenario: Scenario) -> [String] {
+        areGiven
+            ? options.given.ambiguities(in: [scenario]) : options.given.warnings(in: [scenario])
     }
 
     /// Returns the scenario of `options` or of the session, which then follows its commands.

@@ -1,3 +1,4 @@
+import ArgumentParser
 package import Engine
 import Files
 import JSON
@@ -27,6 +28,38 @@ package enum BareWord {
             !Folder.exists(word), !word.hasSuffix(".md")
         else { return nil }
         return isTopology(word) ? "--topology" : "--scenario"
+    }
+
+    /// Returns `arguments` with its option before each bare word that names a topology, a protocol
+    /// or a preset. Throws a `ValidationError` if two words choose the same.
+    package static func spellingOut(_ arguments: [String]) throws -> [String] {
+        var chosen: [String: String] = [:]
+        var isValue = false
+        return try arguments.flatMap { word -> [String] in
+            let isBare = !isValue && !word.hasPrefix("-")
+            isValue = !isValue && Setting.takesNextWord(word)
+            guard isBare, let option = option(for: word), option != "--scenario" else {
+                return [word]
+            }
+            if let other = chosen.updateValue(word, forKey: option) {
+                throw ValidationError(
+                    "'\(other)' and '\(word)' both choose the \(option.dropFirst(2)): leave one out."
+                )
+            }
+            return [option, word]
+        }
+    }
+
+    /// Returns the end of an error about a `word` that names nothing, if it is clear what was
+    /// meant; otherwise nil.
+    static func advice(for word: String) -> String? {
+        if Int(word) != nil { return "; did you mean '--node-count \(word)'?" }
+        if Setting.challenge.choices.contains(word) {
+            return "; did you mean '--challenge \(word)'?"
+        }
+        guard MemberlistNames.isProgram(word) else { return nil }
+        return ". It is built on memberlist: simulate that with the preset 'memberlist-lan', or "
+            + "find its settings with 'gossip-lab advise'."
     }
 
     /// Returns true if `word` is meant as a topology, and not as a file with a scenario.

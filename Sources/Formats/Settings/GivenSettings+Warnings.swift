@@ -2,8 +2,16 @@ package import Engine
 
 /// The warnings about options that are accepted, but probably not as they were meant.
 extension GivenSettings {
-    /// Returns the warnings that hold in all of the `scenarios`, which have these settings.
+    /// The ratio to the usual value above which a number without a unit gets a warning.
+    private static let suspiciousRatio: Int64 = 15
+
+    /// Returns all warnings about these settings, which the `scenarios` have.
     package func warnings(in scenarios: [Scenario]) -> [String] {
+        ineffectiveOptions(in: scenarios) + ambiguities(in: scenarios)
+    }
+
+    /// Returns the warnings about options that lack their effect in all of the `scenarios`.
+    package func ineffectiveOptions(in scenarios: [Scenario]) -> [String] {
         guard let first = scenarios.first else { return [] }
         return Setting.all.compactMap { setting in
             guard let given = values[setting.name],
@@ -28,13 +36,63 @@ extension GivenSettings {
             return "'--gossip-interval' sets memberlist's push/pull interval here, like "
                 + "'--push-pull-interval'; the gossip interval of Consul and of 'advise' is '--batch-interval'"
         }
-        // Most intervals without a unit are in milliseconds.
-        guard setting.name.hasSuffix("-interval"),
-            case .duration(let span) = setting.value(scenario),
-            Double(given.text) == span.inSeconds, span >= .seconds(100)
+        return nil
+    }
+
+    /// Returns the warnings about values that can be read in two ways.
+    package func ambiguities(in scenarios: [Scenario]) -> [String] {
+        var warnings = Setting.all.compactMap { setting -> String? in
+            guard let given = values[setting.name], Double(given.text) != nil,
+                let scenario = scenarios.first(where: { setting.inactivity($0) == nil })
+            else { return nil }
+            return unitWarning(about: given, of: setting, in: scenario)
+        }
+        if let word = values["topology"]?.text, challenge == nil,
+            Setting.challenge.choices.contains(word), let overlay = Overlay.named(word)
+        {
+            warnings.append(
+                "'\(word)' is the topology \(overlay.name): for the challenge, write "
+                    + "'--challenge \(word)'")
+        }
+        return warnings
+    }
+
+    /// Returns a warning if a duration without a unit is far from the usual one, in the direction
+    /// that the other unit would correct. Maelstrom's options are plain numbers, and get none.
+    private func unitWarning(about given: GivenSetting, of setting: Setting, in scenario: Scenario)
+        -> String?
+    {
+        var changed = scenario
+        given.apply(&changed)
+        guard case .duration(let span) = setting.value(changed), span > .zero,
+            let usual = usualDuration(of: setting, in: scenario)
         else { return nil }
-        return
-            "'\(given.option) \(given.text)' means \(given.text) seconds: write \(given.text)ms or \(given.text)s"
+
+        let isInSeconds = Double(given.text) == span.inSeconds
+        let isFar =
+            isInSeconds ? span > usual * Self.suspiciousRatio : span * Self.suspiciousRatio < usual
+        guard isFar else { return nil }
+        return "'\(given.option) \(given.text)' means \(given.text) "
+            + "\(isInSeconds ? "seconds" : "ms"), where \(usual.spaced) is usual: write "
+            + "\(given.text)ms or \(given.text)s"
+    }
+
+    /// Returns the default of a setting under the preset and the protocol of `scenario` or, if that
+    /// is zero or absent, the example in the table.
+    private func usualDuration(of setting: Setting, in scenario: Scenario) -> TimeSpan? {
+        var standard = presetName.flatMap(NamedScenario.named) ?? Scenario()
+        if standard.protocolName != scenario.protocolName {
+            standard = standard.adoptingProtocol(called: scenario.protocolName)
+        }
+        if case .duration(let span) = setting.value(standard), span > .zero { return span }
+        return OptionText.span(setting.example.prefix { $0 != "," })
+    }
+}
+
+extension [GivenSettings] {
+    /// Returns the ambiguities of the first value in a list that has any.
+    package func firstAmbiguities(in scenarios: [Scenario]) -> [String] {
+        lazy.map { $0.ambiguities(in: scenarios) }.first { !$0.isEmpty } ?? []
     }
 }
 

@@ -83,13 +83,9 @@ package struct GivenSettings: Sendable {
                 base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
             guard let setting = try plain.fanoutSetting(fanout.text) else {
                 if skipsInactive { return plain }
-                let advice =
-                    plain.protocolFile == nil
-                    ? "choose '--protocol push-pull' or '--protocol infect-and-die'"
-                    : "add 'fanout = 3' to its class"
                 throw ValidationError(
-                    "'--fanout' has no use, because \(plain.broadcastProtocol.rule.name) has no fan-out: \(advice)."
-                )
+                    "'--fanout' has no use, because \(plain.broadcastProtocol.rule.name) has no "
+                        + "fan-out: \(plain.adviceInPlaceOfFanout(fanout.text)).")
             }
             return try others.adding(GivenSettings([setting])).scenario(
                 base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)

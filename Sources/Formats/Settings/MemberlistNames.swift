@@ -39,6 +39,11 @@ package enum MemberlistNames {
                 && ["memberlist.", "cluster."].contains(where: word.hasPrefix)
     }
 
+    /// Returns true if `word` names a well-known program that is built on memberlist.
+    package static func isProgram(_ word: String) -> Bool {
+        ["consul", "nomad", "serf", "mimir", "loki", "alertmanager"].contains(word.lowercased())
+    }
+
     /// Normalizes an option to the lowercase letters after its last dot.
     private static func letters(of option: some StringProtocol) -> String {
         let name = String(option).split(separator: ".").last ?? ""

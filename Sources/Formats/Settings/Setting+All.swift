@@ -54,7 +54,10 @@ extension Setting {
             set: { ($0.workload.rest, $0.workload.valueInterval) = ($1, nil) }),
         Setting(
             "time-limit", .clients, isLive: false,
-            "The duration of the workload, in seconds.", .seconds, example: "20, seconds",
+            "The duration of the workload, in seconds.",
+            discussion:
+                "With memberlist's probes, later faults raise the default to 10 s after the last.",
+            .seconds, example: "20, seconds",
             get: { $0.workload.timeLimit }, set: { $0.workload.timeLimit = $1 }),
         Setting(
             "value-size", .clients, isLive: false,
@@ -253,6 +256,12 @@ extension Setting {
                 advice: "has no use in a protocol that sends once a round: take '--round-interval'."
             )
         }
+        if let name = scenario.textbookGossipName {
+            return Inactivity(
+                reason: "sends once a round",
+                advice: "has no use with '--protocol \(name)', which sends once a round: take "
+                    + "'--gossip-interval'.")
+        }
         guard scenario.broadcastProtocol.rule.sendsNothing else { return nil }
         return Inactivity(
             reason: "no dissemination",
@@ -347,7 +356,10 @@ extension Setting {
             get: { $0.hasDurableNodes }, set: { $0.hasDurableNodes = $1 }),
         Setting(
             "recovery", .run, isLive: false,
-            "The quiet time before the final reads. (default: 10s)",
+            """
+            The quiet time before the final reads. (default: 10s, plus a push/pull interval for \
+            memberlist: 40s in memberlist-lan, 70s in memberlist-wan)
+            """,
             .duration(in: .seconds), example: "10s",
             get: { $0.recovery }, set: { $0.recovery = $1 }),
         Setting(

@@ -76,13 +76,27 @@ extension Setting {
 extension Scenario {
     /// Returns the options of this scenario under their usual names.
     package func usualSpelling(of arguments: [String]) -> [String] {
-        arguments.map { word in
+        namingGossip(in: arguments).map { word in
             if word == "--gossip-interval", broadcastProtocol.rule.probes != nil {
                 return "--push-pull-interval"
             }
             return word.hasPrefix("--")
                 ? "--" + Setting.usualName(of: String(word.dropFirst(2))) : word
         }
+    }
+
+    /// Returns the advice for `--fanout` with this `text`, if the protocol has no fan-out.
+    func adviceInPlaceOfFanout(_ text: String) -> String {
+        guard protocolFile == nil else { return "add 'fanout = 3' to its class" }
+        if Setting.declared("rumor-counter").inactivity(self) == nil {
+            return "to spread a rumor further, raise '--rumor-counter'"
+        }
+        if overlay.name.hasPrefix("tree") {
+            return "for \(text) children per node, choose the topology 'tree\(text)'"
+        }
+        let choice = "choose '--protocol push-pull' or '--protocol infect-and-die'"
+        return overlay.name == Scenario().overlay.name
+            ? choice : "\(choice), and '--gossip-peers neighbors' to keep to the topology"
     }
 
     /// Returns the setting that `--fanout` with this `text` stands for; nil if there is none.

@@ -19,6 +19,12 @@ extension Setting {
 
     private static func option(for word: String) -> String { "--\(synonyms[word] ?? word)" }
 
+    /// Returns true if `word` is an option whose value is the next argument. An unknown option is
+    /// assumed to have a value.
+    package static func takesNextWord(_ word: String) -> Bool {
+        word.hasPrefix("-") && !word.contains("=") && Setting(option: word)?.isFlag != true
+    }
+
     /// Returns `words` as command-line arguments, with the options in place of the names of
     /// settings. Values are left as they are.
     package static func arguments(for words: [String]) -> [String] {

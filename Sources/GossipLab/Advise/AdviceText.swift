@@ -93,6 +93,7 @@ struct AdviceText {
         if usual.keepsMemberLists {
             return "\(rule.name); change it with --protocol"
         }
+        if let name = usual.textbookGossipName { return "\(name) (anti-entropy only)" }
         return rule.sendsNothing ? "anti-entropy only" : "\(rule.name) (\(rule.traits.summary))"
     }
 
@@ -211,19 +212,20 @@ struct AdviceText {
                 + bar.padded(to: barWidth)
                 + zip(others, widths).map { $0.rightAligned(to: $1) }.joined()
         }
-        return [row("  ", [period, quantity], "", names) + "  meets"]
-            + advice.rows.enumerated().map { index, trial in
-                let mean = estimate(of: goal.quantity, in: trial).estimate.mean
-                let cells = [trial.settings[0].text, Self.number(mean, goal.quantity)]
-                let numbers = others.map { quantity in
-                    let mean = estimate(of: quantity, in: trial).estimate.mean
-                    return Self.number(quantity == search.cost ? trial.cost : mean, quantity)
-                }
-                let mark = index == advice.best ? isUTF8 ? "▶ " : "> " : "  "
-                // Other seeds might reverse a close verdict.
-                let verdict = trial.meetsGoals ? "yes" : trial.isUndecided ? "close" : "no"
-                return row(mark, cells, bar.text(mean ?? highest), numbers) + "  \(verdict)"
+        let rows: [String] = advice.rows.enumerated().map { index, trial in
+            let mean = estimate(of: goal.quantity, in: trial).estimate.mean
+            let cells = [trial.settings[0].text, Self.number(mean, goal.quantity)]
+            let numbers = others.map { quantity in
+                let mean = estimate(of: quantity, in: trial).estimate.mean
+                return Self.number(quantity == search.cost ? trial.cost : mean, quantity)
             }
+            let mark = index == advice.best ? isUTF8 ? "▶ " : "> " : "  "
+            let verdict = trial.meetsGoals ? "yes" : trial.isUndecided ? "unsure" : "no"
+            return row(mark, cells, bar.text(mean ?? highest), numbers) + "  \(verdict)"
+        }
+        let legend = "  unsure: too few runs, so the 95 % interval includes the limit; raise --runs"
+        return [row("  ", [period, quantity], "", names) + "  meets"] + rows
+            + (advice.rows.contains(where: \.isUndecided) ? [legend] : [])
     }
 
     // MARK: Programs

@@ -86,6 +86,7 @@ struct AdviseCommand: ParsableCommand {
 
     /// The question; nil before validation. It is kept because a pipe can be read only once.
     private var question: Question?
+    private var warnings: [String] = []
 
     private enum CodingKeys: String, CodingKey {
         case goalLists, under, cost, seeds, format, arguments
@@ -106,10 +107,12 @@ struct AdviseCommand: ParsableCommand {
         } catch let error as ValidationError {
             throw named.naming(error)
         }
+        warnings = question?.warnings.map(named.naming) ?? []
     }
 
     func run() throws {
         guard let question else { throw ExitCode.internalError }
+        Scenario.announce(warnings)
         let line = ProgressLine()
         let runs = RunCache { count in line.update { "searching: \(count) runs" } }
         // The search throws only when it is cancelled.

@@ -14,6 +14,7 @@ struct NamedArguments {
     /// Throws a `ValidationError` for a configuration file, or for a memberlist setting that does
     /// not affect the question. Probe settings are accepted only if `isAboutFailureDetection`.
     init(_ arguments: [String], isAboutFailureDetection: Bool = false) throws {
+        let arguments = try BareWord.spellingOut(arguments)
         self.arguments = arguments
         try Self.refuseFiles(in: arguments)
         // The search knows the settings by the names of the table.
@@ -59,8 +60,14 @@ struct NamedArguments {
 
     /// Returns the error with the names that the user gave.
     func naming(_ error: ValidationError) -> ValidationError {
-        let text = given.reduce(error.message) { $0.replacing($1.ours, with: $1.own) }
-        return ValidationError(text)
+        ValidationError(naming(error.message))
+    }
+
+    /// Returns `text` with the names that the user gave.
+    func naming(_ text: String) -> String {
+        text.replacing(/--[a-z-]+/) { match in
+            given.first { $0.ours == match.output }?.own ?? String(match.output)
+        }
     }
 
     /// Throws a `ValidationError` if an argument looks like the configuration file of a program.
@@ -71,6 +78,16 @@ struct NamedArguments {
             let isPath = word.first?.isNumber == false && word.contains { "./".contains($0) }
             let isFile =
                 isOption ? word.drop { $0 == "-" }.hasPrefix("config") : index == 0 || isPath
+            guard isValue || !MemberlistNames.isProgram(word) else {
+                throw ValidationError(
+                    "the answer has a line for each program built on memberlist: "
+                        + "leave '\(word)' out."
+                )
+            }
+            if isFile, !isValue, !isOption, !isPath, let name = word.nearest(among: BareWord.names)
+            {
+                throw ValidationError("'\(word)' names nothing; did you mean '\(name)'?")
+            }
             guard isValue || !isFile else {
                 throw ValidationError(
                     "'\(word)': advise reads no configuration files. Give the cluster as "
@@ -79,8 +96,7 @@ struct NamedArguments {
                         + "--push-pull-interval and --rejoin-interval or, for failure detection, "
                         + "--probe-interval, --probe-timeout and --suspicion-mult.")
             }
-            isValue =
-                !isValue && isOption && !word.contains("=") && Setting(option: word)?.isFlag != true
+            isValue = !isValue && Setting.takesNextWord(word)
         }
     }
 

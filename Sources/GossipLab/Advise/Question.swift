@@ -10,6 +10,8 @@ struct Question {
     let search: SettingSearch
     /// The scenario under each condition, with the baseline settings.
     let scenarios: [Scenario]
+    /// The warnings about values that were probably meant differently.
+    let warnings: [String]
     /// True if the user gave no request rate.
     let isRateAssumed: Bool
     /// The settings of memberlist for which the user has given a single value.
@@ -65,6 +67,9 @@ struct Question {
                 try $0.watching(for: goals, under: under, base: base)
             } : try Self.conditions(others, given, under: under)
         scenarios = try conditions.map { try $0.scenario(base: base) }
+        warnings = try axes.flatMap { axis in
+            try axis.choices.map { try Self.settings([$0]) }.firstAmbiguities(in: [usual])
+        }
         isRateAssumed = !axes.contains { $0.name == "rate" }
         givenValues = Self.values(of: given, in: usual)
         var space = SearchSpace(

@@ -5,6 +5,7 @@ import Files
 import Formats
 import Harness
 import Maelstrom
+import Text
 import Workloads
 
 /// `gossip-lab explain`: explains how one value of a run spread.
@@ -12,7 +13,7 @@ struct ExplainCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "explain",
         abstract: "Run one scenario and explain how one of its values spread.",
-        usage: "gossip-lab explain <value> [<name> ...] [<options>]",
+        usage: "gossip-lab explain [<value> | --lost | --slowest] [<name> ...] [<options>]",
         discussion: """
             Shows which nodes learned the value at each hop, the path to the last node and its \
             delays, the fate of the messages that carried the value, which nodes lost or never got \
@@ -40,7 +41,10 @@ struct ExplainCommand: ParsableCommand {
             valueName: "value"))
     var first: String?
 
-    private var value = ValueID(0)
+    @Flag var notable: NotableValue?
+
+    /// The value that was given by its number.
+    private var number: ValueID?
 
     @Option(
         help: ArgumentHelp(
@@ -57,22 +61,23 @@ struct ExplainCommand: ParsableCommand {
     private var scenario = Scenario()
 
     private enum CodingKeys: CodingKey {
-        case first, trace, options, repetition
+        case first, notable, trace, options, repetition
     }
 
     mutating func validate() throws {
-        // The value may stand before or after the names.
+        // The value and the folder of a test may stand before or after the names.
         var words = [first].compactMap(\.self) + repetition.words
-        if let index = words.firstIndex(where: {
-            BareWord.option(for: $0) == nil || Int($0) != nil
-        }) {
-            let word = words.remove(at: index)
-            do {
-                value = ValueID(try OptionText.wholeNumber(word, in: 0...999_999_999))
-            } catch {
-                throw ValidationError("The value '\(word)' is invalid for '<value>': \(error)")
-            }
+        if trace == nil, let index = words.firstIndex(where: Self.isTest) {
+            trace = words.remove(at: index)
         }
+        if let path = words.first(where: { $0.contains("/") && BareWord.option(for: $0) == nil }) {
+            throw ValidationError(
+                "there is no run in '\(path)': give the folder that 'gossip-lab test' has printed.")
+        }
+        let isValue = { (word: String) in
+            Int(word) != nil || (BareWord.option(for: word) == nil && !Self.isMeantAsName(word))
+        }
+        if let index = words.firstIndex(where: isValue) { try choose(words.remove(at: index)) }
         repetition.words = words
         options = try repetition.movingWords(to: options)
         scenario = try repetition.scriptedScenario(with: options)
@@ -81,6 +86,30 @@ struct ExplainCommand: ParsableCommand {
                 "'--trace \(trace)' has a scenario of its own: leave its options out.")
         }
         try checkFilesDiffer(inputs: [trace].compactMap(\.self))
+    }
+
+    private static func isTest(_ word: String) -> Bool {
+        guard Int(word) == nil, !BareWord.names.contains(word) else { return false }
+        return word.hasSuffix("/log.ndjson") || RunStore.log(in: word) != word
+    }
+
+    private static func isMeantAsName(_ word: String) -> Bool {
+        NotableValue(rawValue: word) == nil && word.count > 3 && word.first?.isLetter == true
+    }
+
+    /// Takes a number, or the name of a notable value. Throws a `ValidationError`.
+    private mutating func choose(_ word: String) throws {
+        if let notable {
+            throw ValidationError(
+                "'\(word)' and '--\(notable.rawValue)' both choose the value: leave one out.")
+        }
+        notable = NotableValue(rawValue: word)
+        guard notable == nil else { return }
+        do {
+            number = ValueID(try OptionText.wholeNumber(word, in: 0...999_999_999))
+        } catch {
+            throw ValidationError("The value '\(word)' is invalid for '<value>': \(error)")
+        }
     }
 
     func run() throws {
@@ -95,42 +124,86 @@ struct ExplainCommand: ParsableCommand {
 
     func answer(showing line: ProgressLine) throws -> Answer {
         defer { line.clear() }
-        guard let trace else {
-            if !repetition.areGiven { Scenario.announce(options.given.warnings(in: [scenario])) }
-            Scenario.announceWarnings(of: [scenario])
-            let journey = Experiment(scenario).journey(of: value) { progress in
-                line.update { progress.text }
-            }
-            return try Self.answer(Explanation(scenario: scenario, journey: journey))
+        guard let trace else { return try simulatedAnswer(showing: line) }
+        guard let notable else { return try answer(on: number ?? ValueID(0), in: trace, line) }
+        let value = try notable.value(inFileAt: trace, showing: line)
+        try Self.checkSearch()
+        return try value.map { try answer(on: $0, in: trace, line) } ?? (
+            notable.absence.line, false
+        )
+    }
+
+    private func simulatedAnswer(showing line: ProgressLine) throws -> Answer {
+        Scenario.announce(repetition.warnings(about: options, in: scenario))
+        Scenario.announceWarnings(of: [scenario])
+        let experiment = Experiment(scenario)
+        let isWanted = { (progress: RunProgress) in line.update { progress.text } }
+
+        var value = number ?? ValueID(0)
+        if let notable {
+            let found = notable.value(in: experiment.run(while: isWanted))
+            try Self.checkSearch()
+            guard let found else { return (notable.absence.line, false) }
+            value = found
         }
+        var explanation = Explanation(
+            scenario: scenario, journey: experiment.journey(of: value, while: isWanted),
+            isInterrupted: ProgressLine.isInterrupted)
+
+        let journey = explanation.journey
+        if number == nil, notable == nil, journey.state == .complete, journey.valueCount > 1 {
+            explanation.remarks = Self.remarks(onOthersIn: experiment.run(while: isWanted))
+        }
+        return try Self.answer(explanation)
+    }
+
+    /// Returns a remark for users who chose no value, if value 0 does not show what went wrong.
+    private static func remarks(onOthersIn report: RunReport) -> [Fact] {
+        let count = report.missingValues.reduce(0) { $0 + $1.count }
+        guard count > 0, !ProgressLine.isInterrupted else { return [] }
+        let values = count.grouped("other value is", plural: "other values are")
+        return [Fact("caution", "\(values) missing: add '--lost' to explain one")]
+    }
+
+    /// Ends the command if Ctrl-C has interrupted the search for a value.
+    private static func checkSearch() throws {
+        guard ProgressLine.isInterrupted else { return }
+        StandardError.writeLine("gossip-lab: ended before the value was found")
+        throw ExitCode.interrupted
+    }
+
+    private func answer(on value: ValueID, in trace: String, _ line: ProgressLine) throws -> Answer
+    {
         var lines = try NumberedLines(path: RunStore.log(in: trace))
         let first = try lines.first()
         if let json = try? JSONValue(parsing: first.bytes[...]), TestRecord.Reader.canRead(json) {
             let log = try TestLog(json, followedBy: lines)
             line.endsProgramOnInterrupt()
             return log.record.plan.workload.hasKeys
-                ? (try life(in: log, showing: line), false)
-                : try Self.answer(explanation(in: log, showing: line))
+                ? (try life(ofKey: value, in: log, showing: line), false)
+                : try Self.answer(explanation(of: value, in: log, showing: line))
         }
         var file = try TraceFile(first, followedBy: lines)
         var journey = ValueJourney(of: value, in: file.scenario)
         func take(_ entry: TimedEvent) { journey.fold(entry.event, at: entry.instant) }
         do {
-            if file.origin.engine.hasSameEvents(as: .current), file.scenario.protocolFile == nil {
+            if file.canBeRepeated {
                 _ = try file.verify(while: { progress in line.update { progress.text } }, take)
                 // A trace does not have the plans of the nodes.
-                if journey.phase == .finished, !journey.absences.isEmpty {
+                if !ProgressLine.isInterrupted, !journey.absences.isEmpty {
                     journey.state = Experiment(file.scenario).journey(of: value).state
                 }
             } else {
-                // A new run could differ from what the file says, or would need its code.
                 try file.read(while: { number in line.update { "line \(number)" } }, take)
             }
         } catch {
             // The same Ctrl-C may have ended the program that writes into a pipe.
             guard ProgressLine.isInterrupted else { throw error }
         }
-        return try Self.answer(Explanation(scenario: file.scenario, journey: journey))
+        return try Self.answer(
+            Explanation(
+                scenario: file.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted
+            ))
     }
 
     private static func answer(_ explanation: Explanation) throws -> Answer {
@@ -140,7 +213,7 @@ struct ExplainCommand: ParsableCommand {
 
     /// Returns the history of a key in a test of real nodes.
     private func life(
-        in log: consuming TestLog, showing line: ProgressLine
+        ofKey value: ValueID, in log: consuming TestLog, showing line: ProgressLine
     ) throws -> String {
         try log.read(showing: line)
         guard let life = log.record.keyHistory(ofKey: "\(value.index)") else {
@@ -152,7 +225,7 @@ struct ExplainCommand: ParsableCommand {
 
     /// Returns the explanation of a value that real nodes spread.
     private func explanation(
-        in log: consuming TestLog, showing line: ProgressLine
+        of value: ValueID, in log: consuming TestLog, showing line: ProgressLine
     ) throws -> Explanation {
         let plan = log.record.plan
         var journey = ValueJourney(of: value, nodeCount: plan.names.count)

@@ -122,38 +122,9 @@ extension Explanation {
         return [Fact("down", "\(count) not count: \(nodes.names())")]
     }
 
-    var absenceFacts: [Fact] {
-        let excused = excusedNodes
-        let absences = journey.absences.filter { !excused.contains($0.node) }
-        guard !absences.isEmpty else { return [] }
-        let live = excused.isEmpty ? "" : "live "
-        let names = absences.map(\.node).names()
-        let nodes =
-            switch absences.count {
-            case 1: names
-            case journey.nodeCount: "all \(journey.nodeCount)\(Fact.nonBreakingSpace)nodes"
-            case let count: "\(count)\(Fact.nonBreakingSpace)\(live)nodes, \(names)"
-            }
-        let when = isPartial ? "so far" : "in the end"
-        let verb = absences.count == 1 ? "lacks" : "lack"
-        var repair =
-            [.unknown, .complete].contains(journey.state) ? "" : ": it \(journey.state.predicate())"
-        if journey.state.hasStopped, case let spreading = scenario.broadcastProtocol,
-            !spreading.repairsLosses
-        {
-            repair += spreading.repairLimit.map { "; \($0)" } ?? ", and nothing repairs"
-        } else if journey.state == .splitBrain {
-            repair += "; '--rejoin-interval' would reunite them"
-        } else if journey.state == .inFlight, scenario.network.hasBandwidthLimit {
-            repair += ", because the uplinks had not sent all copies"
-        }
-        return [Fact("missing", "\(nodes) \(verb) it \(when)\(repair)")]
-            + reasonFacts(for: absences)
-    }
-
     /// Returns a line for each reason, with the nodes to which it applies. If there are many
     /// reasons, only a few are given in full, preferably those with lost messages.
-    private func reasonFacts(for absences: [ValueJourney.Absence]) -> [Fact] {
+    func reasonFacts(for absences: [ValueJourney.Absence]) -> [Fact] {
         let causes = AbsenceCauses(scenario: scenario, journey: journey)
         var groups = absences.grouped { reason(for: $0, causes) }
         if groups.count > Self.maxReasons {
@@ -232,9 +203,9 @@ private struct AbsenceCauses {
         if let first = journey.learnings.first, let last = journey.learnings.last,
             let fault = journey.faults.obstacle(
                 from: first.node, to: absence.node, during: first.at...last.at + .microseconds(1)),
-            fault.node == absence.node, !floods
+            let node = fault.node, !floods, node == absence.node || fault.period.obstacle == .cut
         {
-            return fault.period.text
+            return (node == absence.node ? "" : "\(node) was ") + fault.period.text
         }
         let sources = linkSources[absence.node.index]
         let learnings = sources.flatMap { learningsOfNode[$0] ?? [] }
@@ -259,8 +230,14 @@ private struct AbsenceCauses {
 
 extension FaultLog.Period {
     /// The fault as a predicate: `cut off from 4.000 s to 6.000 s`.
-    var text: String {
-        "\(obstacle.adjective) from \(start.text) "
-            + (end == .distantFuture ? "on" : "to \(end.text)")
+    var text: String { "\(obstacle.adjective) \(times)" }
+
+    /// Returns a cut as a clause about the `node` that it isolated, or else about the `link`.
+    func clause(about node: NodeID?, or link: String) -> String {
+        node.map { "\($0) was \(text)" } ?? "\(link) was cut \(times)"
+    }
+
+    private var times: String {
+        "from \(start.text) " + (end == .distantFuture ? "on" : "to \(end.text)")
     }
 }

@@ -36,9 +36,7 @@ extension Explanation {
     var pathFacts: [Fact] {
         guard let index = lastLearning else { return [] }
         let path = journey.path(to: index)
-        let hops = zip(path, path.dropFirst()).compactMap { start, end in
-            end.carrier.map { hop(by: $0, from: start, to: end) }
-        }
+        let hops = hops(along: path)
         guard let last = path.last, let first = hops.first else { return [] }
         // Nodes that were down may have learned it later.
         let completion = journey.completion?.learning == index ? journey.completion : nil
@@ -80,6 +78,12 @@ extension Explanation {
         guard let last = firstArrivals.last, journey.learnings[last].carrier?.hasParts == true
         else { return completing }
         return max(last, completing ?? last)
+    }
+
+    func hops(along path: [ValueJourney.Learning]) -> [Hop] {
+        zip(path, path.dropFirst()).compactMap { start, end in
+            end.carrier.map { hop(by: $0, from: start, to: end) }
+        }
     }
 
     private func hop(
@@ -160,10 +164,10 @@ extension Explanation {
         let delay = journey.delay(of: hop.carrier)
         let fault = journey.faults.obstacle(
             from: source, to: destination,
-            during: min(hop.knownAt, hop.carrier.sentAt)...hop.carrier.sentAt)
+            during: min(hop.knownAt, hop.carrier.sentAt)...hop.carrier.sentAt, isolation: .fromAll)
+        let cut = fault?.period.obstacle == .cut ? fault : nil
         return [
-            outages,
-            fault.flatMap { $0.period.obstacle == .cut ? "\($0.node) was \($0.period.text)" : nil },
+            outages, cut.map { $0.period.clause(about: $0.node, or: "the link") },
             delay > .zero ? "the link was clogged by \(delay.brief)" : nil,
             endOfPause(of: destination, at: hop.end.at) ?? queueText(of: hop, delay: delay),
             journey.duplicates.contains(hop.carrier.number) ? "one of its two copies" : nil,

@@ -4,9 +4,9 @@ import Text
 
 /// The explanation of how one value spread in a run, one fact per line.
 ///
-/// It begins with the broadcast and the hops (in this file), continues with the path to the last
-/// node (`Explanation+Path`), the messages and the nodes that lack the value
-/// (`Explanation+Losses`), and ends with the latencies and Maelstrom's verdict (in this file).
+/// It begins with the answer (`Explanation+Answer`). The details are the broadcast and the hops (in
+/// this file), the path to the last node (`Explanation+Path`), the messages and crashes
+/// (`Explanation+Losses`), and the latencies with Maelstrom's verdict (in this file).
 struct Explanation {
     let scenario: Scenario
     let journey: ValueJourney
@@ -16,6 +16,10 @@ struct Explanation {
     var names: [String] = []
     /// The last reads of real nodes; nil for a simulated run, in which a node keeps what it gets.
     var lastReads: LastReads?
+    /// True if Ctrl-C ended the run, possibly before the end of its script.
+    var isInterrupted = false
+    /// The remarks on other values, which follow the answer.
+    var remarks: [Fact] = []
 
     /// True if the run was ended early, so that missing values may still have been in flight.
     var isPartial: Bool { journey.phase != .finished }
@@ -39,31 +43,34 @@ struct Explanation {
     var text: String {
         let names = title == nil ? scenario.overlay.nodeNames : NodeNames(names)
         let named = facts.map { $0.naming(names) }
-        return ([Fact("scenario", title ?? scenario.summary)] + named).flatMap { $0.lines() }
+        return (named + [Fact("scenario", title ?? scenario.summary)]).flatMap { $0.lines() }
             .joined(separator: "\n")
     }
 
     private var facts: [Fact] {
-        var facts: [Fact] = []
-        if let broadcast = journey.broadcast {
-            facts.append(Fact("value \(journey.value)", text(of: broadcast)))
-            if journey.acceptedAt != nil {
-                facts += hopFacts + pathFacts
-                facts += messageFacts + forgettingFacts + downFacts + absenceFacts
-                facts.append(Fact("propagation", propagationText))
-            }
-            facts += lastReads?.facts(beside: journey) ?? readsFacts
+        guard let broadcast = journey.broadcast else { return partialFacts }
+        let request = [Fact("value \(journey.value)", text(of: broadcast))]
+        let reads = lastReads.map { [$0.summary] } ?? readsFacts
+        guard journey.acceptedAt != nil else { return request + partialFacts + remarks + reads }
+
+        let parts: [[Fact]] = [
+            answerFacts, partialFacts, remarks, request, hopFacts, pathFacts, messageFacts,
+            forgettingFacts, downFacts, [Fact("propagation", propagationText)], reads,
+        ]
+        return Array(parts.joined())
+    }
+
+    private var partialFacts: [Fact] {
+        guard isPartial else { return [] }
+        let end = (isInterrupted ? nil : scenario.script?.end) ?? journey.now
+        let unit = lastReads == nil ? "simulated seconds" : "s"
+        var text = "ended after \(end.sinceStart.inSeconds.fixed(3)) \(unit)"
+        if journey.broadcast == nil {
+            text += ", before any client broadcast value \(journey.value)"
+        } else if journey.heldCount < journey.nodeCount, !journey.state.hasStopped {
+            text += ": missing values may still have been on their way"
         }
-        if isPartial {
-            let unit = lastReads == nil ? "simulated seconds" : "s"
-            let end = "ended after \(journey.now.sinceStart.inSeconds.fixed(3)) \(unit)"
-            let text =
-                journey.broadcast == nil
-                ? "\(end), before any client broadcast value \(journey.value)"
-                : "\(end): missing values may still have been on their way"
-            facts.append(Fact("PARTIAL", text))
-        }
-        return facts
+        return [Fact("PARTIAL", text)]
     }
 
     // MARK: The broadcast

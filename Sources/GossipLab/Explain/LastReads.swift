@@ -57,9 +57,10 @@ struct LastReads {
         reads.indices.filter { reads[$0]?.isShown == isShown }.map(NodeID.init)
     }
 
-    /// Returns the facts about the reads. `journey` records which nodes were sent the value.
-    func facts(beside journey: ValueJourney) -> [Fact] {
-        let (showing, lacking) = (nodes(whereShown: true), nodes(whereShown: false))
+    /// Returns the facts about nodes that were sent the value, as `journey` records, but did not
+    /// show it.
+    func failures(beside journey: ValueJourney) -> [Fact] {
+        let lacking = nodes(whereShown: false)
         let late = lacking.filter { isLate(at: $0, journey) }
         let forgetful = lacking.filter { journey.isHeld(by: $0) && !late.contains($0) }
         var facts: [Fact] = []
@@ -67,21 +68,27 @@ struct LastReads {
             facts.append(
                 Fact(
                     "not kept",
-                    "\(forgetful.names()) got it, but did not show it in the last read: the program "
-                        + "did not store it, or removed it"))
+                    "\(forgetful.names()) got value \(value), but did not show it in the last "
+                        + "read: the program did not store it, or removed it"))
         }
         if !late.isEmpty {
             facts.append(
                 Fact(
                     "too late",
-                    "it came to \(late.names()) after the last read was asked\(cause(of: late))"))
+                    "value \(value) came to \(late.names()) after the last read was asked"
+                        + cause(of: late)))
         }
-        let texts = [("showed it", showing), ("did not", lacking)].filter { !$0.1.isEmpty }
-            .map { "\($0.1.names()) \($0.0)" }
-        facts.append(
-            Fact(
-                "last reads", texts.isEmpty ? "no read succeeded" : texts.joined(separator: ", ")))
         return facts
+    }
+
+    /// The nodes that showed the value, and those that did not.
+    var summary: Fact {
+        let groups = [
+            ("showed it", nodes(whereShown: true)), ("did not", nodes(whereShown: false)),
+        ]
+        let texts = groups.filter { !$0.1.isEmpty }.map { "\($0.1.names()) \($0.0)" }
+        return Fact(
+            "last reads", texts.isEmpty ? "no read succeeded" : texts.joined(separator: ", "))
     }
 
     /// Returns true if the value reached `node` after its last read was invoked, or was still in

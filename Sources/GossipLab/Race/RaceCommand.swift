@@ -12,11 +12,12 @@ struct RaceCommand: ParsableCommand {
         abstract: "Run two to four scenarios with the same seeds and compare them.",
         usage: "gossip-lab race <a> <b> [<c> [<d>]] [<options>]",
         discussion: """
-            A contender is the name of a preset, a topology, a protocol, push, pull or push-pull, options of 'gossip-lab run' in \
-            quotes, or a file from 'gossip-lab run --format json' or 'gossip-lab trace', whose \
+            A contender is the name of a preset, a topology, a protocol, push, pull or push-pull, \
+            arguments of 'gossip-lab run' in quotes, or a file from \
+            'gossip-lab run --format json' or 'gossip-lab trace', whose \
             seed is ignored. Options outside of quotes apply to both: they override a preset or a \
             file, and a contender's own options override them. Faults from both places are \
-            combined. For example: gossip-lab race grid '--topology tree4 --batch-interval 50ms' \
+            combined. For example: gossip-lab race grid 'tree4 --batch-interval 50ms' \
             --loss 0.01. A flag that is given both ways makes two contenders: gossip-lab race \
             --idontwant --no-idontwant --preset ethereum
 

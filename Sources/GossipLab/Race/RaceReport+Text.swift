@@ -4,10 +4,11 @@ import Formats
 import Text
 
 extension RaceReport {
-    /// The report as text, 80 columns wide except for the commands: the options that differ, the
-    /// metrics, the winner, and the commands that repeat each contender alone.
+    /// The report as text, 80 columns wide except for the commands: the verdicts, the options that
+    /// differ, the metrics, and the commands that repeat each contender alone.
     var text: String {
-        var lines = differenceLines + [""]
+        var lines = Fact("verdict", verdictText).lines() + Self.remarkLines(onPairs: [self])
+        lines += [""] + differenceLines + [""]
         lines += Fact("A", a.scenario.summaryWithoutSeed).lines()
         lines += Fact("B", b.scenario.summaryWithoutSeed).lines()
         lines += Fact("seeds", seedsText).lines()
@@ -17,23 +18,25 @@ extension RaceReport {
             let name = "by kind \(side.rawValue.uppercased())"
             lines += Fact(name, kindsOf: heats.map { $0[side] })?.lines() ?? []
         }
-        lines += Fact("verdict", verdictText).lines()
-        lines += Self.challengeLines(ofPairs: [self])
-        lines += Fact(endOfFaultsIn: series, isRace: true)?.lines() ?? []
-        lines += Fact(limitOfModelIn: [a.scenario, b.scenario])?.lines() ?? []
-        return (lines + lastLines(repeating: [a, b])).joined(separator: "\n")
+        return (lines + Self.commandLines(ofPairs: [self])).joined(separator: "\n")
     }
 
-    /// Returns the text for more than two contenders: a column for each, and a verdict on each
-    /// pair.
+    /// Returns the text for more than two contenders: the winner, a verdict on each pair, and a
+    /// column for each contender.
     static func text(ofPairs pairs: [RaceReport]) -> String {
         let first = pairs[0]
-        let columns =
-            [(first.a, first.heats.map(\.a))]
-            + pairs.filter { $0.a == first.a }.map { ($0.b, $0.heats.map(\.b)) }
+        let columns = contenders(ofPairs: pairs)
         let letters = ["A", "B", "C", "D"].prefix(columns.count)
         let names = columns.map(\.0.name)
-        var lines = zip(letters, columns).flatMap {
+
+        var lines = Fact("winner", winnerText(ofPairs: pairs)).lines() + remarkLines(onPairs: pairs)
+        for pair in pairs where first.a.scenario.hasClients {
+            let sides = zip(letters, columns).filter { [pair.a, pair.b].contains($1.0) }.map(\.0)
+            lines += Fact("verdict " + sides.joined(separator: ", "), pair.verdictText).lines()
+        }
+
+        lines.append("")
+        lines += zip(letters, columns).flatMap {
             Fact($0, $1.0.scenario.summaryWithoutSeed).lines()
         }
         lines += Fact("seeds", first.seedsText.replacing("both", with: "all")).lines()
@@ -49,30 +52,49 @@ extension RaceReport {
         lines += [
             SeriesReport.row("valid runs", columns.map { "\($0.1.count(where: \.isValid))" }), "",
         ]
-        for pair in pairs where first.a.scenario.hasClients {
-            let sides = zip(letters, columns).filter { [pair.a, pair.b].contains($1.0) }.map(\.0)
-            lines += Fact("verdict " + sides.joined(separator: ", "), pair.verdictText).lines()
-        }
+        return (lines + commandLines(ofPairs: pairs)).joined(separator: "\n")
+    }
+
+    /// Returns each contender once, with its runs.
+    private static func contenders(ofPairs pairs: [RaceReport]) -> [(Contender, [RunOutcome])] {
+        let first = pairs[0]
+        return [(first.a, first.heats.map(\.a))]
+            + pairs.filter { $0.a == first.a }.map { ($0.b, $0.heats.map(\.b)) }
+    }
+
+    /// Returns the lines that qualify the verdict: an early end, the challenges and cautions.
+    private static func remarkLines(onPairs pairs: [RaceReport]) -> [String] {
+        let first = pairs[0]
+        let end = Fact(
+            "PARTIAL", "ended after \(first.heats.count) of \(first.requestedCount) seeds")
+        var lines = first.isPartial ? end.lines() : []
         lines += challengeLines(ofPairs: pairs)
-        lines += Fact(endOfFaultsIn: pairs.flatMap(\.series), isRace: true)?.lines() ?? []
-        lines += Fact(limitOfModelIn: columns.map(\.0.scenario))?.lines() ?? []
-        return (lines + first.lastLines(repeating: columns.map(\.0))).joined(separator: "\n")
+
+        let series = pairs.flatMap(\.series)
+        lines += Fact(endOfFaultsIn: series, isRace: true)?.lines() ?? []
+        return lines + (Fact(limitOfModelIn: series.map(\.scenario))?.lines() ?? [])
     }
 
     private var series: [(scenario: Scenario, outcomes: [RunOutcome])] {
         [(a.scenario, heats.map(\.a)), (b.scenario, heats.map(\.b))]
     }
 
-    private func lastLines(repeating contenders: [Contender]) -> [String] {
-        zip("ABCD", contenders).map { letter, contender in
-            Fact(
-                "repeat \(letter)",
-                contender.scenario.command(beside: ["--runs", "\(requestedCount)"])
-            ).line
+    /// Returns the commands that explain each contender's missing values, and repeat its runs.
+    private static func commandLines(ofPairs pairs: [RaceReport]) -> [String] {
+        var explanations: [Fact?] = []
+        var repetitions: [Fact?] = []
+        for (letter, (contender, outcomes)) in zip("ABCD", contenders(ofPairs: pairs)) {
+            let scenario = contender.scenario
+            let preset = NamedScenario.named(contender.name) == nil ? nil : contender.name
+            if let failure = outcomes.first(where: { !$0.isValid }) {
+                let run = scenario.seeded(failure.seed)
+                explanations.append(Fact("explain \(letter)", explaining: run, preset: preset))
+            }
+            let options = ["--runs", "\(pairs[0].requestedCount)"]
+            repetitions.append(
+                Fact("repeat \(letter)", scenario.command(beside: options, preset: preset)))
         }
-            + (isPartial
-                ? Fact("PARTIAL", "ended after \(heats.count) of \(requestedCount) seeds").lines()
-                : [])
+        return (explanations + repetitions).compactMap { $0?.line }
     }
 
     private var seedsText: String {
@@ -99,6 +121,12 @@ extension RaceReport {
         let options = zip(a.scenario.options, b.scenario.options).filter { $0.value != $1.value }
         var rows = options.map { a, b in
             [Setting.usualName(of: a.name), a.value.words, b.value.words]
+        }
+        let protocols = [a, b].map(\.scenario.protocolName)
+        if protocols[0] != protocols[1] {
+            let index = rows.firstIndex { $0[0] == "protocol" } ?? 0
+            rows.removeAll { $0[0] == "protocol" }
+            rows.insert(["protocol"] + protocols, at: index)
         }
         // Latency maps with the same name may have different contents.
         if rows.isEmpty { rows = [["latency-map", "the file's contents differ", ""]] }
@@ -171,91 +199,6 @@ extension RaceReport {
         let columns = zip(cells, [9, 9, 9, 9, 6]).map { " " + $0.rightAligned(to: $1) }
         return title.padded(to: 22) + columns.joined() + "  " + better
     }
-
-    // MARK: Verdict
-
-    /// The verdict in a sentence or two: the winner, if there is one, and its advantages.
-    var verdictText: String {
-        guard !heats.isEmpty else { return "none: no seed was finished by both." }
-        guard a.scenario.hasClients else {
-            return "none: without clients, only the table compares them."
-        }
-        let verdict = verdict
-        let areValid = verdict.complete.count == 2
-        if !areValid, let side = lessReaching {
-            let reach = comparison(by: .reachedShare)
-            let shares = [side, side.other].map { (100 * (reach[$0].mean ?? 0)).fixed(1) }
-            return "\(validityText) A value reaches \(shares[0]) % of the nodes with "
-                + "\(self[side].name), and \(shares[1]) % with \(self[side.other].name), so their "
-                + "costs and latencies are not comparable.\(repairText)"
-        }
-        let (cost, speed) = (comparison(by: criteria.cost), comparison(by: criteria.speed))
-        let (costName, speedName) = (criteria.cost.name, criteria.speed.title)
-        let metrics = verdict.text(
-            names: [a.name, b.name], verb: areValid && verdict.areLatenciesKnown ? "wins" : nil,
-            cost: (
-                cost.advantage { "needs \((100 * (1 - $0 / $1)).brief) % fewer \(costName)" },
-                "no significant difference in \(costName)"
-            ),
-            speed: (
-                speed.advantage { "is faster, by \(($1 - $0).brief) ms in \(speedName)" },
-                speed.difference.mean == nil
-                    ? "no run of both has a latency to compare"
-                    : "no significant difference in \(speedName)"
-            ))
-        let text = (metrics.map { "\($0)." } ?? sameText) + repairText
-        return areValid ? text : "\(validityText) Otherwise, \(text)"
-    }
-
-    /// A sentence that notes that only one contender repairs losses; otherwise empty.
-    private var repairText: String {
-        let repairing = Side.allCases.filter {
-            self[$0].scenario.broadcastProtocol.survivesPartitions == true
-        }
-        // A protocol with a goal is not judged by its values.
-        guard repairing.count == 1, let side = repairing.first,
-            self[side.other].scenario.broadcastProtocol.survivesPartitions == false,
-            self[side].scenario.broadcastProtocol.traits.goal == nil
-        else { return "" }
-        if let limit = self[side.other].scenario.broadcastProtocol.repairLimit {
-            return " In \(self[side.other].name), \(limit); \(self[side].name) recovers all."
-        }
-        return
-            " Values dropped by a cut are never delivered by \(self[side.other].name), which "
-            + "has no repair; "
-            + "\(self[side].name) delivers them later."
-    }
-
-    /// A sentence about the invalid runs.
-    private var validityText: String {
-        let counts = Side.allCases.map { invalidSeeds(of: $0).count }
-        let ofRuns = "of \(heats.count.of("run"))"
-        let hasGoals = [a, b].contains { $0.scenario.broadcastProtocol.traits.goal != nil }
-        guard let winner = verdict.winner else {
-            return "both \(hasGoals ? "miss their goal" : "lose values"), \(a.name) in "
-                + "\(counts[0]) \(ofRuns) and \(b.name) in \(counts[1])."
-        }
-        let loser = self[winner.other]
-        let node = loser.scenario.judgesLiveNodes && loser.scenario.hasFaults ? "live " : ""
-        let failure =
-            loser.scenario.broadcastProtocol.traits.goal.map { "not \($0.condition)" }
-            ?? "values are lost or missing at some \(node)node"
-        return "\(self[winner].name) wins: in \(counts[0] + counts[1]) \(ofRuns) of "
-            + "\(loser.name) \(failure) in the end."
-    }
-
-    private var sameText: String {
-        if heats.allSatisfy({ $0.a.digest == $0.b.digest }) {
-            return "all runs were identical: the difference has no effect here."
-        }
-        if heats.count == 1 {
-            return isPartial
-                ? "the one seed that both finished shows no difference."
-                : "one seed shows no difference: take '--runs 2' or more."
-        }
-        return "no significant difference at 95 %, in \(criteria.cost.name) or in "
-            + "\(criteria.speed.title): more '--runs' may show one."
-    }
 }
 
 extension RaceReport.Comparison {
@@ -271,21 +214,5 @@ extension RaceReport.Comparison {
                 difference.marginOfError.map { "± " + ($0 * scale).fixed(digits) } ?? "-",
                 ratio?.fixed(2) ?? "-",
             ]
-    }
-
-    /// Returns `text` for the lower and the higher mean; empty if the difference is not
-    /// significant.
-    fileprivate func advantage(_ text: (_ low: Double, _ high: Double) -> String) -> String {
-        guard let lower, let low = self[lower].mean, let high = self[lower.other].mean else {
-            return ""
-        }
-        return text(low, high)
-    }
-}
-
-extension Double {
-    /// The positive number with at least two significant digits, but at most four decimals.
-    fileprivate var brief: String {
-        fixed(self >= 10 ? 0 : self >= 1 ? 1 : self >= 0.1 ? 2 : 4)
     }
 }

@@ -37,7 +37,7 @@ struct GoalAnswer {
             let combinations = candidates(among: task.map { report.combinations[$0] })
             if let best = combinations.filter(isMet).min(by: { mean($0) < mean($1) }) {
                 facts.append(Fact("cheapest", description(of: best, cost: cost)))
-                if tasks.count == 1, let command = SweepReport.command(of: best) {
+                if tasks.count == 1, let command = report.command(of: best) {
                     facts.append(Fact("repeat", command))
                 }
             } else if let nearest = combinations.min(by: isNearer) {

@@ -7,13 +7,16 @@ import Text
 struct SweepNames {
     /// The options in which combinations differ, in the order of `Scenario.options`, without `--`.
     let varied: [String]
+    /// The options that name a combination: those in `varied`, but with `preset` or `protocol` in
+    /// place of the options that follow from it.
+    let shown: [String]
     /// The varied option along which a chart draws lines: the numeric or duration option with the
     /// most values among the `lineCandidates`. Nil if there is none.
     let lineOption: String?
     /// The options with the same value in all combinations: the basic ones, such as `node-count`,
     /// and others that differ from the default.
     private let common: [(name: String, value: String)]
-    /// The names of the presets if the sweep compares nothing else.
+    /// The names of the presets by the combinations with seed 0; empty unless they differ.
     private let presets: [Scenario: String]
     /// True if the sweep shows how a cluster behaves as it grows.
     let showsGrowth: Bool
@@ -39,25 +42,68 @@ struct SweepNames {
                 > values[leader].count
         }
         varied = indices.map { names[$0] }
+        presets = Self.presets(in: report, variedCount: indices.count)
+        let shown = Self.shown(of: varied, in: report, presets: presets)
+        self.shown = shown
+
         let numeric = indices.filter { index in
-            values[index].allSatisfy { $0.quantity != nil || $0 == .absent }
+            shown.contains(names[index])
+                && values[index].allSatisfy { $0.quantity != nil || $0 == .absent }
         }
-        let presets = Dictionary(
-            NamedScenario.all.map { ($0.scenario.seeded(0), $0.name) },
-            uniquingKeysWith: { first, _ in first })
-        let arePresets =
-            lists.count > 1
-            && report.combinations.allSatisfy { presets[$0.scenario.seeded(0)] != nil }
-        self.presets = arePresets ? presets : [:]
         let candidates = Self.lineCandidates(
             among: numeric.map { names[$0] }, on: report.chosenAxes)
         lineOption =
-            arePresets
-            ? nil
-            : numeric.filter { candidates.contains(names[$0]) }
-                .max { values[$0].count < values[$1].count }.map { names[$0] }
+            numeric.filter { candidates.contains(names[$0]) }
+            .max { values[$0].count < values[$1].count }.map { names[$0] }
         showsGrowth = lineOption == "node-count" && report.chosenAxes == nil
         common = Self.common(of: report, without: Set(differing.map { names[$0] }))
+    }
+
+    /// Returns the presets that were typed. A file of runs names none, but its combinations may all
+    /// equal presets.
+    private static func presets(in report: SweepReport, variedCount: Int) -> [Scenario: String] {
+        let scenarios = report.combinations.map { $0.scenario.seeded(0) }
+        let exact = Dictionary(
+            NamedScenario.all.map { ($0.scenario.seeded(0), $0.name) },
+            uniquingKeysWith: { first, _ in first })
+        return [report.chosenPresets, variedCount > 1 ? exact : [:]].first { presets in
+            let names = Set(scenarios.map { presets[$0] })
+            return names.count > 1 && !names.contains(nil)
+        } ?? [:]
+    }
+
+    private static func shown(
+        of varied: [String], in report: SweepReport, presets: [Scenario: String]
+    ) -> [String] {
+        let scenarios = report.combinations.map(\.scenario)
+        let preset = { (scenario: Scenario) in presets[scenario.seeded(0)] ?? "" }
+        var names = presets.isEmpty ? [] : ["preset"]
+        var implied = presets.isEmpty ? [] : varied
+        var groups = scenarios.grouped(by: preset).map(\.elements)
+
+        // The name of any other protocol is a single option.
+        let gossip = report.isEpidemic ? nil : scenarios.first { $0.textbookGossipName != nil }
+        let mixesFiles = Set(scenarios.map { $0.protocolFile == nil }).count > 1
+        let subgroups = groups.flatMap { $0.grouped(by: \.protocolName).map(\.elements) }
+        if gossip != nil || mixesFiles || !presets.isEmpty, subgroups.count > groups.count {
+            names.append("protocol")
+            implied += ["dissemination", "protocol"] + (gossip?.textbookGossipSettings ?? [])
+            groups = subgroups
+        }
+
+        return names
+            + varied.filter { option in
+                !implied.contains(option)
+                    || groups.contains { Set($0.map { $0.value(of: option) }).count > 1 }
+            }
+    }
+
+    private func value(of option: String, in scenario: Scenario) -> SettingValue? {
+        switch option {
+        case "preset": presets[scenario.seeded(0)].map(SettingValue.text)
+        case "protocol": .text(scenario.protocolName)
+        default: scenario.value(of: option)
+        }
     }
 
     /// Begins each line that a protocol file prints with the options and the seed of its run.
@@ -65,7 +111,7 @@ struct SweepNames {
         guard scenarios.contains(where: { $0.protocolFile != nil }) else { return }
         let names = SweepNames(SweepReport(scenarios.map { .init(scenario: $0, outcomes: []) }))
         ProtocolConsole.nameRuns { scenario in
-            let options = names.text(of: .init(scenario: scenario, outcomes: []), for: names.varied)
+            let options = names.text(of: .init(scenario: scenario, outcomes: []), for: names.shown)
             return (options.isEmpty ? "" : options + ", ") + "seed \(scenario.seed)"
         }
     }
@@ -79,6 +125,12 @@ struct SweepNames {
         if report.endsAtConvergence {
             always = ["node-count", "topology", "gossip-mode"]
             (base, preset) = (NamedScenario.epidemic.scenario, [("preset", "epidemic")])
+        }
+        if !report.isEpidemic, let name = first.textbookGossipName {
+            base = base.adoptingProtocol(called: name)
+            if report.combinations.allSatisfy({ $0.scenario.protocolName == name }) {
+                preset.append(("protocol", name))
+            }
         }
         if first.workload.valueInterval != nil { always.remove("rate") }
         if report.isAboutDeliveries, first.broadcastProtocol.traits.hasOwnDefaults,
@@ -156,9 +208,8 @@ struct SweepNames {
     /// Returns the varied options of `combination`, such as `tree4, 50ms`; a summary of its
     /// scenario if there is no other combination.
     func name(of combination: SweepReport.Combination) -> String {
-        if let preset = presets[combination.scenario.seeded(0)] { return preset }
-        return varied.isEmpty
-            ? combination.scenario.summaryWithoutSeed : text(of: combination, for: varied)
+        shown.isEmpty
+            ? combination.scenario.summaryWithoutSeed : text(of: combination, for: shown)
     }
 
     /// Returns the name of the chart line through `combination`: its varied options without
@@ -166,9 +217,7 @@ struct SweepNames {
     func seriesName(of combination: SweepReport.Combination, without others: [String] = [])
         -> String
     {
-        presets[combination.scenario.seeded(0)]
-            ?? text(
-                of: combination, for: varied.filter { $0 != lineOption && !others.contains($0) })
+        text(of: combination, for: shown.filter { $0 != lineOption && !others.contains($0) })
     }
 
     /// Returns the clusters of each series by ascending size, the series in the order of `report`.
@@ -187,7 +236,7 @@ struct SweepNames {
 
     /// Returns the value of `option` for `combination`, `-` if it is inactive there.
     func value(of option: String, in combination: SweepReport.Combination) -> String {
-        guard let value = combination.scenario.value(of: option) else { return "-" }
+        guard let value = value(of: option, in: combination.scenario) else { return "-" }
         return value.quantity == nil ? value.words.onOneLine : value.text(of: option)
     }
 
@@ -195,7 +244,7 @@ struct SweepNames {
     func text(of combination: SweepReport.Combination, for names: [String]) -> String {
         let numericCount = names.count { combination.scenario.value(of: $0)?.quantity != nil }
         return names.compactMap { name in
-            switch combination.scenario.value(of: name) {
+            switch value(of: name, in: combination.scenario) {
             case nil, .absent?: return nil
             case .flag(let isSet)?: return isSet ? name : "no-\(name)"
             case .texts([])?, .text("none")?: return "no \(name)"
@@ -237,6 +286,12 @@ extension SweepReport {
                 }
                 return maps[0] < maps[1]
             }.map(\.combination))
+    }
+
+    /// True if all combinations are variants of the preset `epidemic`, whose kinds of gossip are
+    /// chosen with `--gossip-mode`.
+    fileprivate var isEpidemic: Bool {
+        endsAtConvergence && combinations.allSatisfy(\.scenario.broadcastProtocol.rule.sendsNothing)
     }
 
     /// Each of the `challenges` and, if there are two, both together.
@@ -288,47 +343,5 @@ extension Sequence<Scenario> {
     var changedFiles: [(path: String, versionCount: Int)] {
         compactMap(\.protocolFile).grouped(by: \.path).map { ($0, Set($1.map(\.hash)).count) }
             .filter { $0.1 > 1 }
-    }
-}
-
-extension SettingValue {
-    /// The value as tables show it.
-    var words: String {
-        switch self {
-        case .flag(let isSet): isSet ? "yes" : "no"
-        case .texts([]): "none"
-        case .absent: "-"
-        case .number, .integer, .duration, .text, .texts: text
-        }
-    }
-
-    /// Returns the value of the option `name` on one line, a round value size with its unit.
-    fileprivate func text(of name: String) -> String {
-        guard name == "value-size", case .integer(let size) = self, size > 0, size % 1_000 == 0
-        else { return text.onOneLine }
-        return size % 1_000_000 == 0 ? "\(size / 1_000_000)MB" : "\(size / 1_000)kB"
-    }
-
-    /// Returns true if this value sorts before `other`, another value of the same option.
-    fileprivate func comesBefore(_ other: SettingValue) -> Bool {
-        if let quantity, let other = other.quantity { return quantity < other }
-        return text < other.text
-    }
-
-    /// The value as a number, a duration in microseconds, a bandwidth in bits per second; nil for
-    /// anything else.
-    fileprivate var quantity: Double? {
-        switch self {
-        case .integer(let integer): Double(integer)
-        case .number(let number): number
-        case .duration(let duration): Double(duration.microseconds)
-        case .text(let text) where text.hasSuffix("bit"):
-            OptionText.bitsPerSecond(text[...]).map { Double($0) }
-        case .text, .flag, .texts, .absent: nil
-        }
-    }
-
-    fileprivate var isDuration: Bool {
-        if case .duration = self { true } else { false }
     }
 }

@@ -28,7 +28,7 @@ extension SweepReport {
             ?? (hasTradeOff
                 ? TradeOffChart(self, names).text(columns: columns, isUTF8: isUTF8) : nil)
         let parts: [[String]] = [
-            head(names).flatMap { $0.lines(columns: columns) },
+            head(names).flatMap { $0.lines(columns: columns) } + explanationLines,
             SweepTable(self, names, goals, isUTF8: isUTF8).lines(columns: columns),
             chart.map { [$0] } ?? [],
             goals.goals.isEmpty ? answer(names, columns: columns) : goals.facts.map(\.line),
@@ -91,6 +91,16 @@ extension SweepReport {
         return facts
     }
 
+    /// The command that explains the first invalid run; empty if all are valid.
+    private var explanationLines: [String] {
+        guard let failed = combinations.first(where: { !$0.isValid }),
+            let outcome = failed.outcomes.first(where: { !$0.isValid })
+        else { return [] }
+        let preset = chosenPresets[failed.scenario.seeded(0)]
+        let fact = Fact(explaining: failed.scenario.seeded(outcome.seed), preset: preset)
+        return fact.map { [$0.line] } ?? []
+    }
+
     private var seedsText: String {
         let counts = combinations.map(\.outcomes.count)
         guard let fewest = counts.min(), let most = counts.max() else { return "" }
@@ -123,8 +133,8 @@ extension SweepReport {
         for question in questions {
             lines += answer(to: question, names, columns: columns)
         }
-        let command = cheapest(passing: challenges).flatMap(Self.command)
-        return lines + (command.map { [Fact("repeat", $0).line] } ?? [])
+        let line = cheapest(passing: challenges).flatMap(command(of:))
+        return lines + (line.map { [Fact("repeat", $0).line] } ?? [])
     }
 
     private func extremes(_ names: SweepNames) -> [Fact] {
@@ -190,9 +200,11 @@ extension SweepReport {
     }
 
     /// Returns the command that repeats the runs of `combination`; nil if their seeds have gaps.
-    static func command(of combination: Combination) -> String? {
+    func command(of combination: Combination) -> String? {
         let seeds = combination.outcomes.map(\.seed)
         guard zip(seeds, seeds.dropFirst()).allSatisfy({ $1 - $0 == 1 }) else { return nil }
-        return combination.scenario.command(beside: ["--runs", "\(seeds.count)"])
+        return combination.scenario.command(
+            beside: ["--runs", "\(seeds.count)"],
+            preset: chosenPresets[combination.scenario.seeded(0)])
     }
 }

@@ -150,7 +150,7 @@ struct SweepTable {
         func share(_ count: Int, of combination: Combination) -> String {
             "\(count)/\(combination.outcomes.count)"
         }
-        var columns = names.varied.map { name in
+        var columns = names.shown.map { name in
             Column(Self.head(Setting.usualName(of: name)), of: rows) {
                 names.value(of: name, in: $0)
             }
@@ -168,7 +168,7 @@ struct SweepTable {
         let leading = chosen.filter { quantity in
             report.hasValues || !usual.contains { isShown($0, quantity) }
         }
-        columns += leading.filter { !names.varied.contains($0.metric.name) }.map { quantity in
+        columns += leading.filter { !names.shown.contains($0.metric.name) }.map { quantity in
             usual.first { isShown($0, quantity) }?.required ?? column(of: quantity, in: rows)
         }
         columns += usual.filter { column in !leading.contains { isShown(column, $0) } }
@@ -352,7 +352,7 @@ struct SweepTable {
     private func row(_ cells: [String], of columns: [Column]) -> String {
         zip(cells, columns).enumerated().map { index, pair in
             let (cell, column) = pair
-            return index < names.varied.count
+            return index < names.shown.count
                 ? cell.padded(to: column.width) : cell.rightAligned(to: column.width)
         }.joined(separator: "  ")
     }

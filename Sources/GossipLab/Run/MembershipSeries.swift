@@ -131,7 +131,7 @@ struct MembershipSeries {
     /// The results as text, with a line for each stage from the first suspicion until all nodes
     /// know.
     var lines: [String] {
-        var lines = [traffic.fact.line]
+        var lines: [String] = []
         if !crashes.isEmpty {
             lines.append(SeriesReport.row("after a crash", ["median", "p95", "max"]))
             lines += rows.map { title, _, times in
@@ -139,7 +139,7 @@ struct MembershipSeries {
                     title, Self.columns.map { Self.time($0, of: times)?.inTenths ?? "never" })
             }
         }
-        return lines + [falsePositives.line]
+        return lines + [falsePositives.line, traffic.fact.line]
     }
 
     private var falsePositives: Fact {

@@ -94,7 +94,7 @@ struct RunCommand: ParsableCommand {
     }
 
     func run() throws {
-        if session == nil { Scenario.announce(options.given.warnings(in: [scenario])) }
+        Scenario.announce(repetition.warnings(about: options, in: scenario))
         for note in session?.notes ?? [] { StandardError.writeLine("gossip-lab: \(note)") }
         if options.given.contains("topology") {
             Scenario.announceUnusedTopology(in: [scenario])
@@ -115,11 +115,7 @@ struct RunCommand: ParsableCommand {
                 } : nil
             line.clear()
             try end(
-                ([
-                    report.text(
-                        challenge: challenge,
-                        preset: preset)
-                ] + (membership.map { [""] + $0.lines } ?? [])).joined(separator: "\n"),
+                report.text(challenge: challenge, preset: preset, membership: membership),
                 report.json.with("membership", membership?.json).withVerdict(
                     in: challenge, on: report.evidence), isPartial: report.isPartial,
                 isValid: report.isValid)
@@ -127,7 +123,9 @@ struct RunCommand: ParsableCommand {
             let report = Experiment(scenario).run { progress in line.update { progress.text } }
             line.clear()
             try end(
-                report.text(repeatedBy: scenario.command, challenge: challenge),
+                report.text(
+                    repeatedBy: scenario.command, explainedBy: explanation(of: report),
+                    challenge: challenge),
                 report.json.withVerdict(in: challenge, on: [ChallengeEvidence(report)]),
                 isPartial: report.isPartial, isValid: report.isValid)
         } else {
@@ -145,7 +143,8 @@ struct RunCommand: ParsableCommand {
             }
             try end(
                 report.text(
-                    repeatedBy: scenario.command(beside: [], preset: preset), groups: groups,
+                    repeatedBy: scenario.command(beside: [], preset: preset),
+                    explainedBy: explanation(of: report), groups: groups,
                     membership: membership, challenge: challenge),
                 report.json(with: groups, membership).withVerdict(
                     in: challenge, on: [ChallengeEvidence(report)]), isPartial: report.isPartial,
@@ -186,10 +185,31 @@ struct RunCommand: ParsableCommand {
         // A session often ends while values are still in flight.
         try end(
             report.text(
-                repeatedBy: command, challenge: challenge,
+                repeatedBy: command, explainedBy: explanation(of: report, in: session),
+                challenge: challenge,
                 session: (facts(about: session), session.entries.map(\.liveCommand))),
             repeated.json(with: report).withVerdict(in: challenge, on: [ChallengeEvidence(report)]),
             isPartial: ProgressLine.isInterrupted, isValid: report.isPartial || report.isValid)
+    }
+
+    /// Returns the command that explains a missing value; nil if there is none.
+    private func explanation(of report: RunReport) -> String? {
+        report.valueToExplain.map {
+            scenario.command("explain", beside: ["\($0)"], preset: options.given.presetName)
+        }
+    }
+
+    /// Returns that command for a session, with the options as they were typed.
+    private func explanation(of report: RunReport, in session: Session) -> String? {
+        guard let value = report.valueToExplain, (try? session.scripted()) != nil else {
+            return nil
+        }
+        let ownOptions: Set<Substring> = ["--format", "--workload", "-w"]
+        let typed = CommandLine.arguments.dropFirst()
+        let shared = zip(typed, typed.dropFirst()).filter { before, word in
+            !ownOptions.contains(before[...]) && !ownOptions.contains(word.prefix { $0 != "=" })
+        }
+        return (["gossip-lab", "explain", "\(value)"] + shared.map(\.1)).shellCommand
     }
 
     /// Prints the report, and throws the exit status unless it is 0.

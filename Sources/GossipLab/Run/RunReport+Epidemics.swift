@@ -50,9 +50,7 @@ extension RunReport {
 
     /// The clause after "not converged". More time helps only if every node can be reached.
     private var limitAdvice: String {
-        let isApart =
-            scenario.broadcastProtocol.routing == .given && scenario.connectivityWarning != nil
-        return isApart ? ": some nodes cannot be reached" : ": raise '--time-limit'"
+        scenario.disconnection != nil ? ": some nodes cannot be reached" : ": raise '--time-limit'"
     }
 
     /// The end of a run until convergence that has no rounds; nil for any other run.

@@ -8,16 +8,16 @@ extension RunReport {
 
     /// Returns the report, with `command` as the command that repeats the run, and with the group
     /// and failure detection results if there are any. `challenge` is the value of `--challenge`,
-    /// and `session` has the commands with their description.
+    /// and `session` has the commands with their description. `explanation` is the command that
+    /// explains a missing value.
     func text(
-        repeatedBy command: String, groups: GroupReport? = nil, membership: MembershipReport? = nil,
+        repeatedBy command: String, explainedBy explanation: String? = nil,
+        groups: GroupReport? = nil, membership: MembershipReport? = nil,
         challenge: BroadcastChallenge? = nil,
         session: (facts: [Fact], commands: [LiveCommand]) = ([], [])
     ) -> String {
         var head = [verdict] + challengeFacts(challenge)
-        if !missingValues.isEmpty, protocolReport.progress == nil {
-            head.append(Fact("missing", missingValues.map(\.text).joined(separator: "; ")))
-        }
+        head += missingFacts(in: PlannedRun(scenario, commands: session.commands))
         head += [advice, Fact(limitOfModelIn: [scenario])].compactMap(\.self)
         if !isPartial,
             let caution = Fact(
@@ -26,15 +26,16 @@ extension RunReport {
         {
             head.append(caution)
         }
-        let detection = membership.map { [Experiment(scenario).probeTraffic.fact] + $0.facts } ?? []
+        let detection = membership.map { $0.facts + [Experiment(scenario).probeTraffic.fact] } ?? []
         let setting =
             [Fact("scenario", scenario.summary.brokenAtCommas)]
             + session.facts + [Fact("digest", digest.digestText)]
         let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
         let parts: [[String]] = [
-            lines(head + epidemicFacts + figures), groups?.lines ?? [],
-            lines(detection.map { $0.naming(scenario.overlay.nodeNames) } + setting),
             // A command stays in one line, so that it can be copied.
+            lines(head), explanation.map { [Fact("explain", $0).line] } ?? [],
+            lines(detection.map { $0.naming(scenario.overlay.nodeNames) }),
+            lines(epidemicFacts + figures), groups?.lines ?? [], lines(setting),
             [Fact("repeat", command).line],
         ]
         return parts.joined().joined(separator: "\n")
@@ -86,7 +87,7 @@ extension RunReport {
 
     private var countsText: String {
         let operations =
-            ", \(traffic.operationCount) operations, \(traffic.broadcastCount) broadcasts"
+            ", \(traffic.operationCount.of("operation")), \(traffic.broadcastCount.of("broadcast"))"
         return "\(traffic.serverSendCount.of("message")) between nodes"
             + (hasOperations ? operations : "")
     }
@@ -106,7 +107,7 @@ extension RunReport {
     /// The numbers of dropped and duplicated messages and of time-outs; nil if all are 0.
     private var faultsText: String? {
         let counts = [
-            (traffic.cutCount, "cut"), (traffic.lostCount, "lost"),
+            (traffic.cutCount, "cut"), (traffic.lostCount, "dropped"),
             (traffic.downCount, "at nodes that were down"),
             (traffic.duplicateCount, "arrived twice"),
             (traffic.timeOutCount, traffic.timeOutCount == 1 ? "time-out" : "time-outs"),
@@ -158,6 +159,48 @@ extension RunReport {
 
     // MARK: Verdicts
 
+    /// Returns the causes of missing values.
+    private func missingFacts(in run: PlannedRun) -> [Fact] {
+        guard !missingValues.isEmpty, protocolReport.progress == nil else { return [] }
+        let causes = missingValues.map {
+            "\($0.count.grouped("value")) \(Self.cause(of: $0, run))"
+        }
+        var facts = [Fact("missing", causes.joined(separator: "; "))]
+        if !isPartial, shortfall == nil, !workload.lost.isEmpty {
+            facts.append(
+                Fact("", "Maelstrom calls a value lost only if the very last read lacks it"))
+        }
+        return facts
+    }
+
+    /// Returns a predicate without the word "lost", which a report keeps for Maelstrom's verdict.
+    private static func cause(of group: ValueStates.Group, _ run: PlannedRun) -> String {
+        let were = group.count == 1 ? "was" : "were"
+        let usual = group.state.predicate(count: group.count)
+        return switch group.state {
+        case .lost(.cut): "\(were) stopped by a cut"
+        case .lost(.lost): "\(were) not sent again after a message was dropped"
+        case .lost(.down): "\(were) erased or stopped by a crash"
+        case .diedOut: lackOfPaths(in: run) ?? usual
+        case .complete, .inFlight, .waiting, .blocked, .splitBrain, .unknown: usual
+        }
+    }
+
+    /// Returns a predicate if the topology is not connected at some time; otherwise nil.
+    private static func lackOfPaths(in run: PlannedRun) -> String? {
+        let reasons = run.scenarios.map(\.disconnection)
+        guard let reason = reasons.compactMap(\.self).first else { return nil }
+        return reasons.contains(nil)
+            ? "died out, or had no path while the topology was not connected"
+            : "cannot reach all nodes: \(reason)"
+    }
+
+    /// The value for the command `explain`; nil if all have arrived or are merely under way.
+    var valueToExplain: ValueID? {
+        let hasFailed = isPartial ? missingValues.contains(where: \.state.isStranded) : !isValid
+        return hasFailed && protocolReport.progress == nil ? missingExample : nil
+    }
+
     /// The likely causes of missing values if uplinks are full, or if the protocol recovers only
     /// recent ones; else nil.
     private var advice: Fact? {
@@ -186,10 +229,11 @@ extension RunReport {
 
     private var verdict: Fact {
         if isPartial {
+            let mayArrive = missingValues.contains { !$0.state.hasStopped }
             return Fact(
                 "PARTIAL",
                 "ended after \(duration.inSeconds.fixed(3)) simulated seconds"
-                    + (hasValues ? ": missing values may still have been on their way" : ""))
+                    + (mayArrive ? ": missing values may still have been on their way" : ""))
         }
         if areAllDown && !isValid { return Fact("INVALID", "all nodes are down in the end") }
         if let goalVerdict { return goalVerdict }
@@ -217,25 +261,5 @@ extension Quantiles {
         guard !entries.isEmpty else { return nil }
         return entries.map { "\($0.share.percentileLabel) \(element($0.value))" }
             .joined(separator: "  ") + " ms"
-    }
-}
-
-extension Scenario {
-    /// The shell command that runs the scenario once.
-    var command: String { command(beside: []) }
-
-    /// Returns the shell command `gossip-lab name` with `options`, followed by those of the
-    /// scenario, or by its differences from a `preset`.
-    func command(_ name: String = "run", beside options: [String], preset: String? = nil) -> String
-    {
-        // Without a preset, '--do' would begin with the dashboard's defaults.
-        var commands =
-            script.map { ["--preset", NamedScenario.maelstromGrid.name, "--do", $0.text] } ?? []
-        if script?.end != nil { commands = PlannedRun(self).restartArguments + commands }
-        let short = preset.flatMap { shortestArguments(preset: $0) }.map {
-            $0.contains("--seed") ? $0 : $0 + ["--seed", "\(seed)"]
-        }
-        return (["gossip-lab", name] + options + usualSpelling(of: short ?? arguments) + commands)
-            .shellCommand
     }
 }

@@ -26,18 +26,56 @@ extension SeriesReport {
     var text: String { text(challenge: nil, preset: nil) }
 
     /// Returns the text with the verdict of `--challenge`, and with a command that names `preset`.
-    func text(challenge: BroadcastChallenge?, preset: String?) -> String {
-        var lines =
-            verdict.map(\.line) + (challenge.map { Fact($0.result(of: evidence)).lines() } ?? [])
-        lines += Fact("scenario", scenario.summaryWithoutSeed).lines()
-        lines += [
-            Fact("seeds", seedsText).line, "",
-            Self.row("", ["mean", "95 % from", "to"]),
+    func text(
+        challenge: BroadcastChallenge?, preset: String?, membership: MembershipSeries? = nil
+    ) -> String {
+        let challenges = BroadcastChallenge.judging(scenario, chosen: challenge)
+        let results = outcomes.isEmpty ? [] : challenges.map { Fact($0.result(of: evidence)) }
+        let cautions = [
+            Fact(endOfFaultsIn: [(scenario, outcomes)]), Fact(limitOfModelIn: [scenario]),
         ]
-        // Clients that send values at an interval do not read.
-        let unmeasured =
-            scenario.workload.valueInterval == nil && !scenario.endsAtConvergence
-            ? [] : Quantiles<Int>.shares.map(Metric.stable)
+        let command = scenario.command(beside: ["--runs", "\(requestedCount)"], preset: preset)
+
+        let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
+        let parts: [[String]] = [
+            verdict.map(\.line), lines(results + cautions.compactMap(\.self)),
+            commandsForFailure(preset: preset).map(\.line),
+            membership.map { $0.lines + [""] } ?? [], lines(figures), [""], tableLines, [""],
+            lines(details), [Fact("repeat", command).line],
+        ]
+        return parts.joined().joined(separator: "\n")
+    }
+
+    /// The means of the main figures, under the labels that a single run has.
+    private var figures: [Fact] {
+        guard scenario.hasClients else { return [] }
+        let mean = { (metric: Metric) in outcomes.mean(of: metric).mean.map(metric.cell) }
+        func quantiles(_ metric: (Double) -> Metric) -> String? {
+            let texts = Quantiles<Int>.shares.compactMap { share in
+                mean(metric(share)).map { "\(share.percentileLabel) \($0)" }
+            }
+            return texts.isEmpty ? nil : texts.joined(separator: "  ") + " ms"
+        }
+
+        let costs = [
+            scenario.endsAtConvergence ? nil : mean(.messagesPerOperation).map { "\($0) msgs/op" },
+            mean(.messagesPerBroadcast).map { "\($0) per broadcast" },
+        ].compactMap(\.self)
+        let meaning = "until all nodes have a value: the latency in the table".unbroken
+        return [
+            costs.isEmpty ? nil : Fact("messages", costs.joined(separator: ", ")),
+            hasReads ? quantiles(Metric.stable).map { Fact("stable", $0) } : nil,
+            quantiles(Metric.latency).map { Fact("propagation", "\($0) \(meaning)") },
+        ].compactMap(\.self)
+    }
+
+    /// False if clients only send single values.
+    private var hasReads: Bool {
+        scenario.workload.valueInterval == nil && !scenario.endsAtConvergence
+    }
+
+    private var tableLines: [String] {
+        let unmeasured = hasReads ? [] : Quantiles<Int>.shares.map(Metric.stable)
         var metrics = Metric.columns.filter { !unmeasured.contains($0) }
         metrics += [.deliveryMean, .delivery(0.95), .duplicatesPerNode]
         if hasRounds { metrics.append(.rounds) }
@@ -47,7 +85,7 @@ extension SeriesReport {
         if !scenario.hasClients {
             metrics = [.messages, .messagesPerSecond, .bytes] + (hasRounds ? [.rounds] : [])
         }
-        lines += (metrics + outcomes.protocolMetrics).map { metric in
+        let rows: [String] = (metrics + outcomes.protocolMetrics).map { metric in
             let estimate = outcomes.mean(of: metric)
             guard metric.unit == .real else {
                 return Self.row(metric.shortHeading, estimate, times: metric.scale)
@@ -57,19 +95,27 @@ extension SeriesReport {
             ]
             return Self.row(metric.name, numbers.map { $0.map(metric.cell) ?? "-" })
         }
-        lines += [Self.row("valid runs, %", validShare, times: 100), ""]
-        lines += Fact("by kind", kindsOf: outcomes)?.lines() ?? []
-        lines += Fact(endOfFaultsIn: [(scenario, outcomes)])?.lines() ?? []
-        lines += Fact(limitOfModelIn: [scenario])?.lines() ?? []
-        if let fact = Fact(downNodesOf: outcomes) { lines.append(fact.line) }
-        if scenario.network.latencyMap?.groups.count ?? 0 > 1 {
-            lines.append(Fact("groups", "a run without --runs has statistics per group").line)
-        }
-        lines.append(
-            Fact(
-                "repeat", scenario.command(beside: ["--runs", "\(requestedCount)"], preset: preset)
-            ).line)
-        return lines.joined(separator: "\n")
+        return [Self.row("", ["mean", "95 % from", "to"])] + rows
+            + [Self.row("valid runs, %", validShare, times: 100)]
+    }
+
+    private var details: [Fact] {
+        let hasGroups = scenario.network.latencyMap?.groups.count ?? 0 > 1
+        return [
+            Fact("by kind", kindsOf: outcomes), Fact(downNodesOf: outcomes),
+            hasGroups ? Fact("groups", "a run without --runs has statistics per group") : nil,
+            Fact("scenario", scenario.summaryWithoutSeed), Fact("seeds", seedsText),
+        ].compactMap(\.self)
+    }
+
+    /// Returns the commands for the first invalid run; none if all are valid.
+    private func commandsForFailure(preset: String?) -> [Fact] {
+        guard let seed = invalidSeeds.first else { return [] }
+        let run = scenario.seeded(seed)
+        return [
+            Fact("look at one", run.command(beside: [], preset: preset)),
+            Fact(explaining: run, preset: preset),
+        ].compactMap(\.self)
     }
 
     private var hasRounds: Bool { scenario.broadcastProtocol.roundInterval != nil }
@@ -82,11 +128,10 @@ extension SeriesReport {
 
     private var verdict: [Fact] {
         var facts: [Fact] = []
-        if let first = invalidSeeds.first {
+        if !invalidSeeds.isEmpty {
             let seeds = invalidSeeds.listed(atMost: 5)
             facts = [
-                Fact("INVALID", "\(invalidSeeds.count) of \(outcomes.count) runs: seeds \(seeds)"),
-                Fact("look at one", scenario.seeded(first).command),
+                Fact("INVALID", "\(invalidSeeds.count) of \(outcomes.count) runs: seeds \(seeds)")
             ]
         }
         if isPartial {

@@ -89,7 +89,7 @@ extension SweepCommand {
                     + advice(for: failure, after: sweep, in: file))
         }
         if sweep.completedCount == runs.count { try measureQuantities(in: &sweep) }
-        try report(on: sweep, in: plan.challenge, countBefore: countBefore)
+        try report(on: sweep, of: plan, countBefore: countBefore)
     }
 
     private func makeRuns(of sweep: inout Sweep, into file: SweepFile?, recorded: [Metric]) throws {
@@ -148,8 +148,7 @@ extension SweepCommand {
     }
 
     /// Prints the summary and draws the chart; throws the exit status unless it is 0.
-    private func report(on sweep: Sweep, in challenge: BroadcastChallenge?, countBefore: Int) throws
-    {
+    private func report(on sweep: Sweep, of plan: SweepPlan, countBefore: Int) throws {
         let (count, completedCount) = (sweep.runs.count, sweep.completedCount)
         let isPartial = completedCount < count
         var report = SweepReport(
@@ -157,7 +156,8 @@ extension SweepCommand {
                 outcome.map { (run, $0) }
             }
         ).choosingAxes(x: axes.xAxis, y: axes.yAxis)
-        report.chosenChallenge = challenge
+        report.chosenChallenge = plan.challenge
+        report.chosenPresets = plan.presets
         if !printsRuns {
             if completedCount > 0 {
                 try StandardOutput.writeLine(

@@ -23,8 +23,10 @@ struct SweepPlan {
     private let seedCount: Int?
     /// The text of `--do`; nil if there is none.
     private let commands: String?
-    /// The warnings about options that have no effect in any combination.
+    /// The warnings about options without an effect in any combination, and about ambiguous values.
     let warnings: [String]
+    /// The presets that were named, by the combinations with seed 0.
+    private(set) var presets: [Scenario: String] = [:]
     /// The challenge that was named for all combinations; nil for none.
     let challenge: BroadcastChallenge?
 
@@ -51,13 +53,18 @@ struct SweepPlan {
         let settings = try axes.map { axis in
             try axis.choices.map { try ScenarioOptions.parse(reading: $0, isTyped: true).given }
         }
-        combinations = try Self.combinations(
+        let resolved = try Self.combinations(
             of: axes, settings, firstSeed: seeds[0], commands: commands)
+        let scenarios = resolved.map(\.scenario)
+        combinations = scenarios
+        for case (let scenario, let preset?) in resolved { presets[scenario.seeded(0)] = preset }
+
         let given = settings.joined().reduce(GivenSettings()) { $0.adding($1) }
         challenge = settings.joined().count { $0.challenge != nil } == 1 ? given.challenge : nil
-        (self.commands, warnings) = (
-            commands, commands == nil ? given.warnings(in: combinations) : []
-        )
+        self.commands = commands
+        warnings =
+            (commands == nil ? given.ineffectiveOptions(in: scenarios) : [])
+            + settings.flatMap { $0.firstAmbiguities(in: scenarios) }
         if seedCount == nil, seedAxis?.choices.count ?? 0 <= 1,
             combinations.contains(where: {
                 $0.workload.valueInterval != nil && $0.nodeCount >= 1_000
@@ -133,7 +140,7 @@ struct SweepPlan {
 
     private static func combinations(
         of axes: [SweepAxis], _ settings: [[GivenSettings]], firstSeed: UInt64, commands: String?
-    ) throws -> [Scenario] {
+    ) throws -> [(scenario: Scenario, preset: String?)] {
         func resolve(_ given: GivenSettings, skipsInactive: Bool = false) throws -> Scenario {
             try commands.map {
                 try given.session(doing: $0, skipsInactive: skipsInactive).scripted()
@@ -142,7 +149,7 @@ struct SweepPlan {
         let indices = axes.map { Array($0.choices.indices) }.combinations()
         var found: [Scenario: (indices: [Int], isReduced: Bool)] = [:]
         var refusal: (any Error)?
-        let combinations = try indices.compactMap { indices -> Scenario? in
+        let combinations = try indices.compactMap { indices -> (Scenario, String?)? in
             let choices = zip(settings, indices).reduce(GivenSettings()) {
                 $0.adding($1.0[$1.1])
             }
@@ -170,7 +177,7 @@ struct SweepPlan {
                         + "are the same scenario: leave one out.")
             }
             found[scenario] = (indices, isReduced)
-            return scenario
+            return (scenario, choices.presetName)
         }
         // No combination can use all of the options.
         if let refusal, found.values.allSatisfy(\.isReduced) { throw refusal }

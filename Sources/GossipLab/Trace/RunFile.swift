@@ -99,11 +99,14 @@ struct RunFile: ~Copyable {
             if line.end == .endOfFile || text == "{" {
                 throw lines.failure("it is cut off", advice: NumberedLines.advice)
             }
+            let file = lines.path == "-" ? "FILE" : lines.path.shellWord
+            let option = code.first.map { " --protocol \($0.path.shellWord)" } ?? ""
             let advice =
                 switch error {
                 case .partial: "give a file with whole runs"
                 case .series(let count):
-                    "repeat them with 'gossip-lab run --scenario \(lines.path == "-" ? "FILE" : lines.path.shellWord) --runs \(count) --format json', and compare the digests"
+                    "repeat them with 'gossip-lab run --scenario \(file)\(option) --runs \(count) "
+                        + "--format json', and compare the digests"
                 default: NumberedLines.advice
                 }
             throw lines.failure("\(error)", line: number, advice: advice)

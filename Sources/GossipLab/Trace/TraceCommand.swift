@@ -67,7 +67,7 @@ struct TraceCommand: ParsableCommand {
     }
 
     func run() throws {
-        if !repetition.areGiven { Scenario.announce(options.given.warnings(in: [scenario])) }
+        Scenario.announce(repetition.warnings(about: options, in: scenario))
         Scenario.announceWarnings(of: [scenario])
         switch format {
         case .ndjson: try write(scenario, as: NDJSONTrace(scenario))

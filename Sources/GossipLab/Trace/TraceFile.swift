@@ -21,6 +21,11 @@ struct TraceFile: ~Copyable {
     /// The likely cause of a difference from the new run, with advice; nil if none is known.
     private var difference: (cause: String, advice: String)?
 
+    /// False if a new run could differ from what the file says, or would need a protocol file.
+    var canBeRepeated: Bool {
+        origin.engine.hasSameEvents(as: .current) && scenario.protocolFile == nil
+    }
+
     /// Reads the head of a trace, `first`; the other lines are read by `verify` or `read`.
     init(
         _ first: LineReader.Line, followedBy lines: consuming NumberedLines

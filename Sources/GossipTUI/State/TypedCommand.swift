@@ -91,7 +91,8 @@ struct TypedCommand: Sendable {
         "details": .view(.zoom(true)),
     ]
 
-    private static let commands: [TypedCommand] = [
+    /// The commands that concern only the screen.
+    static let commands: [TypedCommand] = [
         command("save", .output(.saveTopology(nil)), example: "mine.dot, mine.json") {
             .output(.saveTopology($0))
         },

@@ -11,9 +11,9 @@ struct ValuePath: Hashable {
         let isPushed: Bool
         /// The number of copies of the same message that were before it in the sender's uplink.
         let earlierCopyCount: Int
-        /// The fault that explains the wait before the hop, and the node that it struck; nil if
-        /// none does.
+        /// The fault that explains the wait before the hop; nil if none does.
         var fault: FaultLog.Period?
+        /// The node that the fault struck; nil if it only cut the link.
         var faultyNode: NodeID?
         /// True if the receiver had held the value before a crash.
         var isRecovery = false
@@ -50,7 +50,7 @@ struct ValuePath: Hashable {
             // However short a crash is, it erases what the node had, and what was on its way.
             hop.fault =
                 fault?.period ?? (outage?.obstacle == .crash && !hop.isPushed ? outage : nil)
-            hop.faultyNode = fault?.node ?? arrival.node
+            hop.faultyNode = fault == nil ? arrival.node : fault?.node
             hop.isRecovery =
                 hop.fault?.obstacle == .crash
                 && arrivals.arrivals.contains { $0.node == arrival.node && $0.at < arrival.at }

@@ -82,7 +82,7 @@ import Text
             guard case .stable(let latency) = journey.reads.verdict else { return false }
             return latency > .zero && latency < journey.propagation ?? .zero
         }
-        let stable = try #require(facts.last)
+        let stable = try #require(facts.first { $0.hasPrefix("stable") })
         #expect(stable.contains(" when n") && stable.contains("acknowledged it; the last read"))
         #expect(stable.contains("less than the true latency, because no later read was answered "))
     }
@@ -106,9 +106,9 @@ import Text
         let facts = try Self.facts(scenario) { $0.broadcast?.node == NodeID(0) }
         #expect(facts.contains("messages 2 carried it: 1 useful, 1 cut"))
         #expect(
-            facts.contains(
-                "missing 2 nodes, n2 n3 lack it in the end: it was lost at a cut, and nothing repairs"
-            ))
+            facts[0].replacing(/value \d+/, with: "it")
+                == "missing 2 nodes (n2 n3) lack it in the end. A cut stopped it (n1>n2 was cut "
+                + "from 0.000 s to 3.000 s), and no node sends the value again.")
         #expect(
             facts.contains { $0.hasPrefix("n2 no message that carried it arrived: n1>n2 cut at") })
         #expect(
@@ -162,9 +162,8 @@ import Text
                         "nobody has it any more: every node that held it has crashed since")
             })
         #expect(
-            facts.contains(
-                "missing all 4 nodes lack it in the end: it was lost in a crash, and nothing repairs"
-            ))
+            facts[0].replacing(/value \d+/, with: "it")
+                == "missing all 4 nodes lack it in the end. Every node that had it has crashed.")
         #expect(
             facts.contains {
                 $0.hasPrefix("n")
@@ -176,7 +175,7 @@ import Text
                 $0.hasPrefix("3 nodes n")
                     && $0.hasSuffix(": nothing that carried it was sent there")
             })
-        #expect(facts.last?.hasPrefix("LOST known at ") == true)
+        #expect(facts.contains { $0.hasPrefix("LOST known at ") })
     }
 
     @Test func nodesThatLackTheValueForOneReasonShareALine() throws {
@@ -219,13 +218,13 @@ import Text
         let facts = Self.facts(in: explanation.text)
         let asked = try #require(explanation.journey.broadcast?.invokedAt)
         #expect(
-            facts[1].hasSuffix(
+            facts[0].hasSuffix(
                 "at \(Self.time(asked)), but never accepted; "
                     + "n\(explanation.journey.broadcast?.node.index ?? 0) was down from 0.000 s to "
                     + "6.000 s; the client gave up at \(Self.time(asked + .seconds(5)))"))
         #expect(facts.count == 3)
         #expect(
-            facts[2]
+            facts[1]
                 == "unread nobody knows of it: no client was told that it was accepted, and no read "
                 + "showed it")
     }
@@ -367,11 +366,11 @@ import Text
         scenario.workload.timeLimit = .seconds(30)
         let early = Experiment(scenario).journey(of: ValueID(0)) { $0.share < 0.02 }
         let facts = Self.facts(in: Explanation(scenario: scenario, journey: early).text)
-        #expect(facts.last?.hasPrefix("PARTIAL ended after 0.") == true)
+        #expect(facts.contains { $0.hasPrefix("PARTIAL ended after 0.") })
         let before = Experiment(scenario).journey(of: ValueID(9)) { _ in false }
         let explanation = Explanation(scenario: scenario, journey: before)
         #expect(
-            Self.facts(in: explanation.text).last?.hasSuffix("before any client broadcast value 9")
+            Self.facts(in: explanation.text).first?.hasSuffix("before any client broadcast value 9")
                 == true)
         #expect(!explanation.isUnknownValue)
     }

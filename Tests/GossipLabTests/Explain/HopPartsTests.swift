@@ -14,7 +14,7 @@ struct HopPartsTests {
     private static let gossipSub = "--topology line --dissemination gossipsub \(oneValue)"
 
     private static func scenario(_ options: String) throws -> Scenario {
-        try ScenarioOptions.parse(options.shellWords()).scenario()
+        try ScenarioOptions.parse(reading: options.shellWords()).scenario()
     }
 
     private static func text(_ options: String) throws -> String {
@@ -70,7 +70,7 @@ struct HopPartsTests {
         let words = try Self.words(options)
         #expect(
             words.contains(
-                "n3 lacks it in the end: it died out; IHAVE and IWANT recover only recent values"))
+                "in the end. It died out, and IHAVE and IWANT recover only recent values"))
         #expect(words.contains("only silent neighbours had it"))
         let report = Experiment(try Self.scenario(options)).run()
         #expect(report.text.contains("\nadvice       4 nodes are silent, and IHAVE and IWANT"))

@@ -57,8 +57,10 @@ import Testing
                 + "ms in max latency."),
         Case(
             messages: fewer, invalidCounts: [1, 3],
-            verdict: "both lose values, grid in 1 of 3 runs and heap in 3. Otherwise, heap needs "
-                + "36 % fewer msgs/op; no significant difference in max latency."),
+            verdict: "both leave values missing, grid in 1 of 3 runs and heap in 3. "
+                + "Otherwise, heap needs 36 % fewer msgs/op; "
+                + "no significant difference in max latency."
+        ),
         Case(
             messages: [[], []], latencies: [[], []],
             verdict: "none: no seed was finished by both."),
@@ -95,7 +97,7 @@ import Testing
     func theVerdictSaysWhoWinsAndByHowMuch(example: Case) {
         let report = Self.report(example)
         #expect(report.verdictText == example.verdict)
-        #expect(Self.unwrapped(report.text).contains("verdict \(example.verdict)"))
+        #expect(Self.unwrapped(report.text).hasPrefix("verdict \(example.verdict)"))
     }
 
     @Test func theVerdictNamesItsWinner() {
@@ -135,7 +137,7 @@ import Testing
         #expect(rows.contains(["valid", "runs", "3", "3", "0", "-"]))
         #expect(rows.contains(["topology", "grid", "heap"]))
         #expect(text.contains("challenge 3e grid: in 3 of 3 runs, not passed: 20."))
-        #expect(text.contains(" heap: in 3 of 3 runs, passed\nrepeat A"))
+        #expect(text.contains(" heap: in 3 of 3 runs, passed\n\n"))
         #expect(text.contains("\nrepeat A     gossip-lab run --runs 3 --seed 42\n"))
         #expect(text.hasSuffix("repeat B     gossip-lab run --runs 3 --topology heap --seed 42"))
     }
@@ -159,7 +161,7 @@ import Testing
     func allButTheCommandsIsEightyColumnsWide(words: [String]) throws {
         let race = try Race(arguments: words + ["--time-limit", "6", "--rate", "20"], seedCount: 2)
         let lines = race.run { _ in true }.text.split(separator: "\n")
-        for line in lines where !line.hasPrefix("repeat ") {
+        for line in lines where !line.contains(" gossip-lab ") {
             #expect(line.count <= 80 && line.last != " ", "\(line)")
         }
     }

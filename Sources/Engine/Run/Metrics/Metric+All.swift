@@ -42,7 +42,7 @@ extension Metric {
             "near-\(share.quantileName)", .milliseconds,
             "\(share.quantileName) time to 99 % of the nodes",
             path: ["propagation", "until-99-percent-of-nodes", share.quantileKey],
-            "The same for 99 % of the live nodes.",
+            "The time until 99 % of the live nodes have a value, over all values.",
             .report { $0.propagation.nearlyAllLatencies[share].millisecondsOrNever })
     }
 
@@ -77,7 +77,8 @@ extension Metric {
         messages, messagesPerOperation, bytesPerOperation, messagesPerBroadcast, messagesPerValue,
         messagesPerSecond, bytes,
         Metric(
-            "bytes/broadcast", .bytes, "bytes per broadcast", "The same per broadcast.",
+            "bytes/broadcast", .bytes, "bytes per broadcast",
+            "The bytes of all messages divided by all broadcasts.",
             .statistics { $0.traffic.bytesPerBroadcast }),
         Metric(
             "redundant", .count, "redundant copies",
@@ -105,7 +106,7 @@ extension Metric {
 
     package static let bytesPerOperation = Metric(
         "bytes/op", .bytes, "bytes per operation", path: ["net", "servers", "bytes-per-op"],
-        "The bytes of those messages, as lines of JSON, per client operation.",
+        "The bytes of the messages between nodes, as lines of JSON, per client operation.",
         .statistics { $0.traffic.bytesPerOperation })
 
     package static let messagesPerBroadcast = Metric(
@@ -117,8 +118,9 @@ extension Metric {
     package static let messagesPerValue = Metric(
         "msgs/value", .number, "messages per value", of: .valueCosts,
         path: messagesPerBroadcast.path,
-        "The same without the values that are still spreading, and their messages, once some value "
-            + "has arrived. A value that a fault holds up is not spreading. "
+        "The messages per value. Once some value has arrived, it leaves out the values that are "
+            + "still spreading, and their messages. "
+            + "A value that a fault holds up is not spreading. "
             + "A batch counts towards its first value; an empty batch and "
             + "anti-entropy count towards the newest. At the end of a run, it equals "
             + "`msgs/broadcast`.",
@@ -129,7 +131,8 @@ extension Metric {
         "The messages per second of the whole run.", .report { $0.messagesPerSecond })
 
     package static let redundantShare = Metric(
-        "redundant-share", .share, "redundant copies", "Their share of all copies that arrived.",
+        "redundant-share", .share, "redundant copies",
+        "The share of redundant copies among all copies that arrived.",
         .statistics { $0.traffic.usefulShare.map { 1 - $0 } })
 
     // MARK: Reach
@@ -175,7 +178,7 @@ extension Metric {
 
     package static let residue = Metric(
         "residue", .share, "residue",
-        "The mean share of the same nodes that a value has not reached.",
+        "The mean share of the nodes that a value has not reached: 1 minus `reached-share`.",
         .report { $0.epidemic.reachedShare.map { 1 - $0 } })
 
     package static let deliveredShare = Metric(
@@ -222,7 +225,8 @@ extension Metric {
             .sample { $0.run.detector?.firstSuspicion }),
         Metric(
             "first-death", .milliseconds, "time to the first death", of: .detector,
-            "The same, until a node is first declared dead.",
+            "The time from the first command, or from the start, until a node is first declared "
+                + "dead.",
             .sample { $0.run.detector?.firstDeath }),
         detection,
     ]
@@ -245,14 +249,16 @@ extension Metric {
             .sample { Double($0.graph.nodeCount) }),
         Metric(
             "links", .count, "links", of: .graph,
-            "Its links, without self-loops. If some are one-way, each direction counts.",
+            "The links of the topology, without self-loops. If some are one-way, each direction "
+                + "counts.",
             .sample { Double($0.graph.linkCount) }),
         Metric(
             "diameter", .count, "diameter", of: .graph,
             "The most hops from one node to another; infinite if there is no path.",
             .sample { $0.hops.map { Double($0.diameter) } ?? .infinity }),
         Metric(
-            "mean-hops", .number, "mean hops", of: .graph, "The mean over all pairs of nodes.",
+            "mean-hops", .number, "mean hops", of: .graph,
+            "The mean number of hops over all pairs of nodes.",
             .sample { $0.hops?.meanHops ?? .infinity }),
         Metric(
             "min-degree", .count, "min degree", of: .graph,
@@ -266,7 +272,8 @@ extension Metric {
             "The nodes whose failure splits the topology.",
             .sample { Double($0.graph.cutVertices.count) }),
         Metric(
-            "bridges", .count, "bridges", of: .graph, "The links whose failure splits it.",
+            "bridges", .count, "bridges", of: .graph,
+            "The links whose failure splits the topology.",
             .sample { Double($0.graph.bridges.count) }),
     ]
 

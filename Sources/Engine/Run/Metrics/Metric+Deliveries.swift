@@ -31,7 +31,8 @@ extension Metric {
 
     package static let settledDuplicates = Metric(
         "settled-duplicates", .decimal, "duplicates per node", of: .valueCosts,
-        "The same without the newest value, while clients send one value at a time.",
+        "The redundant copies per node and value. While clients send one value at a time, it "
+            + "leaves out the newest.",
         .statistics { run in
             let count =
                 run.valueCost?.redundantCount ?? Double(run.traffic.redundantCopies)

@@ -108,6 +108,9 @@ struct PathCause {
     private func wait(before hop: ValuePath.Hop) -> String {
         let (source, destination) = (name(hop.source), name(hop.destination))
         if let fault = hop.fault, fault.end != .distantFuture {
+            guard hop.faultyNode != nil else {
+                return "\(source) could not reach \(destination) until \(fault.end.timestamp) s"
+            }
             let state = "was \(fault.obstacle.adjective) until \(fault.end.timestamp) s"
             guard hop.faultyNode == hop.destination else { return "\(source) \(state)" }
             let loss = hop.isRecovery ? " lost the value in a crash," : ""

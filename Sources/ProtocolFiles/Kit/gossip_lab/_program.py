@@ -42,7 +42,8 @@ class Program:
         if not classes:
             raise ProtocolError(
                 "the file defines no protocol: begin with 'from gossip_lab import Node' and "
-                "'class MyProtocol(Node):'"
+                "'class MyProtocol(Node):'. To judge a Maelstrom node instead, use "
+                f"'gossip-lab test --challenge 3b --bin {path}'"
             )
         self.protocol: type[Node] = classes[-1]
         self._is_one_of_several = len(set(classes)) > 1

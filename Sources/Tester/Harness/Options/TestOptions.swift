@@ -162,8 +162,8 @@ package struct TestOptions: ParsableArguments {
 
     @Option(
         text: "name",
-        "correct: clients of seq-kv never see it go back. In Maelstrom they do if they are "
-            + "more than 32 changes behind.")
+        "The only value is correct: a client then never reads an older state of seq-kv than "
+            + "before. By default it may, as in Maelstrom, if it is more than 32 changes behind.")
     var seqKv: String?
 
     @Option(

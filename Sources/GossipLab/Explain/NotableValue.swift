@@ -1,0 +1,69 @@
+import ArgumentParser
+import Checkers
+import Engine
+import Files
+import Formats
+import Harness
+import Workloads
+
+/// A value that `explain` finds without its number, in a first pass over the run.
+enum NotableValue: String, EnumerableFlag {
+    case lost
+    case slowest
+
+    static func help(for value: NotableValue) -> ArgumentHelp? {
+        switch value {
+        case .lost: "Explain a value that is lost, or else missing at some node."
+        case .slowest: "Explain the value that took longest to reach all nodes."
+        }
+    }
+
+    /// The answer if the run has no such value.
+    var absence: Fact {
+        switch self {
+        case .lost: Fact("none", "no value is lost or missing; '--slowest' explains the slowest")
+        case .slowest: Fact("none", "no value reached all nodes; '--lost' explains a missing one")
+        }
+    }
+
+    func value(in report: RunReport) -> ValueID? {
+        self == .lost ? report.missingExample : report.slowestValue
+    }
+
+    /// Reads a trace or the log of a test, and returns the value; nil if the run has none.
+    func value(inFileAt path: String, showing line: ProgressLine) throws -> ValueID? {
+        guard path != "-", !TextFile.mayBlock(path: RunStore.log(in: path)) else {
+            throw InputFailure(
+                "'--\(rawValue)' reads the trace twice: give a regular file, or a value's number.")
+        }
+        if var log = try TestLog.opened(at: path) {
+            guard !log.record.plan.workload.hasKeys else {
+                throw InputFailure("this workload has keys, not values: give the number of a key.")
+            }
+            try log.read(showing: line)
+            return value(in: log.record)
+        }
+
+        var lines = try NumberedLines(path: RunStore.log(in: path))
+        let first = try lines.first()
+        var file = try TraceFile(first, followedBy: lines)
+        if file.canBeRepeated {
+            return value(
+                in: Experiment(file.scenario).run { progress in line.update { progress.text } })
+        }
+        var measurements = Measurements(nodeCount: file.scenario.nodeCount)
+        try file.read(
+            while: { number in line.update { "line \(number)" } },
+            { measurements.fold($0.event, at: $0.instant) })
+        let ledger = measurements.ledger
+        return self == .lost ? ledger.firstMissingValue : ledger.slowestValue
+    }
+
+    /// Real nodes may hold values that no message shows, so only their reads prove a loss.
+    private func value(in record: TestRecord) -> ValueID? {
+        guard self == .lost else { return record.measurements.ledger.slowestValue }
+        if let lost = record.verdict.findings.firstLost, lost >= 0 { return ValueID(lost) }
+        let isAnyMissing = record.observations.contains { $0.kind == .missingValues }
+        return isAnyMissing ? record.measurements.ledger.firstMissingValue : nil
+    }
+}
