@@ -1,5 +1,6 @@
 import Checkers
 import Maelstrom
+import TestSupport
 import Testing
 
 /// The reader of histories, with random texts.
@@ -52,7 +53,8 @@ import Testing
     @Test func anyTextIsReadOrHasAMistakeInIt() throws {
         var random = SplitMix64(state: 1)
         var readCount = 0
-        for number in 0..<20_000 {
+        let count = LongTests.areWanted ? 20_000 : 4_000
+        for number in 0..<count {
             let text =
                 number % 2 == 0
                 ? Self.text(&random)
@@ -72,7 +74,7 @@ import Testing
                 #expect((1...lines[error.line - 1].count + 1).contains(error.column), "\(context)")
             }
         }
-        #expect(readCount > 1_000)
+        #expect(readCount > count / 20)
     }
 
     /// Judges the history by all checkers, which must come to an end whatever is in it.

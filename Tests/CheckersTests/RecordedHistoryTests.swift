@@ -1,5 +1,6 @@
 import Checkers
 import Maelstrom
+import TestSupport
 import Testing
 
 @Suite struct RecordedHistoryTests {
@@ -89,9 +90,9 @@ import Testing
         "[", "(", "{:a ", "#{", "#_", "^", "^[", "#a ", "#a [", "#_ ^ ", "{", "\"", "#",
     ])
     func deepNestingIsAnError(start: String) {
-        let text = "{:type :invoke :process 0 :value " + String(repeating: start, count: 100_000)
+        let bare = String(repeating: start, count: LongTests.areWanted ? 100_000 : 10_000)
+        let text = "{:type :invoke :process 0 :value " + bare
         #expect(throws: HistoryError.self) { try RecordedHistory(edn: Array(text.utf8)) }
-        let bare = String(repeating: start, count: 100_000)
         #expect(throws: HistoryError.self) { try RecordedHistory(edn: Array(bare.utf8)) }
     }
 

@@ -8,7 +8,8 @@ import Testing
 @Suite struct AssignmentWordsTests {
     private func scenario(_ options: String, fault: String? = nil) throws -> Scenario {
         let words = ("--preset epidemic " + options).split(separator: " ").map(String.init)
-        return try ScenarioOptions.parse(words + (fault.map { ["--fault", $0] } ?? [])).scenario()
+        return try ScenarioOptions.parse(reading: words + (fault.map { ["--fault", $0] } ?? []))
+            .scenario()
     }
 
     private func killedNodes(in scenario: Scenario) -> [NodeID] {
@@ -48,7 +49,7 @@ import Testing
         #expect(killedNodes(in: other) != killedNodes(in: small))
         #expect(try other == scenario("--node-count 100 --seed 7", fault: "kill 10% at 0s"))
         #expect(try Scenario(other.json) == other)
-        #expect(try ScenarioOptions.parse(other.arguments).scenario() == other)
+        #expect(try ScenarioOptions.parse(reading: other.arguments).scenario() == other)
     }
 
     @Test(arguments: [
@@ -78,7 +79,7 @@ import Testing
 
     @Test func `an endless rumor does not start at a node that crashes at once`() throws {
         let arguments = ["--dissemination", "rumor", "--fault", "kill n10-n14 at 0s"]
-        let endless = try ScenarioOptions.parse(arguments).scenario(base: .opening)
+        let endless = try ScenarioOptions.parse(reading: arguments).scenario(base: .opening)
         #expect(endless.firstBroadcast == .broadcast(at: NodeID(15)))
     }
 }

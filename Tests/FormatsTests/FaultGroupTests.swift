@@ -22,7 +22,7 @@ import Testing
         _ faults: [String], map: String? = map, nodeCount: Int = 10
     ) throws -> Scenario {
         var options = try ScenarioOptions.parse(
-            ["--node-count", "\(nodeCount)"] + faults.flatMap { ["--fault", $0] })
+            reading: ["--node-count", "\(nodeCount)"] + faults.flatMap { ["--fault", $0] })
         if let map { try options.useLatencyMap(map, called: "three.map") }
         return try options.scenario()
     }

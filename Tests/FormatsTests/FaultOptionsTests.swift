@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import TestSupport
 import Testing
 
 @testable import Formats
@@ -13,7 +14,7 @@ import Testing
     ) throws -> [String] {
         let arguments =
             options.split(separator: " ").map(String.init) + texts.flatMap { ["--fault", $0] }
-        return try ScenarioOptions.parse(arguments)
+        return try ScenarioOptions.parse(reading: arguments)
             .scenario(base: base, knowsNodeCount: knowsNodeCount).faults.map(\.description)
     }
 
@@ -112,7 +113,7 @@ import Testing
         #expect(try Self.faults(texts, "") == texts)
     }
 
-    @Test(arguments: wrong)
+    @Test(arguments: LongTests.sample(wrong, oneIn: 2))
     func whatCannotHappenIsRefused(
         options: String, texts: [String], parts: [String]
     ) throws {
@@ -191,7 +192,9 @@ import Testing
 
     @Test func faultsStandInTheOptionsAsAList() throws {
         let scenario = try ScenarioOptions.parse(
-            ["--fault", "kill n1 at 3s", "--fault", "heal at 4s", "--fault", "cut n1|* at 2s"]
+            reading: [
+                "--fault", "kill n1 at 3s", "--fault", "heal at 4s", "--fault", "cut n1|* at 2s",
+            ]
         ).scenario()
         let options = Dictionary(uniqueKeysWithValues: scenario.options.map { ($0.name, $0.value) })
         #expect(options["fault"] == .texts(["cut n1|* at 2s for 2s", "kill n1 at 3s"]))

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import TestSupport
 import Testing
 
 @testable import Formats
@@ -70,7 +71,7 @@ import Testing
         #expect(try meaning("resume one at 6s") == .end(.resume(.one), at: time))
     }
 
-    @Test(arguments: UInt64(0)..<500)
+    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 500 : 100))
     func whatAFaultIsCalledReadsBackAsTheFault(seed: UInt64) throws {
         var random = RandomStream(seed: seed, purpose: .faults)
         for fault in RandomFaults.schedule(in: Scenario(), &random) {
@@ -117,7 +118,7 @@ import Testing
         ("heal at 2s for 4s", ["'heal' has no duration: write 'heal at 2s'"]),
     ]
 
-    @Test(arguments: wrong)
+    @Test(arguments: LongTests.sample(wrong, oneIn: 6))
     func theAnswerNamesTheTextAndWhatWouldBeRight(text: String, parts: [String]) throws {
         let error = try #require(throws: (any Error).self) {
             try ScenarioOptions.parse(["--fault", text])

@@ -6,7 +6,7 @@ import Testing
 
 struct GossipSubOptionsTests {
     private func scenario(_ line: String) throws -> Scenario {
-        try ScenarioOptions.parse(line.split(separator: " ").map(String.init)).scenario()
+        try ScenarioOptions.parse(reading: line.split(separator: " ").map(String.init)).scenario()
     }
 
     @Test(arguments: [
@@ -29,7 +29,7 @@ struct GossipSubOptionsTests {
     ])
     func `a scenario survives as arguments, as JSON and as a command`(line: String) throws {
         let scenario = try scenario(line)
-        #expect(try ScenarioOptions.parse(scenario.arguments).scenario() == scenario)
+        #expect(try ScenarioOptions.parse(reading: scenario.arguments).scenario() == scenario)
         #expect(try Scenario(scenario.json) == scenario)
         let command = LiveCommand.change(.broadcastProtocol(scenario.broadcastProtocol))
         for base in [Scenario.opening, try self.scenario("--dissemination gossipsub --d 3")] {

@@ -1,5 +1,6 @@
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @Suite struct GraphFileTests {
@@ -184,7 +185,7 @@ import Testing
         let samples =
             Self.paths + RowFileTests.lists + RowFileTests.matrices + GraphJSONTests.samples
             + MarkupGraphTests.samples
-        for round in 0..<3_500 {
+        for round in 0..<(LongTests.areWanted ? 3_500 : 500) {
             var bytes = Array(samples[round % samples.count].utf8)
             for _ in 0...round % 4 {
                 let start = Int.random(in: 0...bytes.count, using: &random)

@@ -7,7 +7,7 @@ import Testing
 /// Tables of latencies as clouds and spreadsheets write them.
 @Suite struct LatencyTableTests {
     private static func map(_ text: String) throws -> LatencyMap {
-        var options = try ScenarioOptions.parse(["--node-count", "25"])
+        var options = try ScenarioOptions.parse(reading: ["--node-count", "25"])
         try options.useLatencyMap(text, called: "t")
         return try #require(try options.scenario().network.latencyMap)
     }

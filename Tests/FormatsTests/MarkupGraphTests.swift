@@ -1,5 +1,6 @@
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 /// GML and GraphML, in the dialects of the programs that write them.
@@ -136,7 +137,7 @@ import Testing
     @Test(arguments: samples)
     func aFileThatIsCutOffIsRefused(text: String) throws {
         let format: GraphFormat = text.hasPrefix("<") ? .graphML : .gml
-        for length in 0..<text.count {
+        for length in LongTests.sample(0..<text.count, oneIn: 5) {
             #expect(throws: GraphFileError.self, "\(length) characters") {
                 try TopologyGraph.read(String(text.prefix(length)), called: "f", format: format)
             }

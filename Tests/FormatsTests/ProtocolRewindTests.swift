@@ -1,11 +1,12 @@
 import Engine
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Formats
 
 /// Nodes stay alive in Python, and a copy of a run must still be a run of its own.
-@Suite struct ProtocolRewindTests {
+@Suite(.needsPython) struct ProtocolRewindTests {
     /// Its messages depend on the order of a small and a large set, on a closure, on an object in a
     /// timer, and on both generators.
     private static let code = """
@@ -55,7 +56,8 @@ import Testing
         return try ScenarioOptions.parse(reading: options, isTyped: true).scenario()
     }
 
-    @Test(arguments: [150, 700, 1_300]) func aBranchEqualsARunThatWasNeverRewound(start: Int64)
+    @Test(arguments: LongTests.areWanted ? [150, 700, 1_300] : [700])
+    func aBranchEqualsARunThatWasNeverRewound(start: Int64)
         throws
     {
         let fork = Instant.zero + .milliseconds(start + 60)
@@ -77,7 +79,8 @@ import Testing
         #expect(digests[0] == digests[1])
     }
 
-    @Test(arguments: 1...3) func randomRewindsAndBranchesEqualTheStraightRun(seed: Int) throws {
+    @Test(arguments: 1...(LongTests.areWanted ? 3 : 1))
+    func randomRewindsAndBranchesEqualTheStraightRun(seed: Int) throws {
         let scenario = try scenario(seed: seed)
         let instant = { (step: Int) in Instant.zero + .milliseconds(Int64(70 * step)) }
         var straight = WatchedRun(scenario)

@@ -42,7 +42,7 @@ import Testing
     ])
     func anOptionHasManySpellings(name: String, typed: String, plain: String) throws {
         let scenarios = try [typed, plain].map {
-            try ScenarioOptions.parse(["--\(name)", $0]).scenario()
+            try ScenarioOptions.parse(reading: ["--\(name)", $0]).scenario()
         }
         #expect(scenarios[0] == scenarios[1])
     }
@@ -66,7 +66,7 @@ import Testing
     }
 
     @Test func theNameOfAGroupIsNoUnit() throws {
-        var options = try ScenarioOptions.parse(["--fault", "clog 500 us|eu at 1"])
+        var options = try ScenarioOptions.parse(reading: ["--fault", "clog 500 us|eu at 1"])
         try options.useLatencyMap("us eu 80", called: "t")
         #expect(try "\(options.scenario().faults[0])".hasPrefix("clog 500ms "))
     }

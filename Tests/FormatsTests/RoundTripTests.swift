@@ -55,7 +55,8 @@ import Testing
         var random = RandomStream(
             seed: name.utf8.reduce(0) { $0 &* 31 &+ UInt64($1) }, purpose: .workload)
         var count = 0
-        for context in repeatElement(Self.contexts, count: 4).joined() where count < 7 {
+        let wantedCount = LongTests.areWanted ? 7 : 1
+        for context in repeatElement(Self.contexts, count: 4).joined() where count < wantedCount {
             let base = "\(context) --node-count 9 --rate 5 --time-limit 2".split(separator: " ").map
             { String($0) }
             let option = Self.randomOption(setting, &random)
@@ -76,7 +77,9 @@ import Testing
     private func checkReport(of scenario: Scenario) throws {
         let report = Experiment(scenario).run()
         let stored = try Self.session(storedAs: report.json).scenario
-        let printed = try ScenarioOptions.parse(reading: scenario.arguments).scenario()
+        let printed = try ScenarioOptions.parse(
+            reading: scenario.usualSpelling(of: scenario.arguments)
+        ).scenario()
         for again in [stored, printed] where again != scenario {
             #expect(Experiment(again).run().digest == report.digest, "\(scenario.arguments)")
         }

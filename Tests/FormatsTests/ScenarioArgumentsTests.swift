@@ -1,11 +1,12 @@
 import ArgumentParser
 import Engine
+import TestSupport
 import Testing
 
 @testable import Formats
 
 @Suite struct ScenarioArgumentsTests {
-    @Test(arguments: UInt64(0)..<60)
+    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 60 : 10))
     func aScenarioWrittenAsArgumentsReadsBackAsItself(seed: UInt64) throws {
         var random = RandomStream(seed: seed, purpose: .workload)
         let scenario = Self.scenario(from: &random)
@@ -13,7 +14,7 @@ import Testing
         #expect(try options.scenario() == scenario, "\(scenario.arguments)")
     }
 
-    @Test(arguments: UInt64(0)..<8)
+    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 8 : 1))
     func optionsThatAreReadOneByOneAddUpToTheWholeCommandLine(seed: UInt64) throws {
         var random = RandomStream(seed: seed, purpose: .workload)
         let scenario = Self.scenario(from: &random)

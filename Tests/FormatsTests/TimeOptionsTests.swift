@@ -15,17 +15,18 @@ import Testing
     func aTimeIsANumberOrHasAUnit(name: String, number: String, time: String) throws {
         let texts = ["--nemesis", "kill", "--gossip-mode", "push"]
         let scenarios = try [number, time].map {
-            try ScenarioOptions.parse(texts + ["--\(name)", $0]).scenario()
+            try ScenarioOptions.parse(reading: texts + ["--\(name)", $0]).scenario()
         }
         #expect(scenarios[0] == scenarios[1])
         let value = try #require(scenarios[0].options.first { $0.name == name }?.value)
         #expect(
-            try ScenarioOptions.parse(texts + ["--\(name)", value.text]).scenario() == scenarios[0])
+            try ScenarioOptions.parse(reading: texts + ["--\(name)", value.text]).scenario()
+                == scenarios[0])
     }
 
     @Test func latenciesAreRoundedToMilliseconds() throws {
         for (text, latency) in [("0.6", 1), ("45.3", 45), ("1499us", 1), ("0.4", 0)] {
-            let scenario = try ScenarioOptions.parse(["--latency", text]).scenario()
+            let scenario = try ScenarioOptions.parse(reading: ["--latency", text]).scenario()
             #expect(scenario.network.latency.meanMilliseconds == latency)
         }
     }
@@ -36,7 +37,7 @@ import Testing
     ])
     func timesOfFaultsAreNumbersOrHaveUnits(numbers: String, times: String) throws {
         let scenarios = try [numbers, times].map {
-            try ScenarioOptions.parse(["--fault", $0]).scenario()
+            try ScenarioOptions.parse(reading: ["--fault", $0]).scenario()
         }
         #expect(scenarios[0] == scenarios[1])
     }

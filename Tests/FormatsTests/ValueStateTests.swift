@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import TestSupport
 import Testing
 
 @testable import Formats
@@ -13,9 +14,6 @@ import Testing
         "cyclon", "fanout", "flood", "gossipsub", "gossipsub_silent", "gossipsub_v2", "heap",
         "retry", "tree",
     ]
-    private static let protocols: [[String]] =
-        DisseminationRule.all.map { ["--dissemination", $0.name] }
-        + files.map { ["--protocol", "\(examples)\($0).py"] }
     private static let variants = [
         "", "--batch-interval 150ms", "--gossip-mode push-pull", "--loss 0.3", "--topology line",
         "--rate 2",
@@ -41,10 +39,19 @@ import Testing
         run.snapshot(newest: 1).valueStates.state(of: ValueID(0))
     }
 
-    @Test(arguments: protocols)
-    func `A state keeps its promise under random faults`(options: [String]) throws {
+    @Test(arguments: DisseminationRule.all.map(\.name))
+    func `A state keeps its promise under random faults`(name: String) throws {
+        try checkPromises(options: ["--dissemination", name])
+    }
+
+    @Test(.needsPython, arguments: LongTests.sample(files, oneIn: 3))
+    func `A state keeps its promise in a protocol file`(name: String) throws {
+        try checkPromises(options: ["--protocol", "\(Self.examples)\(name).py"])
+    }
+
+    private func checkPromises(options: [String]) throws {
         var counts: [ValueState: Int] = [:]
-        for (seed, variant) in Self.variants.enumerated() {
+        for (seed, variant) in LongTests.sample(Self.variants.enumerated(), oneIn: 2) {
             let base = "--node-count 9 --rate 0 --time-limit 60 --seed \(seed) \(variant)"
             guard let scenario = try? Self.scenario(base, options) else { continue }
             var run = WatchedRun(scenario)

@@ -1,4 +1,5 @@
 import ArgumentParser
+import TestSupport
 import Testing
 
 @testable import Formats
@@ -105,7 +106,7 @@ import Testing
         ("--node-count 1 --nemesis kill,loss", ["--nemesis loss", "needs links", "--node-count"]),
     ]
 
-    @Test(arguments: wrong)
+    @Test(arguments: LongTests.sample(wrong, oneIn: 4))
     func theAnswerNamesTheOptionAndWhatWouldBeRight(line: String, parts: [String]) throws {
         let error = try #require(throws: (any Error).self) {
             try ScenarioOptions.parse(line.split(separator: " ").map(String.init)).scenario()

@@ -85,7 +85,7 @@ import Testing
     /// change alone.
     private static func line(of run: Run) throws -> String {
         var options = try ScenarioOptions.parse(
-            "--time-limit 8 \(run.options)".replacing("--latency-map three.map", with: "")
+            reading: "--time-limit 8 \(run.options)".replacing("--latency-map three.map", with: "")
                 .shellWords())
         if run.options.contains("three.map") {
             let url = try #require(

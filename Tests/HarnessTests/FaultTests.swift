@@ -1,5 +1,6 @@
 import Engine
 import JSON
+import TestSupport
 import Testing
 import Workloads
 
@@ -162,7 +163,7 @@ import Workloads
     }
 
     /// Everything that the node has printed meanwhile is read at once.
-    @Test(arguments: [500, 3_000])
+    @Test(arguments: LongTests.areWanted ? [500, 3_000] : [3_000])
     func aLateJudgeSeesNoFlood(lateness: Int64) throws {
         var count = 0
         let run = try ScriptedRun(

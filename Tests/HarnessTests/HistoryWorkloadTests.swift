@@ -2,6 +2,7 @@ import Checkers
 import Engine
 import Maelstrom
 import Synchronization
+import TestSupport
 import Testing
 import Workloads
 
@@ -39,7 +40,7 @@ import Workloads
     /// Clients that crash continue under new numbers, which follow from the number of all clients.
     @Test func theLogTellsClientsApart() throws {
         var plan = plan(KafkaWorkload(), nodeCount: 1)
-        plan.scenario.workload.timeLimit = .seconds(60)
+        plan.scenario.workload.timeLimit = .seconds(LongTests.areWanted ? 60 : 15)
         let run = try ScriptedRun(plan) { LogNodes.keepsLogs($0) }
         #expect(run.verdict.hasPrefix("VALID"))
         let again = try run.part(until: Instant(microseconds: .max))

@@ -203,7 +203,7 @@ import Text
     }
 
     /// A damaged lesson is refused with a line that exists, or it can be checked.
-    @Test(arguments: 0..<4)
+    @Test(arguments: 0..<(LongTests.areWanted ? 4 : 1))
     func `No damage to a lesson stops the program`(seed: Int) {
         var random = RandomStream(seed: UInt64(seed), purpose: .workload)
         let sources = [

@@ -27,7 +27,7 @@ import Testing
         let questions = ["What ", "Whether ", "Who ", "How many ", "How much ", "How long "]
         for file in try SourceFile.all(in: folder) {
             var isOpening = true
-            for line in file.text.split(separator: "\n", omittingEmptySubsequences: false) {
+            for line in file.lines {
                 let text = line.drop { $0 == " " }
                 let isRiddle = questions.contains { text.hasPrefix("/// " + $0) }
                 #expect(!isOpening || !isRiddle, "\(file.path): \(text)")

@@ -54,18 +54,19 @@ final class SourceFile: Sendable {
     /// The file's folder within its target; nil if it has none.
     var folder: String? { partsInTarget.dropFirst().dropLast().first }
 
-    var lineCount: Int { text.split(separator: "\n", omittingEmptySubsequences: false).count - 1 }
+    var lines: [String] { remembered { text.components(separatedBy: "\n") } }
+
+    var lineCount: Int { lines.count - 1 }
 
     /// The lines without their comments.
     private var codeLines: [String] {
         remembered {
-            text.split(separator: "\n", omittingEmptySubsequences: false)
-                .map { String(Self.withoutComment($0)) }
+            lines.map { String(Self.withoutComment($0[...])) }
         }
     }
 
     /// The text without its comments, line for line.
-    var code: String { codeLines.joined(separator: "\n") }
+    var code: String { remembered { [codeLines.joined(separator: "\n")] }[0] }
 
     /// The modules that the file imports, in any form of `import`.
     var imports: [String] {
@@ -93,11 +94,15 @@ final class SourceFile: Sendable {
     }
 
     /// Returns the captures of `pattern` at the starts of lines.
-    private func names(matching pattern: Regex<(Substring, Substring)>, key: String = #function)
+    private func names(
+        matching pattern: @autoclosure () -> Regex<(Substring, Substring)>, key: String = #function
+    )
         -> [String]
     {
         remembered(key) {
-            codeLines.compactMap { $0.prefixMatch(of: pattern).map { String($0.1) } }
+            // Compiling a pattern takes longer than looking its results up.
+            let regex = pattern()
+            return codeLines.compactMap { $0.prefixMatch(of: regex).map { String($0.1) } }
         }
     }
 

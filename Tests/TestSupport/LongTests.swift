@@ -7,4 +7,9 @@ public enum LongTests {
     public static var areWanted: Bool {
         ProcessInfo.processInfo.environment["GOSSIP_LONG_TESTS"] != nil
     }
+
+    /// Returns all `cases` in the long tier, and otherwise one in `step`, beginning with the first.
+    public static func sample<Case>(_ cases: some Sequence<Case>, oneIn step: Int) -> [Case] {
+        cases.enumerated().filter { areWanted || $0.offset % step == 0 }.map(\.element)
+    }
 }

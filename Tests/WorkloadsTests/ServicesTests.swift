@@ -1,5 +1,6 @@
 import Checkers
 import Maelstrom
+import TestSupport
 import Testing
 import Workloads
 
@@ -78,7 +79,7 @@ import Workloads
     /// The chances of a client that is 32 changes behind to see the newest state in its reads
     /// number 1, 3, 5 and 10.
     @Test func clientsOfSeqKVSeeOldStatesForAWhile() {
-        let clientCount = 4_000
+        let clientCount = LongTests.areWanted ? 4_000 : 1_000
         var newest = [Int](repeating: 0, count: 10)
         for seed in 0..<UInt64(clientCount) {
             var store = Store(seed: seed)
@@ -89,7 +90,9 @@ import Workloads
         }
         for (index, expected) in [(0, 0.06), (2, 0.28), (4, 0.63), (9, 0.97)] {
             let share = Double(newest[index]) / Double(clientCount)
-            #expect(abs(share - expected) < 0.03, "read \(index + 1): \(share)")
+            #expect(
+                abs(share - expected) < (LongTests.areWanted ? 0.03 : 0.06),
+                "read \(index + 1): \(share)")
         }
     }
 
@@ -102,8 +105,9 @@ import Workloads
     }
 
     @Test func onlyACorrectSeqKVNeverGoesBack() {
+        let seedCount = LongTests.areWanted ? 200 : 30
         func backwardCount(isSequential: Bool) -> Int {
-            (0..<200 as Range<UInt64>).count { seed in
+            (0..<UInt64(seedCount)).count { seed in
                 var store = Store(seed: seed, isSequential: isSequential)
                 for value in 0..<500 { store.write(value, to: "seq-kv", from: "writer") }
                 let reads = (0..<10).map { _ in store.read("seq-kv", from: "reader") ?? -1 }
@@ -111,7 +115,7 @@ import Workloads
             }
         }
         #expect(backwardCount(isSequential: true) == 0)
-        #expect(backwardCount(isSequential: false) > 100)
+        #expect(backwardCount(isSequential: false) > seedCount / 2)
     }
 
     @Test func acknowledgedWritesVanishInLwwKV() {

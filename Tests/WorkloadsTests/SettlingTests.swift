@@ -1,6 +1,7 @@
 import Checkers
 import Engine
 import Maelstrom
+import TestSupport
 import Testing
 import Workloads
 
@@ -37,7 +38,7 @@ import Workloads
         }
     }
 
-    @Test(arguments: 0..<60 as Range<UInt64>)
+    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 60 : 15))
     func settlingChangesNoFinding(seed: UInt64) {
         var whole = BroadcastWorkload().checker(WorkloadOptions())
         var settled = BroadcastWorkload().checker(WorkloadOptions())

@@ -44,7 +44,7 @@ struct HubTests {
         scenario.nemesis.families = families
         scenario.nemesis.interval = .seconds(5)
         scenario.hasDurableNodes = families.contains(.kill)
-        for seed in 1...(LongTests.areWanted ? 100 : 4) {
+        for seed in 1...(LongTests.areWanted ? 100 : 1) {
             scenario.seed = UInt64(seed)
             let report = Experiment(scenario).run()
             #expect(report.propagation.incomplete.isEmpty, "seed \(seed)")
@@ -61,7 +61,7 @@ struct HubTests {
     /// A second of a run with few messages has about 110.
     @Test(arguments: blows)
     func `no fault is followed by a storm of messages`(fault: Fault) {
-        for seed in 1...10 {
+        for seed in 1...(LongTests.areWanted ? 10 : 2) {
             var scenario = Self.scenario(every: 350) { $0.seed = UInt64(seed) }
             scenario.faults = [ScheduledFault(fault, 5_000, 10_000)]
             var cluster = Simulator(scenario, sink: Rates())

@@ -45,7 +45,7 @@ struct RunHistoryTests {
     @Test func randomMomentsAreThoseOfAStraightRun() {
         var history = history()
         var random = RandomStream(seed: 11, purpose: .workload)
-        for _ in 0..<(LongTests.areWanted ? 100 : 20) {
+        for _ in 0..<(LongTests.areWanted ? 100 : 8) {
             let instant = Instant(microseconds: Int64(random.integer(below: 20_000_001)))
             history.seek(to: instant)
             #expect(history.run.now == instant)

@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @Suite("Conservation of messages")
@@ -19,7 +20,7 @@ struct ConservationTests {
 
     @Test(
         "Every copy of a message is received, cut, lost, at a node that is down, or still under way",
-        arguments: NetworkModel.Delivery.allCases, [1, 2, 3] as [UInt64])
+        arguments: NetworkModel.Delivery.allCases, UInt64(1)...(LongTests.areWanted ? 3 : 1))
     func everyCopyIsAccountedFor(delivery: NetworkModel.Delivery, seed: UInt64) {
         var run = WatchedRun(Self.turmoil(seed: seed, delivery: delivery))
         var end = Instant.zero

@@ -36,7 +36,7 @@ import Testing
         }
     }
 
-    @Test(arguments: rivals, UInt64(1)...3)
+    @Test(arguments: rivals, UInt64(1)...(LongTests.areWanted ? 3 : 1))
     func onAnIdealNetworkTheOperationsAreTheSame(rival: Scenario, seed: UInt64) {
         let arrivals = Self.arrivals(in: Scenario(), .ideal, seed: seed)
         #expect(arrivals.count > 250)
@@ -46,7 +46,7 @@ import Testing
 
     /// On that network clients wait for replies. An operation for a waiting client goes to another
     /// node.
-    @Test(arguments: rivals, UInt64(1)...3)
+    @Test(arguments: rivals, UInt64(1)...(LongTests.areWanted ? 3 : 1))
     func onMaelstromsNetworkTheyAreTheSameButWhereAClientWaits(rival: Scenario, seed: UInt64) {
         let arrivals = [Scenario(), rival].map { scenario in
             Self.arrivals(in: scenario, .maelstrom, seed: seed)

@@ -55,7 +55,7 @@ import Testing
         (["grid", "heap", "--format", "csv"], ["--format", "json"]),
     ]
 
-    @Test(arguments: wrong)
+    @Test(arguments: LongTests.sample(wrong, oneIn: 3))
     func theAnswerNamesWhatIsWrongAndWhatWouldBeRight(words: [String], parts: [String]) throws {
         let error = try #require(throws: (any Error).self) {
             try GossipLab.parseAsRoot(["race"] + words)

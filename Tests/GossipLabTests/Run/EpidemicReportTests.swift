@@ -9,7 +9,8 @@ import Testing
 /// The options and reports of gossip in rounds.
 struct EpidemicReportTests {
     private func scenario(_ options: String) throws -> Scenario {
-        try ScenarioOptions.parse(options.split(separator: " ").map(String.init)).scenario()
+        try ScenarioOptions.parse(reading: options.split(separator: " ").map(String.init))
+            .scenario()
     }
 
     @Test(arguments: [
@@ -18,7 +19,7 @@ struct EpidemicReportTests {
     ])
     func theArgumentsAndTheJSONGiveTheSameScenario(options: String) throws {
         let scenario = try scenario(options)
-        #expect(try ScenarioOptions.parse(scenario.arguments).scenario() == scenario)
+        #expect(try ScenarioOptions.parse(reading: scenario.arguments).scenario() == scenario)
         #expect(try Scenario(scenario.json) == scenario)
     }
 

@@ -10,7 +10,8 @@ import Testing
 @Suite struct FailedNodeTests {
     private func scenario(_ options: String, fault: String? = nil) throws -> Scenario {
         let words = ("--preset epidemic " + options).split(separator: " ").map(String.init)
-        return try ScenarioOptions.parse(words + (fault.map { ["--fault", $0] } ?? [])).scenario()
+        return try ScenarioOptions.parse(reading: words + (fault.map { ["--fault", $0] } ?? []))
+            .scenario()
     }
 
     /// Returns the words of `text` on a single line.
@@ -89,8 +90,10 @@ import Testing
         let options =
             "--topology total --node-count 30 --latency 3000 --latency-dist exponential "
             + "--until-converged --network ideal"
-        let scenario = try ScenarioOptions.parse(options.split(separator: " ").map(String.init))
-            .scenario()
+        let scenario = try ScenarioOptions.parse(
+            reading: options.split(separator: " ").map(String.init)
+        )
+        .scenario()
         #expect(unwrapped(Experiment(scenario).run().text).contains("converged after 565 ms"))
     }
 
@@ -105,8 +108,10 @@ import Testing
 
     @Test func `push-sum is not explained as anti-entropy`() throws {
         let options = "--dissemination push-sum --node-count 9 --time-limit 3 --rate 2"
-        let scenario = try ScenarioOptions.parse(options.split(separator: " ").map(String.init))
-            .scenario()
+        let scenario = try ScenarioOptions.parse(
+            reading: options.split(separator: " ").map(String.init)
+        )
+        .scenario()
         let journey = Experiment(scenario).journey(of: ValueID(0))
         let text = unwrapped(Explanation(scenario: scenario, journey: journey).text)
         #expect(text.contains("all by push-sum") && !text.contains("anti-entropy"), "\(text)")

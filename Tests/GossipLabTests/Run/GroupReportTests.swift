@@ -17,7 +17,7 @@ import Testing
             "\(from)," + names.map { $0 == from ? "1" : "40" }.joined(separator: ",")
         }
         var options = try ScenarioOptions.parse(
-            ["--node-count", "24", "--time-limit", "6"] + arguments)
+            reading: ["--node-count", "24", "--time-limit", "6"] + arguments)
         try options.useLatencyMap(
             (["ms," + names.joined(separator: ",")] + rows).joined(separator: "\n"), called: "g.csv"
         )

@@ -15,7 +15,7 @@ import Testing
 
     private static func scenario(_ arguments: String...) throws -> Scenario {
         var options = try ScenarioOptions.parse(
-            ["--node-count", "6", "--time-limit", "1"] + arguments)
+            reading: ["--node-count", "6", "--time-limit", "1"] + arguments)
         try options.useLatencyMap(table, called: "clouds.csv")
         return try options.scenario()
     }
@@ -52,17 +52,17 @@ import Testing
         #expect(read.scenario == scenario && Self.means(in: read.scenario) == Self.means)
         let session = try Session(["version": "0.5.0", "scenario": scenario.json])
         #expect(session.scenario == scenario)
-        #expect(try ScenarioOptions.parse([]).scenario(base: scenario) == scenario)
+        #expect(try ScenarioOptions.parse(reading: []).scenario(base: scenario) == scenario)
         // Without the option, files are as short as before, and another map is not halved.
         #expect(try !"\(Self.scenario().json)".contains("round-trip"))
-        var other = try ScenarioOptions.parse([])
+        var other = try ScenarioOptions.parse(reading: [])
         try other.useLatencyMap(Self.table, called: "other.csv")
         #expect(Self.means(in: try other.scenario(base: scenario))[0] == [1, 90, 233])
     }
 
     @Test func withoutATableThereIsNothingToHalve() throws {
         let failure = #expect(throws: ValidationError.self) {
-            try ScenarioOptions.parse(["--round-trip"]).scenario()
+            try ScenarioOptions.parse(reading: ["--round-trip"]).scenario()
         }
         #expect(failure?.message.contains("add '--latency-map FILE'") ?? false)
         let options = try TestOptions.parse(["-wecho", "--bin", "/bin/sh", "--round-trip"])

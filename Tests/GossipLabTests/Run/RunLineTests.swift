@@ -10,7 +10,7 @@ import Testing
 @Suite struct RunLineTests {
     private static func scenario(_ arguments: String) throws -> Scenario {
         try ScenarioOptions.parse(
-            arguments.split(separator: " ").map { word in
+            reading: arguments.split(separator: " ").map { word in
                 String(word.map { $0 == "_" ? " " : $0 })
             }
         ).scenario()
@@ -38,7 +38,7 @@ import Testing
     }
 
     @Test func aLatencyMapIsInTheLine() throws {
-        var options = try ScenarioOptions.parse(["--node-count", "4", "--time-limit", "1"])
+        var options = try ScenarioOptions.parse(reading: ["--node-count", "4", "--time-limit", "1"])
         try options.useLatencyMap(
             "us n1-n2\neu n0,n3\nus us 3\neu us 80\nus eu 90\neu eu 1", called: "no/such file.map")
         let scenario = try options.scenario()

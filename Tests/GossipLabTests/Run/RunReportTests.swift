@@ -91,7 +91,7 @@ import Text
     {
         let options = "--node-count 3 --topology total --network ideal --value-size 1kB"
         let words = try "\(options) --value-interval 1s --time-limit 2".shellWords()
-        let text = Experiment(try ScenarioOptions.parse(words).scenario()).run().text
+        let text = Experiment(try ScenarioOptions.parse(reading: words).scenario()).run().text
         #expect(text.contains("\nby kind      push 8 (8.52 kB)\n"), "\(text)")
         #expect(text.contains("\nduplicates   0.67 per node and value\n"))
         #expect(text.contains("\ndelivery     mean 100  p50 100  p95 100  p99 100  max 100 ms\n"))

@@ -154,7 +154,7 @@ import Testing
     }
 
     @Test func aRowIsTheScenarioInItsOptionsAndThenTheMetrics() throws {
-        let scenario = try ScenarioOptions.parse([
+        let scenario = try ScenarioOptions.parse(reading: [
             "--topology", "heap", "--nemesis", "kill,pause", "--loss", "0.25", "--time-limit", "3",
             "--fault", "cut n0|n1 at 1s", "--fault", "kill n2,n4 at 2s",
         ]).scenario()
@@ -199,7 +199,7 @@ import Testing
     }
 
     @Test func quotesAndLineBreaksStayWithinTheirCell() throws {
-        var options = try ScenarioOptions.parse(["--time-limit", "1"])
+        var options = try ScenarioOptions.parse(reading: ["--time-limit", "1"])
         try options.useLatencyMap(
             "eu n0-n11\nus n12-n24\neu eu 1\nus us 2\neu us 80\n", called: "a \"b\", c.map")
         let row = RunRow.text(of: Experiment(try options.scenario()).run())

@@ -42,7 +42,7 @@ import Testing
         #expect(verified?.last.outcome == RunOutcome(report))
     }
 
-    @Test(arguments: [1, 2, 256, 257])
+    @Test(arguments: LongTests.areWanted ? [1, 2, 256, 257] : [1, 257])
     func reportsOnALineEachAreVerified(count: Int) throws {
         let line = RunLine(Self.report(seed: 3)).text + "\n"
         let last = Self.report(seed: 4)

@@ -10,7 +10,7 @@ import Testing
 @Suite struct TraceFileTests {
     private static func scenario(_ arguments: [String] = []) throws -> Scenario {
         try ScenarioOptions.parse(
-            ["--node-count", "4", "--time-limit", "1", "--recovery", "1s"] + arguments
+            reading: ["--node-count", "4", "--time-limit", "1", "--recovery", "1s"] + arguments
         ).scenario()
     }
 
@@ -69,7 +69,7 @@ import Testing
     }
 
     @Test func aLatencyMapIsInTheTrace() throws {
-        var options = try ScenarioOptions.parse(["--node-count", "4", "--time-limit", "1"])
+        var options = try ScenarioOptions.parse(reading: ["--node-count", "4", "--time-limit", "1"])
         try options.useLatencyMap(
             "us n1-n2\neu n0,n3\nus us 3\neu us 80\neu eu 1", called: "no.map")
         let scenario = try options.scenario()

@@ -1,6 +1,7 @@
 import Engine
 import Formats
 import Maelstrom
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -11,7 +12,7 @@ struct CommandFuzzTests {
         [.up, .down, .left, .right, .enter, .escape, .escape]
         + "xzbvV<>tiRN.,[]0123456fPrp/".map(Key.character)
 
-    @Test(arguments: UInt64(0)..<8)
+    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 8 : 2))
     func `Right lines are carried out, wrong ones answered, and a session has it all`(
         seed: UInt64
     ) throws {

@@ -30,7 +30,7 @@ struct DeferredAntiEntropyTests {
         player.play(to: .zero + .seconds(2))
         let arguments = try #require(player.clusters.first.session.arguments)
         let session = try SessionOptions.parse(Array(arguments.suffix(2)))
-            .session(with: ScenarioOptions.parse(Array(arguments.dropLast(2))))
+            .session(with: ScenarioOptions.parse(reading: Array(arguments.dropLast(2))))
         #expect(session?.history.run.digest == player.clusters.first.history.run.digest)
     }
 
@@ -78,7 +78,8 @@ struct DeferredAntiEntropyTests {
     ])
     func `Options that choose or need it are respected`(line: String, isDeferred: Bool) throws {
         let (options, none) = (
-            try ScenarioOptions.parse(line.shellWords()), try ScenarioOptions.parse([])
+            try ScenarioOptions.parse(reading: line.shellWords()),
+            try ScenarioOptions.parse(reading: [])
         )
         let scenario = try DefaultScenario.standard.scenario(with: options)
         #expect(

@@ -22,7 +22,7 @@ struct DemonstrationTests {
     }
 
     /// Ten presses of each key in a random order, after random times.
-    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 100 : 20))
+    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 100 : 4))
     func theMapIsAboutWhatTheUserHasJustDone(seed: UInt64) {
         var random = RandomStream(seed: seed, purpose: .workload)
         var keys: [Key] =
@@ -78,7 +78,7 @@ struct DemonstrationTests {
 
     @Test(arguments: [Topology.grid, .tree2, .heap], [0, 20, 200])
     func theMapFollowsAStrandedValueAfterACut(topology: Topology, milliseconds: Int64) {
-        for seed in UInt64(0)..<12 {
+        for seed in LongTests.sample(UInt64(0)..<12, oneIn: 5) {
             var scenario = Scenario.playground.seeded(seed)
             scenario.topology = topology
             if milliseconds > 0 {

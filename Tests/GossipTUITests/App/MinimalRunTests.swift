@@ -184,7 +184,7 @@ import Testing
             ScheduledFault(.cut(links), from: .milliseconds(100), to: .milliseconds(400))
         ]
         let words = try BackgroundShrinker.simulated(scenario).command.shellWords().dropFirst()
-        let options = try ScenarioOptions.parse(Array(words))
+        let options = try ScenarioOptions.parse(reading: Array(words))
         #expect(try DefaultScenario.standard.scenario(with: options) == scenario)
     }
 

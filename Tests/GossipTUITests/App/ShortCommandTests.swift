@@ -1,6 +1,7 @@
 import ArgumentParser
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -12,7 +13,7 @@ struct ShortCommandTests {
         let words = try command.shellWords()
         #expect(words.first == "gossip-tui")
         let index = try #require(words.firstIndex(of: "--do"))
-        let options = try ScenarioOptions.parse(Array(words[1..<index]))
+        let options = try ScenarioOptions.parse(reading: Array(words[1..<index]))
         let session = try SessionOptions.parse(Array(words[index...])).session(with: options)
         return ClusterRun(try #require(session))
     }
@@ -41,7 +42,7 @@ struct ShortCommandTests {
         #expect(try repeated(command).session.digest == run.session.digest, "\(command)")
     }
 
-    @Test(arguments: 0..<30)
+    @Test(arguments: 0..<(LongTests.areWanted ? 30 : 10))
     func aRunThatFitsIntoACommandIsRepeatedByIt(seed: Int) throws {
         var random = RandomStream(seed: UInt64(seed), purpose: .workload)
         var scenario = random.pick([
@@ -97,7 +98,7 @@ struct ShortCommandTests {
     func whatIsWrongWithCommandsIsSaid(text: String, reason: String) throws {
         let options = try SessionOptions.parse(["--do", text])
         #expect {
-            try options.session(with: ScenarioOptions.parse([]))
+            try options.session(with: ScenarioOptions.parse(reading: []))
         } throws: { error in
             "\(error)".contains(reason)
         }
@@ -106,7 +107,7 @@ struct ShortCommandTests {
     @Test func aLineMayBeSeveralCommands() throws {
         let options = try SessionOptions.parse(
             ["--do", "kill n3@1", "restart@2", "tree4 batch-interval 50ms@3"])
-        let session = try #require(try options.session(with: ScenarioOptions.parse([])))
+        let session = try #require(try options.session(with: ScenarioOptions.parse(reading: [])))
         #expect(session.entries.count == 1 + 1 + 25 + 2)
         #expect(session.history.run.currentScenario.topology == .tree4)
     }
@@ -114,7 +115,7 @@ struct ShortCommandTests {
     @Test func timesMayBeWrittenAsThoseOfFaults() throws {
         let texts = ["cut n0-n4|n5-n24 at 3.2s heal @ 5s", "cut n0-n4|n5-n24@3.2 heal@5"]
         let sessions = try texts.map {
-            try SessionOptions.parse(["--do", $0]).session(with: ScenarioOptions.parse([]))
+            try SessionOptions.parse(["--do", $0]).session(with: ScenarioOptions.parse(reading: []))
         }
         #expect(sessions[0] == sessions[1])
         #expect(sessions[0]?.end == nil && sessions[0]?.entries.count == 3)

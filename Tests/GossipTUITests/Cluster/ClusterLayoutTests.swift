@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import Drawing
@@ -45,7 +46,8 @@ struct ClusterLayoutTests {
     }
 
     @Test(
-        "In any size nodes are inside the picture and do not touch", arguments: Overlay.all)
+        "In any size nodes are inside the picture and do not touch",
+        arguments: LongTests.sample(Overlay.all, oneIn: 2))
     func nodesAreApart(topology: Overlay) {
         for (columns, rows) in Self.sizes {
             for nodeCount in [2, 25] {

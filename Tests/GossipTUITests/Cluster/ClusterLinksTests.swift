@@ -1,4 +1,5 @@
 import Drawing
+import TestSupport
 import Testing
 
 @testable import Engine
@@ -59,7 +60,7 @@ struct ClusterLinksTests {
     @Test("Every link can be seen", arguments: Overlay.all)
     func linksAreVisible(topology: Overlay) {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25)
-        for (columns, rows) in [(118, 32), (150, 40), (198, 56)] {
+        for (columns, rows) in LongTests.sample([(118, 32), (150, 40), (198, 56)], oneIn: 3) {
             for (source, destinations) in snapshot.neighbors.enumerated() {
                 for destination in destinations where source < destination.index {
                     let picture = onlyLink(source, destination.index, of: snapshot)

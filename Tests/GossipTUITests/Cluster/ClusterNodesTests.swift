@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import Drawing
@@ -87,7 +88,9 @@ struct ClusterNodesTests {
         #expect(picture.words.isEmpty)
     }
 
-    @Test("Nodes that are down or paused have signs of their own", arguments: Overlay.all)
+    @Test(
+        "Nodes that are down or paused have signs of their own",
+        arguments: LongTests.sample(Overlay.all, oneIn: 4))
     func outagesHaveSigns(topology: Overlay) {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25)
             .knowing(Array(0..<25)).with([3, 17], .down).with([8], .paused)

@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 import Text
 
@@ -77,7 +78,7 @@ struct MapLegibilityTests {
         }
     }
 
-    @Test(arguments: 0..<60)
+    @Test(arguments: 0..<(LongTests.areWanted ? 60 : 15))
     func `Names and labels are whole, and touch no other text`(seed: Int) {
         let example = Example(seed: seed)
         #expect(example.layout.positions.count == example.snapshot.neighbors.count)

@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -49,7 +50,7 @@ struct ConfigurationFuzzTests {
         check(String(repeating: piece, count: 12_000), 0)
     }
 
-    @Test(arguments: 0..<8)
+    @Test(arguments: 0..<(LongTests.areWanted ? 8 : 1))
     func `A good file with some bytes changed, lost or doubled`(seed: UInt64) throws {
         let original = Array(try ConfigurationExample.text().utf8)
         var random = RandomStream(seed: seed, purpose: .workload)

@@ -2,6 +2,7 @@ import Drawing
 import Engine
 import Formats
 import Lessons
+import TestSupport
 import Testing
 import Text
 
@@ -9,7 +10,7 @@ import Text
 
 /// The screens and the keys of the lesson.
 @Suite struct LessonScreenTests {
-    @Test(arguments: Lesson.first.chapters.indices)
+    @Test(arguments: LongTests.sample(Lesson.first.chapters.indices, oneIn: 3))
     func aChapterAsksWaitsAndAnswers(index: Int) throws {
         let chapter = Lesson.first.chapters[index]
         let (question, readings) = (
@@ -151,7 +152,7 @@ import Text
         #expect(room.state.lesson?.index == 3)
     }
 
-    @Test(arguments: [(80, 24), (120, 40), (200, 60), (60, 20)])
+    @Test(arguments: LongTests.sample([(80, 24), (120, 40), (200, 60), (60, 20)], oneIn: 3))
     func aLargePictureIsAboveTheText(columns: Int, rows: Int) {
         for index in Lesson.first.chapters.indices {
             var room = Classroom(chapter: index, columns: columns, rows: rows)

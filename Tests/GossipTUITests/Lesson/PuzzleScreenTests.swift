@@ -169,7 +169,7 @@ import Testing
                 + "change: \(["links", "drops", "topology, batch-interval"][seed]), crashes")
         let keys: [Key] =
             [.up, .down, .left, .right, .enter, .backspace] + "aadxxtiouR ms?".map(Key.character)
-        for _ in 0..<300 {
+        for _ in 0..<(LongTests.areWanted ? 300 : 75) {
             let roll = Int.random(in: 0..<keys.count + 5, using: &random)
             let (column, row) = (
                 Int.random(in: 1...130, using: &random), Int.random(in: 1...40, using: &random)
@@ -196,7 +196,7 @@ import Testing
     @Test(arguments: Course.all.map(\.name))
     func `Every chapter shows its whole text at 80x24, and survives any size`(name: String) throws {
         let lesson = try #require(try Lesson.named(name))
-        for (index, chapter) in lesson.chapters.enumerated() {
+        for (index, chapter) in LongTests.sample(lesson.chapters.enumerated(), oneIn: 4) {
             var room = Classroom(lesson, chapter: index)
             let progress = try #require(room.state.lesson)
             func expect(_ prose: Prose) {

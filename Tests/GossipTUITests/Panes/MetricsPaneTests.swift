@@ -1,4 +1,5 @@
 import Formats
+import TestSupport
 import Testing
 
 @testable import Drawing
@@ -113,7 +114,7 @@ import Testing
 
     @Test func `With little room numbers are small, and with none nothing is drawn`() {
         #expect(drawn(pane(), columns: 30, rows: 5).text.contains("800 ms"))
-        for columns in 0...40 {
+        for columns in LongTests.sample(0...40, oneIn: 4) {
             for rows in 0...12 {
                 let canvas = drawn(pane(), columns: columns, rows: rows)
                 #expect((canvas.columns, canvas.rows) == (columns, rows))

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -19,7 +20,7 @@ import Testing
                 TrafficPane(snapshot: snapshot),
             ]
             for pane in panes {
-                for columns in 0...44 {
+                for columns in LongTests.sample(0...44, oneIn: 4) {
                     for rows in [0, 1, 2, 3, 4, 5, 7, 12] {
                         let area = Rect(column: 6, row: 5, columns: columns, rows: rows)
                         var canvas = blank

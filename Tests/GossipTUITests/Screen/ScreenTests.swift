@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Foundation
+import TestSupport
 import Testing
 import Text
 
@@ -14,7 +15,7 @@ import Text
 
     @Test func `Every size down to one cell gives a canvas of that size in every mode`() {
         let small = (1...30).flatMap { columns in (1...10).map { (columns, $0) } }
-        for (columns, rows) in small + Self.oddShapes {
+        for (columns, rows) in LongTests.sample(small, oneIn: 7) + Self.oddShapes {
             for (mode, snapshot) in [
                 (DashboardState.Popup?.none, Scene.busy()), (.help, Scene.quiet()),
                 (.partitionMenu, Scene.busy(nodeCount: 1)),

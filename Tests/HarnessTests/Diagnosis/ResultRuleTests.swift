@@ -1,5 +1,6 @@
 import Engine
 import Maelstrom
+import TestSupport
 import Testing
 import Workloads
 
@@ -7,7 +8,7 @@ import Workloads
 
 /// Each rule on wrong results, with a node that has its bug and a near miss.
 @Suite struct ResultRuleTests {
-    @Test(arguments: ResultRule.allCases)
+    @Test(arguments: LongTests.sample(ResultRule.allCases, oneIn: 2))
     func aRuleNamesItsBug(rule: ResultRule) throws {
         let example = RuleExample(rule)
         let (run, diagnosis) = try example.bug.investigate()
@@ -18,7 +19,7 @@ import Workloads
     }
 
     /// The near miss has a similar symptom for another reason.
-    @Test(arguments: ResultRule.allCases)
+    @Test(arguments: LongTests.sample(ResultRule.allCases, oneIn: 3))
     func aRuleIsSilentOnANearMiss(rule: ResultRule) throws {
         let example = RuleExample(rule)
         let (run, diagnosis) = try example.nearMiss.investigate()

@@ -1,4 +1,5 @@
 import Maelstrom
+import TestSupport
 import Testing
 
 /// Our JSON reader, compared with Foundation's.
@@ -27,7 +28,7 @@ struct JSONOracleTests {
         }
     }
 
-    @Test(arguments: 0..<8 as Range<UInt64>)
+    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 8 : 2))
     func `damaged texts are taken or refused as by Foundation`(seed: UInt64) {
         var generator = JSONGenerator(seed: seed)
         var refused = 0

@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import Maelstrom
@@ -25,7 +26,7 @@ struct MessageInternerTests {
         #expect(Self.values.indices.map { interner.message(ValueID($0)) } == Self.values)
     }
 
-    @Test(arguments: 1...3 as ClosedRange<UInt64>)
+    @Test(arguments: UInt64(1)...(LongTests.areWanted ? 3 : 1))
     func `a message is read as it was written`(seed: UInt64) throws {
         var interner = MessageInterner()
         let numbers = Self.values.map { interner.number(of: $0) }

@@ -114,7 +114,7 @@ struct WireSizeTests {
         var scenario = Scenario()
         scenario.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: true)
         scenario.broadcastProtocol.antiEntropy = AntiEntropy(mode, every: .seconds(1), fanout: 2)
-        scenario.workload.timeLimit = .seconds(5)
+        scenario.workload.timeLimit = .seconds(LongTests.areWanted ? 5 : 1)
         scenario.network.loss = 0.05
         var simulator = Simulator(scenario, sink: Both(nodeCount: scenario.nodeCount))
         simulator.runToEnd()

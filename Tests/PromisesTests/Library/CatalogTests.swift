@@ -17,6 +17,7 @@ import Testing
     func anArticleShowsTheCodeThatIsTested(name: String) throws {
         let code = try text("\(name)Example.swift")
         #expect(code.hasPrefix("import Engine\n\n"))
+        #expect(try text("../../../docs/examples/swift/\(name)Example.swift") == code)
         #expect(try article(name).contains("```swift\n\(code)```\n"))
     }
 
