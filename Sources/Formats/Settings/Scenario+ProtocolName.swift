@@ -51,6 +51,6 @@ extension Scenario {
                 named += value.arguments(of: setting.isFanout ? Setting.fanout.name : setting.name)
             }
         }
-        return arguments[..<place.lowerBound] + named + rest
+        return Array(arguments[..<place.lowerBound]) + named + rest
     }
 }
