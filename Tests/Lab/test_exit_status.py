@@ -52,7 +52,7 @@ def test_a_race_ends_well_be_its_runs_valid_or_not():
 
 
 def test_an_explanation_ends_well_be_the_value_lost_or_not():
-    assert "\nmissing " not in output("explain", "3", *SHORT)
+    assert output("explain", "3", *SHORT).startswith("arrived ")
     assert output("explain", "3", *SHORT, "--loss", "1").startswith("missing      24 nodes ")
 
 
