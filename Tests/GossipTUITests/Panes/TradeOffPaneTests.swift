@@ -44,6 +44,14 @@ import Testing
             text.hasSuffix("tree4, 100 ms  3.00 messages  500 ms  3d ✓ 3e ✓  without partitions"))
     }
 
+    @Test func `A passed challenge keeps its proviso at any width`() {
+        for columns in 24...76 {
+            let text = drawn(pane(snapshot()), columns: columns, rows: 10).text
+            #expect(text.contains("3d ✓") == (columns >= 52), "\(text)")
+            #expect(text.contains("3d ✓") == text.contains("without partitions"), "\(text)")
+        }
+    }
+
     @Test func `The axes stay where they are, whatever is in the picture`() {
         let fast = drawn(pane(snapshot(latency: 80, messages: 1)), columns: 60, rows: 14)
         let slow = drawn(

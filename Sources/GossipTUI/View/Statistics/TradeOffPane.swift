@@ -17,7 +17,7 @@ import Text
 ///      │                     ┊  ● star, 500 ms
 ///      └───┬─────────────────────┬─────────────
 ///         100                  1,000        ms
-///  star, 200 ms  1.71 messages  485 ms  3d ✓ 3e ✓
+///  star, 200 ms  1.71 messages  485 ms
 /// ```
 ///
 /// For the challenge's cluster, the chart shows the maximum stable latency, which the challenges
@@ -60,7 +60,12 @@ struct TradeOffPane: Pane {
         guard let place else { return .faint("nothing measured yet") }
         let verdicts = (isChallenge ? BroadcastChallenge.withLimits : []).map { challenge in
             let status = Outcome(of: snapshot, in: challenge).status
-            return .label("challenge \(challenge.name) ") + StyledText(status.glyph, status.style)
+            let proviso = challenge.result(of: [ChallengeEvidence(snapshot)]).proviso
+            let parts: [StyledText] = [
+                .label("challenge \(challenge.name)"), StyledText(status.glyph, status.style),
+                .faint(proviso ?? ""),
+            ]
+            return StyledText.joining(parts, by: " ")
         }
         let long = StyledText.joining(Self.statistics(of: place, " per operation") + verdicts)
         return long.columns <= columns
@@ -167,16 +172,25 @@ struct TradeOffPane: Pane {
             let hint = hints.first { $0.columns <= columns }
             return .joining(progress.isEmpty ? [.faint(hint ?? "")] : progress, within: columns)
         }
-        let verdicts = choice.results.map { result in
+        let statistics = Self.statistics(of: choice.place)
+        let isLong = StyledText.joining([.metric(choice.name)] + statistics).columns > columns
+        let name = StyledText.metric(isLong ? choice.label : choice.name)
+        let results = statistics + [Self.verdicts(on: choice.results)]
+        let named = progress + [name] + results
+        // The chart has the name too, so it gives way to the verdicts.
+        let forms = choice.results.isEmpty ? [named] : [named, progress + results]
+        let parts = forms.first { StyledText.joining($0).columns <= columns } ?? named
+        return .joining(parts + [searchAgain], within: columns)
+    }
+
+    /// Returns the verdicts and their provisos in one piece, so that neither is cut off alone.
+    private static func verdicts(on results: [ChallengeResult]) -> StyledText {
+        let marks: [StyledText] = results.map { result in
             let status = Outcome(result).status
             return .label("\(result.name) ") + StyledText(status.glyph, status.style)
         }
-        let provisos: [StyledText] = choice.results.compactMap(\.proviso).map { .faint($0) }
-        let statistics = Self.statistics(of: choice.place)
-        let isLong = StyledText.joining([.metric(choice.name)] + statistics).columns > columns
-        return .joining(
-            progress + [.metric(isLong ? choice.label : choice.name)] + statistics
-                + [.joining(verdicts, by: " "), searchAgain] + provisos, within: columns)
+        let provisos: [StyledText] = results.compactMap(\.proviso).map { .faint($0) }
+        return .joining([.joining(marks, by: " ")] + provisos)
     }
 
     /// The key that starts a search, or the reason why the last search found nothing, in ever
