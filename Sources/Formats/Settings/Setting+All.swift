@@ -252,13 +252,13 @@ extension Setting {
         }
         if scenario.broadcastProtocol.rule.roundInterval != nil {
             return Inactivity(
-                reason: "sends once a round",
+                reason: "nodes send in rounds",
                 advice: "has no use in a protocol that sends once a round: take '--round-interval'."
             )
         }
         if let name = scenario.textbookGossipName {
             return Inactivity(
-                reason: "sends once a round",
+                reason: "nodes send in rounds",
                 advice: "has no use with '--protocol \(name)', which sends once a round: take "
                     + "'--gossip-interval'.")
         }

@@ -92,7 +92,7 @@ extension Scenario {
             return "to spread a rumor further, raise '--rumor-counter'"
         }
         if overlay.name.hasPrefix("tree") {
-            return "for \(text) children per node, choose the topology 'tree\(text)'"
+            return "for that many children per node, choose the topology 'tree\(text)'"
         }
         let choice = "choose '--protocol push-pull' or '--protocol infect-and-die'"
         return overlay.name == Scenario().overlay.name
