@@ -72,11 +72,13 @@ def test_a_printed_command_keeps_the_option(command):
     assert "gossip-lab run" in lines[-1] and "--legacy-copying" in lines[-1]
 
 
-def test_a_report_that_gives_another_run_gets_a_notice():
-    stored = json.loads((SHARING / "backoff.json").read_text())
+@pytest.mark.parametrize("command", ["run", "explain", "trace"])
+@pytest.mark.parametrize("path", [SHARING / "backoff.json", COPYING / "backoff-session.json"])
+def test_a_file_that_gives_another_run_gets_a_notice(command, path):
+    stored = json.loads(path.read_text())
     for digest, has_notice in (stored["digest"], False), ("0" * 16, True):
         pathlib.Path("old.json").write_text(json.dumps(stored | {"digest": digest}))
-        ended = run("run", "--scenario", "old.json", SHARING / "backoff.py")
+        ended = run(command, "--scenario", "old.json", path.with_name("backoff.py"))
         assert ("differs from the saved run" in ended.stderr) == has_notice
 
 

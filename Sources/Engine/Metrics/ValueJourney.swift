@@ -35,6 +35,8 @@ public struct ValueJourney: Sendable {
     package private(set) var faults = FaultLog()
     /// The state at the end; unknown unless the run was simulated for the journey.
     package var state = ValueState.unknown
+    /// The digest of the run; nil unless it was simulated for the journey.
+    package internal(set) var digest: UInt64?
 
     /// The scenario with its changes up to the broadcast; nil before, and if it is not known.
     package private(set) var scenarioAtBroadcast: Scenario?

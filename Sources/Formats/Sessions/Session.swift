@@ -77,10 +77,11 @@ package struct Session: Hashable {
         return session
     }
 
-    /// Returns a warning if the session is a report of another version, whose protocol file does
-    /// not lead to `digest` there; otherwise nil.
-    package func remark(onDigest digest: UInt64) -> String? {
-        guard let reportedDigest, reportedDigest != .string(digest.digestText) else { return nil }
+    /// Returns a warning if another version has saved the session or report with a protocol file,
+    /// and with a different digest than `today`; otherwise nil.
+    package func remark(onDigest today: UInt64) -> String? {
+        let saved: JSONValue? = reportedDigest ?? digest.map { .string($0.digestText) }
+        guard let saved, saved != .string(today.digestText) else { return nil }
         return versionRemark
     }
 

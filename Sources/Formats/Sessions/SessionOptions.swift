@@ -79,11 +79,6 @@ package struct SessionOptions: ParsableArguments {
             ? options.given.ambiguities(in: [scenario]) : options.given.warnings(in: [scenario])
     }
 
-    /// Returns the scenario of `options` or of the session, which then follows its commands.
-    package func scriptedScenario(with options: ScenarioOptions) throws -> Scenario {
-        try session(with: options)?.scripted() ?? options.scenario()
-    }
-
     /// Returns the session to run instead if the repeated run does not end with the digest of
     /// `session`; nil if it does. Throws a `ValidationError` unless the version may be the cause.
     package func substitute(for session: Session, endingWith digest: UInt64?) throws -> Session? {

@@ -46,6 +46,9 @@ struct ExplainCommand: ParsableCommand {
     /// The value that was given by its number.
     private var number: ValueID?
 
+    /// True if value 0 is explained because the user chose none.
+    private var isValueAssumed: Bool { number == nil && notable == nil }
+
     @Option(
         help: ArgumentHelp(
             "Read the run from this trace; - is standard input.", valueName: "file"))
@@ -57,8 +60,9 @@ struct ExplainCommand: ParsableCommand {
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
 
-    /// The scenario is kept, because a pipe can be read only once.
+    /// The scenario and its session are kept, because a pipe can be read only once.
     private var scenario = Scenario()
+    private var session: Session?
 
     private enum CodingKeys: CodingKey {
         case first, notable, trace, options, repetition
@@ -80,7 +84,8 @@ struct ExplainCommand: ParsableCommand {
         if let index = words.firstIndex(where: isValue) { try choose(words.remove(at: index)) }
         repetition.words = words
         options = try repetition.movingWords(to: options)
-        scenario = try repetition.scriptedScenario(with: options)
+        session = try repetition.session(with: options)
+        scenario = try session?.scripted() ?? options.scenario()
         if let trace, scenario != Scenario() || options.presetWasGiven || options.seedWasGiven {
             throw ValidationError(
                 "'--trace \(trace)' has a scenario of its own: leave its options out.")
@@ -135,15 +140,19 @@ struct ExplainCommand: ParsableCommand {
 
     private func simulatedAnswer(showing line: ProgressLine) throws -> Answer {
         Scenario.announce(repetition.warnings(about: options, in: scenario))
+        Scenario.announce(session?.notes ?? [])
         Scenario.announceWarnings(of: [scenario])
         let experiment = Experiment(scenario)
         let isWanted = { (progress: RunProgress) in line.update { progress.text } }
 
         var value = number ?? ValueID(0)
         if let notable {
-            let found = notable.value(in: experiment.run(while: isWanted))
+            let report = experiment.run(while: isWanted)
             try Self.checkSearch()
-            guard let found else { return (notable.absence.line, false) }
+            guard let found = notable.value(in: report) else {
+                session?.announceDifference(from: report.digest, replacing: line)
+                return (notable.absence.line, false)
+            }
             value = found
         }
         var explanation = Explanation(
@@ -151,7 +160,8 @@ struct ExplainCommand: ParsableCommand {
             isInterrupted: ProgressLine.isInterrupted)
 
         let journey = explanation.journey
-        if number == nil, notable == nil, journey.state == .complete, journey.valueCount > 1 {
+        session?.announceDifference(from: journey.digest, replacing: line)
+        if isValueAssumed, journey.state == .complete, journey.valueCount > 1 {
             explanation.remarks = Self.remarks(onOthersIn: experiment.run(while: isWanted))
         }
         return try Self.answer(explanation)
@@ -163,6 +173,14 @@ struct ExplainCommand: ParsableCommand {
         guard count > 0, !ProgressLine.isInterrupted else { return [] }
         let values = count.grouped("other value is", plural: "other values are")
         return [Fact("caution", "\(values) missing: add '--lost' to explain one")]
+    }
+
+    /// Returns that remark for a file. It has a number, because `--lost` cannot search a pipe.
+    private func remarks(onMissing value: ValueID?) -> [Fact] {
+        guard isValueAssumed, let value, value != ValueID(0), !ProgressLine.isInterrupted else {
+            return []
+        }
+        return [Fact("caution", "value \(value) is missing: add its number to explain it")]
     }
 
     /// Ends the command if Ctrl-C has interrupted the search for a value.
@@ -185,7 +203,11 @@ struct ExplainCommand: ParsableCommand {
         }
         var file = try TraceFile(first, followedBy: lines)
         var journey = ValueJourney(of: value, in: file.scenario)
-        func take(_ entry: TimedEvent) { journey.fold(entry.event, at: entry.instant) }
+        var measurements = isValueAssumed ? Measurements(nodeCount: file.scenario.nodeCount) : nil
+        func take(_ entry: TimedEvent) {
+            journey.fold(entry.event, at: entry.instant)
+            measurements?.fold(entry.event, at: entry.instant)
+        }
         do {
             if file.canBeRepeated {
                 _ = try file.verify(while: { progress in line.update { progress.text } }, take)
@@ -200,10 +222,10 @@ struct ExplainCommand: ParsableCommand {
             // The same Ctrl-C may have ended the program that writes into a pipe.
             guard ProgressLine.isInterrupted else { throw error }
         }
-        return try Self.answer(
-            Explanation(
-                scenario: file.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted
-            ))
+        var explanation = Explanation(
+            scenario: file.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted)
+        explanation.remarks = remarks(onMissing: measurements?.ledger.firstMissingValue)
+        return try Self.answer(explanation)
     }
 
     private static func answer(_ explanation: Explanation) throws -> Answer {
@@ -238,9 +260,13 @@ struct ExplainCommand: ParsableCommand {
         var scenario = plan.scenario
         scenario.broadcastProtocol.rule = .gossipOnly
         scenario.broadcastProtocol.antiEntropy = AntiEntropy(.push, every: .seconds(5), fanout: 1)
-        return Explanation(
+        var explanation = Explanation(
             scenario: scenario, journey: journey, title: plan.summary,
             names: plan.names == plan.names.indices.map { "n\($0)" } ? [] : plan.names,
             lastReads: reads)
+        if isValueAssumed {
+            explanation.remarks = remarks(onMissing: NotableValue.lost.value(in: log.record))
+        }
+        return explanation
     }
 }

@@ -26,8 +26,13 @@ enum NotableValue: String, EnumerableFlag {
         }
     }
 
+    /// The choice in a run without any value. Its explanation says that none was broadcast.
+    private static let placeholder = ValueID(0)
+
     func value(in report: RunReport) -> ValueID? {
-        self == .lost ? report.missingExample : report.slowestValue
+        let spread = report.propagation
+        guard spread.completeCount + spread.incomplete.count > 0 else { return Self.placeholder }
+        return self == .lost ? report.missingExample : report.slowestValue
     }
 
     /// Reads a trace or the log of a test, and returns the value; nil if the run has none.
@@ -56,11 +61,13 @@ enum NotableValue: String, EnumerableFlag {
             while: { number in line.update { "line \(number)" } },
             { measurements.fold($0.event, at: $0.instant) })
         let ledger = measurements.ledger
+        guard ledger.valueCount > 0 else { return Self.placeholder }
         return self == .lost ? ledger.firstMissingValue : ledger.slowestValue
     }
 
     /// Real nodes may hold values that no message shows, so only their reads prove a loss.
-    private func value(in record: TestRecord) -> ValueID? {
+    func value(in record: TestRecord) -> ValueID? {
+        guard record.measurements.ledger.valueCount > 0 else { return Self.placeholder }
         guard self == .lost else { return record.measurements.ledger.slowestValue }
         if let lost = record.verdict.findings.firstLost, lost >= 0 { return ValueID(lost) }
         let isAnyMissing = record.observations.contains { $0.kind == .missingValues }

@@ -138,9 +138,7 @@ struct RunCommand: ParsableCommand {
                     line.update { "failure detection: \(progress.text)" }
                 } : nil
             line.clear()
-            if !report.isPartial, let remark = session?.remark(onDigest: report.digest) {
-                StandardError.writeLine("gossip-lab: \(remark)")
-            }
+            session?.announceDifference(from: report.digest, replacing: line)
             try end(
                 report.text(
                     repeatedBy: scenario.command(beside: [], preset: preset),
@@ -220,33 +218,5 @@ struct RunCommand: ParsableCommand {
         try format.write(text(), json())
         if isPartial { throw ExitCode.interrupted }
         if !isValid { throw ExitCode.invalidRun }
-    }
-}
-
-extension Session {
-    /// Replays the session up to its end or, if it has none, to the end of its scenario.
-    ///
-    /// It calls `shouldContinue` regularly with the simulated time, and stops if that returns
-    /// false.
-    func repeated(while shouldContinue: (Instant) -> Bool) -> RunHistory {
-        var history = RunHistory(scenario)
-        func advance(to instant: Instant) -> Bool {
-            while history.run.now < instant, history.run.phase != .finished {
-                guard shouldContinue(history.run.now) else { return false }
-                history.advance(to: min(instant, history.run.now + .milliseconds(100)))
-            }
-            return true
-        }
-        for entry in entries {
-            guard advance(to: entry.moment.instant) else { return history }
-            history.apply(entry.liveCommand)
-        }
-        guard let end else {
-            _ = advance(to: .distantFuture)
-            return history
-        }
-        // The session may have ended between two events of its last instant.
-        if advance(to: end.instant - .microseconds(1)) { history.advance(to: end) }
-        return history
     }
 }

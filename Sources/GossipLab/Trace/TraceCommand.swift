@@ -44,8 +44,9 @@ struct TraceCommand: ParsableCommand {
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
 
-    /// The scenario is kept, because a pipe can be read only once.
+    /// The scenario and its session are kept, because a pipe can be read only once.
     private var scenario = Scenario()
+    private var session: Session?
 
     private enum CodingKeys: CodingKey {
         case output, format, options, repetition
@@ -53,7 +54,8 @@ struct TraceCommand: ParsableCommand {
 
     mutating func validate() throws {
         options = try repetition.movingWords(to: options)
-        scenario = try repetition.scriptedScenario(with: options)
+        session = try repetition.session(with: options)
+        scenario = try session?.scripted() ?? options.scenario()
         if format == .shiviz && scenario.nodeCount > ShiVizLog.maxNodes {
             throw ValidationError(
                 "'--format shiviz' is for at most \(ShiVizLog.maxNodes) nodes: give a smaller "
@@ -68,6 +70,7 @@ struct TraceCommand: ParsableCommand {
 
     func run() throws {
         Scenario.announce(repetition.warnings(about: options, in: scenario))
+        Scenario.announce(session?.notes ?? [])
         Scenario.announceWarnings(of: [scenario])
         switch format {
         case .ndjson: try write(scenario, as: NDJSONTrace(scenario))
@@ -124,5 +127,6 @@ struct TraceCommand: ParsableCommand {
             }
         }
         try write(block + encoder.end(of: run).utf8)
+        session?.announceDifference(from: run.digest, replacing: line)
     }
 }
