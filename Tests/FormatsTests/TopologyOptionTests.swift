@@ -1,6 +1,7 @@
 import ArgumentParser
 import Engine
 import JSON
+import TestSupport
 import Testing
 
 @testable import Formats
@@ -36,14 +37,16 @@ struct TopologyOptionTests {
         #expect(try Scenario(scenario.json) == scenario)
     }
 
-    @Test(arguments: [
-        ("small-world:3", "an even number from 2 to 100"), ("torus:2", "write torus"),
-        ("geometric:nan", "from 0.0001 to 1.5"), ("grid:5", "grid has no parameters"),
-        ("toros", "did you mean 'torus'?"), ("grid+n0-n30", "'--node-count' 31 or more"),
-        ("grid+node", "grid=25+node"), ("grid=4~n1+n1-n2", "n1, which is not in the graph"),
-        ("grid+n1", "is not an edit"), ("line=1~n0", "must leave 1 to"),
-        ("graph:a:2:0-2", "from 0 to 1"), ("no/such.dot", "no/such.dot"),
-    ])
+    @Test(
+        arguments: LongTests.sample(
+            [
+                ("small-world:3", "an even number from 2 to 100"), ("torus:2", "write torus"),
+                ("geometric:nan", "from 0.0001 to 1.5"), ("grid:5", "grid has no parameters"),
+                ("toros", "did you mean 'torus'?"), ("grid+n0-n30", "'--node-count' 31 or more"),
+                ("grid+node", "grid=25+node"), ("grid=4~n1+n1-n2", "n1, which is not in the graph"),
+                ("grid+n1", "is not an edit"), ("line=1~n0", "must leave 1 to"),
+                ("graph:a:2:0-2", "from 0 to 1"), ("no/such.dot", "no/such.dot"),
+            ], oneIn: 3))
     func aMistakeIsExplained(text: String, advice: String) {
         let message = refusal { try scenario(text) }
         #expect(message.contains(advice), "\(message)")

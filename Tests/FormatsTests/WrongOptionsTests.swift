@@ -115,12 +115,15 @@ import Testing
         for part in parts { #expect(message.contains(part), "\(message)") }
     }
 
-    @Test(arguments: [
-        "--preset", "--node-count", "--topology", "--rate", "--time-limit", "--latency",
-        "--latency-dist", "--latency-map", "--loss", "--nemesis", "--nemesis-interval", "--fault",
-        "--seed", "--fanout", "--batch-interval", "--gossip-mode",
-        "--gossip-interval", "--gossip-fanout", "--gossip-clock", "--network", "--recovery",
-    ])
+    @Test(
+        arguments: LongTests.sample(
+            [
+                "--preset", "--node-count", "--topology", "--rate", "--time-limit", "--latency",
+                "--latency-dist", "--latency-map", "--loss", "--nemesis", "--nemesis-interval",
+                "--fault",
+                "--seed", "--fanout", "--batch-interval", "--gossip-mode",
+                "--gossip-interval", "--gossip-fanout", "--gossip-clock", "--network", "--recovery",
+            ], oneIn: 4))
     func anEmptyValueIsWrongForEveryOption(option: String) throws {
         let error = try #require(throws: (any Error).self) {
             try ScenarioOptions.parse([option, ""])

@@ -21,7 +21,7 @@ import Workloads
         }
     }
 
-    @Test(arguments: ["log-alone", "tx-alone", "app-alone", "kv-one"])
+    @Test(arguments: LongTests.sample(["log-alone", "tx-alone", "app-alone", "kv-one"], oneIn: 2))
     func theLogGivesTheSameResults(name: String) throws {
         let workloads: [String: any MaelstromWorkload] = [
             "log": KafkaWorkload(), "tx": TransactionWorkload.registers,

@@ -70,13 +70,15 @@ import Workloads
     }
 
     @Test(
-        arguments: [
-            ("3b", []), ("3b --node-count 6 --time-limit 21", []),
-            ("3b -n 5", [.nodeCount(1, required: 5)]), ("3b --rate 2", [.rate(2, required: 10)]),
-            ("3b --recovery 11", [.recovery(.seconds(11), required: .seconds(10))]),
-            ("3b --concurrency 1", [.option("concurrency")]),
-            ("3c --nemesis duplicate", [.noPartitions]),
-        ] as [(String, [ChallengeVerdict.Gap])])
+        arguments: LongTests.sample(
+            [
+                ("3b", []), ("3b --node-count 6 --time-limit 21", []),
+                ("3b -n 5", [.nodeCount(1, required: 5)]),
+                ("3b --rate 2", [.rate(2, required: 10)]),
+                ("3b --recovery 11", [.recovery(.seconds(11), required: .seconds(10))]),
+                ("3b --concurrency 1", [.option("concurrency")]),
+                ("3c --nemesis duplicate", [.noPartitions]),
+            ] as [(String, [ChallengeVerdict.Gap])], oneIn: 2))
     func `An easier run is not judged`(options: String, gaps: [ChallengeVerdict.Gap]) throws {
         let plan = try Self.plan(["--challenge"] + options.split(separator: " ").map { String($0) })
         let outcome = try ScriptedRun(plan, BroadcastNodes.flood).outcome

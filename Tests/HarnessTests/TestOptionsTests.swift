@@ -1,6 +1,7 @@
 import ArgumentParser
 import Engine
 import Foundation
+import TestSupport
 import Testing
 import Workloads
 
@@ -12,23 +13,28 @@ import Workloads
         for overlay in Overlay.all { #expect(words.contains(overlay.name[...])) }
     }
 
-    @Test(arguments: [
-        ("--bin /bin/sh", "choose a challenge with '--challenge', or a workload with '-w'"),
-        ("-w log --bin /bin/sh", "there are echo, unique-ids"),
-        ("-w txn-list-append --bin /bin/sh --consistency-models foo", "not a model that Maelstrom"),
-        ("-w echo --bin nowhere", "'--bin nowhere' does not exist"),
-        ("-w echo --bin sh", "the one that 'which sh' prints"),
-        ("-w echo --bin /tmp", "is a folder"),
-        ("-w echo --bin /etc/passwd", "chmod +x"),
-        ("-w echo --bin \(#filePath)", "--build 'swiftc -o "),
-        ("-w echo --bin /bin/sh --concurrency x", "4n for 4 per node"),
-        ("-w echo --bin /bin/sh --availability 2", "a share from 0 to 1"),
-        ("-w echo --bin /bin/sh --availability 1/0", "such as 0.9 or 9/10"),
-        ("-w echo --bin /bin/sh --nodes ,", "the list of nodes has no names"),
-        ("-w echo --bin /bin/sh --nodes a,b -n a", "two nodes are called 'a'"),
-        ("-w echo --bin /bin/sh --topology-format dot", "add '--topology FILE'"),
-        ("--challenge 9 --bin /bin/sh", "is not one of 1, 2, 3a"),
-    ])
+    @Test(
+        arguments: LongTests.sample(
+            [
+                ("--bin /bin/sh", "choose a challenge with '--challenge', or a workload with '-w'"),
+                ("-w log --bin /bin/sh", "there are echo, unique-ids"),
+                (
+                    "-w txn-list-append --bin /bin/sh --consistency-models foo",
+                    "not a model that Maelstrom"
+                ),
+                ("-w echo --bin nowhere", "'--bin nowhere' does not exist"),
+                ("-w echo --bin sh", "the one that 'which sh' prints"),
+                ("-w echo --bin /tmp", "is a folder"),
+                ("-w echo --bin /etc/passwd", "chmod +x"),
+                ("-w echo --bin \(#filePath)", "--build 'swiftc -o "),
+                ("-w echo --bin /bin/sh --concurrency x", "4n for 4 per node"),
+                ("-w echo --bin /bin/sh --availability 2", "a share from 0 to 1"),
+                ("-w echo --bin /bin/sh --availability 1/0", "such as 0.9 or 9/10"),
+                ("-w echo --bin /bin/sh --nodes ,", "the list of nodes has no names"),
+                ("-w echo --bin /bin/sh --nodes a,b -n a", "two nodes are called 'a'"),
+                ("-w echo --bin /bin/sh --topology-format dot", "add '--topology FILE'"),
+                ("--challenge 9 --bin /bin/sh", "is not one of 1, 2, 3a"),
+            ], oneIn: 2))
     func aWrongOptionSaysWhatWouldBeRight(words: String, answer: String) throws {
         let options = try TestOptions.parse(words.split(separator: " ").map(String.init))
         let error = #expect(throws: ValidationError.self) { try options.plan() }

@@ -189,11 +189,12 @@ import Text
             "../outside.txt", "\(root)/outside.txt", "link.txt", "below/deep.txt",
             "%2E%2E/outside.txt",
         ]
-        for name in others {
-            for line in [
+        for (index, name) in others.enumerated() {
+            let lines = [
                 "scenario: --topology \(name)", "scenario: --topology=\(name)",
                 "scenario: --latency-map \(name)", "do: topology \(name)@1",
-            ] {
+            ]
+            for line in LongTests.areWanted ? lines : [lines[index % lines.count]] {
                 let error = #expect(throws: InvalidLesson.self) { try lesson(line) }
                 #expect(
                     error?.description.contains("only regular files in its own folder") == true,
@@ -214,7 +215,7 @@ import Text
             "", "\n", "`", "```", "{", "}", "#", "## ", "- [x] ", "|", "<!--", "@", ":", " at ",
             " of ", "'", "\\", "-", "0", "999999999999999999999", "é", ",", "=", "](",
         ]
-        for round in 0..<150 {
+        for round in 0..<(LongTests.areWanted ? 150 : 45) {
             var text = Array(sources[round % sources.count])
             for _ in 0..<Int.random(in: 1...3, using: &random) {
                 let start = Int.random(in: 0..<text.count, using: &random)

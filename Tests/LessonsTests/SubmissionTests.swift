@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import Homework
@@ -87,7 +88,7 @@ import Testing
     }
 
     /// A damaged file is refused, or its submissions are in lines that exist.
-    @Test(arguments: 0..<2)
+    @Test(arguments: LongTests.sample(0..<2, oneIn: 2))
     func `No damage to a file stops the program`(seed: Int) {
         var random = RandomStream(seed: UInt64(seed), purpose: .workload)
         let command = "gossip-tui lesson lesson.md one --solution 'link n0 n4, link n0 n8'"

@@ -29,8 +29,10 @@ import Testing
             var isOpening = true
             for line in file.lines {
                 let text = line.drop { $0 == " " }
-                let isRiddle = questions.contains { text.hasPrefix("/// " + $0) }
-                #expect(!isOpening || !isRiddle, "\(file.path): \(text)")
+                if isOpening, text.hasPrefix("///") {
+                    let isRiddle = questions.contains { text.hasPrefix("/// " + $0) }
+                    #expect(!isRiddle, "\(file.path): \(text)")
+                }
                 isOpening = !text.hasPrefix("///")
             }
         }

@@ -1,11 +1,12 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import GossipTUI
 
 /// The verdict on a simulated cluster, whatever keys are pressed.
 @Suite struct EarnedVerdictTests {
-    @Test(arguments: 0..<8 as Range<UInt64>)
+    @Test(arguments: LongTests.sample(0..<8 as Range<UInt64>, oneIn: 3))
     func `A slow and a silent cluster never pass`(seed: UInt64) {
         var random = RandomStream(seed: seed, purpose: .workload)
         var scenario = Scenario().seeded(seed)

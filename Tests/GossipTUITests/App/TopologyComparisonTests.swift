@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -25,7 +26,7 @@ struct TopologyComparisonTests {
         return player.state.details.arrivals?.duration
     }
 
-    @Test(arguments: 0..<12)
+    @Test(arguments: LongTests.sample(0..<12, oneIn: 3))
     func `At any moment and with any seed, the screen proves that the heap wins`(trial: Int) throws
     {
         var player = Self.player(seed: UInt64(trial), size: trial % 2 == 0 ? (80, 24) : (120, 40))
@@ -51,7 +52,7 @@ struct TopologyComparisonTests {
         }
     }
 
-    @Test(arguments: Scenario.topologyOrder.indices)
+    @Test(arguments: LongTests.sample(Scenario.topologyOrder.indices, oneIn: 2))
     func `For any pair, the value starts at the worst origin and takes the stated time`(index: Int)
         throws
     {

@@ -1,5 +1,6 @@
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import Drawing
@@ -55,7 +56,7 @@ struct TourTests {
         }
     }
 
-    @Test(arguments: UInt64(0)..<8)
+    @Test(arguments: LongTests.sample(UInt64(0)..<8, oneIn: 3))
     func `After a cut of any length, the clock rests when all agree, at the repair`(seed: UInt64)
         throws
     {

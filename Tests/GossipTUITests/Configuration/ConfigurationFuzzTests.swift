@@ -54,7 +54,7 @@ struct ConfigurationFuzzTests {
     func `A good file with some bytes changed, lost or doubled`(seed: UInt64) throws {
         let original = Array(try ConfigurationExample.text().utf8)
         var random = RandomStream(seed: seed, purpose: .workload)
-        for _ in 0..<40 {
+        for _ in 0..<(LongTests.areWanted ? 40 : 15) {
             var bytes = original
             for _ in 0...random.integer(below: 4) {
                 let index = random.integer(below: bytes.count)

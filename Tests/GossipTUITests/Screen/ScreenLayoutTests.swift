@@ -1,4 +1,5 @@
 import Drawing
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -9,7 +10,7 @@ import Testing
             (1...70).filter { $0 % 4 == 0 || $0 < 20 }.map { (columns, $0) }
         }
 
-    @Test(arguments: [1, 25, 1_000])
+    @Test(arguments: LongTests.areWanted ? [1, 25, 1_000] : [25])
     func `Panes stay between header and footer and share at most an edge`(nodeCount: Int) {
         for (index, (columns, rows)) in Self.sizes.enumerated() {
             var content = ScreenLayout.Content(nodeCount: nodeCount)

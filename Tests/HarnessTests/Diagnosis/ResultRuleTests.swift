@@ -8,7 +8,7 @@ import Workloads
 
 /// Each rule on wrong results, with a node that has its bug and a near miss.
 @Suite struct ResultRuleTests {
-    @Test(arguments: LongTests.sample(ResultRule.allCases, oneIn: 2))
+    @Test(arguments: LongTests.sample(ResultRule.allCases, oneIn: 3))
     func aRuleNamesItsBug(rule: ResultRule) throws {
         let example = RuleExample(rule)
         let (run, diagnosis) = try example.bug.investigate()

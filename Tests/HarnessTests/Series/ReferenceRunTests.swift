@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 import Workloads
 
@@ -21,10 +22,13 @@ import Workloads
     }
 
     /// Real nodes must pass exactly the runs that the reference passes.
-    @Test(arguments: [
-        ("broadcast", "bc-flood", 2.0), ("lin-kv", "kv-one", 10), ("txn-rw-register", "tx-one", 1),
-        ("kafka", "log-one", 1),
-    ])
+    @Test(
+        arguments: LongTests.sample(
+            [
+                ("broadcast", "bc-flood", 2.0), ("lin-kv", "kv-one", 10),
+                ("txn-rw-register", "tx-one", 1),
+                ("kafka", "log-one", 1),
+            ], oneIn: 3))
     func theReferencePredictsTheVerdictOnATinyRun(name: String, node: String, count: Double) throws
     {
         let program = try #require(CorpusTests.programs[node])

@@ -9,7 +9,7 @@ import Testing
 /// accepts all of these unchanged. Foundation accepts `[1,]` and `{"a":1,}`, which our reader
 /// refuses. Foundation reads a byte order mark, UTF-16 and UTF-32, which the generator leaves out.
 struct JSONOracleTests {
-    @Test(arguments: 0..<8 as Range<UInt64>)
+    @Test(arguments: LongTests.sample(0..<8 as Range<UInt64>, oneIn: 4))
     func `generated texts read the same as by Foundation and come back the same`(
         seed: UInt64
     ) throws {

@@ -1,10 +1,11 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import Maelstrom
 
 struct FuzzTests {
-    @Test(arguments: 0..<4 as Range<UInt64>)
+    @Test(arguments: LongTests.sample(0..<4 as Range<UInt64>, oneIn: 4))
     func `whatever comes, a request is answered once, and all that was accepted is kept`(
         seed: UInt64
     ) throws {
