@@ -52,5 +52,7 @@ def test_a_lost_value_comes_with_the_command_that_explains_it():
     assert "lacks value" in run(LABORATORY, "explain", *words).stdout
 
 
+@pytest.mark.alone
 def test_a_line_that_is_too_long_is_skipped_and_named():
+    """The line must pass through the pipe before the client's time-out, which is in real time."""
     assert "Lines have at most 64 MB" in judge("broadcast", mistake="long-line").stdout
