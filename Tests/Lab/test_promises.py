@@ -10,12 +10,15 @@ import shutil
 import pytest
 
 from laboratory import output, refusal, run
-from programs import ROOT
+from programs import DASHBOARD, ROOT
 
 STORED = ROOT / "Tests/PromisesTests/Stored"
-V6, V7, V8, V9 = (STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9))
-EXPECTED = {
-    release: json.loads((release / "expected.json").read_text()) for release in (V6, V7, V8, V9)}
+RELEASES = [STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9, 10)]
+V6, V7, V8, V9, V10 = RELEASES
+EXPECTED = {release: json.loads((release / "expected.json").read_text()) for release in RELEASES}
+# Its expected.json lacks these statuses, which are those of version 0.10.0.
+EXPECTED[V10]["stores"] = {
+    "store-hub": {"workload": "broadcast", "exit": 0, "exit of history.edn alone": 0}}
 RUNS = {**EXPECTED[V7]["generators"], **EXPECTED[V8]["generators"], **EXPECTED[V8]["latencies"]}
 OLD_SWEEP = [
     "sweep", "--preset", "memberlist-lan", "--node-count", "10,20",
@@ -123,20 +126,48 @@ def test_a_table_keeps_its_cells(path, expected):
     assert_keeps_cells(path, run(*shlex.split(expected), cwd=path.parent).stdout)
 
 
-@pytest.mark.parametrize("path", sorted([*V8.glob("trace-*"), *V9.glob("trace-*")]), ids=str)
+@pytest.mark.parametrize(
+    "path", sorted(path for release in (V8, V9, V10) for path in release.glob("trace-*")), ids=str)
 def test_a_trace_is_explained_without_other_files(path):
     assert "value 0" in run("explain", "0", "--trace", path).stdout
 
 
-@pytest.mark.parametrize("line", EXPECTED[V9]["lines"])
-def test_a_command_line_gives_its_figures(line):
-    expected = EXPECTED[V9]["lines"][line]
-    assert as_released(report(*shlex.split(line)[1:], cwd=V9), expected) == expected
+@pytest.mark.parametrize("release, line", [
+    (release, line) for release in (V9, V10) for line in EXPECTED[release]["lines"]])
+def test_a_command_line_gives_its_figures(release, line):
+    expected = EXPECTED[release]["lines"][line]
+    assert as_released(report(*shlex.split(line)[1:], cwd=release), expected) == expected
 
 
 @pytest.mark.parametrize("line, verdict", EXPECTED[V9]["verdicts"].items())
 def test_a_run_keeps_its_verdict(line, verdict):
     assert verdict in " ".join(run(*line.split(), cwd=V9).stdout.lower().split())
+
+
+@pytest.mark.parametrize("line, expected", EXPECTED[V10]["verdicts"].items())
+def test_a_run_keeps_its_verdict_in_json(line, expected):
+    again = json.loads(run(*line.split(), "--format", "json", cwd=V10).stdout)
+    assert as_released(again["challenge"], expected) == expected
+
+
+@for_each("curves")
+def test_a_trace_ends_with_its_recorded_curves(path, expected):
+    stored = lines_of(path)[-1]["recorded"]
+    last = run(*shlex.split(expected), cwd=path.parent).stdout.splitlines()[-1]
+    assert as_released(json.loads(last)["recorded"], stored) == stored
+
+
+@for_each("exports")
+def test_the_dashboard_exports_the_same_tables(start_in_terminal, path, expected):
+    shutil.copy(path.with_name("protocol.py"), ".")
+    code = ["--protocol", "protocol.py"] if "protocol" in path.name else []
+    session = start_in_terminal(DASHBOARD, "--scenario", str(path), *code)
+    session.wait_for("space resume")
+    session.press("e")
+    session.wait_for("gossip-1")
+    for name in expected:
+        exported = pathlib.Path(name.replace(path.stem, "gossip-1"))
+        assert_keeps_cells(path.with_name(name), exported.read_text())
 
 
 def test_a_race_keeps_its_members():
@@ -160,7 +191,7 @@ def test_solutions_have_their_grades(path, expected):
 
 
 @pytest.mark.parametrize(
-    "release, options", [(V6, ["--legacy-memberlist"]), (V7, []), (V8, []), (V9, [])])
+    "release, options", [(V6, ["--legacy-memberlist"]), (V7, []), (V8, []), (V9, []), (V10, [])])
 def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options):
     shutil.copy(V7 / "towns.txt", ".")
     words = shlex.split((release / "sweep.txt").read_text())[1:]
@@ -176,8 +207,10 @@ def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options
     for old, new in zip(stored, lines_of("sweep.ndjson"), strict=True):
         expected = without(old, "version", "engine")
         assert as_released(new, expected) == expected
-    output(*words[:-1], "sweep.csv", *options)
-    assert_keeps_cells(release / "sweep.csv", pathlib.Path("sweep.csv").read_text())
+    # The table of 0.10.0 is from another sweep, and is among its "tables".
+    if release != V10:
+        output(*words[:-1], "sweep.csv", *options)
+        assert_keeps_cells(release / "sweep.csv", pathlib.Path("sweep.csv").read_text())
 
 
 def test_advice_keeps_its_members():

@@ -66,7 +66,9 @@ import Testing
         #expect(done.map(\.isCorrect) == [true, false] && done.last?.best == "link n0 n4")
     }
 
-    @Test(arguments: ["0.8.0/session-gossipsub", "0.9.0/session-partition"])
+    @Test(arguments: [
+        "0.8.0/session-gossipsub", "0.9.0/session-partition", "0.10.0/session-origin",
+    ])
     func `The table of a session keeps its cells`(name: String) throws {
         let run = ClusterRun(
             try StoredFile.session(at: StoredFile.path("\(name).json")))

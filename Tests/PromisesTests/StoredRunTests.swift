@@ -191,6 +191,7 @@ import Testing
         ("0.5.0/store-registers", "INVALID", "lost-update", "8", "read null, then wrote 2"),
         ("0.7.0/store-graph", "VALID", "1.67 msgs/op", "0", "value 0"),
         ("0.7.0/store-stress", "VALID", "0.59 msgs/op", "0", "value 0"),
+        ("0.10.0/store-hub", "VALID", "2.09 msgs/op", "0", "value 0"),
     ])
     func aRunOfAnyWorkloadHasItsVerdict(
         name: String, verdict: String, words: String, subject: String, explained: String

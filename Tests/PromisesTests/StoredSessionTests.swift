@@ -135,7 +135,8 @@ import Testing
         "0.6.0/session-shared", "0.7.0/session", "0.7.0/session-graph", "0.7.0/session-membership",
         "0.7.0/session-epidemic", "0.8.0/session-gossipsub", "0.8.0/session-latencies",
         "0.8.0/session-switch", "0.9.0/session-acked", "0.9.0/session-batches",
-        "0.9.0/session-partition",
+        "0.9.0/session-partition", "0.10.0/session-clock", "0.10.0/session-hub",
+        "0.10.0/session-hub-legacy", "0.10.0/session-origin",
     ])
     func aSessionSinceEngine3OpensWithItsDigest(name: String) throws {
         let session = try StoredFile.session(at: StoredFile.path("\(name).json"))
@@ -181,6 +182,13 @@ import Testing
         let configuration = try Configuration(path: StoredFile.path("0.9.0/config.toml"))
         let scenario = try configuration.scenario?.scenario(with: .parse([]))
         #expect(scenario?.broadcastProtocol.rule.name == "acked-flood" && scenario?.nodeCount == 5)
+    }
+
+    @Test func aConfigurationWithABatchClockIsRead() throws {
+        let configuration = try Configuration(path: StoredFile.path("0.10.0/config.toml"))
+        let scenario = try configuration.scenario?.scenario(with: .parse([]))
+        #expect(scenario?.overlay.name == "tree5")
+        #expect(scenario?.broadcastProtocol.batchClock == AntiEntropy.Clock.synchronous)
     }
 
     @Test func theConfigurationIsRead() throws {
