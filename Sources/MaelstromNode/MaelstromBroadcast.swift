@@ -11,9 +11,9 @@ package func runMaelstromBroadcast() { MaelstromBroadcast.main() }
 struct MaelstromBroadcast: DocumentedCommand {
     static let shortHelp = ShortHelp(
         [
-            "maelstrom-broadcast", "maelstrom-broadcast --protocol hub --batch-interval 200ms",
+            "maelstrom-broadcast", "maelstrom-broadcast blog-heap-batched",
+            "maelstrom-broadcast default-node --batch-interval 200ms",
             "maelstrom-broadcast --topology heap --batch-interval 50ms --gossip-mode push",
-            "maelstrom-broadcast --protocol acked-flood",
         ],
         options: [
             "protocol", "topology", "fanout", "batch-interval", "gossip-mode", "preset", "data-dir",
@@ -31,6 +31,10 @@ struct MaelstromBroadcast: DocumentedCommand {
             The batch interval; 0ms sends values at once. (default: 100ms; 0ms with \
             --protocol, --topology or any other option of a protocol)
             """,
+            "gossip-mode": """
+            The anti-entropy mode, such as push or vectors. (default: vectors; none with \
+            --protocol, --topology or any other option of a protocol)
+            """,
             "seed": "The seed of the node's random numbers. (default: random)",
         ])
 
@@ -38,17 +42,17 @@ struct MaelstromBroadcast: DocumentedCommand {
         commandName: "maelstrom-broadcast",
         abstract:
             "A node for Maelstrom's broadcast workload. Without options, it passes challenges 3a to 3e.",
-        usage: "maelstrom-broadcast [<options>]",
+        usage: "maelstrom-broadcast [<name> ...] [<options>]",
         discussion: """
             Reads requests from stdin and writes replies to stdout, one JSON object per line. \
             Diagnostics go to stderr.
 
-            Without options, the node behaves like '--preset frontier-3d --batch-interval 100ms': a \
-            hub collects all values and sends them to the other nodes ten times a second. That \
-            passes challenges 3a to 3e, and repairs losses after a partition.
+            Without options, the node runs the preset 'default-node': a hub collects all values and \
+            sends them to the other nodes ten times a second, and anti-entropy takes them around \
+            cuts and dead nodes. The article's nodes are 'blog-heap' and 'blog-heap-batched'.
 
-            With '--topology' or any option of a protocol, the defaults are those of the simulator \
-            instead: a flood without batches. For a slower hub, add '--protocol hub'. A flood \
+            To change one option of a preset, name the preset too. Otherwise '--topology' or any \
+            option of a protocol selects the simulator's defaults: a flood without batches. A flood \
             sends each value only once, so partitions and crashes need anti-entropy, such as \
             '--gossip-mode push'. The node logs its protocol when it starts. Without \
             '--topology' or '--preset', the node uses the neighbours that Maelstrom suggests, and \
@@ -56,6 +60,12 @@ struct MaelstromBroadcast: DocumentedCommand {
             the same for all nodes.
             """,
         version: Release.description)
+
+    @Argument(
+        help: ArgumentHelp(
+            "A preset, a topology or a protocol, such as blog-heap, tree4 or plumtree.",
+            valueName: "name"), completion: .list(BareWord.names))
+    var words: [String] = []
 
     @Option(
         help: ArgumentHelp(
@@ -73,16 +83,20 @@ struct MaelstromBroadcast: DocumentedCommand {
     }
 
     /// The scenario whose protocol the node uses unless an option selects another.
-    ///
-    /// The preset minimizes messages within the limits of the challenges. A shorter batch interval
-    /// uses little of the message budget, and leaves a margin of 0.4 s for a slow machine.
-    private static var standard: Scenario {
-        var scenario = NamedScenario.frontier3d.scenario
-        scenario.broadcastProtocol.batching = .every(.milliseconds(100), sendsEmpty: false)
-        return scenario
-    }
+    private static var standard: Scenario { NamedScenario.defaultNode.scenario }
 
-    func validate() throws {
+    mutating func validate() throws {
+        for word in words {
+            let option = try BareWord.requireOption(for: word)
+            guard option != "--scenario" else {
+                throw ValidationError(
+                    "'\(word)' is not a graph, and a node cannot repeat a stored run: name a "
+                        + "preset, a topology or a protocol.")
+            }
+            try options.add(option, word)
+        }
+        words = []
+
         if options.given.contains("durable") {
             throw ValidationError(
                 "'--durable' is for simulated nodes: a real one needs a folder for its values, "

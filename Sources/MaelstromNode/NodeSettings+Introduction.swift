@@ -16,7 +16,7 @@ extension NodeSettings {
         let losses = broadcastProtocol.repair == nil ? "losses" : "older losses"
         let warning =
             "warning: nothing repairs \(losses), so a partition or a crash loses values; "
-            + "add '--gossip-mode push', or choose '--protocol hub'"
+            + "add '--gossip-mode push', or begin with the preset 'default-node'"
         return [summary, warning]
     }
 }

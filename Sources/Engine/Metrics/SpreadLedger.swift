@@ -182,6 +182,23 @@ extension SpreadLedger {
             .map { ValueID($0) }
     }
 
+    /// Returns the number of values that were accepted before `instant` and reached all live nodes
+    /// after it. Returns 0 unless one of them was overdue: older than any latency up to then.
+    func overdueCount(at instant: Instant) -> Int {
+        var longestLatency = TimeSpan.zero
+        var ages: [TimeSpan] = []
+        for index in entries.indices where entries[index].acceptedAt < instant {
+            guard let latency = entries[index].latency else { continue }
+            let age = instant - entries[index].acceptedAt
+            if latency > age {
+                ages.append(age)
+            } else {
+                longestLatency = max(longestLatency, latency)
+            }
+        }
+        return ages.contains { $0 > longestLatency } ? ages.count : 0
+    }
+
     /// The first value that a live node lacks; nil if there is none.
     package var firstMissingValue: ValueID? { values(heldByFewerThan: max(1, liveCount)).first }
 

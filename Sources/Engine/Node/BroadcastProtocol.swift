@@ -86,6 +86,8 @@ extension BroadcastProtocol {
         if new.name != rule.name {
             // The exchanges were the way in which values spread, and the new rounds replace them.
             if rule.sendsNothing && new.roundInterval != nil { antiEntropy = nil }
+            // Such a rule has anti-entropy only if the user adds it.
+            if new.traits.ownRepair != nil { antiEntropy = nil }
             rule = new
             traits.adoptDefaults?(&self)
         } else if new.traits.file != nil || traits.file != nil {
@@ -95,11 +97,7 @@ extension BroadcastProtocol {
             batching = .eager
         }
         if !canGossipWithNeighbors { gossipsWithNeighbors = false }
-        if traits.ownRepair != nil {
-            antiEntropy = nil
-        } else if !traits.carriesOrigins {
-            antiEntropy?.usesVectors = false
-        }
+        if !traits.carriesOrigins { antiEntropy?.usesVectors = false }
     }
 }
 
@@ -175,8 +173,8 @@ public struct AntiEntropy: Hashable, Sendable {
     /// A reply then has only the values that the node held at the start of its round, so a value
     /// travels one hop per round. A node without values does not push.
     public var hasStrictRounds = false
-    /// True if nodes compare version vectors, in place of `mode`. Only the rule `direct` supports
-    /// this, because its messages carry the origin and sequence number of each value.
+    /// True if nodes compare version vectors, in place of `mode`. This needs a rule whose messages
+    /// carry the origin and sequence number of each value.
     package var usesVectors = false
 
     /// Creates exchanges with `fanout` nodes every `interval`, at a random phase, whose values are

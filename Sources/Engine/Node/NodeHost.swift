@@ -26,6 +26,8 @@ package protocol NodeHost {
 
     /// Returns true if the node holds `value`.
     mutating func holds(_ value: ValueID) -> Bool
+    /// Returns the bytes that `value` adds to a list in a message.
+    mutating func size(of value: ValueID) -> Int
     /// Persists a client's value if the node is durable. On failure, it replies to the client with
     /// an error and returns false.
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool
@@ -93,6 +95,10 @@ extension NodeHost {
     package var runSeed: UInt64 { mutating get { 0 } }
 
     package var opensConnections: Bool { mutating get { false } }
+
+    package mutating func size(of value: ValueID) -> Int {
+        valueSize + value.rawValue.decimalDigitCount + ",".utf8.count
+    }
 
     package mutating func store(_ value: ValueID, _ request: RequestID) -> Bool { true }
 

@@ -23,6 +23,9 @@ struct OriginLog: Sendable {
         var values: [ValueID]
     }
 
+    /// The number of entries. O(segments).
+    var count: Int { segments.joined().reduce(0) { $0 + $1.values.count } }
+
     /// The approximate size in memory. O(segments).
     var estimatedBytes: Int {
         segments.reduce(vector.estimatedBytes + segments.bufferBytes) { bytes, own in
@@ -79,21 +82,30 @@ struct OriginLog: Sendable {
             }
         }
     }
-}
 
-/// The encoding of a request for missing values: 1 followed by the sender's vector, or 0 for no
-/// request.
-extension OriginLog {
-    /// Returns an encoded request if `other` has values that this log lacks, and `[0]` otherwise.
-    func request(for other: VersionVector) -> [Int] {
-        request(if: !other.subtracting(vector).isEmpty)
+    /// Returns consecutive entries, beginning after the first `skipped` in the order of origins and
+    /// numbers, for as long as `fits` accepts their values. O(segments + result).
+    func entries(after skipped: Int, while fits: (ValueID) -> Bool) -> [SequencedValue] {
+        var entries: [SequencedValue] = []
+        var skipped = skipped
+        for origin in segments.indices.map(NodeID.init) {
+            for segment in segments[origin.index] {
+                for index in segment.values.indices.dropFirst(skipped) {
+                    let value = segment.values[index]
+                    guard fits(value) else { return entries }
+                    entries.append(
+                        SequencedValue(origin: origin, number: segment.start + index, value: value))
+                }
+                skipped = max(0, skipped - segment.values.count)
+            }
+        }
+        return entries
     }
 
-    func request(if isWanted: Bool) -> [Int] { isWanted ? [1] + vector.numbers : [0] }
-
-    /// Decodes the vector of a request; nil if the sender requests nothing.
-    static func wantedVector(_ numbers: ArraySlice<Int>, nodeCount: Int) -> VersionVector? {
-        numbers.first == 1 ? VersionVector(numbers.dropFirst(), nodeCount: nodeCount) : nil
+    /// Returns the vector with which to request values; nil unless `other` has some that this log
+    /// lacks.
+    func request(for other: VersionVector) -> VersionVector? {
+        other.subtracting(vector).isEmpty ? nil : vector
     }
 }
 

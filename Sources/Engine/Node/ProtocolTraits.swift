@@ -45,6 +45,8 @@ package struct ProtocolTraits: Hashable, Sendable {
     /// True if messages carry the origin of each value, so that anti-entropy can compare version
     /// vectors.
     package var carriesOrigins = false
+    /// True if a comparison of version vectors falls back to a push, so that it needs no reply.
+    var pushesToSilentPeers = false
     /// True if dissemination can miss nodes even without faults, so that only anti-entropy
     /// completes it.
     package var missesNodes = false

@@ -32,6 +32,12 @@ struct VersionVector: Hashable, Sendable {
         return true
     }
 
+    /// Returns true if the broadcast of `entry` is known. O(runs of its origin).
+    func contains(_ entry: SequencedValue) -> Bool {
+        let index = entry.origin.index
+        return index < runs.count && runs[index].contains { $0.contains(entry.number) }
+    }
+
     /// Returns the broadcasts that are in this vector but not in `other`, by node and in ascending
     /// order. O(runs of both).
     func subtracting(_ other: VersionVector) -> [(origin: NodeID, numbers: Range<Int>)] {
@@ -91,5 +97,19 @@ extension VersionVector {
                 runs[index].append(start..<end)
             }
         }
+    }
+}
+
+/// The encoding of a request for missing values: 1 followed by the sender's vector, or 0 for no
+/// request.
+extension VersionVector {
+    static func numbers(ofRequest vector: VersionVector?) -> [Int] {
+        vector.map { [1] + $0.numbers } ?? [0]
+    }
+
+    /// Decodes the vector of a request; nil if the sender requests nothing.
+    init?(request numbers: ArraySlice<Int>, nodeCount: Int) {
+        guard numbers.first == 1 else { return nil }
+        self.init(numbers.dropFirst(), nodeCount: nodeCount)
     }
 }

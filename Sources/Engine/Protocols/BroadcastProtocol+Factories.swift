@@ -94,8 +94,8 @@ extension BroadcastProtocol {
 
     /// Returns the hub protocol: one node collects all values and sends them to the other nodes.
     ///
-    /// If the hub fails, another node takes over. The protocol repairs losses itself, so it needs
-    /// no anti-entropy. The topology is ignored.
+    /// If the hub fails, a node with new values takes over. The protocol repairs losses once a
+    /// fault has ended; for faults that last, set ``antiEntropy``. The topology is ignored.
     public static func hub(batching: Batching = .eager) -> BroadcastProtocol {
         BroadcastProtocol(.hub, batching: batching)
     }
@@ -128,8 +128,9 @@ extension AntiEntropy {
     /// Returns exchanges of version vectors with `fanout` nodes every `interval`
     /// (`--gossip-mode vectors`).
     ///
-    /// Only ``BroadcastProtocol/direct(batching:antiEntropy:)`` keeps version vectors. Other
-    /// protocols treat this as ``Mode/pushPullDigest``.
+    /// Only ``BroadcastProtocol/direct(batching:antiEntropy:)`` and
+    /// ``BroadcastProtocol/hub(batching:)`` keep version vectors. Other protocols treat this as
+    /// ``Mode/pushPullDigest``.
     public static func versionVectors(every interval: TimeSpan, fanout: Int) -> AntiEntropy {
         var vectors = AntiEntropy(.pushPullDigest, every: interval, fanout: fanout)
         vectors.usesVectors = true

@@ -16,14 +16,6 @@ struct DirectNode: DisseminationStrategy {
     /// flight.
     private var previousVectors = [VersionVector(), VersionVector()]
 
-    private enum Verb {
-        /// Carries values with their sequence numbers. If a vector follows, the sender requests the
-        /// values missing from it.
-        static let tell = "tell"
-        /// Carries the sender's version vector as of its previous exchange.
-        static let compare = "compare"
-    }
-
     static let usesVectors = true
 
     init(
@@ -48,19 +40,15 @@ struct DirectNode: DisseminationStrategy {
 
     mutating func flush(on host: inout some NodeHost) {
         if pending.isEmpty { return }
-        let controlMessage = ControlMessage(Verb.tell, numbers: pending.numbers + [0])
+        let content = VectorMessage.tell(pending).content(.dissemination)
         for node in (0..<nodeCount).lazy.map(NodeID.init) where node != id {
-            host.send(controlMessage, .dissemination, carrying: pending.map(\.value), to: node)
+            host.send(content, to: node)
         }
         pending = []
     }
 
     mutating func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
-        for peer in peers {
-            host.send(
-                ControlMessage(Verb.compare, numbers: previousVectors[1].numbers), .repair, to: peer
-            )
-        }
+        for peer in peers { host.send(repair: .compare(previousVectors[1]), to: peer) }
         previousVectors = [previousVectors[1], log.vector]
         return true
     }
@@ -69,34 +57,28 @@ struct DirectNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
-        var numbers = controlMessage.numbers[...]
-        if controlMessage.verb == Verb.compare {
-            guard let vector = VersionVector(numbers, nodeCount: nodeCount) else { return }
+        switch VectorMessage(controlMessage, carrying: values, nodeCount: nodeCount) {
+        case .compare(let vector):
             let entries = log.entries(of: previousVectors[0], missingFrom: vector)
             answer(entries, log.request(for: vector), to: source, on: &host)
-            return
-        }
-        guard let entries = [SequencedValue](values, &numbers, nodeCount: nodeCount) else {
+        case .tell(let entries, let request):
+            for entry in entries where log.insert(entry) {
+                _ = host.learn(entry.value, from: source)
+            }
+            if let request { answer(log.entries(missingFrom: request), nil, to: source, on: &host) }
+        case nil:
             // The message is from another program, so this node becomes the origin of its values.
             for value in values where host.learn(value, from: source) { take(value, on: &host) }
-            return
         }
-        for entry in entries where log.insert(entry) {
-            _ = host.learn(entry.value, from: source)
-        }
-        guard let vector = OriginLog.wantedVector(numbers, nodeCount: nodeCount) else { return }
-        answer(log.entries(missingFrom: vector), [0], to: source, on: &host)
     }
 
     /// Sends `entries` and the request for missing values, unless both are empty.
     private func answer(
-        _ entries: [SequencedValue], _ request: [Int], to source: NodeID,
+        _ entries: [SequencedValue], _ request: VersionVector?, to source: NodeID,
         on host: inout some NodeHost
     ) {
-        if entries.isEmpty && request == [0] { return }
-        host.send(
-            ControlMessage(Verb.tell, numbers: entries.numbers + request), .repair,
-            carrying: entries.map(\.value), to: source)
+        if entries.isEmpty && request == nil { return }
+        host.send(repair: .tell(entries, request: request), to: source)
     }
 }
 

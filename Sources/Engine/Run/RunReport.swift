@@ -23,6 +23,10 @@ public struct RunReport: Sendable {
     /// True if messages with values still waited for a bandwidth limit at the end.
     package private(set) var hasQueuedValues = false
 
+    /// The time at which the run ended the remaining faults, and the number of values that reached
+    /// all nodes only afterwards; nil if no value was overdue then.
+    package private(set) var forcedHealing: (instant: Instant, valueCount: Int)?
+
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues { protocolReport.metrics }
 
@@ -125,8 +129,11 @@ public struct RunReport: Sendable {
         }
     }
 
-    /// Returns the report with the results that only the simulation of `cluster` knows.
-    func addingConvergence(of cluster: SimulatedCluster, _ states: ValueStates) -> RunReport {
+    /// Returns the report with the results that only the simulation of `cluster` knows. A run that
+    /// does not measure itself needs `measurements`.
+    func addingConvergence(
+        of cluster: SimulatedCluster, _ states: ValueStates, _ measurements: Measurements? = nil
+    ) -> RunReport {
         var report = self
         report.missingValues = states.groups
         let entry = states.incomplete.first(where: \.state.isStranded) ?? states.incomplete.first
@@ -140,6 +147,10 @@ public struct RunReport: Sendable {
             report.protocolReport.name = monitored.broadcastProtocol.rule.name
         }
         report.hasQueuedValues = !propagation.incomplete.isEmpty && simulation.hasQueuedValues
+        if let instant = simulation.convergence.forcedHealing {
+            let count = (measurements ?? simulation.measurements).ledger.overdueCount(at: instant)
+            if count > 0 { report.forcedHealing = (instant, count) }
+        }
         if let progress = report.protocolReport.progress {
             report.epidemic.rounds = progress.rounds.map(Double.init)
         }

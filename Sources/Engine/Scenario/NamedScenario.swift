@@ -20,8 +20,8 @@ package struct NamedScenario: Hashable, Sendable {
     /// settings that we know, then memberlist's defaults, the textbook's gossip and Ethereum's.
     package static let all =
         [
-            maelstromGrid, blogFaultTolerant, blogHeap, blogHeapBatched, frontier3d, frontier3e,
-            lowLatency,
+            maelstromGrid, blogFaultTolerant, blogHeap, blogHeapBatched, defaultNode, frontier3d,
+            frontier3e, lowLatency,
         ] + memberlist + [epidemic, ethereum]
 
     /// Returns the scenario called `name`; nil if there is none.
@@ -57,10 +57,22 @@ package struct NamedScenario: Hashable, Sendable {
         $0.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: true)
     }
 
-    package static let frontier3d = NamedScenario(
+    /// The protocol of `maelstrom-broadcast` without options.
+    ///
+    /// Its batches use little of the challenges' message budget, and leave a margin of 0.4 s for a
+    /// slow machine.
+    package static let defaultNode = NamedScenario(
+        "default-node",
+        "maelstrom-broadcast without options: a hub with 100 ms batches, and anti-entropy"
+    ) {
+        $0.broadcastProtocol = BroadcastProtocol(
+            .hub, batching: .every(.milliseconds(100), sendsEmpty: false),
+            antiEntropy: .versionVectors(every: .seconds(1), fanout: 1))
+    }
+
+    private static let frontier3d = NamedScenario(
         "frontier-3d", "challenge 3d with few messages: a hub with batches every 350 ms"
     ) {
-        // The hub ignores the topology, but the dashboard draws it.
         $0.overlay = .star
         $0.broadcastProtocol = BroadcastProtocol(
             .hub, batching: .every(.milliseconds(350), sendsEmpty: false))

@@ -47,7 +47,10 @@ extension Simulation {
         if scenario.recovery == .zero {
             convergence.lateRestarts = union(of: faults.compactMap(\.killed))
         }
-        if !keepsFaults { endFaults(&nodes) { _ in true } }
+        if !keepsFaults {
+            if !faults.isEmpty { convergence.forcedHealing = now }
+            endFaults(&nodes) { _ in true }
+        }
         enter(.recovering)
     }
 

@@ -7,6 +7,8 @@ struct ConvergenceLog: Sendable {
     var ending: RunEnding?
     /// The nodes that were down until the final reads, because there is no recovery period.
     var lateRestarts = NodeSet()
+    /// The time at which the run ended faults because the clients had stopped; nil if it did not.
+    var forcedHealing: Instant?
     /// The monitor's `nextSample` if the run keeps samples. It is cached, because every step reads
     /// it.
     var nextSample = Instant.distantFuture

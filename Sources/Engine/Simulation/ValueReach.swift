@@ -64,12 +64,14 @@ final class ValueReach {
         }
 
         let needsConnection = cluster.nodes.all.first?.member?.gossip.exchangesValues == true
+        let fallsBackToPush =
+            spreading.antiEntropy?.usesVectors == true && spreading.traits.pushesToSilentPeers
         return hasContact(across: holders, cache: &exchanges) { isHolder, hasReply in
             switch mode {
             case .push: isHolder
             case .pull: !isHolder && hasReply
             case .pushPull: hasReply || (isHolder && !needsConnection)
-            case .pushPullDigest: hasReply
+            case .pushPullDigest: hasReply || (isHolder && fallsBackToPush)
             }
         }
     }

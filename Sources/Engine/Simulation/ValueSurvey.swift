@@ -203,6 +203,9 @@ final class ValueSurvey {
         if spreading.traits.goal != nil {
             return !holders.contains { nodes[$0.index].maySendLater }
         }
+        guard spreading.antiEntropy == nil else { return false }
+        // The repair needs a leader, which any fault may keep out of reach.
+        if activeObstacle != nil { return true }
         return spreading.announcesRestarts && simulation.scenario.hasLegacyRestarts
             && simulation.effort.crashCount > 0
     }

@@ -14,7 +14,7 @@ struct ImpliedOption: Sendable {
             $0.hasFaults && $0.scenario.endsAtConvergence
         },
         ImpliedOption(name: Setting.legacyRestarts.name, flag: \.hasLegacyRestarts) {
-            $0.mayAnnounceRestarts
+            $0.hadOtherRestarts
         },
     ]
 

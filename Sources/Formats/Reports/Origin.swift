@@ -27,6 +27,11 @@ package struct Origin: Hashable, Sendable {
         self.init(version: version, engine: try EngineVersion(of: json))
     }
 
+    /// Returns true if the program is older than the version with these numbers.
+    package func precedes(version numbers: [Int]) -> Bool {
+        version.split(separator: ".").compactMap { Int($0) }.lexicographicallyPrecedes(numbers)
+    }
+
     /// The members with which a stored run begins.
     package var members: [(String, JSONValue)] {
         [("version", .string(version))] + engine.members

@@ -60,9 +60,12 @@ package struct PlannedRun {
         return mayLast ? limit : nil
     }
 
-    /// True if nodes may crash, and run a protocol that announces restarts.
-    package var mayAnnounceRestarts: Bool {
-        guard stages.contains(where: \.broadcastProtocol.announcesRestarts) else { return false }
+    /// True if the run was different in version 0.9.0: nodes may crash, and run a protocol that
+    /// announces restarts. That version had no anti-entropy for such a protocol.
+    package var hadOtherRestarts: Bool {
+        let announcing = stages.map(\.broadcastProtocol).filter(\.announcesRestarts)
+        guard announcing.contains(where: { $0.antiEntropy == nil }) else { return false }
+
         let scheduled: [LiveCommand] = scenario.faults.map { .strike($0.fault) }
         return scenario.nemesis.families.contains(.kill)
             || (scheduled + allCommands).contains {
@@ -77,7 +80,7 @@ package struct PlannedRun {
     /// The option that keeps a `--do` line with an end from being taken for a line of 0.9.0; empty
     /// if that makes no difference.
     package var restartArguments: [String] {
-        guard mayAnnounceRestarts, !scenario.hasLegacyRestarts else { return [] }
+        guard hadOtherRestarts, !scenario.hasLegacyRestarts else { return [] }
         return SettingValue.flag(false).arguments(of: Setting.legacyRestarts.name)
     }
 

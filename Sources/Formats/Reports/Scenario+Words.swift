@@ -26,6 +26,9 @@ extension Scenario {
         var cluster = "\(overlay.title) of \(nodeCount)"
         let isPhrase = overlay.title.contains(" ") || overlay.givenGraph != nil
         if links != overlay.title || isPhrase { cluster = "\(nodeCount) nodes, \(links)" }
+        if case .own = broadcastProtocol.routing, unusedTopologyRemark != nil {
+            cluster = nodeCount.of("node")
+        }
         return ([cluster] + phrases).joined(separator: ", ") + limit
     }
 
@@ -135,8 +138,8 @@ extension Scenario {
     private func repairPhrase(isForHeader: Bool) -> ScenarioPhrase {
         // In the dashboard's statistics, "push" is the message that spreads a new value.
         let push = isForHeader && !broadcastProtocol.rule.sendsNothing ? "gossip" : "push"
-        if let text = broadcastProtocol.traits.ownRepair
-            ?? broadcastProtocol.antiEntropy.map({ phrase(for: $0, pushVerb: push) })
+        if let text = broadcastProtocol.antiEntropy.map({ phrase(for: $0, pushVerb: push) })
+            ?? broadcastProtocol.traits.ownRepair
         {
             return ScenarioPhrase(.antiEntropy, text)
         }

@@ -187,7 +187,7 @@ extension Session {
     /// Gives a line that version 0.9.0 may have printed the restarts of that version.
     mutating func assumeEarlierRestarts(given: GivenSettings) {
         areRestartsAssumed =
-            end != nil && planned.mayAnnounceRestarts
+            end != nil && planned.hadOtherRestarts
             && !given.contains(Setting.legacyRestarts.name)
         if areRestartsAssumed { scenario.hasLegacyRestarts = true }
     }

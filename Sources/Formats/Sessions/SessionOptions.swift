@@ -1,6 +1,5 @@
 package import ArgumentParser
 package import Engine
-import Files
 
 /// The arguments that name a scenario, or repeat a session: a file, or the commands that were given
 /// in it.
@@ -44,32 +43,15 @@ package struct SessionOptions: ParsableArguments {
     package mutating func movingWords(to options: ScenarioOptions) throws -> ScenarioOptions {
         var options = options
         for word in words {
-            switch BareWord.option(for: word) {
+            switch try BareWord.requireOption(for: word) {
             case "--scenario" where scenario != nil:
                 throw ValidationError("a run has one scenario: leave '\(word)' out.")
             case "--scenario": scenario = word
-            case let option?: try options.add(option, word)
-            case nil:
-                throw ValidationError(
-                    "'\(word)' is not a topology, a protocol, a preset or a file with one of them\(Self.advice(for: word))"
-                )
+            case let option: try options.add(option, word)
             }
         }
         words = []
         return options
-    }
-
-    private static func advice(for word: String) -> String {
-        if let advice = BareWord.advice(for: word) { return advice }
-        if word.hasSuffix(".md") {
-            return ". For a lesson, try: gossip-tui lesson \(word.shellWord)"
-        }
-        if Folder.exists(word) {
-            return ". For the folder of a test, try: gossip-tui --replay \(word.shellWord)"
-        }
-        return word.suggestion(
-            among: BareWord.names,
-            or: ".\n" + CommandHints.list() + "\nAny other protocol can be a Python file.")
     }
 
     /// Returns the warnings about `options`. In a session, a command may yet give any option an

@@ -3,7 +3,7 @@ package import Engine
 import Files
 import JSON
 
-/// The words that name a scenario without an option: in a race, in `run` and on the dashboard.
+/// The words that name a scenario without an option, such as `heap`, in any of the programs.
 package enum BareWord {
     static let gossipNames = ["push", "pull", "push-pull"]
 
@@ -28,6 +28,26 @@ package enum BareWord {
             !Folder.exists(word), !word.hasSuffix(".md")
         else { return nil }
         return isTopology(word) ? "--topology" : "--scenario"
+    }
+
+    /// Like `option(for:)`, but throws a `ValidationError` if `word` names nothing.
+    package static func requireOption(for word: String) throws -> String {
+        if let option = option(for: word) { return option }
+        throw ValidationError(
+            "'\(word)' is not a topology, a protocol, a preset or a file with one of them"
+                + (advice(for: word) ?? alternatives(to: word)))
+    }
+
+    private static func alternatives(to word: String) -> String {
+        if word.hasSuffix(".md") {
+            return ". For a lesson, try: gossip-tui lesson \(word.shellWord)"
+        }
+        if Folder.exists(word) {
+            return ". For the folder of a test, try: gossip-tui --replay \(word.shellWord)"
+        }
+        return word.suggestion(
+            among: names,
+            or: ".\n" + CommandHints.list() + "\nAny other protocol can be a Python file.")
     }
 
     /// Returns `arguments` with its option before each bare word that names a topology, a protocol

@@ -185,7 +185,7 @@ package struct GivenSettings: Sendable {
         else { return }
         throw ValidationError(
             "'--gossip-mode vectors' needs messages that name the origin of each value: choose "
-                + "'--protocol direct', or take 'push-pull-digest'.")
+                + "'--protocol direct' or '--protocol hub', or take 'push-pull-digest'.")
     }
 
     /// Clamps fan-outs to the number of other nodes. Throws if the user gave a larger fan-out

@@ -277,7 +277,7 @@ extension Setting {
             neutral: .some(nil),
             get: { .some($0.broadcastProtocol.repairMode) },
             set: { $0.broadcastProtocol.repairMode = $1 },
-            inactivity: ownRepair),
+            inactivity: nothingToRepair),
         Setting(
             "gossip-interval", .repair,
             "The time between a node's anti-entropy exchanges. (default: 5s)",
@@ -285,14 +285,14 @@ extension Setting {
             steps: ["100ms", "200ms", "500ms", "1s", "2s", "5s", "10s"],
             get: { $0.broadcastProtocol.antiEntropy?.interval },
             set: { $0.broadcastProtocol.antiEntropy?.interval = $1 }, ifAbsent: noRepair,
-            inactivity: ownRepair),
+            inactivity: nothingToRepair),
         Setting(
             "gossip-fanout", .repair,
             "The anti-entropy fan-out: the number of random peers per round. (default: 5)",
             .wholeNumber(1...999_999), example: "5", steps: fanouts, isFanout: true,
             get: { $0.broadcastProtocol.antiEntropy?.fanout },
             set: { $0.broadcastProtocol.antiEntropy?.fanout = $1 }, ifAbsent: noRepair,
-            inactivity: ownRepair),
+            inactivity: nothingToRepair),
         Setting(
             "gossip-clock", .repair,
             """
@@ -302,14 +302,14 @@ extension Setting {
             SettingFormat<AntiEntropy.Clock>.choice,
             get: { $0.broadcastProtocol.antiEntropy?.clock },
             set: { $0.broadcastProtocol.antiEntropy?.clock = $1 }, ifAbsent: noRepair,
-            inactivity: ownRepair),
+            inactivity: nothingToRepair),
         Setting(
             "gossip-relay", .repair,
             "Relay the values that were learned by anti-entropy. (default: on)",
             .flag,
             get: { $0.broadcastProtocol.antiEntropy?.relays },
             set: { $0.broadcastProtocol.antiEntropy?.relays = $1 }, ifAbsent: noRepair,
-            inactivity: ownRepair),
+            inactivity: nothingToRepair),
     ]
 
     private static let modes = SettingFormat<AntiEntropyMode?>.choice(
@@ -318,19 +318,13 @@ extension Setting {
         $0?.name ?? "none"
     }
 
-    @Sendable private static func ownRepair(_ scenario: Scenario) -> Inactivity? {
+    @Sendable private static func nothingToRepair(_ scenario: Scenario) -> Inactivity? {
         let traits = scenario.broadcastProtocol.traits
-        guard traits.ownRepair != nil else { return nil }
-        if traits.goal != nil {
-            return Inactivity(
-                reason: "\(traits.name) has no repair",
-                advice: "has no use with '--protocol \(traits.name)', whose rounds have "
-                    + "'--round-interval': leave one out.")
-        }
+        guard traits.ownRepair != nil, traits.goal != nil else { return nil }
         return Inactivity(
-            reason: "the \(traits.name) repairs",
-            advice: "has no use with '--protocol \(traits.name)', which repairs by itself: "
-                + "leave one out.")
+            reason: "\(traits.name) has no repair",
+            advice: "has no use with '--protocol \(traits.name)', whose rounds have "
+                + "'--round-interval': leave one out.")
     }
 
     private static let noRepair = Inactivity(

@@ -72,6 +72,11 @@ extension SweepCommand {
                 "gossip-lab: '\(output)' was begun with an earlier model, so the sweep "
                     + "continues with '\(option)'" + mixture)
         }
+        if let output, let name = file?.plan.protocolWithoutAntiEntropy {
+            StandardError.writeLine(
+                "gossip-lab: '\(output)' was begun by a version in which the \(name) had no "
+                    + "anti-entropy, so it continues without")
+        }
         var sweep = Sweep(runs: runs, outcomes: file?.outcomes ?? [:], workerCount: parallel)
         Scenario.announceCost(
             of: runs.indices.filter { sweep.outcomes[$0] == nil }.map { runs[$0] })
@@ -89,7 +94,7 @@ extension SweepCommand {
                     + advice(for: failure, after: sweep, in: file))
         }
         if sweep.completedCount == runs.count { try measureQuantities(in: &sweep) }
-        try report(on: sweep, of: plan, countBefore: countBefore)
+        try report(on: sweep, of: file?.plan ?? plan, countBefore: countBefore)
     }
 
     private func makeRuns(of sweep: inout Sweep, into file: SweepFile?, recorded: [Metric]) throws {

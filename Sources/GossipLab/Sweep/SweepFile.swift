@@ -103,6 +103,13 @@ final class SweepFile: Sendable {
                 plan.hasRunsWithoutOption = true
                 scenario.hasLegacyCopying = true
             }
+            if combinations[scenario] == nil, run.origin.precedes(version: [0, 11]),
+                let older = plan.skippingAntiEntropy(like: scenario)
+            {
+                found = plan.renumbering(found, for: older)
+                plan = older
+                combinations = older.combinationIndices
+            }
             if combinations[scenario] == nil, !hasProbes, !hasOlderModel,
                 let older = scenario.workload.hasLegacyConvergence
                     ? plan.adding("--legacy-convergence") : plan.meaning(in: run.origin.engine),
@@ -196,6 +203,18 @@ extension SweepPlan {
     /// The index of each combination, by its stored scenario.
     fileprivate var combinationIndices: [Scenario: Int] {
         Dictionary(zip(combinations.map(\.asStored), 0...)) { first, _ in first }
+    }
+
+    /// Returns `results`, whose keys are indices of `runs`, with the indices of another plan.
+    fileprivate func renumbering<Result>(_ results: [Int: Result], for other: SweepPlan)
+        -> [Int: Result]
+    {
+        let indices = other.combinationIndices
+        return results.reduce(into: [:]) { renumbered, result in
+            let (seed, own) = result.key.quotientAndRemainder(dividingBy: combinations.count)
+            guard let index = indices[combinations[own].asStored] else { return }
+            renumbered[seed * indices.count + index] = result.value
+        }
     }
 
     /// Returns the first option of `scenario` with a value that no run of the plan has, such as

@@ -19,6 +19,8 @@ struct SweepPlan {
     private(set) var addedOption: String?
     /// True if the file also has runs without that option.
     var hasRunsWithoutOption = false
+    /// The protocol that skips the options of anti-entropy, as in the file's version; else nil.
+    private(set) var protocolWithoutAntiEntropy: String?
     private let arguments: [String]
     private let seedCount: Int?
     /// The text of `--do`; nil if there is none.
@@ -100,9 +102,30 @@ struct SweepPlan {
         plan.addedOption = "--legacy-restarts"
         for index in combinations.indices {
             plan.combinations[index].hasLegacyRestarts =
-                PlannedRun(combinations[index]).mayAnnounceRestarts
+                PlannedRun(combinations[index]).hadOtherRestarts
         }
         return plan
+    }
+
+    /// Returns the plan that the same arguments meant up to version 0.10.0, in which a protocol
+    /// with its own repair skipped the options of anti-entropy; nil unless `stored` is such a run.
+    func skippingAntiEntropy(like stored: Scenario) -> SweepPlan? {
+        let spreading = stored.broadcastProtocol
+        guard spreading.traits.ownRepair != nil, spreading.antiEntropy == nil,
+            combinations.contains(where: { $0.broadcastProtocol.rule != spreading.rule })
+        else { return nil }
+
+        var plan = self
+        plan.protocolWithoutAntiEntropy = spreading.rule.name
+        plan.combinations = []
+        var seen: Set<Scenario> = []
+        for combination in combinations {
+            let isSkipped = combination.broadcastProtocol.rule == spreading.rule
+            let scenario = isSkipped ? combination.withoutAntiEntropy : combination
+            if seen.insert(scenario).inserted { plan.combinations.append(scenario) }
+            plan.presets[scenario.seeded(0)] = presets[combination.seeded(0)]
+        }
+        return plan.combinations == combinations ? nil : plan
     }
 
     /// Returns the plan with `--legacy-copying`; nil unless `stored` has it and the arguments allow

@@ -38,9 +38,11 @@ package struct ProtocolState: Hashable, Sendable {
     package var markings: [Marking] = []
     /// The charts that replace the panes about values, the most important first.
     package var charts: [ProtocolChart] = []
-    /// Entry i holds the nodes that node i sends to, if the protocol has rearranged its own
-    /// topology; nil if it has not.
+    /// Entry i holds the nodes that node i sends to, if the nodes choose their own links; otherwise
+    /// nil.
     package var links: [[NodeID]]?
+    /// The node around which the `links` are drawn as a star; nil if they have no such form.
+    package var center: NodeID?
 
     /// Returns the marking about `value` or, failing that, the marking of the whole cluster.
     package func marking(about value: ValueID?) -> Marking? {

@@ -1,13 +1,28 @@
-/// The observer that moves the centre of the star to the node that has taken over after a failover.
+/// The observer that links each node to the hub that it follows. Behind a cut, there may be several
+/// hubs.
 struct HubMonitor: ProtocolMonitor {
     func state(of cluster: MonitoredCluster) -> ProtocolState {
-        let known = cluster.liveNodes(running: HubNode.self).map(\.strategy.leadership)
-        guard let leadership = known.max(), leadership.hub != NodeID(0) else {
-            return ProtocolState()
+        let nodes = cluster.nodes.indices.map(NodeID.init)
+        var hubs = [NodeID?](repeating: nil, count: nodes.count)
+        var followerCounts = [Int](repeating: 0, count: nodes.count)
+        var marked = Marking.Group(mark: NodeMark("*", shade: 0, "hub"))
+        for (id, node) in cluster.liveNodes(running: HubNode.self) {
+            hubs[id.index] = node.leadership.hub
+            followerCounts[node.leadership.hub.index] += 1
+            if node.isHub { marked.nodes.insert(id) }
         }
-        let nodeCount = cluster.nodes.count
+        let center = nodes.max { followerCounts[$0.index] < followerCounts[$1.index] } ?? NodeID(0)
+
+        var links = [NodeSet](repeating: NodeSet(), count: nodes.count)
+        for node in nodes {
+            let hub = hubs[node.index] ?? center
+            guard hub != node else { continue }
+            links[node.index].insert(hub)
+            links[hub.index].insert(node)
+        }
         return ProtocolState(
-            links: (0..<nodeCount).map { leadership.links(of: NodeID($0), nodeCount: nodeCount) })
+            markings: [Marking(groups: [marked], hasColors: false)],
+            links: links.map { Array($0) }, center: center)
     }
 }
 
@@ -16,7 +31,8 @@ extension DisseminationRule {
     package static let hub = DisseminationRule(shared: [
         ProtocolTraits(
             name: "hub", summary: "to one node, which tells all others", routing: .own(.star),
-            ownRepair: "compare vectors with the hub", knowsAllNodes: true,
+            ownRepair: "compare vectors with the hub", carriesOrigins: true,
+            pushesToSilentPeers: true, knowsAllNodes: true,
             strategyType: { _ in HubNode.self }, monitor: HubMonitor())
     ])
 }

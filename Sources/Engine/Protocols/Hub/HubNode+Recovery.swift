@@ -66,12 +66,12 @@ extension HubNode {
 
     mutating func sendHellos(on host: inout some NodeHost) {
         let receivers = announcement.nextReceivers()
-        for node in receivers { host.send(controlMessage(Verb.hello, [], []), .repair, to: node) }
+        for node in receivers { host.send(message(.hello), to: node) }
         if !receivers.isEmpty { host.set(Timer.announcement, at: host.now + timeout * 2) }
     }
 
     mutating func receiveHello(from source: NodeID, on host: inout some NodeHost) {
-        host.send(controlMessage(Verb.welcome, [], []), .repair, to: source)
+        host.send(message(.welcome), to: source)
         // The hub gets its values back when this node compares vectors with it.
         if source == leadership.hub { gaps.isUncertain = true }
     }

@@ -8,11 +8,14 @@
 /// A node that has missed values sends its version vector with its next report. A restarted node
 /// announces itself, because it may have been the hub. A value is lost if its origin crashes before
 /// reporting it, unless nodes are durable.
+///
+/// Only an outstanding report times out, so a node without new values never notices that it has
+/// lost the hub. Lasting faults therefore need anti-entropy, such as a `VectorExchange`.
 struct HubNode: DisseminationStrategy {
     let id: NodeID
     let nodeCount: Int
     /// The time between two batches of the hub.
-    private(set) var interval: TimeSpan
+    private(set) var interval = TimeSpan.zero
     private(set) var log = OriginLog()
     private(set) var leadership = Leadership(term: 0, hub: NodeID(0))
     /// The time at which the node began to follow this hub.
@@ -21,6 +24,8 @@ struct HubNode: DisseminationStrategy {
     var pending: [SequencedValue] = []
     private var sendingTime: Instant?
     var announcement = RestartAnnouncement()
+    /// Nil unless anti-entropy compares version vectors.
+    private var vectorExchange: VectorExchange?
 
     // MARK: Hub
 
@@ -67,21 +72,6 @@ struct HubNode: DisseminationStrategy {
         static let announcement = firstStrategyTimer + 2
     }
 
-    /// The verbs of messages. Their numbers begin with the leadership and the entries.
-    enum Verb {
-        /// Carries new values to the hub, then the report number, and a vector to request a reply.
-        static let report = "report"
-        /// Carries new values to all nodes. Then come the batch number, the fingerprint of the
-        /// hub's vector, and the sender, number and waiting time of each report.
-        static let batch = "batch"
-        /// Carries what a report's vector lacks, the report number, and any request of the hub.
-        static let answer = "answer"
-        /// Says that the sender has restarted.
-        static let hello = "hello"
-        /// Acknowledges a `hello`.
-        static let welcome = "welcome"
-    }
-
     static let schedulesBatches = true
     static let usesVectors = true
     static let announcesRestarts = true
@@ -92,7 +82,13 @@ struct HubNode: DisseminationStrategy {
     ) {
         self.id = id
         self.nodeCount = nodeCount
+        adoptSettings(of: broadcastProtocol)
+    }
+
+    private mutating func adoptSettings(of broadcastProtocol: BroadcastProtocol) {
         interval = broadcastProtocol.batching.interval ?? .zero
+        let comparesVectors = broadcastProtocol.antiEntropy?.usesVectors == true
+        vectorExchange = comparesVectors ? VectorExchange(id: id, nodeCount: nodeCount) : nil
     }
 
     var isHub: Bool { leadership.hub == id }
@@ -114,7 +110,7 @@ struct HubNode: DisseminationStrategy {
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
         guard broadcastProtocol.rule == .hub else { return false }
-        interval = broadcastProtocol.batching.interval ?? .zero
+        adoptSettings(of: broadcastProtocol)
         sendingTime = nil
         schedule(on: &host)
         return true
@@ -181,20 +177,22 @@ struct HubNode: DisseminationStrategy {
     }
 
     mutating func sendBatch(on host: inout some NodeHost) {
-        let waits = reports.flatMap { source, number, arrival in
-            [source.index, number, Int((host.now - arrival).microseconds)]
-        }
+        let now = host.now
         isQuiet = pending.isEmpty
-        let fingerprint = pending.isEmpty ? log.vector.fingerprint : 0
-        let controlMessage = controlMessage(Verb.batch, pending, [batchCount, fingerprint] + waits)
-        let kind: Message.Kind = pending.isEmpty ? .repair : .dissemination
+        let batch = HubMessage.Batch(
+            number: batchCount, fingerprint: isQuiet ? log.vector.fingerprint : 0,
+            receipts: reports.map { source, number, arrival in
+                HubMessage.Receipt(source: source, reportNumber: number, wait: now - arrival)
+            })
+        let content = message(.batch(batch), carrying: pending)
         for node in (0..<nodeCount).lazy.map(NodeID.init) where node != id {
-            host.send(controlMessage, kind, carrying: pending.map(\.value), to: node)
+            host.send(content, to: node)
         }
+
         pending = []
         reports = []
         batchCount += 1
-        latestBatch = host.now
+        latestBatch = now
     }
 
     private mutating func sendReport(on host: inout some NodeHost) {
@@ -203,12 +201,10 @@ struct HubNode: DisseminationStrategy {
         // If batches arrive but reports do not reach the hub, route them through another node.
         let detour = NodeID((id.index + failureCount) % nodeCount)
         let receiver = failureCount > 1 && detour != id ? detour : leadership.hub
-        host.send(
-            controlMessage(
-                Verb.report, pending,
-                [Self.number(ofReportAt: host.now)] + log.request(if: compares)),
-            pending.isEmpty ? .repair : .dissemination, carrying: pending.map(\.value), to: receiver
-        )
+        let report = HubMessage.Report(
+            number: Self.number(ofReportAt: host.now), request: compares ? log.vector : nil)
+        host.send(message(.report(report), carrying: pending), to: receiver)
+
         unacknowledged += pending
         pending = []
         latestReport = host.now
@@ -217,15 +213,17 @@ struct HubNode: DisseminationStrategy {
     }
 
     /// Returns the number of a report. It is unique for the node, even across restarts.
-    private static func number(ofReportAt time: Instant?) -> Int {
-        Int(time?.microseconds ?? -1)
+    private static func number(ofReportAt time: Instant) -> Int { Int(time.microseconds) }
+
+    func message(_ body: HubMessage.Body, carrying entries: [SequencedValue] = [])
+        -> Message.Content
+    {
+        HubMessage.content(body, carrying: entries, under: leadership)
     }
 
-    func controlMessage(_ verb: String, _ entries: [SequencedValue], _ rest: [Int])
-        -> ControlMessage
-    {
-        ControlMessage(
-            verb, numbers: [leadership.term, leadership.hub.index] + entries.numbers + rest)
+    mutating func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
+        vectorExchange?.begin(with: peers, log: log, on: &host)
+        return vectorExchange != nil
     }
 
     // MARK: Receiving
@@ -234,30 +232,60 @@ struct HubNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
-        var numbers = controlMessage.numbers[...]
-        guard controlMessage.numbers.allSatisfy((0..<Self.numberLimit).contains),
-            let term = numbers.popFirst(), let hub = numbers.popFirst(),
-            (0..<nodeCount).contains(hub),
-            let entries = [SequencedValue](values, &numbers, nodeCount: nodeCount)
-        else {
+        let isInRange = controlMessage.numbers.allSatisfy((0..<Self.numberLimit).contains)
+        let isExchange =
+            vectorExchange != nil && VectorMessage.Verb(rawValue: controlMessage.verb) != nil
+
+        if isInRange, isExchange,
+            let message = VectorMessage(controlMessage, carrying: values, nodeCount: nodeCount)
+        {
+            receive(message, from: source, on: &host)
+        } else if isInRange,
+            let message = HubMessage(controlMessage, carrying: values, nodeCount: nodeCount)
+        {
+            receive(message, from: source, on: &host)
+        } else {
             // The message is from another program, so this node becomes the origin of its values.
             for value in values where host.learn(value, from: source) { take(value, on: &host) }
-            return
         }
-        follow(Leadership(term: term, hub: NodeID(hub)), on: &host)
-        for entry in entries where log.insert(entry) {
-            _ = host.learn(entry.value, from: source)
-            if isHub || controlMessage.verb == Verb.report { pending.append(entry) }
+    }
+
+    private mutating func receive(
+        _ message: VectorMessage, from source: NodeID, on host: inout some NodeHost
+    ) {
+        if case .tell(let entries, _) = message {
+            learn(entries, from: source, relays: isHub, on: &host)
         }
-        switch controlMessage.verb {
-        case Verb.report: receiveReport(numbers, from: source, on: &host)
-        case Verb.batch where source == leadership.hub: receiveBatch(entries, numbers, on: &host)
-        case Verb.answer: receiveAnswer(numbers, from: source, on: &host)
-        case Verb.hello: receiveHello(from: source, on: &host)
-        case Verb.welcome: announcement.acknowledge(by: source)
-        default: break
+        vectorExchange?.answer(message, from: source, log: log, on: &host)
+        if isHub { schedule(on: &host) }
+    }
+
+    private mutating func receive(
+        _ message: HubMessage, from source: NodeID, on host: inout some NodeHost
+    ) {
+        follow(message.leadership, on: &host)
+        learn(message.entries, from: source, relays: isHub || message.isReport, on: &host)
+
+        switch message.body {
+        case .report(let report): receiveReport(report, from: source, on: &host)
+        case .batch(let batch):
+            if source == leadership.hub { receiveBatch(batch, of: message.entries, on: &host) }
+        case .answer(let answer): receiveAnswer(answer, from: source, on: &host)
+        case .hello: receiveHello(from: source, on: &host)
+        case .welcome: announcement.acknowledge(by: source)
+        case nil: break
         }
         schedule(on: &host)
+    }
+
+    private mutating func learn(
+        _ entries: [SequencedValue], from source: NodeID, relays: Bool,
+        on host: inout some NodeHost
+    ) {
+        for entry in entries where log.insert(entry) {
+            _ = host.learn(entry.value, from: source)
+            if relays { pending.append(entry) }
+        }
     }
 
     /// Follows another hub if it outranks the current hub.
@@ -277,37 +305,41 @@ struct HubNode: DisseminationStrategy {
     }
 
     private mutating func receiveReport(
-        _ numbers: ArraySlice<Int>, from source: NodeID, on host: inout some NodeHost
+        _ report: HubMessage.Report, from source: NodeID, on host: inout some NodeHost
     ) {
-        var numbers = numbers
-        guard let number = numbers.popFirst() else { return }
-        reports.append((source, number, host.now))
-        guard let vector = OriginLog.wantedVector(numbers, nodeCount: nodeCount) else { return }
-        let entries = log.entries(missingFrom: vector)
-        host.send(
-            controlMessage(Verb.answer, entries, [number] + log.request(for: vector)), .repair,
-            carrying: entries.map(\.value), to: source)
+        reports.append((source, report.number, host.now))
+        guard let vector = report.request else { return }
+
+        let answer = HubMessage.Report(number: report.number, request: log.request(for: vector))
+        host.send(message(.answer(answer), carrying: log.entries(missingFrom: vector)), to: source)
+    }
+
+    /// Stops reporting the `entries` of a batch.
+    private mutating func acknowledge(_ entries: [SequencedValue]) {
+        guard !unacknowledged.isEmpty || !pending.isEmpty else { return }
+        var relayed = VersionVector()
+        for entry in entries { _ = relayed.insert(entry.number, of: entry.origin) }
+
+        unacknowledged.removeAll(where: relayed.contains)
+        // An exchange can overtake a report, and the hub would not relay its entries again.
+        if vectorExchange != nil { pending.removeAll(where: relayed.contains) }
     }
 
     private mutating func receiveBatch(
-        _ entries: [SequencedValue], _ numbers: ArraySlice<Int>, on host: inout some NodeHost
+        _ batch: HubMessage.Batch, of entries: [SequencedValue], on host: inout some NodeHost
     ) {
-        var numbers = numbers
-        guard let number = numbers.popFirst(), let fingerprint = numbers.popFirst() else { return }
-        gaps.note(number)
+        gaps.note(batch.number)
         let oldest = unacknowledged.first
-        unacknowledged.removeAll(where: entries.contains)
+        acknowledge(entries)
+
         var isReceived = false
-        while let node = numbers.popFirst(), let report = numbers.popFirst(),
-            let wait = numbers.popFirst()
-        {
-            guard node == id.index, report == Self.number(ofReportAt: latestReport),
-                let latestReport
+        for receipt in batch.receipts where receipt.source == id {
+            guard let latestReport, receipt.reportNumber == Self.number(ofReportAt: latestReport)
             else { continue }
             isReceived = true
             // Cap the sample: the batch may have waited while this node was paused.
             let elapsed: TimeSpan = host.now - latestReport
-            let time = min(elapsed - .microseconds(Int64(wait)), Self.maxRoundTrip)
+            let time = min(elapsed - receipt.wait, Self.maxRoundTrip)
             // A late report waits a whole interval, so raise the estimate fast and lower it slowly.
             roundTrip = time > roundTrip ? time : (roundTrip * 3 + time) / 4
         }
@@ -318,7 +350,7 @@ struct HubNode: DisseminationStrategy {
         }
         if entries.isEmpty {
             // A heartbeat means that the hub has relayed every report that it received.
-            if fingerprint == log.vector.fingerprint {
+            if batch.fingerprint == log.vector.fingerprint {
                 (unacknowledged, gaps.isUncertain) = ([], false)
             } else {
                 gaps.isUncertain = true
@@ -336,20 +368,16 @@ struct HubNode: DisseminationStrategy {
     }
 
     private mutating func receiveAnswer(
-        _ numbers: ArraySlice<Int>, from source: NodeID, on host: inout some NodeHost
+        _ answer: HubMessage.Report, from source: NodeID, on host: inout some NodeHost
     ) {
-        var numbers = numbers
         // Ignore replies to reports from before a change of hub or a restart: they are stale.
-        guard let number = numbers.popFirst(), number >= Self.number(ofReportAt: followingSince)
-        else {
-            return
-        }
+        guard answer.number >= Self.number(ofReportAt: followingSince) else { return }
+
         (unacknowledged, isComparing) = ([], false)
         if source == leadership.hub {
             gaps.close()
             stopWaiting(on: &host)
         }
-        guard let vector = OriginLog.wantedVector(numbers, nodeCount: nodeCount) else { return }
-        pending = log.entries(missingFrom: vector)
+        if let vector = answer.request { pending = log.entries(missingFrom: vector) }
     }
 }

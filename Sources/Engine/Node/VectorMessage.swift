@@ -1,0 +1,44 @@
+/// A message of anti-entropy with version vectors.
+enum VectorMessage: Hashable, Sendable {
+    /// Starts an exchange with the sender's vector.
+    case compare(VersionVector)
+    /// Carries values. With a `request`, the sender asks for the values missing from that vector.
+    case tell([SequencedValue], request: VersionVector? = nil)
+
+    enum Verb: String {
+        case compare, tell
+    }
+
+    /// Decodes a message; nil if its numbers do not fit. An unknown verb is read as `tell`.
+    init?(_ controlMessage: ControlMessage, carrying values: [ValueID], nodeCount: Int) {
+        var numbers = controlMessage.numbers[...]
+        if controlMessage.verb == Verb.compare.rawValue {
+            guard let vector = VersionVector(numbers, nodeCount: nodeCount) else { return nil }
+            self = .compare(vector)
+        } else if let entries = [SequencedValue](values, &numbers, nodeCount: nodeCount) {
+            self = .tell(entries, request: VersionVector(request: numbers, nodeCount: nodeCount))
+        } else {
+            return nil
+        }
+    }
+
+    /// Returns the encoded message.
+    func content(_ kind: Message.Kind) -> Message.Content {
+        switch self {
+        case .compare(let vector):
+            return Message.Content(
+                kind, carrying: [], ControlMessage(Verb.compare.rawValue, numbers: vector.numbers))
+        case .tell(let entries, let request):
+            let numbers = entries.numbers + VersionVector.numbers(ofRequest: request)
+            return Message.Content(
+                kind, carrying: entries.map(\.value),
+                ControlMessage(Verb.tell.rawValue, numbers: numbers))
+        }
+    }
+}
+
+extension NodeHost {
+    mutating func send(repair message: VectorMessage, to destination: NodeID) {
+        send(message.content(.repair), to: destination)
+    }
+}

@@ -1,0 +1,122 @@
+import TestSupport
+import Testing
+
+@testable import Engine
+
+/// The manual's table of the protocols under lasting faults.
+struct LivenessTests {
+    typealias FaultKind = LivenessRun.FaultKind
+
+    /// A protocol, and the faults that it claims to survive.
+    struct Claim: CustomTestStringConvertible {
+        let testDescription: String
+        var design = Scenario()
+        var faults = FaultKind.allCases
+        var links = LivenessRun.Links.any
+
+        init(_ name: String, _ spreading: BroadcastProtocol) {
+            testDescription = name
+            design.broadcastProtocol = spreading
+        }
+
+        init(preset name: String) {
+            testDescription = name
+            design = NamedScenario.named(name) ?? design
+        }
+
+        func over(_ links: LivenessRun.Links, except kinds: FaultKind...) -> Claim {
+            var claim = self
+            claim.links = links
+            claim.faults.removeAll(where: kinds.contains)
+            return claim
+        }
+
+        /// The deadline in seconds. It allows for a single open link among 25 nodes.
+        private var deadline: Int {
+            120 * Int(design.broadcastProtocol.antiEntropy?.interval.inSeconds ?? 1)
+        }
+
+        func failure(withSeed seed: Int) -> String? {
+            var run = LivenessRun(of: design, faults: faults, seed: seed)
+            let seconds = run.secondsToConverge(within: deadline, over: links)
+            return seconds == nil ? "seed \(seed): \(run.summary)" : nil
+        }
+    }
+
+    private static let seeds = 0..<(LongTests.areWanted ? 300 : 15)
+    private static let batches = Batching.every(.milliseconds(100), sendsEmpty: false)
+
+    private static func claim(_ rule: DisseminationRule, _ mode: AntiEntropy.Mode) -> Claim {
+        let antiEntropy = AntiEntropy(mode, every: .seconds(1), fanout: 2)
+        return Claim("\(rule.name), \(mode)", BroadcastProtocol(rule, antiEntropy: antiEntropy))
+    }
+
+    private static var claims: [Claim] {
+        var claims = [
+            Claim(preset: "default-node"), Claim(preset: "blog-fault-tolerant"),
+            Claim(preset: "blog-heap"), Claim(preset: "blog-heap-batched"),
+            Claim(preset: "low-latency").over(.twoWay),
+            Claim("acked-flood", .ackedFlood()).over(.ofTopology, except: .restart),
+            Claim("memberlist without probes", .memberlist(probes: false)).over(.twoWay),
+            Claim("push-sum", .pushSum()),
+        ]
+        // All other protocols take anti-entropy as an option.
+        let rules = DisseminationRule.all.filter { $0.probes == nil && $0.traits.goal == nil }
+        claims += rules.map { claim($0, .push) }
+        for rule in [DisseminationRule.flood, .hub, .gossipOnly] {
+            claims.append(claim(rule, .pushPull))
+            claims.append(claim(rule, .pull).over(.twoWay))
+            claims.append(claim(rule, .pushPullDigest).over(.twoWay))
+        }
+        return claims
+    }
+
+    @Test(arguments: claims)
+    func `Connected survivors agree without new writes and without healing`(claim: Claim) {
+        #expect(Self.seeds.compactMap(claim.failure) == [])
+    }
+
+    @Test(arguments: [
+        Claim("the hub alone", .hub(batching: batches)).over(.twoWay),
+        Claim(preset: "frontier-3d").over(.twoWay), Claim(preset: "low-latency"),
+        claim(.flood, .pull), claim(.flood, .pushPullDigest), Claim("acked-flood", .ackedFlood()),
+        Claim("plumtree", .plumtree()).over(.ofTopology, except: .oneWayCut, .restart),
+        Claim("gossipsub", .gossipSub()).over(.ofTopology, except: .oneWayCut, .restart),
+        Claim("memberlist", .memberlist()).over(.twoWay),
+    ])
+    func `The limits in the manual are real`(claim: Claim) {
+        #expect((0..<300).contains { claim.failure(withSeed: $0) != nil })
+    }
+
+    @Test func `The default node is no slower to agree than the article's`() {
+        let ours = times(of: NamedScenario.defaultNode.scenario, runCount: 60)
+        let article = times(of: NamedScenario.blogHeapBatched.scenario, runCount: 60)
+
+        #expect(ours.count == 60 && ours.reduce(0, +) <= article.reduce(0, +))
+        // Many runs still had something to repair.
+        #expect(ours.count { $0 > 0 } > 15)
+    }
+
+    @Test(
+        .enabled(if: LongTests.areWanted),
+        arguments: [
+            (Claim(preset: "default-node"), 994, 1_000, 16),
+            (Claim(preset: "blog-heap-batched"), 954, 1_000, 172),
+            (Claim("the hub alone", .hub(batching: batches)), 784, 804, 287),
+        ])
+    func `The measured times are those in the manual`(
+        claim: Claim, quickCount: Int, count: Int, slowest: Int
+    ) {
+        let times = times(of: claim.design, runCount: 1_000)
+        #expect(
+            [times.count { $0 <= 10 }, times.count, times.max()] == [quickCount, count, slowest])
+    }
+
+    /// Returns the seconds until convergence, for the runs that converge within five minutes.
+    private func times(of design: Scenario, runCount: Int) -> [Int] {
+        (0..<runCount).compactMap { seed in
+            var run = LivenessRun(of: design, faults: FaultKind.allCases, seed: seed)
+            return run.secondsToConverge(within: 300)
+        }
+    }
+}
