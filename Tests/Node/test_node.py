@@ -3,6 +3,7 @@
 import collections
 import json
 import os
+import re
 import signal
 import subprocess
 import threading
@@ -10,6 +11,7 @@ import time
 
 import pytest
 
+from cluster import Cluster
 from node import broadcast, init, packet, processor_time
 from programs import NODE, PATIENCE, ROOT
 
@@ -50,6 +52,23 @@ def test_a_recorded_session_is_answered_request_by_request(start):
         assert replies[request + "_ok"] == types[request]
 
 
+def test_a_read_without_an_id_is_reported(start):
+    node = start(node_count=1)
+    node.send({"type": "read"})
+    status, rest, [error] = node.finish()
+    assert (status, rest) == (0, []) and "needs a msg_id" in error
+
+
+def test_the_conversation_of_the_guide_is_real():
+    guide = (ROOT / "docs/guides/maelstrom.md").read_text(encoding="utf-8")
+    options, text = re.search(r"Start `maelstrom-broadcast (.*?)`.*?```text\n(.*?)```", guide, re.S).groups()
+    lines = text.splitlines(keepends=True)
+    ended = subprocess.run(
+        [NODE, *options.split()], input="".join(line[2:] for line in lines if line[0] == ">"),
+        capture_output=True, text=True, timeout=PATIENCE, check=True)
+    assert ended.stdout == "".join(line for line in lines if line[0] != ">") != ""
+
+
 # The end.
 
 
@@ -84,7 +103,11 @@ def test_a_closed_output_ends_the_node_quietly():
 
 
 @pytest.mark.parametrize("options, protocol, warns", [
-    ("", "hub, batches every 100 ms", False),
+    ("", "hub, batches every 100 ms, compare vectors with 1 peer every 1 s", False),
+    ("default-node", "hub, batches every 100 ms, compare vectors with 1 peer every 1 s", False),
+    ("default-node --batch-interval 1s", "hub, batches every 1 s, compare vectors with 1", False),
+    ("blog-heap", "flood, push to 5 peers every 5 s, over heap", False),
+    ("ring acked-flood", "acked-flood, repair by retries, over ring", False),
     ("--protocol hub --batch-interval 200ms", "hub, batches every 200 ms", False),
     ("--batch-interval 200ms", "flood, batches every 200 ms", True),
     ("--topology grid", "flood, no anti-entropy, over grid", True),
@@ -262,7 +285,7 @@ def test_unless_options_say_how_a_node_sends_values_in_batches_to_a_hub(start, o
     node = start(*options, node_count=4, node=3)
     for value in range(3):
         node.send(broadcast(value))
-    report = node.receive()
+    report = next(line for line in iter(node.receive, None) if line["body"]["messages"])
     assert (report["dest"], report["body"]["says"]) == ("n0", "report")
 
 
@@ -301,37 +324,12 @@ def test_synchronous_nodes_that_start_one_after_another_have_the_same_rounds(sta
 
 def test_values_reach_every_node_and_repair_brings_what_a_cut_lost(start):
     options = ["--gossip-mode", "push", "--gossip-interval", "100ms", "--gossip-fanout", "2"]
-    nodes = {f"n{index}": start(*options, node_count=5, node=index) for index in range(5)}
-    cut = {"n4"}
-    replies = []
-
-    def carry():
-        for name, node in nodes.items():
-            while not node.lines.empty():
-                message = node.receive()
-                target = message["dest"]
-                if target not in nodes:
-                    replies.append(message["body"])
-                elif (name in cut) == (target in cut):
-                    nodes[target].write(json.dumps(message).encode() + b"\n")
-
-    def carry_until_all_hold(expected, names):
-        deadline = time.monotonic() + PATIENCE
-        held = []
-        while [sorted(messages) for messages in held] != [expected] * len(names):
-            replies.clear()
-            for name in names:
-                nodes[name].send({"type": "read", "msg_id": 2})
-            held = []
-            while len(held) < len(names):
-                assert time.monotonic() < deadline, f"{names} hold {held}, not {expected}"
-                time.sleep(0.001)
-                carry()
-                held = [reply["messages"] for reply in replies if reply["type"] == "read_ok"]
-
-    for index, node in enumerate(nodes.values()):
+    cluster = Cluster(start, 5, *options)
+    others = ["n0", "n1", "n2", "n3"]
+    cluster.cut("n4", others)
+    for index, node in enumerate(cluster.nodes.values()):
         node.send(broadcast(index))
-    carry_until_all_hold([0, 1, 2, 3], ["n0", "n1", "n2", "n3"])
-    carry_until_all_hold([4], ["n4"])
-    cut.clear()
-    carry_until_all_hold([0, 1, 2, 3, 4], list(nodes))
+    cluster.wait_for([0, 1, 2, 3], others)
+    cluster.wait_for([4], ["n4"])
+    cluster.blocked.clear()
+    cluster.wait_for([0, 1, 2, 3, 4])

@@ -16,6 +16,8 @@ public struct BroadcastService: Sendable {
     /// The time at which the node concludes that it has restarted, unless a `topology` request
     /// arrives earlier. Maelstrom sends that request only at the start of a test.
     private var restartDeadline: Instant?
+    /// The fragments from each node.
+    private var fragments: [NodeID: ReassemblyBuffer] = [:]
     var host: ServiceHost
 
     /// Creates a node that waits for its `init` request and writes to `output`.
@@ -105,6 +107,7 @@ public struct BroadcastService: Sendable {
     /// Replies to `client` with all values that the node holds.
     mutating func read(for client: Packet.Sender?, at now: Instant) {
         start(at: now)
+        if client == nil { host.output.report("read skipped: it needs a msg_id to get a reply") }
         host.answer(host.register(client))
     }
 
@@ -136,6 +139,11 @@ public struct BroadcastService: Sendable {
         }
         if packet.isReply { return }
         do throws(RequestError) {
+            if packet.body["type"] == Fragment.type,
+                let source = host.member?.names.number(of: packet.source)
+            {
+                return try receive(Fragment(body: packet.body), from: source, at: now)
+            }
             let reply = try serve(packet, lineLength: line.count, at: now)
             if let reply { host.reply(reply, to: packet) }
         } catch {
@@ -274,6 +282,23 @@ extension BroadcastService {
 
     /// The same as for restarted nodes in the simulation.
     private static let dormancy = TimeSpan.seconds(2)
+
+    /// Keeps a fragment, and serves its line if that is now complete.
+    private mutating func receive(
+        _ fragment: Fragment, from source: NodeID, at now: Instant
+    ) throws(RequestError) {
+        guard let line = fragments[source, default: ReassemblyBuffer()].add(fragment) else {
+            return
+        }
+
+        let packet: Packet
+        do throws(PacketError) {
+            packet = try Packet(parsing: line[...])
+        } catch {
+            throw .malformed("fragment: the whole line is \(error)")
+        }
+        _ = try serve(packet, lineLength: line.count, at: now)
+    }
 
     /// Passes gossip on to the node.
     ///

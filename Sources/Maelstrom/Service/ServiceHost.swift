@@ -20,6 +20,8 @@ struct ServiceHost: Sendable {
     /// The sender of the request that the node is serving; nil if no reply is expected.
     private var client: Packet.Sender?
     private var requestCount = 0
+    /// The number of the latest line that was sent in fragments.
+    private var fragmentedLine = 0
     /// Complete lines that have not been written yet.
     private var lines: [UInt8] = []
     /// The first error of `output`, the disk or a protocol file, after which all lines are dropped;
@@ -70,12 +72,32 @@ struct ServiceHost: Sendable {
         lines += member.lineStart
         lines += member.gossipStarts[destination.index]
         Gossip.writeRest(of: message, interner, into: &lines)
-        if lines.count - start > Packet.lineLimit, let (first, second) = message.halves {
-            lines.removeSubrange(start...)
-            send(first, to: destination)
-            send(second, to: destination)
+        if lines.count - start > Packet.lineLimit {
+            if let (first, second) = message.halves {
+                lines.removeSubrange(start...)
+                send(first, to: destination)
+                send(second, to: destination)
+            } else {
+                fragmentLine(at: start, from: member.name, to: member.names.name(destination))
+            }
         }
         writeLines(ifMoreThan: 256 << 10)
+    }
+
+    /// Replaces the last line, which begins at `start`, with its fragments.
+    private mutating func fragmentLine(at start: Int, from source: String, to destination: String) {
+        // With the time as its lower bound, a number is not used again after a restart.
+        fragmentedLine = max(fragmentedLine + 1, Int(now.microseconds))
+        let fragments = Fragment.all(of: lines[start...].dropLast(), line: fragmentedLine)
+
+        lines.removeSubrange(start...)
+        for fragment in fragments {
+            let packet: JSONValue = [
+                "src": .string(source), "dest": .string(destination), "body": fragment.body,
+            ]
+            packet.write(into: &lines)
+            lines.append(UInt8(ascii: "\n"))
+        }
     }
 
     /// Writes the waiting lines to `output` if they have more than `byteCount` bytes.
@@ -114,6 +136,8 @@ extension ServiceHost: NodeHost {
 
     func holds(_ value: ValueID) -> Bool { values.contains(value) }
 
+    func size(of value: ValueID) -> Int { interner.size(of: value) }
+
     mutating func learn(_ value: ValueID, from source: NodeID?) -> Bool { values.insert(value) }
 
     mutating func set(_ timer: Int, at deadline: Instant?) {
@@ -147,8 +171,8 @@ final class ClusterMember: Sendable {
     let lineStart: [UInt8]
     /// `gossipStarts[i]` follows `lineStart` in all gossip to node i, up to the first value.
     let gossipStarts: [[UInt8]]
-    /// The length, in bytes of JSON, of the longest value that fits into every line between two
-    /// nodes.
+    /// The length, in bytes of JSON, of the longest value that fits into a line of plain gossip
+    /// between two nodes.
     ///
     /// Replies to clients have no limit: the reply to a read holds all values and cannot be split.
     /// Maelstrom reads lines of any length; only our nodes refuse long lines.

@@ -82,6 +82,9 @@ public struct MessageInterner: Sendable {
         texts[bounds[number.index]..<(bounds[number.index + 1] - 1)]
     }
 
+    /// Returns the length of a value's JSON text with a comma.
+    func size(of number: ValueID) -> Int { bounds[number.index + 1] - bounds[number.index] }
+
     /// Appends the JSON text of a value.
     func write(_ number: ValueID, into line: inout [UInt8]) { line += text(number) }
 

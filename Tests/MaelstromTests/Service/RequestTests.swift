@@ -36,7 +36,7 @@ struct RequestTests {
         }
     }
 
-    @Test func `a request without a number is carried out in silence`() throws {
+    @Test func `a request without a number is carried out in silence, except for a read`() throws {
         var driver = ServiceDriver()
         let nodes = #""node_id":"n0","node_ids":["n0","n1","n2"]"#
         #expect(try driver.body(#""type":"init",\#(nodes)"#) == [])
@@ -45,9 +45,11 @@ struct RequestTests {
             try driver.body(#""type":"broadcast","msg_id":null,"message":1"#) == [
                 .packet(to: "n2", ["type": "gossip", "messages": [1]])
             ])
+        #expect(driver.diagnostics.isEmpty)
+
         #expect(try driver.body(#""type":"read""#) == [])
         #expect(try driver.read() == [1])
-        #expect(driver.diagnostics.isEmpty)
+        #expect(driver.diagnostics == ["read skipped: it needs a msg_id to get a reply"])
     }
 
     @Test func `any JSON value can be broadcast, once, and comes back as it came`() throws {
