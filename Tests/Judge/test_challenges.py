@@ -2,6 +2,7 @@
 
 import json
 import random
+import re
 
 import pytest
 
@@ -94,6 +95,25 @@ def test_our_node_catches_up_after_a_restart(node, moment):
 def test_our_node_passes(challenge):
     ended = must_pass(challenge, [], [])
     assert ended.returncode == 0, ended.stdout
+
+
+@pytest.mark.alone
+@pytest.mark.parametrize("challenge, preset", [
+    ("3c", "blog-fault-tolerant"), ("3e", "blog-heap-batched")])
+def test_the_nodes_of_the_article_pass(challenge, preset):
+    ended = must_pass(challenge, [], [preset])
+    assert ended.returncode == 0, ended.stdout
+
+
+@pytest.mark.alone
+def test_a_simulation_of_3d_names_the_command_for_the_whole_verdict():
+    commands = set()
+    for options in [], ["--nemesis", "partition"], ["--runs", "2"]:
+        simulated = run(LABORATORY, "run", "blog-heap", "--challenge", "3d", *options)
+        commands.add(re.search("whole test +gossip-lab test (.*)", simulated.stdout)[1])
+    [command] = commands
+    ended = run(LABORATORY, "test", "--seed", "1", *command.split())
+    assert ended.returncode == 0 and "a second run" in ended.stdout, ended.stdout
 
 
 def test_a_number_as_the_name_of_a_node_is_no_cluster():

@@ -143,7 +143,7 @@ struct RunCommand: ParsableCommand {
                 report.text(
                     repeatedBy: scenario.command(beside: [], preset: preset),
                     explainedBy: explanation(of: report), groups: groups,
-                    membership: membership, challenge: challenge),
+                    membership: membership, challenge: challenge, preset: preset),
                 report.json(with: groups, membership).withVerdict(
                     in: challenge, on: [ChallengeEvidence(report)]), isPartial: report.isPartial,
                 isValid: report.isValid)

@@ -13,12 +13,13 @@ extension RunReport {
     func text(
         repeatedBy command: String, explainedBy explanation: String? = nil,
         groups: GroupReport? = nil, membership: MembershipReport? = nil,
-        challenge: BroadcastChallenge? = nil,
+        challenge: BroadcastChallenge? = nil, preset: String? = nil,
         session: (facts: [Fact], commands: [LiveCommand]) = ([], [])
     ) -> String {
         var head = [verdict] + challengeFacts(challenge)
         head += missingFacts(in: PlannedRun(scenario, commands: session.commands))
-        head += [advice, Fact(limitOfModelIn: [scenario])].compactMap(\.self)
+        head += [advice, Fact(forcedHealingIn: self), Fact(limitOfModelIn: [scenario])]
+            .compactMap(\.self)
         if !isPartial,
             let caution = Fact(
                 endOfFaultsIn: scenario, commands: session.commands, metrics: protocolReport.metrics
@@ -30,10 +31,16 @@ extension RunReport {
         let setting =
             [Fact("scenario", scenario.summary.brokenAtCommas)]
             + session.facts + [Fact("digest", digest.digestText)]
+        let commands = [
+            explanation.map { Fact("explain", $0) },
+            Fact(
+                completing: challenge?.result(of: [ChallengeEvidence(self)]), of: scenario,
+                preset: preset),
+        ]
         let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
         let parts: [[String]] = [
             // A command stays in one line, so that it can be copied.
-            lines(head), explanation.map { [Fact("explain", $0).line] } ?? [],
+            lines(head), commands.compactMap { $0?.line },
             lines(detection.map { $0.naming(scenario.overlay.nodeNames) }),
             lines(epidemicFacts + figures), groups?.lines ?? [], lines(setting),
             [Fact("repeat", command).line],
@@ -154,7 +161,12 @@ extension RunReport {
     }
 
     private var stableText: String {
-        Quantiles(sorted: workload.stableLatencies).text { "\($0)" } ?? "nothing to measure"
+        let hasOnlyFinalReads =
+            !isPartial && traffic.operationCount - traffic.broadcastCount <= scenario.nodeCount
+        if hasOnlyFinalReads, workload.stableCount > 0, workload.staleCount == 0 {
+            return "not measured: no client read before the end"
+        }
+        return Quantiles(sorted: workload.stableLatencies).text { "\($0)" } ?? "nothing to measure"
     }
 
     // MARK: Verdicts

@@ -35,11 +35,12 @@ extension SeriesReport {
             Fact(endOfFaultsIn: [(scenario, outcomes)]), Fact(limitOfModelIn: [scenario]),
         ]
         let command = scenario.command(beside: ["--runs", "\(requestedCount)"], preset: preset)
+        let test = Fact(completing: challenge?.result(of: evidence), of: scenario, preset: preset)
 
         let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
         let parts: [[String]] = [
             verdict.map(\.line), lines(results + cautions.compactMap(\.self)),
-            commandsForFailure(preset: preset).map(\.line),
+            commandsForFailure(preset: preset).map(\.line), test.map { [$0.line] } ?? [],
             membership.map { $0.lines + [""] } ?? [], lines(figures), [""], tableLines, [""],
             lines(details), [Fact("repeat", command).line],
         ]

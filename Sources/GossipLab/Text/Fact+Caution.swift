@@ -12,6 +12,17 @@ extension Fact {
         self.init("caution", limit)
     }
 
+    /// Creates the caution that values arrived only after the run had ended its faults; nil if none
+    /// did.
+    init?(forcedHealingIn report: RunReport) {
+        guard let (instant, count) = report.forcedHealing else { return nil }
+        let time = "at \(instant.sinceStart.inSeconds.plain) s".unbroken
+        self.init(
+            "caution",
+            "\(count.grouped("value")) reached all nodes only after the run had ended the faults, "
+                + time)
+    }
+
     /// Creates the caution that the `metrics` of a protocol file were read after the time limit had
     /// ended the faults; nil if they were not, or if there are none.
     init?(

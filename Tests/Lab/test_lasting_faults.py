@@ -1,0 +1,52 @@
+"""What the laboratory says about the hub, and about faults that last until the clients stop."""
+
+import json
+import pathlib
+import shutil
+
+import pytest
+
+from laboratory import output, run
+from programs import ROOT
+
+QUIET = ["--node-count", "5", "--rate", "0", "--batch-interval", "100ms", "--time-limit", "300"]
+CUT = "cut n0|n3@0.5 broadcast n1@1"
+DEAD_HUB = CUT + " kill n0@2 heal n0|n3@2.1"
+
+
+@pytest.mark.parametrize("commands", [CUT, DEAD_HUB])
+def test_a_valid_run_says_that_a_value_waited_for_the_end_of_the_faults(commands):
+    text = " ".join(output("run", "hub", *QUIET, "--do", commands).split())
+    assert text.startswith("valid")
+    assert "1 value reached all nodes only after the run had ended the faults, at 300 s" in text
+    assert "stable not measured" in text
+
+
+@pytest.mark.parametrize("commands", [CUT, DEAD_HUB])
+@pytest.mark.parametrize("design", ["default-node", "hub --gossip-mode push"])
+def test_with_anti_entropy_the_value_takes_a_few_seconds(design, commands):
+    words = ["run", *design.split(), *QUIET, "--do", commands]
+    assert "caution" not in output(*words)
+    report = json.loads(output(*words, "--format", "json"))
+    assert report["propagation"]["latencies"]["1"] < 5_000
+
+
+def test_values_that_are_merely_in_flight_at_the_end_get_no_caution():
+    assert "caution" not in output("run", "default-node", "--fault", "cut n3|n4 at 1s")
+
+
+def test_the_default_node_is_never_taken_for_an_earlier_model():
+    ended = run("run", "default-node", *QUIET, "--do", DEAD_HUB + " restart n0@3 end@20")
+    assert ended.stderr == "" and "missing" not in ended.stdout
+
+
+def test_a_stored_sweep_continues_with_a_hub_that_skips_anti_entropy():
+    stored = ROOT / "Tests/PromisesTests/Stored/0.10.0/sweep-hub-skipping.ndjson"
+    shutil.copy(stored, "runs.ndjson")
+    ended = run(
+        "sweep", "--protocol", "flood,hub,direct", "--gossip-mode", "push,pull",
+        "--time-limit", "1", "--runs", "3", "--output", "runs.ndjson")
+
+    assert ended.returncode == 0 and "10 of 15 runs were in" in ended.stdout, ended.stderr
+    assert "the hub had no anti-entropy" in ended.stderr
+    assert pathlib.Path("runs.ndjson").read_text().startswith(stored.read_text())
