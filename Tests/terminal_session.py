@@ -98,11 +98,11 @@ class TerminalSession:
         self.stream = EmulatorStream(self.emulator)
         # All output of the program.
         self.output = b""
-        # A configuration without the opening, in place of the user's own. Sessions are saved there.
+        # An empty configuration, in place of the user's own. Sessions are saved there.
         self.home = tempfile.TemporaryDirectory(prefix="home-")
         configuration = pathlib.Path(self.home.name, "gossip-tui/config.toml")
         configuration.parent.mkdir()
-        configuration.write_text("intro = false\n", encoding="utf-8")
+        configuration.write_text("", encoding="utf-8")
         self.controller, self.terminal = pty.openpty()
         self._set_size(columns, rows)
         self.modes_before = set(self.emulator.modes_on)

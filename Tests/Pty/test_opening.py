@@ -1,16 +1,18 @@
 """The story at the start."""
 
+import pathlib
+import subprocess
+
 import pytest
 
-from programs import DASHBOARD
+from programs import DASHBOARD, PATIENCE
 
 HINT = "any key: try it yourself"
 
 
 @pytest.fixture
 def opening(start_in_terminal):
-    # Without the configuration of the other tests, which skips the opening.
-    session = start_in_terminal(DASHBOARD, environment={"XDG_CONFIG_HOME": None})
+    session = start_in_terminal(DASHBOARD, "--intro")
     session.wait_for(HINT)
     return session
 
@@ -39,10 +41,33 @@ def test_it_ends_by_itself(opening):
     opening.wait_for("Your turn")
 
 
+def test_without_options_the_dashboard_opens_at_once(start_in_terminal):
+    session = start_in_terminal(DASHBOARD, environment={"XDG_CONFIG_HOME": None})
+    session.wait_for("next: t turns the grid")
+    assert HINT.encode() not in session.output
+
+
+@pytest.fixture
+def configured(start_in_terminal):
+    path = pathlib.Path("intro.toml").absolute()
+    path.write_text("intro = true\n")
+    return lambda *options: start_in_terminal(DASHBOARD, "--config", str(path), *options)
+
+
+def test_the_configuration_can_ask_for_it(configured):
+    configured().wait_for(HINT)
+
+
+def test_it_does_not_replace_a_scenario():
+    ended = subprocess.run(
+        [DASHBOARD, "--intro", "heap"], capture_output=True, text=True, timeout=PATIENCE)
+    assert ended.returncode == 2 and "ends in the default cluster" in ended.stderr
+
+
 @pytest.mark.parametrize(
     "option", ["--no-intro", "--seed=42", "--speed=1", "--preset=maelstrom-grid"])
-def test_a_scenario_a_speed_and_no_intro_skip_it(start_in_terminal, option):
-    session = start_in_terminal(DASHBOARD, option, environment={"XDG_CONFIG_HOME": None})
+def test_a_scenario_a_speed_and_no_intro_skip_it(configured, option):
+    session = configured(option)
     session.wait_for("25 nodes")
     assert HINT.encode() not in session.output
 

@@ -34,6 +34,7 @@ extension ClusterLayout {
     struct Key: Equatable {
         private let overlay: Overlay
         private let neighbors: [[NodeID]]
+        private let center: NodeID?
         private let names: NodeNames
         private let latencyMap: LatencyMap?
         private let serviceCount: Int
@@ -42,7 +43,10 @@ extension ClusterLayout {
         private let bounds: Rect
 
         init(_ snapshot: ClusterSnapshot, bounds: Rect) {
-            (overlay, neighbors, names) = (snapshot.overlay, snapshot.neighbors, snapshot.names)
+            overlay = snapshot.drawnOverlay
+            neighbors = snapshot.drawnLinks
+            center = snapshot.protocolState.center
+            names = snapshot.names
             latencyMap = snapshot.scenario.network.latencyMap
             (serviceCount, ignoresLinks) = (snapshot.services.count, snapshot.ignoresLinks)
             (hasValues, self.bounds) = (snapshot.answers == nil, bounds)

@@ -137,7 +137,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// Lays out a snapshot's cluster, including its services and latency groups if they fit.
     package init(_ snapshot: ClusterSnapshot, columns: Int, rows: Int) {
         let nodeCount = snapshot.neighbors.count
-        guard !Self.isPending(snapshot.overlay, nodeCount: nodeCount) else {
+        guard !Self.isPending(snapshot.drawnOverlay, nodeCount: nodeCount) else {
             self.init(
                 territoryOf: nodeCount, in: Rect(columns: max(1, columns), rows: max(1, rows)))
             return
@@ -162,8 +162,13 @@ package struct ClusterLayout: Hashable, Sendable {
         } else {
             let nodeCount = snapshot.neighbors.count
             self.init(
-                overlay: snapshot.overlay, nodeCount: nodeCount, columns: columns, rows: nodeRows,
-                content: NodeContent(snapshot))
+                overlay: snapshot.drawnOverlay, nodeCount: nodeCount, columns: columns,
+                rows: nodeRows, content: NodeContent(snapshot))
+            if let center = snapshot.protocolState.center, !isTerritory {
+                // A star has its first position in the middle. The other nodes stay in order.
+                let middle = positions.removeFirst()
+                positions.insert(middle, at: center.index)
+            }
         }
         guard hasServices else { return }
         services = Region.evenly(serviceCount, over: columns - service.columns + 1).map {

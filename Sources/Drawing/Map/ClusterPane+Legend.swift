@@ -54,9 +54,9 @@ extension ClusterPane {
 
         let size = ClusterGlyphs.batch(of: 3)
         var sample = size
-        if snapshot.overlay.base.hasMinorLinks, layout.size.columns == 3 {
+        if snapshot.drawnOverlay.base.hasMinorLinks, layout.size.columns == 3 {
             sample += " \(ClusterGlyphs(glyphs).singleCell(ofBatch: 3))"
-        } else if layout.size.rows == 1, !snapshot.ignoresLinks, !layout.isGrouped {
+        } else if layout.size.rows == 1, snapshot.showsLinks, !layout.isGrouped {
             sample = "3\(ClusterGlyphs(glyphs).arrows[0]) \(ClusterGlyphs(glyphs).batch)"
         }
         var batches = [" batch of 3", " batch"].map { StyledText.label(sample) + .faint($0) }
@@ -102,7 +102,8 @@ extension ClusterPane {
             }
             let room = columns - 2 - (scales.dropLast(2).last?.columns ?? 0)
             let both = symbols.map { StyledText.joining([first, $0]) }.filter { $0.columns <= room }
-            return line(of: both + essentials, after: scales, within: columns)
+            let marked = essentials.map { StyledText.joining([symbolLegend, $0]) }
+            return line(of: both + marked + essentials, after: scales, within: columns)
         }
 
         let shown = groups.links.count

@@ -26,7 +26,7 @@ extension ClusterPane {
 
     /// The adjacency lists of the links that get a line.
     var drawnNeighbors: [[NodeID]] {
-        guard snapshot.showsOneMesh else { return snapshot.neighbors }
+        guard snapshot.showsOneMesh else { return snapshot.drawnLinks }
         var lists = [[NodeID]](repeating: [], count: snapshot.neighbors.count)
         guard let mesh else { return lists }
         lists[mesh.node.index] = mesh.peers

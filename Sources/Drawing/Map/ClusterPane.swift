@@ -125,12 +125,12 @@ package struct ClusterPane {
         let nodes = layout.groups?.groups.map(\.frame) ?? layout.positions.indices.map(layout.area)
         var input = LinkPlan.Input(
             boxes: nodes + layout.services,
-            neighbors: layout.isGrouped || snapshot.ignoresLinks ? [] : drawnNeighbors,
+            neighbors: layout.isGrouped || !snapshot.showsLinks ? [] : drawnNeighbors,
             bounds: Rect(columns: columns, rows: rows), glyphs: glyphs, names: snapshot.names)
         input.isMoving = morph.map { $0.share < 1 } ?? false
         input.isVolatile = snapshot.hasChosenLinks || snapshot.showsOneMesh
         guard !input.isVolatile else { return LinkPlan.plan(for: input) }
-        let overlay = snapshot.overlay
+        let overlay = snapshot.drawnOverlay
         if case .tree(let arity) = overlay.base.outline {
             input.arity = arity
             if overlay.fixedNodeCount == nodes.count, !layout.isGrouped {
@@ -273,9 +273,23 @@ extension ClusterPane {
     private var partition: [String] {
         let sizes = Dictionary(grouping: snapshot.sides) { $0 }.values.map(\.count).sorted(by: >)
             .map(\.grouped)
-        guard (2...4).contains(sizes.count) else { return parts }
+        guard (2...4).contains(sizes.count) else { return onlyCutLink.map { [$0] } ?? parts }
         let most = sizes.dropLast().joined(separator: ", ")
         return ["\(sizes.count) parts of \(most) and \(sizes[sizes.count - 1])"]
+    }
+
+    /// The cut as users write it if it blocks a single link: `cut n0|n3`. Otherwise nil.
+    private var onlyCutLink: String? {
+        let pairs = snapshot.blockedLinks.pairs
+        let ends = Array(pairs.reduce(NodeSet()) { $0.union($1.sources).union($1.destinations) })
+        guard ends.count == 2 else { return nil }
+
+        let arcs = [(ends[0], ends[1]), (ends[1], ends[0])].filter {
+            snapshot.blockedLinks.contains(from: $0, to: $1)
+        }
+        return arcs.first.map {
+            "cut \(snapshot.names[$0])\(arcs.count == 2 ? "|" : ">")\(snapshot.names[$1])"
+        }
     }
 
     /// The number of parts, or a note that some links are cut; empty if the network is whole.

@@ -88,7 +88,7 @@ extension ClusterPicture {
             }
             return NodeSet(isolatedNodes)
         }
-        guard snapshot.ignoresLinks || snapshot.showsOneMesh || plan.omitsLinks else {
+        guard !snapshot.showsLinks || snapshot.showsOneMesh || plan.omitsLinks else {
             return NodeSet()
         }
         let counts = Dictionary(grouping: sides) { $0 }.mapValues(\.count)

@@ -124,10 +124,10 @@ extension ClusterPicture {
         var arcs: [(source: NodeID, destination: NodeID)] = []
         let omitsLinks = plan.omitsLinks || snapshot.showsOneMesh
         if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
-            arcs = (pane.chosenLinks ?? snapshot.neighbors[node.index]).map { (node, $0) }
+            arcs = (pane.chosenLinks ?? snapshot.drawnLinks[node.index]).map { (node, $0) }
         }
         for (index, source) in (pane.followed?.sources ?? []).enumerated() where omitsLinks {
-            guard let source, snapshot.neighbors[source.index].contains(NodeID(index)) else {
+            guard let source, snapshot.drawnLinks[source.index].contains(NodeID(index)) else {
                 continue
             }
             arcs.append((source, NodeID(index)))

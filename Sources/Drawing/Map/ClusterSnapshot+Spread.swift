@@ -72,6 +72,15 @@ extension ClusterSnapshot {
         case .random: true
         }
     }
+
+    /// The topology whose layout the map has.
+    package var drawnOverlay: Overlay { protocolState.center == nil ? overlay : .star }
+
+    /// The adjacency lists of the links on the map.
+    var drawnLinks: [[NodeID]] { protocolState.links ?? neighbors }
+
+    /// True if the map has links: those of the topology, or the protocol's own star.
+    package var showsLinks: Bool { !ignoresLinks || protocolState.center != nil }
 }
 
 extension ValueArrivals {

@@ -31,10 +31,12 @@ struct GroupLink: Hashable {
     private static func load(
         between one: NodeSet, _ other: NodeSet, of snapshot: ClusterSnapshot
     ) -> Int {
-        if snapshot.ignoresLinks || snapshot.overlay == .total { return one.count * other.count }
+        if !snapshot.showsLinks || snapshot.drawnOverlay == .total {
+            return one.count * other.count
+        }
         func arcs(from sources: NodeSet, to destinations: NodeSet) -> Int {
             sources.reduce(0) {
-                $0 + snapshot.neighbors[$1.index].count(where: destinations.contains)
+                $0 + snapshot.drawnLinks[$1.index].count(where: destinations.contains)
             }
         }
         return arcs(from: one, to: other) + arcs(from: other, to: one)

@@ -62,7 +62,7 @@ extension ClusterSnapshot {
     /// The halves of the topology that the nodes actually use.
     package var halves: (NodeSet, NodeSet) {
         var scenario = scenario
-        scenario.overlay = overlay
+        scenario.overlay = drawnOverlay
         return scenario.halves
     }
 }

@@ -46,7 +46,8 @@ extension DashboardModel {
     mutating func morph(from previous: (overlay: Overlay, nodeCount: Int)) {
         let snapshot = state.snapshot
         // An edit moves no node.
-        if snapshot.overlay != previous.overlay && snapshot.overlay.base != previous.overlay.base
+        if snapshot.drawnOverlay != previous.overlay
+            && snapshot.drawnOverlay.base != previous.overlay.base
             && snapshot.scenario.nodeCount == previous.nodeCount
         {
             morphStart = clock.now

@@ -11,8 +11,8 @@ struct Configuration: Hashable {
     var speed: Speed?
     /// The number of frames per second, 1...60.
     var framesPerSecond: Int?
-    /// False to skip the intro.
-    var hasIntro = true
+    /// True to begin with the intro, unless a scenario, a speed or a view is chosen.
+    var hasIntro = false
     /// The scenario that replaces the opening scenario.
     var scenario: DefaultScenario?
     var keys = KeyMap.standard

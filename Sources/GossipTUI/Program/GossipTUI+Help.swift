@@ -10,7 +10,7 @@ extension GossipTUI: DocumentedCommand {
                 "gossip-tui heap",
                 "gossip-tui plumtree --node-count 49 --loss 5%",
                 "gossip-tui race grid heap",
-            ], options: ShortHelp.scenarioOptions + ["challenge", "no-intro"], takesScenario: true)
+            ], options: ShortHelp.scenarioOptions + ["challenge", "intro"], takesScenario: true)
     }
 }
 

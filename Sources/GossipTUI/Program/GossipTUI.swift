@@ -16,14 +16,13 @@ struct GossipTUI: ParsableCommand {
         abstract: "Watch values spread through a gossiping cluster. Press ? for the keys.",
         usage: "gossip-tui [<name> ... | <subcommand>] [<options>]",
         discussion: """
-            Without options, it plays a 14 s intro, which any key skips, and then gives you 25 \
-            nodes to experiment with.
+            Without options, it opens on a grid of 25 nodes to experiment with.
             """,
         version: Release.description,
         subcommands: LeadingCommands.subcommands)
 
     private enum CodingKeys: CodingKey {
-        case options, repetition, replay, screen, noIntro, output
+        case options, repetition, replay, screen, intro, output
     }
 
     @OptionGroup(title: "Scenario") var options: ScenarioOptions
@@ -42,9 +41,9 @@ struct GossipTUI: ParsableCommand {
     @OptionGroup(title: "Screen") var screen: ScreenOptions
 
     @Flag(
-        help: ArgumentHelp(
-            "Skip the intro. Any scenario option also skips it."))
-    var noIntro = false
+        inversion: .prefixedNo,
+        help: "Begin with a 14 s introduction to gossip, which any key skips. (default: off)")
+    var intro: Bool?
 
     @OptionGroup(title: "Output without a terminal")
     var output: PrintOptions
@@ -62,6 +61,10 @@ struct GossipTUI: ParsableCommand {
             throw ValidationError(
                 "'--replay \(replay)' describes the whole run: leave the other scenario options out."
             )
+        }
+        if intro == true, replay != nil || repetition.areGiven || !options.given.isEmpty {
+            throw ValidationError(
+                "'--intro' ends in the default cluster: leave it out to open another scenario.")
         }
         session = try repetition.session(with: options)
     }
@@ -88,9 +91,10 @@ struct GossipTUI: ParsableCommand {
         }
         // A preset runs at normal speed, the opening scenario slowly.
         let speed = options.presetWasGiven ? .real : opening.speed
-        let hasIntro =
-            !noIntro && configuration.hasIntro && configuration.scenario == nil
-            && options.given.isEmpty && configuration.speed == nil && configuration.view == nil
+        let isUsualStart =
+            configuration.scenario == nil && options.given.isEmpty && configuration.speed == nil
+            && configuration.view == nil
+        let hasIntro = intro ?? (configuration.hasIntro && isUsualStart)
         let isWritten = try output.write(
             hasIntro ? ClusterRun(Intro.scene) : run, speed: hasIntro ? .real : speed,
             configuration

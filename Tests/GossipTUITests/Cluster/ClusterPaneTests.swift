@@ -37,6 +37,9 @@ struct ClusterPaneTests {
     func titleTellsOfCuts() {
         var snapshot = ClusterSnapshot.example(.ring, nodeCount: 4)
         snapshot.blockedLinks = .between([NodeID(0)], [NodeID(1)], nodeCount: 4)
+        #expect(pane(snapshot).title == "cluster ── 4 nodes, 4 links, cut n0|n1")
+
+        snapshot.blockedLinks = .between([NodeID(0)], [NodeID(1), NodeID(2)], nodeCount: 4)
         #expect(pane(snapshot).title == "cluster ── 4 nodes, 4 links, some links cut")
     }
 

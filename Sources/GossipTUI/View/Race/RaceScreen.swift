@@ -142,7 +142,7 @@ struct RaceScreen {
         if state.snapshots.contains(where: { $0.scenario.broadcastProtocol.traits.goal == nil }),
             !pane.snapshot.runsProtocolFile
         {
-            pane.snapshot.protocolState.markings.removeAll { $0.value == nil }
+            pane.snapshot.protocolState.markings.removeAll { $0.value == nil && $0.hasColors }
         }
         return pane
     }

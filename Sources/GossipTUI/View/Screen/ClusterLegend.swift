@@ -68,9 +68,9 @@ struct ClusterLegend {
     }
 
     private mutating func addLinks() {
-        let hasLines = !isTerritory && !isGrouped && !state.snapshot.ignoresLinks
+        let hasLines = !isTerritory && !isGrouped && state.snapshot.showsLinks
         let isDirected =
-            hasLines && (!state.snapshot.overlay.isUndirected || state.snapshot.hasChosenLinks)
+            hasLines && (!state.snapshot.drawnOverlay.isUndirected || state.snapshot.hasChosenLinks)
         let arrow = StyledText("──", .link) + .sign(signs.arrows[0], .label)
         add(arrow, "a link, and the end that receives", if: isDirected)
         add(.faint("→n6"), "a link to n6 without a line", if: isDirected)
@@ -88,18 +88,20 @@ struct ClusterLegend {
             "a link with four or more messages", if: false)
         add(
             StyledText("─+─", .addedLink), "a link that you added",
-            if: hasLines && state.snapshot.overlay.edits.contains { !$0.changesNodes })
+            if: hasLines && state.snapshot.drawnOverlay.edits.contains { !$0.changesNodes })
         let hasMesh = state.snapshot.hasMesh
         add(
             StyledText("═══", .title),
             hasMesh ? "the mesh of the selected node" : "a link of the selected node",
             if: hasMesh && hasLines)
-        guard hasMesh else { return }
-        add(
-            StyledText("─", .link), "a peer outside that mesh", if: hasLines)
-        add(
-            .sign("m", .title) + .label(" p"), "its mesh and its other peers, in a large cluster",
-            if: layout?.hasSingleCells ?? false)
+        if hasMesh {
+            add(StyledText("─", .link), "a peer outside that mesh", if: hasLines)
+            add(
+                .sign("m", .title) + .label(" p"),
+                "its mesh and its other peers, in a large cluster",
+                if: layout?.hasSingleCells ?? false)
+        }
+        guard hasMesh || state.snapshot.protocolState.center != nil else { return }
         for group in state.snapshot.protocolState.marking(about: nil)?.groups ?? [] {
             add(.sign(group.mark.symbol, .metric), "a \(group.mark.meaning) node", if: true)
         }
@@ -148,7 +150,7 @@ struct ClusterLegend {
             let nodeCount = state.snapshot.neighbors.count
             return !isGrouped && links.sides(nodeCount: nodeCount).contains { $0 > 0 }
         }
-        let hasLinks = isGrouped || !state.snapshot.ignoresLinks
+        let hasLinks = isGrouped || state.snapshot.showsLinks
         let (cut, hasMarks) = (StyledText.sign(signs.cut, .cut), walls.contains(false))
         add(
             cut, "a link that is cut",
