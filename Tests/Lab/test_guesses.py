@@ -49,7 +49,8 @@ def test_a_report_begins_with_its_verdict_and_can_be_repeated(line):
     lines = run("run", *line.split()).stdout.splitlines()
     (repeat,) = (line for line in lines if line.startswith("repeat"))
     assert lines[0].split()[0] in ("valid", "INVALID")
-    assert all(len(line) <= 80 for line in lines if not line.startswith(("repeat", "explain")))
+    commands = ("repeat", "explain", "whole test")
+    assert all(len(line) <= 80 for line in lines if not line.startswith(commands))
     again = run(*shlex.split(repeat)[2:])
     assert again.stderr == "" and set(lines) - {repeat} <= set(again.stdout.splitlines())
 

@@ -20,11 +20,11 @@ def printed(*options):
 
 def test_each_moment_has_the_characters_and_colours_of_the_screen():
     moments = [2, 6.3, 10.5]
-    animation = printed("--at", "14s", "--format", "animation")
+    animation = printed("--intro", "--at", "14s", "--format", "animation")
     played = browser.screens(animation, [moment + 0.05 for moment in moments])
     for moment, screen in zip(moments, played):
-        assert browser.text(screen) == printed("--at", f"{moment}s").rstrip()
-    still = printed("--at", f"{moments[-1]}s", "--format", "svg")
+        assert browser.text(screen) == printed("--intro", "--at", f"{moment}s").rstrip()
+    still = printed("--intro", "--at", f"{moments[-1]}s", "--format", "svg")
     # Not compared by assert, which would take hours to describe a difference.
     is_same = played[-1] == browser.screens(still, [0])[0]
     assert is_same

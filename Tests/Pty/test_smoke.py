@@ -25,7 +25,7 @@ def printed(session):
 
 
 def test_the_intro_opens_the_dashboard_and_a_key_ends_it(start_in_terminal):
-    session = start_in_terminal(DASHBOARD, environment={"XDG_CONFIG_HOME": None})
+    session = start_in_terminal(DASHBOARD, "--intro", environment={"XDG_CONFIG_HOME": None})
     session.wait_for("any key: try it yourself")
     session.press("t")
     session.wait_for("25 nodes, 48 one-way links")
