@@ -52,7 +52,9 @@ def test_a_report_begins_with_its_verdict_and_can_be_repeated(line):
     commands = ("repeat", "explain", "whole test")
     assert all(len(line) <= 80 for line in lines if not line.startswith(commands))
     again = run(*shlex.split(repeat)[2:])
-    assert again.stderr == "" and set(lines) - {repeat} <= set(again.stdout.splitlines())
+    # Only `--challenge`, which the repeated command lacks, adds the hint at the whole test.
+    results = {line for line in lines if not line.startswith("whole test")} - {repeat}
+    assert again.stderr == "" and results <= set(again.stdout.splitlines())
 
 
 @pytest.mark.parametrize("line, verdict", [
