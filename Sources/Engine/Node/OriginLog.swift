@@ -23,9 +23,6 @@ struct OriginLog: Sendable {
         var values: [ValueID]
     }
 
-    /// The number of entries. O(segments).
-    var count: Int { segments.joined().reduce(0) { $0 + $1.values.count } }
-
     /// The approximate size in memory. O(segments).
     var estimatedBytes: Int {
         segments.reduce(vector.estimatedBytes + segments.bufferBytes) { bytes, own in
@@ -81,25 +78,6 @@ struct OriginLog: Sendable {
                 }
             }
         }
-    }
-
-    /// Returns consecutive entries, beginning after the first `skipped` in the order of origins and
-    /// numbers, for as long as `fits` accepts their values. O(segments + result).
-    func entries(after skipped: Int, while fits: (ValueID) -> Bool) -> [SequencedValue] {
-        var entries: [SequencedValue] = []
-        var skipped = skipped
-        for origin in segments.indices.map(NodeID.init) {
-            for segment in segments[origin.index] {
-                for index in segment.values.indices.dropFirst(skipped) {
-                    let value = segment.values[index]
-                    guard fits(value) else { return entries }
-                    entries.append(
-                        SequencedValue(origin: origin, number: segment.start + index, value: value))
-                }
-                skipped = max(0, skipped - segment.values.count)
-            }
-        }
-        return entries
     }
 
     /// Returns the vector with which to request values; nil unless `other` has some that this log

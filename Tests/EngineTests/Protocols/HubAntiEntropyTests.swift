@@ -32,13 +32,18 @@ struct HubAntiEntropyTests {
             cluster.valueStates.state(of: ValueID(0)) == (hasAntiEntropy ? .complete : .unknown))
     }
 
-    @Test func `A node that cannot reply gets more values than one push holds`() {
+    @Test func `A node that cannot reply gets all values, also after a restart`() {
         var cluster = cluster()
         cluster.apply(.strike(.cut(.way(.some(3), .everyone))))
         cluster.apply(.strike(.cut(.way(.some(0), .some(3)))))
         for _ in 0..<1_000 { cluster.apply(.broadcast(at: NodeID(1))) }
         cluster.run(until: .zero + .seconds(20))
 
+        #expect(cluster.simulation.holdings.values(at: NodeID(3)).count == 1_000)
+
+        cluster.apply(.strike(.kill(.nodes(.some(3)))))
+        cluster.apply(.restart(NodeID(3)))
+        cluster.run(until: .zero + .seconds(50))
         #expect(cluster.simulation.holdings.values(at: NodeID(3)).count == 1_000)
     }
 
@@ -48,15 +53,59 @@ struct HubAntiEntropyTests {
             var cluster = cluster()
             if hasDeadNode { cluster.apply(.strike(.kill(.nodes(.some(4))))) }
             for value in 0..<valueCount { cluster.apply(.broadcast(at: NodeID(value % 4))) }
-            func bytes(until seconds: Int64) -> Double {
-                cluster.run(until: .zero + .seconds(seconds))
-                let traffic = cluster.report.traffic
-                return (traffic.bytesPerMessage ?? 0) * Double(traffic.serverSendCount)
-            }
-            let before = bytes(until: 20)
-            return bytes(until: 80) - before
+            return cluster.idleTraffic(from: 60, to: 120).bytes
         }
         #expect(idleBytes(valueCount: 8_000) < 1.05 * idleBytes(valueCount: 400))
+    }
+
+    @Test func `Idle traffic is bounded under any lasting faults`() {
+        for seed in 0..<(LongTests.areWanted ? 300 : 10) {
+            var run = LivenessRun(
+                of: NamedScenario.defaultNode.scenario, faults: LivenessRun.FaultKind.allCases,
+                seed: seed, valuesPerWrite: 500)
+            let idle = run.cluster.idleTraffic(from: 200, to: 230)
+            #expect(
+                idle.messages < 5 && idle.bytes < 3_000, "seed \(seed): \(idle), \(run.summary)")
+        }
+    }
+
+    @Test func `A large value is not pushed to a dead node again and again`() {
+        var scenario = cluster().simulation.scenario
+        scenario.workload.valueSize = 1_000_000
+        var cluster = SimulatedCluster(scenario, isMeasured: true)
+        cluster.apply(.strike(.kill(.nodes(.some(4)))))
+        cluster.apply(.broadcast(at: NodeID(1)))
+
+        #expect(cluster.idleTraffic(from: 60, to: 600).bytes < 1_000)
+    }
+
+    @Test(arguments: [10, 1_000_000])
+    func `A node that could only send catches up once it can receive`(valueSize: Int) {
+        var scenario = cluster().simulation.scenario
+        scenario.workload.valueSize = valueSize
+        scenario.faults = [
+            ScheduledFault(.cut(.mutual(.some(0), .some(3))), from: .zero, to: nil),
+            ScheduledFault(.cut(.way(.everyone, .some(3))), from: .zero, to: .seconds(60)),
+        ]
+        var cluster = SimulatedCluster(scenario, isMeasured: true)
+        for _ in 0..<5_000 { cluster.apply(.broadcast(at: NodeID(1))) }
+        cluster.run(until: .zero + .seconds(59))
+        #expect(cluster.simulation.holdings.values(at: NodeID(3)).isEmpty)
+
+        cluster.run(until: .zero + .seconds(70))
+        #expect(cluster.simulation.holdings.values(at: NodeID(3)).count == 5_000)
+    }
+
+    @Test func `Over a one-way link, a new value does not wait behind the history`() {
+        var cluster = cluster()
+        for _ in 0..<20_000 { cluster.apply(.broadcast(at: NodeID(2))) }
+        cluster.run(until: .zero + .seconds(20))
+        cluster.apply(.strike(.cut(.way(.some(3), .everyone))))
+        cluster.apply(.strike(.cut(.way(.some(0, 2, 4), .some(3)))))
+        cluster.apply(.broadcast(at: NodeID(2)))
+        cluster.run(until: .zero + .seconds(40))
+
+        #expect(cluster.simulation.holdings.values(at: NodeID(3)).count == 20_001)
     }
 
     @Test(arguments: [2.0, 10, 100])
@@ -79,5 +128,24 @@ struct HubAntiEntropyTests {
             #expect(challenge.result(of: [ChallengeEvidence(report)]).verdict == .passed)
             #expect(try #require(report.traffic.messagesPerOperation) < 4.5, "seed \(seed)")
         }
+    }
+}
+
+extension SimulatedCluster {
+    /// Runs until second `end`, and returns the traffic per node and second since `start`.
+    fileprivate mutating func idleTraffic(from start: Int64, to end: Int64)
+        -> (messages: Double, bytes: Double)
+    {
+        let totals = [start, end].map { seconds in
+            run(until: .zero + .seconds(seconds))
+            let traffic = simulation.measurements.traffic
+            let count = Double(traffic.serverSendCount)
+            return (messages: count, bytes: count * (traffic.bytesPerMessage ?? 0))
+        }
+        let divisor = Double(nodes.all.count) * Double(end - start)
+        return (
+            (totals[1].messages - totals[0].messages) / divisor,
+            (totals[1].bytes - totals[0].bytes) / divisor
+        )
     }
 }

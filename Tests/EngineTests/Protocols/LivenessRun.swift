@@ -17,12 +17,12 @@ struct LivenessRun {
 
     private static let writingTime = TimeSpan.seconds(8)
 
-    private var cluster: SimulatedCluster
+    var cluster: SimulatedCluster
     private var random: RandomStream
     private let nodes: [NodeID]
 
     /// Runs the first phase. The protocol and the topology are those of `design`.
-    init(of design: Scenario, faults kinds: [FaultKind], seed: Int) {
+    init(of design: Scenario, faults kinds: [FaultKind], seed: Int, valuesPerWrite: Int = 1) {
         random = RandomStream(seed: UInt64(seed), purpose: .node, index: 1_000)
         var scenario = design.seeded(UInt64(seed))
         scenario.nodeCount = [3, 5, 5, 8, 25][random.integer(below: 5)]
@@ -41,7 +41,8 @@ struct LivenessRun {
         let times = (0..<writeCount).map { _ in random.span(below: Self.writingTime) }
         for time in times.sorted() {
             cluster.run(until: .zero + time)
-            cluster.apply(.broadcast(at: nodes[random.integer(below: nodes.count)]))
+            let origin = nodes[random.integer(below: nodes.count)]
+            for _ in 0..<valuesPerWrite { cluster.apply(.broadcast(at: origin)) }
         }
         cluster.run(until: .zero + Self.writingTime)
     }

@@ -100,7 +100,7 @@ struct LivenessTests {
     @Test(
         .enabled(if: LongTests.areWanted),
         arguments: [
-            (Claim(preset: "default-node"), 994, 1_000, 16),
+            (Claim(preset: "default-node"), 993, 1_000, 14),
             (Claim(preset: "blog-heap-batched"), 954, 1_000, 172),
             (Claim("the hub alone", .hub(batching: batches)), 784, 804, 287),
         ])

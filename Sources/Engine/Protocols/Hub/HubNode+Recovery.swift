@@ -33,7 +33,9 @@ extension HubNode {
         if !isSilent(at: host.now) {
             isComparing = false
             failureCount += 1
-            pending = unacknowledged + pending
+            // Once every detour has failed, the entries are left to anti-entropy.
+            let givesUp = exchangesVectors && failureCount > nodeCount
+            if !givesUp { pending = unacknowledged + pending }
             unacknowledged = []
             return schedule(on: &host)
         }

@@ -5,30 +5,56 @@
 /// around a cut or a dead hub without an election.
 ///
 /// A peer that does not reply may still be listening, behind a one-way cut. It gets the article's
-/// push, which needs no reply. But it may also be dead for ever, so each push has only the next
-/// slice of the values.
+/// push, which needs no reply. But it may also be dead for ever, so it gets each value once, and
+/// after that only a small slice of the values at a time.
 struct VectorExchange: Sendable {
-    /// The number of bytes of values at which a push ends.
-    private static let pushSize = 1_000
+    /// The bytes of new values at which a push ends.
+    private static let newBytesPerPush = 16_000
+    /// The mean bytes of the values that a push repeats.
+    private static let repeatedBytesPerPush = 1_000
+
+    private struct Peer: Sendable {
+        /// The number of `arrivals` that it has, or that were sent to it.
+        var offeredCount = 0
+        /// The index of the arrival to repeat next; nil before the first.
+        var cursor: Int?
+        /// The bytes that may still be repeated; negative after a large value.
+        var credit = 0
+        /// The fingerprint of its vector when it last lacked values.
+        var fingerprint: Int?
+    }
 
     private let id: NodeID
     private let nodeCount: Int
+    /// The entries of the node's log, in the order in which it learned them.
+    private var arrivals: [SequencedValue]
+    private var peers: [NodeID: Peer] = [:]
     /// The peers of the latest exchange that have not replied.
     private var silentPeers: [NodeID] = []
-    /// The position in the log at which the next push to a peer begins.
-    private var cursors: [NodeID: Int] = [:]
+    /// The number of `arrivals` at the start of that exchange.
+    private var comparedCount = 0
 
-    init(id: NodeID, nodeCount: Int) {
+    init(id: NodeID, nodeCount: Int, log: OriginLog) {
         self.id = id
         self.nodeCount = nodeCount
+        arrivals = log.entries(missingFrom: VersionVector())
     }
 
-    /// Ends the previous exchange, and starts one with `peers`.
-    mutating func begin(with peers: [NodeID], log: OriginLog, on host: inout some NodeHost) {
-        for peer in silentPeers { push(log, to: peer, on: &host) }
+    var estimatedBytes: Int { arrivals.bufferBytes + peers.capacity * MemoryLayout<Peer>.stride }
 
-        silentPeers = peers
-        for peer in peers { host.send(repair: .compare(log.vector), to: peer) }
+    /// Records an entry that is new in the log.
+    mutating func record(_ entry: SequencedValue) { arrivals.append(entry) }
+
+    /// Ends the previous exchange, and starts one with `partners`.
+    mutating func begin(with partners: [NodeID], log: OriginLog, on host: inout some NodeHost) {
+        for peer in silentPeers {
+            let entries = nextPush(to: peer, on: &host)
+            if !entries.isEmpty { host.send(repair: .tell(entries), to: peer) }
+        }
+
+        silentPeers = partners
+        comparedCount = arrivals.count
+        for peer in partners { host.send(repair: .compare(log.vector), to: peer) }
     }
 
     /// Replies to a message, whose entries must be in `log` already.
@@ -37,32 +63,65 @@ struct VectorExchange: Sendable {
     ) {
         switch message {
         case .compare(let vector):
-            let missing = log.entries(missingFrom: vector)
+            let missing = entries(missingFrom: vector, of: peer, log: log, on: &host)
             host.send(repair: .tell(missing, request: log.request(for: vector)), to: peer)
         case .tell(_, let request):
-            silentPeers.removeAll { $0 == peer }
+            if let index = silentPeers.firstIndex(of: peer) {
+                silentPeers.remove(at: index)
+                peers[peer, default: Peer()].offeredCount = comparedCount
+            }
             let missing = request.map { log.entries(missingFrom: $0) } ?? []
             if !missing.isEmpty { host.send(repair: .tell(missing), to: peer) }
         }
     }
 
-    private mutating func push(_ log: OriginLog, to peer: NodeID, on host: inout some NodeHost) {
-        let count = log.count
-        guard count > 0 else { return }
-
-        var size = 0
-        var takenCount = 0
-        func fits(_ value: ValueID) -> Bool {
-            guard size < Self.pushSize, takenCount < count else { return false }
-            size += host.size(of: value)
-            takenCount += 1
-            return true
+    /// Returns the entries for the reply to a comparison.
+    private mutating func entries(
+        missingFrom vector: VersionVector, of peer: NodeID, log: OriginLog,
+        on host: inout some NodeHost
+    ) -> [SequencedValue] {
+        let missing = log.entries(missingFrom: vector)
+        guard peers[peer]?.fingerprint == vector.fingerprint else {
+            peers[peer, default: Peer()].offeredCount = arrivals.count
+            peers[peer]?.fingerprint = missing.isEmpty ? nil : vector.fingerprint
+            return missing
         }
 
-        // Each node begins elsewhere, so that together they cover the values sooner.
-        let start = cursors[peer] ?? count * id.index / nodeCount
-        let slice = log.entries(after: start, while: fits) + log.entries(after: 0, while: fits)
-        cursors[peer] = (start + slice.count) % count
-        host.send(repair: .tell(slice), to: peer)
+        // The previous reply had no effect, so the link may be cut. The peer gets the rest once its
+        // vector changes, or once it replies to a comparison of this node.
+        var bytes = 0
+        return missing.prefix { entry in
+            bytes += host.size(of: entry.value)
+            return bytes <= Self.repeatedBytesPerPush
+        }
+    }
+
+    /// Returns the entries for a peer that may not get them.
+    private mutating func nextPush(to node: NodeID, on host: inout some NodeHost)
+        -> [SequencedValue]
+    {
+        var peer = peers[node] ?? Peer()
+        var entries: [SequencedValue] = []
+
+        peer.credit = min(0, peer.credit) + Self.repeatedBytesPerPush
+        while peer.credit > 0, entries.count < peer.offeredCount {
+            // Each node begins elsewhere, so that together they cover the values sooner.
+            let cursor = peer.cursor ?? peer.offeredCount * id.index / nodeCount
+            let index = cursor % peer.offeredCount
+            entries.append(arrivals[index])
+            peer.credit -= host.size(of: arrivals[index].value)
+            peer.cursor = index + 1
+        }
+
+        var newBytes = 0
+        while newBytes < Self.newBytesPerPush, peer.offeredCount < arrivals.count {
+            entries.append(arrivals[peer.offeredCount])
+            newBytes += host.size(of: arrivals[peer.offeredCount].value)
+            peer.offeredCount += 1
+        }
+
+        peers[node] = peer
+        // In this order, the sequence numbers have the shortest encoding.
+        return entries.sorted { ($0.origin, $0.number) < ($1.origin, $1.number) }
     }
 }
