@@ -14,7 +14,8 @@ CUT = "cut n0|n3@0.5 broadcast n1@1"
 DEAD_HUB = CUT + " kill n0@2 heal n0|n3@2.1"
 
 
-@pytest.mark.parametrize("commands", [CUT, DEAD_HUB])
+@pytest.mark.parametrize("commands", [
+    CUT, DEAD_HUB, CUT + " heal@200 cut n0|n3@280 broadcast n1@281"])
 def test_a_valid_run_says_that_a_value_waited_for_the_end_of_the_faults(commands):
     text = " ".join(output("run", "hub", *QUIET, "--do", commands).split())
     assert text.startswith("valid")
@@ -33,6 +34,13 @@ def test_with_anti_entropy_the_value_takes_a_few_seconds(design, commands):
 
 def test_values_that_are_merely_in_flight_at_the_end_get_no_caution():
     assert "caution" not in output("run", "default-node", "--fault", "cut n3|n4 at 1s")
+    assert "caution" not in output("run", "hub", *QUIET, "--do", "cut n2|n3@1 broadcast n1@299.9")
+
+
+def test_a_series_has_the_same_caution():
+    text = " ".join(output("run", "hub", *QUIET, "--do", CUT, "--runs", "3").split())
+    assert "in 3 of 3 runs, values reached all nodes only after" in text
+    assert "stable not measured" in text
 
 
 def test_the_default_node_is_never_taken_for_an_earlier_model():

@@ -184,6 +184,7 @@ extension SpreadLedger {
 
     /// Returns the number of values that were accepted before `instant` and reached all live nodes
     /// after it. Returns 0 unless one of them was overdue: older than any latency up to then.
+    /// That limit is kept between 1 and 5 s, because earlier values may be few, or held up too.
     func overdueCount(at instant: Instant) -> Int {
         var longestLatency = TimeSpan.zero
         var ages: [TimeSpan] = []
@@ -196,7 +197,9 @@ extension SpreadLedger {
                 longestLatency = max(longestLatency, latency)
             }
         }
-        return ages.contains { $0 > longestLatency } ? ages.count : 0
+
+        let limit = min(max(longestLatency, .seconds(1)), .seconds(5))
+        return ages.contains { $0 > limit } ? ages.count : 0
     }
 
     /// The first value that a live node lacks; nil if there is none.

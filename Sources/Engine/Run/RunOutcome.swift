@@ -18,6 +18,10 @@ public struct RunOutcome: Hashable, Sendable {
 
     /// The changes and faults of the run; nil if the outcome does not come from a simulation.
     private(set) var disturbances: Disturbances?
+    /// True if the report had a `forcedHealing`. Files do not store this.
+    package private(set) var neededForcedHealing = false
+    /// The report's `hasOnlyFinalReads`. Files do not store this.
+    package private(set) var hasOnlyFinalReads = false
 
     /// Creates an outcome. `value` returns each metric that a report has.
     @_disfavoredOverload
@@ -35,6 +39,8 @@ public struct RunOutcome: Hashable, Sendable {
         protocolMetrics = report.protocolMetrics
         kinds = report.traffic.byKind
         disturbances = report.disturbances
+        neededForcedHealing = report.forcedHealing != nil
+        hasOnlyFinalReads = report.hasOnlyFinalReads
     }
 
     /// Returns the value of `quantity`; nil if it is neither stored nor among the `readings`.

@@ -27,6 +27,13 @@ public struct RunReport: Sendable {
     /// all nodes only afterwards; nil if no value was overdue then.
     package private(set) var forcedHealing: (instant: Instant, valueCount: Int)?
 
+    /// True if the stable latencies are zero merely because no client read before the end.
+    package var hasOnlyFinalReads: Bool {
+        let readCount = traffic.operationCount - traffic.broadcastCount
+        return !isPartial && readCount <= scenario.nodeCount && workload.stableCount > 0
+            && workload.staleCount == 0
+    }
+
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues { protocolReport.metrics }
 

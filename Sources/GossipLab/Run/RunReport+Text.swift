@@ -160,12 +160,10 @@ extension RunReport {
         ]
     }
 
+    static let unmeasuredStableText = "not measured: no client read before the end"
+
     private var stableText: String {
-        let hasOnlyFinalReads =
-            !isPartial && traffic.operationCount - traffic.broadcastCount <= scenario.nodeCount
-        if hasOnlyFinalReads, workload.stableCount > 0, workload.staleCount == 0 {
-            return "not measured: no client read before the end"
-        }
+        if hasOnlyFinalReads { return Self.unmeasuredStableText }
         return Quantiles(sorted: workload.stableLatencies).text { "\($0)" } ?? "nothing to measure"
     }
 

@@ -32,7 +32,8 @@ extension SeriesReport {
         let challenges = BroadcastChallenge.judging(scenario, chosen: challenge)
         let results = outcomes.isEmpty ? [] : challenges.map { Fact($0.result(of: evidence)) }
         let cautions = [
-            Fact(endOfFaultsIn: [(scenario, outcomes)]), Fact(limitOfModelIn: [scenario]),
+            Fact(forcedHealingIn: outcomes), Fact(endOfFaultsIn: [(scenario, outcomes)]),
+            Fact(limitOfModelIn: [scenario]),
         ]
         let command = scenario.command(beside: ["--runs", "\(requestedCount)"], preset: preset)
         let test = Fact(completing: challenge?.result(of: evidence), of: scenario, preset: preset)
@@ -62,10 +63,11 @@ extension SeriesReport {
             scenario.endsAtConvergence ? nil : mean(.messagesPerOperation).map { "\($0) msgs/op" },
             mean(.messagesPerBroadcast).map { "\($0) per broadcast" },
         ].compactMap(\.self)
+        let stable = hasOnlyFinalReads ? RunReport.unmeasuredStableText : quantiles(Metric.stable)
         let meaning = "until all nodes have a value: the latency in the table".unbroken
         return [
             costs.isEmpty ? nil : Fact("messages", costs.joined(separator: ", ")),
-            hasReads ? quantiles(Metric.stable).map { Fact("stable", $0) } : nil,
+            hasReads ? stable.map { Fact("stable", $0) } : nil,
             quantiles(Metric.latency).map { Fact("propagation", "\($0) \(meaning)") },
         ].compactMap(\.self)
     }
@@ -75,8 +77,13 @@ extension SeriesReport {
         scenario.workload.valueInterval == nil && !scenario.endsAtConvergence
     }
 
+    private var hasOnlyFinalReads: Bool {
+        !outcomes.isEmpty && outcomes.allSatisfy(\.hasOnlyFinalReads)
+    }
+
     private var tableLines: [String] {
-        let unmeasured = hasReads ? [] : Quantiles<Int>.shares.map(Metric.stable)
+        let unmeasured =
+            hasReads && !hasOnlyFinalReads ? [] : Quantiles<Int>.shares.map(Metric.stable)
         var metrics = Metric.columns.filter { !unmeasured.contains($0) }
         metrics += [.deliveryMean, .delivery(0.95), .duplicatesPerNode]
         if hasRounds { metrics.append(.rounds) }

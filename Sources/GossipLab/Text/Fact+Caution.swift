@@ -23,6 +23,16 @@ extension Fact {
                 + time)
     }
 
+    /// Creates that caution for a series of runs.
+    init?(forcedHealingIn outcomes: [RunOutcome]) {
+        let count = outcomes.count(where: \.neededForcedHealing)
+        guard count > 0 else { return nil }
+        self.init(
+            "caution",
+            "in \(count) of \(outcomes.count.grouped("run")), values reached all nodes only after "
+                + "the run had ended the faults")
+    }
+
     /// Creates the caution that the `metrics` of a protocol file were read after the time limit had
     /// ended the faults; nil if they were not, or if there are none.
     init?(
