@@ -44,6 +44,10 @@ import Testing
         try checkPromises(options: ["--dissemination", name])
     }
 
+    @Test func `The default node has a known state for every value`() throws {
+        try checkPromises(options: ["--preset", "default-node"])
+    }
+
     @Test(.needsPython, arguments: LongTests.sample(files, oneIn: 3))
     func `A state keeps its promise in a protocol file`(name: String) throws {
         try checkPromises(options: ["--protocol", "\(Self.examples)\(name).py"])
@@ -76,10 +80,10 @@ import Testing
         let states = counts.keys
         #expect(states.contains(.complete) && states.contains(.inFlight), "\(counts)")
         #expect(states.contains { $0.isStranded }, "\(counts)")
-        // The plans of a protocol file cannot be seen, a mesh may change before a heartbeat, and
-        // push-sum may run out of weight.
+        // The plans of a protocol file cannot be seen, a mesh may change before a heartbeat,
+        // push-sum may run out of weight, and a hub without anti-entropy may be out of reach.
         #expect(
-            options[0] == "--protocol" || ["gossipsub", "push-sum"].contains(options[1])
+            options[0] == "--protocol" || ["gossipsub", "push-sum", "hub"].contains(options[1])
                 || !states.contains(.unknown),
             "\(counts)")
     }
