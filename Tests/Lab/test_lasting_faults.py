@@ -37,6 +37,10 @@ def test_values_that_are_merely_in_flight_at_the_end_get_no_caution():
     assert "caution" not in output("run", "hub", *QUIET, "--do", "cut n2|n3@1 broadcast n1@299.9")
 
 
+def test_the_passing_faults_of_the_nemesis_get_no_caution():
+    assert "caution" not in output("run", "blog-fault-tolerant", "--runs", "100")
+
+
 def test_a_series_has_the_same_caution():
     text = " ".join(output("run", "hub", *QUIET, "--do", CUT, "--runs", "3").split())
     assert "in 3 of 3 runs, values reached all nodes only after" in text

@@ -48,7 +48,8 @@ extension Simulation {
             convergence.lateRestarts = union(of: faults.compactMap(\.killed))
         }
         if !keepsFaults {
-            if !faults.isEmpty { convergence.forcedHealing = now }
+            // The nemesis would have ended its faults anyway.
+            if !faults.allSatisfy(\.isFromNemesis) { convergence.forcedHealing = now }
             endFaults(&nodes) { _ in true }
         }
         enter(.recovering)
