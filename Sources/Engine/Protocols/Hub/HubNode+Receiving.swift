@@ -72,8 +72,12 @@ extension HubNode {
         followingSince = host.now
         // It is unknown which nodes received the previous hub's batches.
         gaps = BatchGaps(isUncertain: true)
-        (roundTrip, lastHeartbeat) = (Self.initialRoundTrip, nil)
-        (batchCount, latestBatch, reports, isQuiet) = (0, nil, [], false)
+        roundTrip = Self.initialRoundTrip
+        lastHeartbeat = nil
+        batchCount = 0
+        latestBatch = nil
+        reports = []
+        isQuiet = false
         pending = unacknowledged + pending
         unacknowledged = []
         sendingTime = nil
@@ -128,12 +132,14 @@ extension HubNode {
         if entries.isEmpty {
             // A heartbeat means that the hub has relayed every report that it received.
             if batch.fingerprint == log.vector.fingerprint {
-                (unacknowledged, gaps.isUncertain) = ([], false)
+                unacknowledged = []
+                gaps.isUncertain = false
             } else {
                 gaps.isUncertain = true
             }
         }
-        (lastHeartbeat, isQuiet) = (host.now, entries.isEmpty)
+        lastHeartbeat = host.now
+        isQuiet = entries.isEmpty
         isSuccessor = false
         if unacknowledged.isEmpty && !isComparing {
             stopWaiting(on: &host)
@@ -150,7 +156,8 @@ extension HubNode {
         // Ignore replies to reports from before a change of hub or a restart: they are stale.
         guard answer.number >= Self.number(ofReportAt: followingSince) else { return }
 
-        (unacknowledged, isComparing) = ([], false)
+        unacknowledged = []
+        isComparing = false
         // After a detour, anti-entropy brings the values that only the hub has.
         if source == leadership.hub || exchangesVectors { gaps.close() }
         if source == leadership.hub { stopWaiting(on: &host) }
