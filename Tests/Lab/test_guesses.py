@@ -144,3 +144,22 @@ def test_a_report_keeps_two_versions_of_a_file_apart(folder):
         (folder / "p.py").write_text(FANOUT.read_text() + comment)
         lines += run("run", "p.py", *SHORT, "--format", "ndjson").stdout
     assert "2 versions of p.py" in output("report", "-", input=lines)
+
+
+@pytest.mark.parametrize("program, line, words", [
+    (DASHBOARD, "lesson --list", "The courses are basics, article"),
+    (LABORATORY, "lesson --list", "The courses are basics, article"),
+    (LABORATORY, "list courses", "The courses are basics, article"),
+    (LABORATORY, "help plumtree", "plumtree: a protocol"),
+    (LABORATORY, "show heap", "Try: gossip-tui heap"),
+    (DASHBOARD, "--paused", "Space pauses"),
+    (DASHBOARD, "--no-color", "--theme monochrome"),
+    (LABORATORY, "run --node-count 10,100", "gossip-lab sweep --node-count 10,100"),
+    (LABORATORY, "run --batch-interval=5ms,9ms", "gossip-lab sweep --batch-interval 5ms,9ms"),
+    (LABORATORY, "run --node-count 1,000", "whole number"),
+    (LABORATORY, "test --challenge 3b --protocol flood --loss 0.1", "--fault 'loss 0.1 *|* at 0s'"),
+])
+def test_a_guess_is_answered_on_its_own_subject(program, line, words):
+    ended = subprocess.run(
+        [program, *line.split()], capture_output=True, text=True, timeout=PATIENCE, check=False)
+    assert words in ended.stdout + ended.stderr

@@ -28,6 +28,7 @@ enum CommandHints {
         "--d-lazy": "D_lazy", "--d-out": "D_out", "--heartbeat-interval": "heartbeat",
         "--mcache-len": "history-length", "--mcache-gossip": "history-gossip",
         "--prune-backoff": "backoff",
+        "--theme monochrome": "no-color no-colour no-colors nocolor monochrome",
     ]
 
     /// Commands, each with the words that people try in its place.
@@ -108,7 +109,14 @@ enum CommandHints {
         if word == "trace", names.contains("do") {
             return "To record the events, use 'gossip-lab trace --output FILE'."
         }
-        if word.hasPrefix("list") { return list(String(word.dropFirst(5))) }
+        if word.hasPrefix("list") {
+            let isLesson = names.contains("solution") || names.contains("grade")
+            return BuiltInNames.list(isLesson ? "courses" : String(word.dropFirst(5)))
+        }
+        if ["paused", "start-paused"].contains(word), names.contains("speed") {
+            return
+                "Space pauses the dashboard, and '--speed 0.01' starts it in extreme slow motion."
+        }
         if let owner = others().first(where: { $0.entries.contains { $0.names.contains(option) } })
         {
             return "It is an option of '\(owner.name)'."
@@ -119,8 +127,7 @@ enum CommandHints {
         }
     }
 
-    /// Returns the advice for a name after the wrong option, or for a list of names; nil if there
-    /// is neither.
+    /// Returns the advice for a name after the wrong option; nil if there is none.
     static func misplacedName(in arguments: [String]) -> String? {
         for (option, value) in zip(arguments, arguments.dropFirst())
         where ["--topology", "--protocol", "--preset"].contains(option) {
@@ -135,44 +142,43 @@ enum CommandHints {
                 return
                     "'\(value)' is not a \(option.dropFirst(2)). Did you mean '\(right) \(value)'?"
             }
-            if names.count > 1, !["sweep", "advise"].contains(arguments[0]) {
-                return "only a sweep takes a list. Try: gossip-lab sweep \(option) \(value)"
-            }
         }
         return nil
     }
 
-    /// Returns the list that `words` ask for, as `presets` and `list presets` do; nil if they ask
-    /// for none.
-    static func list(requestedBy words: [String]) -> String? {
-        let requests = ["list", "ls", "presets", "protocols", "topologies"]
-        guard let first = words.first, requests.contains(first), BareWord.option(for: first) == nil
-        else { return nil }
-        return list(words.last ?? first).helpLines().joined(separator: "\n")
+    /// Returns the advice for a list of values after an option that takes one; nil if there is
+    /// none.
+    static func misplacedList(in arguments: [String]) -> String? {
+        guard !["sweep", "advise"].contains(arguments.first) else { return nil }
+        let words = arguments.flatMap { $0.split(separator: "=", maxSplits: 1).map(String.init) }
+        for (option, value) in zip(words, words.dropFirst()) {
+            let items = value.split(separator: ",").map(String.init)
+            // In '1,000', the comma groups digits.
+            guard let setting = Setting(option: option), !setting.hasCommas, items.count > 1,
+                !value.contains(/,0\d/), items.allSatisfy({ (try? setting.read($0)) != nil }),
+                items.allSatisfy(BareWord.names.contains) || (try? setting.read(value)) == nil
+            else { continue }
+
+            let advice = "only a sweep takes a list. Try: gossip-lab sweep \(option) \(value)"
+            let decimal = items.joined(separator: ".")
+            let mayBeDecimal = value.contains(/^0,\d+$/) && (try? setting.read(decimal)) != nil
+            return mayBeDecimal ? "\(advice)\n  For one number, write \(decimal)." : advice
+        }
+        return nil
     }
 
-    /// Returns the names of all `presets`, `protocols` or `topologies`; for any other word, all
-    /// three.
-    static func list(_ subject: String = "") -> String {
-        let lists = [
-            ("topologies", Overlay.choices), ("protocols", Setting.protocols.map(\.name)),
-            ("presets", NamedScenario.all.map(\.name)),
-        ]
-        let chosen = lists.filter { $0.0 == subject }
-        return (chosen.isEmpty ? lists : chosen).map {
-            "The \($0) are \($1.joined(separator: ", "))."
-        }.joined(separator: "\n")
-    }
-
-    /// Returns the advice for a first word of `program` that is not among its `names`; nil if there
-    /// is none.
-    static func advice(forCommand word: String, of program: String, names: [String]) -> String? {
+    /// Returns the advice if the first of `words` is not among the `names` of the commands of
+    /// `program`; nil if there is none.
+    static func advice(forCommand words: [String], of program: String, names: [String]) -> String? {
+        guard let word = words.first else { return nil }
         if MemberlistNames.isProgram(word) { return BareWord.advice(for: word) }
         if ["new", "init", "template"].contains(word) {
             return ". To write a protocol, copy docs/examples/protocols/flood.py from the manual."
         }
         if let command = meanings(of: word, in: commands).first {
-            return ". Try: \(command.replacing("PROGRAM", with: program))"
+            let takesScenario = ["gossip-tui", "gossip-lab run"].contains(command)
+            let rest = takesScenario ? words.dropFirst().map { " " + $0.shellWord }.joined() : ""
+            return ". Try: \(command.replacing("PROGRAM", with: program))\(rest)"
         }
         return word.nearest(among: names).map { "; did you mean '\($0)'?" }
     }

@@ -42,6 +42,9 @@ struct MistakenOption {
             // Opposite several nodes, '*' would also separate them from each other.
             if !links.contains(/[|>]/) { links += links.contains(/[-,%]/) ? "|OTHERS" : "|*" }
             fault = "cut \(links) at 5s for 3s"
+        case "loss":
+            let rule = "loss \(value ?? "0.1") *|* at 0s"
+            return "Write it as a fault: --fault \(rule.shellWord), or use '--nemesis loss'."
         default: return nil
         }
         return "Write it as a fault: --fault \(fault.shellWord)"

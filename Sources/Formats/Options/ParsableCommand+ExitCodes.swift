@@ -17,7 +17,7 @@ extension ParsableCommand {
                 if let text = help(requestedBy: arguments) {
                     return try StandardOutput.writeLine(text)
                 }
-                if !commandNames.isEmpty, let text = CommandHints.list(requestedBy: arguments) {
+                if !commandNames.isEmpty, let text = BuiltInNames.list(requestedBy: arguments) {
                     return try StandardOutput.writeLine(text)
                 }
                 try checkCommand(arguments)
@@ -57,7 +57,9 @@ extension ParsableCommand {
             isFull || isCommand || words.contains("--help") || words.contains("-h")
                 || arguments.isEmpty && needsCommand
         else { return nil }
-        let page = page(of: words.dropFirst(isCommand ? 1 : 0).first { !$0.hasPrefix("-") })
+        let subject = words.dropFirst(isCommand ? 1 : 0).first { !$0.hasPrefix("-") }
+        if isCommand, !isFull, let text = subject.flatMap(BuiltInNames.description) { return text }
+        let page = page(of: subject)
         return isFull ? page.fullText : page.shortText
     }
 
@@ -71,7 +73,7 @@ extension ParsableCommand {
             throw InputFailure(
                 "the subcommand is missing. Try: \(([program, "run"] + arguments).shellCommand)")
         }
-        let advice = CommandHints.advice(forCommand: word, of: program, names: commandNames)
+        let advice = CommandHints.advice(forCommand: arguments, of: program, names: commandNames)
         guard !word.hasPrefix("-"), advice != nil || needsCommand else { return }
         throw InputFailure(
             "there is no command '\(word)'" + (advice ?? ": '\(program) --help' lists them."))
@@ -99,7 +101,10 @@ extension ParsableCommand {
                     CommandHints.unknownOption(in: arguments, among: $0.entries) == nil
                 }
             }
-        let misplaced = own.takesScenario ? CommandHints.misplacedName(in: arguments) : nil
+        let misplaced =
+            own.takesScenario
+            ? CommandHints.misplacedName(in: arguments) ?? CommandHints.misplacedList(in: arguments)
+            : nil
         // '--format csv' means the same as the unknown '--csv'.
         let csv = arguments.firstRange(of: ["--format", "csv"]).flatMap { range in
             let words = arguments.replacing(arguments[range], with: ["--csv"])

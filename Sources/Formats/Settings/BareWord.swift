@@ -47,7 +47,7 @@ package enum BareWord {
         }
         return word.suggestion(
             among: names,
-            or: ".\n" + CommandHints.list() + "\nAny other protocol can be a Python file.")
+            or: ".\n" + BuiltInNames.list() + "\nAny other protocol can be a Python file.")
     }
 
     /// Returns `arguments` with its option before each bare word that names a topology, a protocol

@@ -10,8 +10,8 @@ package struct Course: Sendable {
     package let name: String
     private let index: Int32
 
-    package static let all = (0..<course_count()).map { index in
-        Course(name: unsafe String(cString: course_name(index)), index: index)
+    package static let all = BuiltInNames.courses.enumerated().map { index, name in
+        Course(name: name, index: Int32(index))
     }
 
     private static let parsed = Mutex<[String: Lesson]>([:])
