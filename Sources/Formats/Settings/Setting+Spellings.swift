@@ -44,6 +44,25 @@ extension Setting {
     /// Returns the name under which the help and the reports show the setting called `name`.
     package static func usualName(of name: String) -> String { usualNames[name] ?? name }
 
+    /// The settings for which `--fanout` can stand, in the order in which they are tried.
+    fileprivate static let fanouts = ["dissemination-fanout", "d", "gossip-fanout"].map(declared)
+
+    /// Returns the names in the table for which `word` can stand, whichever spelling it is; empty
+    /// if there are none. `protocol` means a built-in protocol. Given a `scenario` that has a
+    /// fan-out, `fanout` means only that.
+    package static func names(for word: String, in scenario: Scenario? = nil) -> [String] {
+        guard let name = Setting(word: word)?.name else { return [] }
+        if name == fanout.name {
+            let active = scenario.flatMap { scenario in
+                fanouts.first { $0.inactivity(scenario) == nil }
+            }
+            return active.map { [$0.name] } ?? fanouts.map(\.name)
+        }
+        if name == protocolFile.name { return ["dissemination"] }
+        let spellings = [name, usualName(of: name), MemberlistNames.setting(of: name) ?? name]
+        return Array(spellings.filter { named($0) != nil }.prefix(1))
+    }
+
     // MARK: Protocols
 
     /// The names of all built-in protocols, each with its description.
@@ -106,8 +125,7 @@ extension Scenario {
         }) {
             return try Setting.assignments.read("\(own.name)=\(text)")
         }
-        let settings = ["dissemination-fanout", "d", "gossip-fanout"].map(Setting.declared)
-        var given = try settings.first { $0.inactivity(self) == nil }?.read(text)
+        var given = try Setting.fanouts.first { $0.inactivity(self) == nil }?.read(text)
         given?.spelling = Setting.fanout.name
         return given
     }

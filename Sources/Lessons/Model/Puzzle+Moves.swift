@@ -100,19 +100,30 @@ extension Puzzle {
 
     private func scenario(with arguments: [String]) throws -> Scenario {
         guard !arguments.isEmpty else { return start.scenario }
-        for setting in Setting.all
-        where !changes.contains(.setting(setting.name))
-            && arguments.contains(where: { Setting(option: $0)?.name == setting.name })
-        {
-            throw ValidationError("\(restriction), not \(setting.name)")
-        }
+        try checkAllows(arguments, in: nil)
         let given = try GivenSettings(arguments: arguments)
+        guard !given.contains(Setting.protocolFile.name) else {
+            throw ValidationError("a protocol must be built in here, such as flood or hub")
+        }
         let scenario = try given.scenario(base: start.scenario)
+        // Only the chosen protocol says which setting 'fanout' is.
+        try checkAllows(arguments, in: scenario)
+
         let overlay = scenario.overlay
         guard
             overlay == start.scenario.overlay || overlay.edits.isEmpty && overlay.givenGraph == nil
         else { throw ValidationError("a topology must be a plain name here, such as heap") }
         return scenario
+    }
+
+    /// Throws a `ValidationError` if an option stands for no setting that the puzzle allows.
+    private func checkAllows(_ arguments: [String], in scenario: Scenario?) throws {
+        for option in arguments.compactMap(Setting.init(option:)) {
+            let names = Setting.names(for: option.name, in: scenario)
+            guard !names.contains(where: { changes.contains(.setting($0)) }) else { continue }
+            let name = names.count == 1 ? names[0] : option.name
+            throw ValidationError("\(restriction), not \(Setting.usualName(of: name))")
+        }
     }
 
     /// Parses a move. Throws a `ValidationError` unless it changes settings, or the puzzle allows
@@ -234,14 +245,29 @@ extension Puzzle {
         var plain = scenario
         let isSameBase = scenario.overlay.base == start.scenario.overlay.base
         plain.overlay = isSameBase ? start.scenario.overlay : scenario.overlay.base
-        var (moves, reached) = ([[String]](), start.scenario)
-        for setting in Setting.all where changes.contains(.setting(setting.name)) {
-            let value = setting.value(plain)
-            guard value != setting.value(reached), value != .absent else { continue }
-            moves.append(value.arguments(of: setting.name))
-            reached = (try? self.scenario(with: Array(moves.joined()))) ?? reached
+
+        var moves = settingMoves(to: plain, after: [])
+        // 'protocol push' stands for settings that the puzzle may not allow one by one.
+        if let name = plain.textbookGossipName, changes.contains(.setting("dissemination")),
+            (try? self.scenario(with: Array(moves.joined())))?.broadcastProtocol
+                != plain.broadcastProtocol
+        {
+            moves = settingMoves(to: plain, after: [["--protocol", name]])
         }
         return moves.map { $0.map { $0.trimmingPrefix("--") }.joined(separator: " ") }
+    }
+
+    /// Returns `first`, and the options under their usual names that lead on to `scenario`.
+    private func settingMoves(to scenario: Scenario, after first: [[String]]) -> [[String]] {
+        var moves = first
+        var reached = (try? self.scenario(with: Array(first.joined()))) ?? start.scenario
+        for setting in Setting.all where changes.contains(.setting(setting.name)) {
+            let value = setting.value(scenario)
+            guard value != setting.value(reached), value != .absent else { continue }
+            moves.append(value.arguments(of: Setting.usualName(of: setting.name)))
+            reached = (try? self.scenario(with: Array(moves.joined()))) ?? reached
+        }
+        return moves
     }
 
     /// Returns the ends of the links that were added and removed: `n0 n4`, or `n0>n4`.

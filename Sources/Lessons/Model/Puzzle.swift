@@ -1,4 +1,5 @@
 package import Engine
+import Formats
 import Text
 
 /// The rules of a chapter in which the learner changes the cluster until it meets a goal.
@@ -70,7 +71,8 @@ package struct Puzzle: Hashable, Sendable {
 
     /// The reason for refusing a move that the puzzle does not allow.
     package var restriction: String {
-        "this puzzle lets you change only \(changes.map(\.name).joined(separator: ", "))"
+        let names = changes.map { Setting.usualName(of: $0.name) }
+        return "this puzzle lets you change only \(names.joined(separator: ", "))"
     }
 }
 

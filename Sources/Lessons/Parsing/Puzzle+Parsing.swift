@@ -30,11 +30,10 @@ extension Puzzle {
         guard try fields.hidesAnswer() || fields["solution"] != nil else {
             throw first.error("a puzzle needs a sample solution, such as 'solution: link n0 n24'")
         }
-        var changes: [Change] = []
-        for field in fields.all("change") {
-            for change in try field.parse(Self.changes) where !changes.contains(change) {
-                changes.append(change)
-            }
+        var changes = try Self.changes(in: fields, over: scenes[0].scenario)
+        // With a choice of protocols, 'fanout' means that of each.
+        if changes.contains(.setting("dissemination")) {
+            changes = try Self.changes(in: fields, over: nil)
         }
         self.init(
             start: scenes[0], hasAnyOrigin: try Self.hasAnyOrigin(fields), changes: changes,
@@ -82,18 +81,33 @@ extension Puzzle {
         }
     }
 
-    private static func changes(in text: String) throws -> [Change] {
-        let settings = Setting.all.map(\.name).filter { !fixedSettings.contains($0) }
-        let all: [Change] = [.links, .drops, .crashes] + settings.map(Change.setting)
-        return try text.split { " ,".contains($0) }.map { word in
-            let name = String(word.trimmingPrefix("--"))
-            if let change = all.first(where: { $0.name == name }) { return change }
-            throw ValidationError(
-                "'\(name.shortened(to: 30))' cannot be changed in a puzzle"
-                    + name.suggestion(
-                        among: all.map(\.name),
-                        or: ": use links, drops, crashes, or a setting such as batch-interval"))
+    private static func changes(in fields: ChapterFields, over scenario: Scenario?)
+        throws(LessonError) -> [Change]
+    {
+        var all: [Change] = []
+        for field in fields.all("change") {
+            let named = try field.parse { text in
+                try text.split { " ,".contains($0) }.flatMap {
+                    try changes(called: String($0.trimmingPrefix("--")), over: scenario)
+                }
+            }
+            for change in named where !all.contains(change) { all.append(change) }
         }
+        return all
+    }
+
+    private static func changes(called name: String, over scenario: Scenario?) throws -> [Change] {
+        let kinds: [Change] = [.links, .drops, .crashes]
+        if let kind = kinds.first(where: { $0.name == name }) { return [kind] }
+        let settings = Setting.names(for: name, in: scenario).filter { !fixedSettings.contains($0) }
+        guard settings.isEmpty else { return settings.map(Change.setting) }
+
+        let known = Setting.all.map(\.name).filter { !fixedSettings.contains($0) }
+        throw ValidationError(
+            "'\(name.shortened(to: 30))' cannot be changed in a puzzle"
+                + name.suggestion(
+                    among: kinds.map(\.name) + known.map(Setting.usualName),
+                    or: ": use links, drops, crashes, or a setting such as batch-interval"))
     }
 
     private func adversity(_ field: ChapterFields.Field, in fields: ChapterFields)
