@@ -110,7 +110,7 @@ def test_a_command_opens_the_dashboard(copy, start_in_terminal, command):
     session = start_in_terminal(*shlex.split(seeded(command)))
     session.wait_until(
         lambda: session.emulator.shows_alternate_screen
-        and re.search("[0-9] nodes|of 25|wins so far", session.text),
+        and re.search("[0-9] nodes|of 25|All values:", session.text),
         "the cluster on the screen")
     session.assert_quits()
 

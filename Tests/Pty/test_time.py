@@ -54,12 +54,12 @@ def test_keys_do_not_wait_for_a_large_cluster(dashboard):
 
 def test_two_clusters_race(dashboard):
     session = dashboard("race", "grid", "heap", "--speed", "1")
-    session.wait_for("Which cluster will finish first?")
-    session.wait_for("The path to the farthest node is shorter: 5 hops instead of")
+    session.wait_for("This value:")
+    session.wait_for("The slowest took 500 ms in heap, 800 ms in grid.")
     session.press("P")
     session.wait_for("heap wins: it needs fewer messages and is faster")
     session.press("P")
-    session.wait_for("wins so far")
+    session.wait_for("All values:")
     session.press("r")
     session.wait_for("the race is over; grid continues")
     session.press("rhe\t" + ENTER)

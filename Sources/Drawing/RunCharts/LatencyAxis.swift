@@ -50,13 +50,13 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
 
     /// Creates an axis for latencies up to `maximum` in `columns` cells, 1 or more. If all
     /// latencies are multiples of a `hop`, the bars are as wide as that allows.
-    init(upTo maximum: TimeSpan, columns: Int, hop: TimeSpan = .zero) {
+    init(upTo maximum: TimeSpan, columns: Int, hop: TimeSpan = .zero, narrowestBar: Int = 2) {
         let widestBar = 6
         var bar = 1
         while Double(Self.nextRoundNumber(than: bar)) <= hop.inMilliseconds {
             bar = Self.nextRoundNumber(than: bar)
         }
-        while Self.bars(upTo: maximum, each: bar) > max(1, columns / 2) {
+        while Self.bars(upTo: maximum, each: bar) > max(1, columns / narrowestBar) {
             bar = Self.nextRoundNumber(than: bar)
         }
         barMilliseconds = bar

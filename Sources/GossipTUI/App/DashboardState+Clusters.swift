@@ -67,8 +67,8 @@ extension DashboardState {
             guard !rivals.isEmpty else { break }
             let runs = clusters.all
             racing.race.rivals = rivals
-            let cutTimes = clusters.first.history.run.faultLog.cuts.map(\.period.start)
-            racing.race.course.follow([snapshot] + rivals, cutTimes: cutTimes) { side, value in
+            let faults = runs.flatMap(\.faultPeriods)
+            racing.race.course.follow([snapshot] + rivals, faults: faults) { side, value in
                 runs[side].arrivals(of: value)
             }
             mode = .race(racing)
@@ -79,21 +79,11 @@ extension DashboardState {
         }
     }
 
-    /// Returns the node at which the next value of a race must start now; nil if it is not time.
-    mutating func beginHeat(in clusters: Clusters) -> NodeID? {
-        guard case .race(var racing) = mode, let next = racing.nextStart(in: self),
-            clusters.failure == nil, clusters.now >= next
-        else { return nil }
-        racing.race.latestStart = clusters.now
-        mode = .race(racing)
-        return racing.race.course.nextOrigin(in: snapshot)
-    }
-
     /// Moves the focus to the value of a new demonstration, and then from value to value.
     private mutating func moveFocus(after previous: LatestChange.Demonstration?) {
-        // The final picture of a run always has a value in focus, as has a lesson's only value.
-        let isTaught = mode.traits.isNarrated && snapshot.valueCount == 1
-        guard speed.isWatchable || isTaught || snapshot.phase == .finished, awaitedValue == nil
+        // The final picture of a run always has a value in focus, as has a lesson.
+        guard speed.isWatchable || mode.traits.isNarrated || snapshot.phase == .finished,
+            awaitedValue == nil
         else {
             focus = nil
             return
@@ -115,5 +105,14 @@ extension DashboardState {
             snapshot: snapshot, lastArrival: path?.arrivals.last?.at,
             rest: speed.clusterTime(of: rest), asked: shown?.start)
         focus = rule.following(focus)
+    }
+}
+
+extension ClusterRun {
+    /// The cuts, crashes and pauses up to the moment shown.
+    fileprivate var faultPeriods: [FaultLog.Period] {
+        let log = history.run.faultLog
+        return log.cuts.map(\.period)
+            + (0..<scenario.nodeCount).flatMap { log.outages(of: NodeID($0)) }
     }
 }

@@ -189,22 +189,32 @@ extension DashboardState {
         } while now < end
     }
 
-    /// Plays a race up to `end`, at `rate` frames a second, and calls `body` with each state and
-    /// its time in seconds. Returns the last state.
+    /// Plays a race up to `end` or the end of its first lap, at `rate` frames a second, and calls
+    /// `body` with each state and its time in seconds. Returns the last state.
     fileprivate func race(
         _ clusters: Clusters, until end: Instant, rate: Int64,
         _ body: (_ state: DashboardState, _ time: Double) -> Void
     ) -> DashboardState {
         var (state, clusters) = (self, clusters)
         state.updateState(from: clusters)
-        for frame in Int64(0)... {
-            let elapsed = frame * 1_000_000 / rate
-            let now = min(end, .zero + speed.clusterTime(of: .microseconds(elapsed)))
+        // The steps are those of the first speed, so a quicker playback skips some of the same run.
+        var frame = 0.0
+        var nextFrame = 0.0
+        for step in Int64(0)... {
+            let now = min(
+                end, .zero + speed.clusterTime(of: .microseconds(step * 1_000_000 / rate)))
             clusters.advance(to: now)
             if let origin = state.beginHeat(in: clusters) { clusters.startValue(at: origin) }
             state.updateState(from: clusters)
-            body(state, Double(elapsed) / 1e6)
-            if now == end || state.fileStatus.failure != nil { break }
+            state.speed = state.mode.behavior.speed(in: state) ?? state.speed
+
+            let isLast = now == end || !state.isMoving
+            if frame >= nextFrame || isLast {
+                body(state, frame / Double(rate))
+                nextFrame += 1
+            }
+            if isLast { break }
+            frame += Double(speed.thousandths) / Double(state.speed.thousandths)
         }
         return state
     }

@@ -17,6 +17,12 @@ struct Race: Hashable {
     var trials: [ClusterSnapshot] = []
     /// The time at which the latest value was given to a client.
     var latestStart: Instant?
+    /// The time that the slowest cluster is expected to need for a value.
+    var expectedTime = TimeSpan.zero
+    /// The number of laps when a value was last due.
+    var lapCount = 0
+    /// The time at which the race has paused on the result of a lap; nil if it has not.
+    var restTime: Instant?
     /// The measure of the chart.
     var measure = CurveChart.Measure.reached
 

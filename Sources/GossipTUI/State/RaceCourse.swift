@@ -14,8 +14,8 @@ struct RaceCourse: Hashable {
         let origin: NodeID
         let start: Instant
         fileprivate(set) var runs: [Run]
-        /// True if links were cut while the value spread. Luck then decides, so it is not scored.
-        fileprivate(set) var isInterrupted = false
+        /// The time at which a fault began or ended while the value spread; nil if none did.
+        fileprivate var interruption: Instant?
     }
 
     /// The spread of a value through one cluster.
@@ -33,6 +33,8 @@ struct RaceCourse: Hashable {
         var messageCount: Int?
         /// The time from the start to the latest arrival.
         var latest = TimeSpan.zero
+        /// True if some nodes lack the value, and it is not on its way to them.
+        var hasStopped = false
 
         /// The time to the last node or, until then, to the latest arrival.
         var elapsed: TimeSpan { time ?? latest }
@@ -53,6 +55,9 @@ struct RaceCourse: Hashable {
         let side: Int
         let origin: NodeID
     }
+
+    /// The time without an arrival after which a value of unknown fate counts as stopped.
+    static let patience = TimeSpan.seconds(2)
 
     /// The heats so far, in order.
     private(set) var heats: [Heat] = []
@@ -78,7 +83,7 @@ struct RaceCourse: Hashable {
 
     /// Updates the heats from all clusters. `arrivals` returns the path of a value on one side.
     mutating func follow(
-        _ clusters: [ClusterSnapshot], cutTimes: [Instant] = [],
+        _ clusters: [ClusterSnapshot], faults: [FaultLog.Period],
         _ arrivals: (Int, ValueID) -> ValueArrivals?
     ) {
         let count = clusters[0].valueCount
@@ -100,12 +105,24 @@ struct RaceCourse: Hashable {
                 }
                 heats[index].runs[side] = run
             }
-            let heat = heats[index]
-            let firstFinish = heat.runs.compactMap(\.time).min().map { heat.start + $0 }
-            heats[index].isInterrupted = cutTimes.contains {
-                heat.start < $0 && $0 < firstFinish ?? .distantFuture
-            }
+            // The log forgets old faults.
+            let known = heats[index].interruption.flatMap { $0 <= clusters[0].now ? $0 : nil }
+            heats[index].interruption = known ?? interruption(ofHeat: index, by: faults)
         }
+    }
+
+    /// Returns the time at which a fault began during a heat, or at which a fault ended that the
+    /// heat had started under; nil if neither happened before all nodes had its value.
+    private func interruption(ofHeat index: Int, by faults: [FaultLog.Period]) -> Instant? {
+        let heat = heats[index]
+        let finish = heat.isOver ? heat.latest : .distantFuture
+        // A value that was lost long ago is not affected by later faults.
+        let nextStart = heats.dropFirst(index + 1).first?.start ?? .distantFuture
+        let starts = faults.map(\.start).filter { $0 < max(heat.latest, nextStart) }
+        let ends = faults.filter { $0.start <= heat.start }.map(\.end).filter {
+            $0 < .distantFuture
+        }
+        return (starts + ends).filter { heat.start < $0 && $0 <= finish }.min()
     }
 
     private func run(
@@ -126,6 +143,10 @@ struct RaceCourse: Hashable {
         run.latest = last.at - path.acceptedAt
         if run.holderCount == run.nodeCount {
             run.time = cluster.scenario.nominalTime(run.latest, hops: last.hop)
+        } else {
+            let state = cluster.valueStates.state(of: heat.value)
+            run.hasStopped =
+                state == .unknown ? cluster.now >= last.at + Self.patience : !state.isUnderWay
         }
         let wasOver = previous.time != nil && run.time != nil
         run.messageCount = wasOver ? previous.messageCount : path.messageCount
@@ -139,29 +160,53 @@ struct RaceCourse: Hashable {
         (one < other ? other - one : one - other) * 20 <= max(one, other)
     }
 
-    /// Returns the results of all heats so far.
-    func outcomes(at now: Instant) -> [Outcome] { heats.compactMap { $0.outcome(at: now) } }
+    /// The heats that count in the results.
+    var scoredHeats: [Heat] { heats.filter(\.isScored) }
 
-    /// Returns the number of values before the newest that some node of a cluster lacks.
-    func incompleteCount(of side: Int) -> Int {
-        heats.dropLast().count { $0.runs[side].time == nil }
-    }
+    /// Returns the results of those heats, except for values that no cluster has delivered.
+    func outcomes(at now: Instant) -> [Outcome] { scoredHeats.compactMap { $0.outcome(at: now) } }
 
-    /// Returns a cluster's slowest finished run; nil if no value has reached all its nodes.
+    /// Returns a cluster's slowest run; nil if it has none, or if a value has missed some node.
     func slowestRun(of side: Int) -> Run? {
-        heats.lazy.filter { !$0.isInterrupted }.map { $0.runs[side] }.filter { $0.time != nil }
-            .max { ($0.elapsed, $0.hopCount) < ($1.elapsed, $1.hopCount) }
+        let runs = scoredHeats.map { $0.runs[side] }
+        guard runs.allSatisfy({ $0.time != nil }) else { return nil }
+        return runs.max { ($0.roundCount ?? 0, $0.elapsed) < ($1.roundCount ?? 0, $1.elapsed) }
     }
 
-    /// Returns the origin of the next value, beginning with the worst case. A stride coprime to the
-    /// node count gives every node a turn, and jumps back and forth across the cluster.
+    // MARK: Origins
+
+    /// The number of heats that each origin has had, without the interrupted ones.
+    private var turnCounts: [NodeID: Int] {
+        Dictionary(heats.filter { !$0.isInterrupted }.map { ($0.origin, 1) }, uniquingKeysWith: +)
+    }
+
+    /// Returns the number of laps: the turns that every running node has had as the origin.
+    func lapCount(in cluster: ClusterSnapshot) -> Int {
+        guard cluster.nodeStates.contains(.running) else { return 0 }
+        return turnCounts[nextOrigin(in: cluster)] ?? 0
+    }
+
+    /// The number of origins before the latest that have had their turn in its lap.
+    var placeInLap: Int {
+        guard let heat = heats.last else { return 0 }
+        let counts = turnCounts
+        let lap = (counts[heat.origin] ?? 0) + (heat.isInterrupted ? 1 : 0)
+        return counts.count { $0.key != heat.origin && $0.value >= lap }
+    }
+
+    /// Returns the first running node with the fewest turns. The order begins with the worst case,
+    /// and jumps back and forth across the cluster by a stride coprime to the node count.
     func nextOrigin(in cluster: ClusterSnapshot) -> NodeID {
         let nodeCount = cluster.neighbors.count
         var step = nodeCount * 414 / 1_000 + 1
         while step > 1 && Self.gcd(of: step, nodeCount) > 1 { step += 1 }
         let first = worstCase?.origin.index ?? 1
-        let order = (0..<nodeCount).lazy.map { (first + (heats.count + $0) * step) % nodeCount }
-        return NodeID(order.first { cluster.nodeStates[$0] == .running } ?? 0)
+        let order = (0..<nodeCount).lazy.map { [step] in NodeID((first + $0 * step) % nodeCount) }
+            .filter { cluster.nodeStates[$0.index] == .running }
+
+        let counts = turnCounts
+        return order.first { counts[$0] == nil }
+            ?? order.min { counts[$0, default: 0] < counts[$1, default: 0] } ?? NodeID(0)
     }
 
     private static func gcd(of one: Int, _ other: Int) -> Int {
@@ -173,6 +218,12 @@ extension RaceCourse.Heat {
     /// True if all nodes of all clusters know the value.
     var isOver: Bool { runs.allSatisfy { $0.time != nil } }
 
+    /// True if a fault began or ended while the value spread. Its timing then decides the heat.
+    var isInterrupted: Bool { interruption != nil }
+
+    /// True if the value has finished or stopped in every cluster, without an interruption.
+    var isScored: Bool { !isInterrupted && runs.allSatisfy { $0.time != nil || $0.hasStopped } }
+
     /// The time of the latest arrival in any cluster.
     var latest: Instant { start + runs.map(\.latest).reduce(.zero, max) }
 
@@ -183,6 +234,7 @@ extension RaceCourse.Heat {
     func leaders(at now: Instant) -> [Int] {
         guard !isInterrupted, let best = runs.compactMap(\.time).min() else { return [] }
         let close = runs.indices.filter { side in
+            guard !runs[side].hasStopped else { return false }
             let time = runs[side].time ?? max(now - start, runs[side].latest)
             return time <= best || RaceCourse.areTied(time, best)
         }

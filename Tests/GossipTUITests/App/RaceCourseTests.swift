@@ -41,11 +41,34 @@ struct RaceCourseTests {
         var outcomes: [RaceCourse.Outcome] {
             state.race?.course.outcomes(at: state.now) ?? []
         }
-        /// The sentence below the score.
+        /// The longest commentary on the current value.
         var sentence: String {
-            guard let race = state.race else { return "" }
-            return RaceCommentary(race: race, own: state.snapshot)
-                .sentence(hasTimes: true, fitting: Rect(columns: 500, rows: 1))
+            state.race.flatMap { RaceCommentary(race: $0, own: state.snapshot).texts.first } ?? ""
+        }
+
+        var text: String { render(state).text }
+
+        /// Reads a cluster's histogram from the screen: the count above each label of its axis.
+        func histogram(_ side: Int) throws -> [Int: Int] {
+            let race = try #require(state.race)
+            let layout = try #require(RaceLayout(of: race, in: ScreenLayout(state).body))
+            let area = layout.lanes[side].histogram
+            let canvas = render(state)
+            func numbers(in row: Int) -> [(middle: Int, number: Int)] {
+                let line = (area.column..<area.endColumn).map { String(canvas[$0, row].glyph) }
+                    .joined()
+                return line.matches(of: /\d+/).map {
+                    (line[..<$0.range.lowerBound].count + $0.output.count / 2, Int($0.output) ?? 0)
+                }
+            }
+
+            let ticks = numbers(in: area.endRow - 1)
+            var bars: [Int: Int] = [:]
+            for count in (area.row..<area.endRow - 1).flatMap(numbers) {
+                let tick = try #require(ticks.first { abs($0.middle - count.middle) <= 1 })
+                bars[tick.number] = count.number
+            }
+            return bars
         }
     }
 
@@ -100,8 +123,6 @@ struct RaceCourseTests {
             return steps[0] == steps[1] ? .tie : .first(steps[0] < steps[1] ? 0 : 1)
         }
         #expect(Array(stage.outcomes.prefix(25)) == expected)
-        #expect(stage.sentence.hasPrefix("Worst so far: heap 500 ms, grid 800 ms. "))
-        #expect(stage.sentence.contains("farthest node is shorter: 5 hops instead of 8."))
     }
 
     @Test func `The first value starts at the worst origin, and the first cluster turns green`()
@@ -115,23 +136,115 @@ struct RaceCourseTests {
             let corners = picture.cells(styled: .informed).filter { $0.row == 1 }
             let gridEnd = try #require(picture.row(1).map(\.glyph).firstIndex(of: "╮"))
             #expect(!corners.isEmpty && corners.allSatisfy { $0.column > gridEnd })
-            for words in ["heap ── first!", "15 of 25", "400 ms  49 messages", "origin for grid"] {
+            for words in [
+                "heap ── first!", "15 of 25", "400 ms  4 hops  49 messages", "origin for grid",
+            ] {
                 #expect(picture.text.contains(words), "\(picture.text)")
             }
             try stage.play { $0.race?.course.heats.first?.isOver == true }
-            #expect(render(stage.state).text.contains("grid ── 400 ms later"))
+            #expect(
+                render(stage.state).text.contains(
+                    columns > 80 ? "grid ── 400 ms later" : "grid ── +400 ms"))
         }
     }
 
-    @Test func `The large result stays while the next value spreads`() throws {
+    @Test func `Both sentences and both histograms agree with the hops from each origin`() throws {
         var stage = gridAgainstHeap()
-        try stage.play { $0.race?.course.heats.count == 2 }
-        let text = render(stage.state).text
-        for number in ["800", "400"] {
-            let lines = LargeNumber(number: number, unit: "ms", glyphs: .braille).lines(
-                style: .metric)
-            #expect(lines.allSatisfy { text.contains(plain($0)) }, "\(text)")
+        var grid: [Int] = []
+        var heap: [Int] = []
+        for count in 1...25 {
+            try stage.play { $0.race?.course.scoredHeats.count == count }
+            let origin = try #require(stage.heats.last).origin
+            let hops = [Overlay.grid, .heap].map { distance(from: origin, in: $0) }
+            grid.append(hops[0] * 100)
+            heap.append(hops[1] * 100)
+
+            var expected = ["a tie", "\(hops[0]) hops in both"]
+            if hops[0] < hops[1] {
+                expected = ["grid is first", "\(hops[0]) hops in grid, \(hops[1]) hops in heap"]
+            } else if hops[0] > hops[1] {
+                expected = ["heap is first", "\(hops[1]) hops in heap, \(hops[0]) hops in grid"]
+            }
+            let text = stage.text
+            let said = try #require(
+                text.firstMatch(of: /This value: (.*)\. From (n\d+),.* it took (.*)\.\n/))
+            #expect([said.1, said.3].map(String.init) == expected && said.2 == "\(origin)")
+
+            let winCount = zip(heap, grid).count { $0 < $1 }
+            let tieCount = zip(heap, grid).count { $0 == $1 }
+            var all = "All values: heap was first " + (winCount == 1 ? "once" : "\(winCount) times")
+            if winCount + tieCount < count { all += ", grid once" }
+            if tieCount > 0 { all += tieCount == 1 ? ", with 1 tie" : ", with \(tieCount) ties" }
+            if count > 1 {
+                all +=
+                    ". The slowest took \(heap.max() ?? 0) ms in heap, \(grid.max() ?? 0) ms in grid"
+            }
+            #expect(text.contains(all + ".\n"), "\(text)")
+
+            for (side, times) in [grid, heap].enumerated() {
+                #expect(
+                    try stage.histogram(side)
+                        == Dictionary(grouping: times) { $0 }.mapValues(\.count))
+            }
         }
+        #expect(try stage.histogram(0) == [400: 1, 500: 4, 600: 8, 700: 8, 800: 4])
+        #expect(try stage.histogram(1) == [400: 4, 500: 21])
+    }
+
+    @Test func `The race quickens, and rests after about a minute until a key continues it`() throws
+    {
+        var stage = gridAgainstHeap(columns: 80, rows: 24)
+        stage.player.state.preferences.hasAutomaticSpeed = true
+        var turnCount = 0
+        while stage.state.isMoving, turnCount < 2_000 {
+            stage.player.takeTurn()
+            turnCount += 1
+            if stage.heats.count <= 2 { #expect(stage.state.speed.thousandths == 100) }
+        }
+        #expect((50...65).contains(turnCount / 20) && stage.heats.count == 25)
+        try Golden.expect(render(stage.state), matches: "race-80x24")
+
+        // At a fixed speed, the same values start at the same times.
+        var fixed = gridAgainstHeap()
+        try fixed.play { $0.playback == .paused }
+        #expect(fixed.heats.map(\.start) == stage.heats.map(\.start))
+
+        for key: Key in [" ", "b"] {
+            var next = stage
+            next.player.takeTurn(pressing: key)
+            for _ in 0..<10 { next.player.takeTurn() }
+            #expect(next.heats.count == 26 && next.state.speed.thousandths == 100)
+        }
+    }
+
+    @Test func `A speed that the user has set stays`() {
+        var stage = gridAgainstHeap()
+        stage.player.state.preferences.hasAutomaticSpeed = true
+        stage.player.type("speed 2")
+        for _ in 0..<100 { stage.player.takeTurn() }
+        #expect(stage.heats.count > 4 && stage.state.speed.thousandths == 2_000)
+    }
+
+    /// The fault begins before or after the heap has finished, and may outlast several values.
+    @Test(
+        arguments: [
+            ("cut n0-n9|n10-n24", "heal", 150, 100), ("cut n0-n9|n10-n24", "heal", 150, 3_000),
+            ("cut n24|*", "heal", 650, 600), ("pause n24", "resume n24", 150, 2_000),
+        ] as [(String, String, Int64, Int64)])
+    func `An origin that a fault has interrupted runs again`(
+        fault: String, end: String, start: Int64, length: Int64
+    ) throws {
+        var stage = gridAgainstHeap()
+        try stage.play { $0.now >= .zero + .milliseconds(start) }
+        stage.player.type(fault)
+        try stage.play { $0.now >= .zero + .milliseconds(start + 50) }
+        #expect(stage.sentence.hasSuffix("n0 will run again.") && !stage.text.contains("max"))
+
+        try stage.play { $0.now >= .zero + .milliseconds(start + length) }
+        stage.player.type(end)
+        try stage.play { $0.playback == .paused }
+        #expect(try stage.histogram(0) == [400: 1, 500: 4, 600: 8, 700: 8, 800: 4])
+        #expect(stage.text.contains("heap was first 20 times, grid once, with 4 ties."))
     }
 
     @Test func `If the middle of the grid wins, the sentence says so`() throws {
@@ -140,9 +253,8 @@ struct RaceCourseTests {
         try stage.play { $0.race?.course.heats.last?.isOver == true }
         #expect(
             stage.sentence
-                == "From n12, in the middle of the grid, grid is first by 100 ms: 4 hops instead of 5."
+                == "grid is first. From n12, in the middle of the grid, it took 4 hops in grid, 5 hops in heap."
         )
-        #expect(render(stage.state).text.contains("grid only from its middle"))
     }
 
     @Test func `Longer steps are a reason, too`() throws {
@@ -152,8 +264,8 @@ struct RaceCourseTests {
         try stage.play { $0.race?.course.heats.first?.isOver == true }
         #expect(
             stage.sentence
-                == "Worst so far: near 800 ms, far 1,200 ms. A hop takes less time: 100 ms instead of "
-                + "150 ms. The value started at n0, the worst origin for far.")
+                == "near is first. From n0, the worst origin for far, it took 100 ms per hop in near, 150 ms in far."
+        )
     }
 
     @Test func `A cut goes through the middle of both, and the sentence tells where values end`()
@@ -167,8 +279,10 @@ struct RaceCourseTests {
         try stage.play { [end = stage.state.now + .milliseconds(600)] in $0.now >= end }
         #expect(
             stage.sentence
-                == "The value was lost at a cut: 10 of 25 nodes know it in grid, 10 of 25 nodes know it in "
-                + "heap. A race with --gossip-mode push would repair that.")
+                == "it was lost at a cut in both. A race with --gossip-mode push would repair that."
+        )
+        #expect(stage.text.ranges(of: "this value  10 of 25").count == 2)
+        #expect(stage.text.contains("1 incomplete") && !stage.text.contains("max"))
         // The next value comes all the same.
         try stage.play { $0.race?.course.heats.count == 2 }
         #expect(stage.outcomes.isEmpty)

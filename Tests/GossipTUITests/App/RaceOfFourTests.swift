@@ -32,7 +32,7 @@ struct RaceOfFourTests {
         #expect(heat.runs.map(\.hopCount) == [8, 4, 12, 3])
         #expect(heat.runs.map(\.messageCount) == [56, 49, 26, 76])
         let text = render(player.state).text
-        for words in ["chords ── first!", "ring ── 900 ms later", "56 messages", "chords 1"] {
+        for words in ["chords ── first!", "ring ── +900 ms", "56 msgs", "chords was first once"] {
             #expect(text.contains(words), "\(text)")
         }
         #expect(text.contains("p partition"))

@@ -133,6 +133,6 @@ struct ScreenAgreementTests {
         player.press("p")
         player.play(to: player.now + .seconds(1))
         let text = render(player.state).text
-        #expect(text.contains("not scored") && !text.contains("first!"), "\(text)")
+        #expect(text.contains("not counted") && !text.contains("first!"), "\(text)")
     }
 }

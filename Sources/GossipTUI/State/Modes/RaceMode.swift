@@ -158,45 +158,10 @@ struct RaceMode: ModeBehavior, Hashable {
 
     func focus(in state: DashboardState) -> ValueID? { race.course.heats.last?.value }
 
-    // MARK: The clock
-
     /// Returns true while the load test is on the screen and still running.
     func isMeasuring(in state: DashboardState) -> Bool {
         state.view == .statistics && state.fileStatus.failure == nil
             && (race.trials.isEmpty || race.trials.contains { $0.phase != .finished })
-    }
-
-    func nextStop(in state: DashboardState) -> PlaybackStop? {
-        nextStart(in: state).map { PlaybackStop(instant: $0) }
-    }
-
-    /// Returns true if a client has a value that its node has not taken yet. The request may wait
-    /// behind a message of the protocol.
-    private func awaitsValue(at now: Instant) -> Bool {
-        guard let start = race.latestStart, start <= now else { return false }
-        let hasBegun = race.course.heats.last.map { $0.start >= start } ?? false
-        return start == now || !hasBegun && now < start + .seconds(1)
-    }
-
-    /// Returns the time at which the next value starts; nil if something else comes first.
-    func nextStart(in state: DashboardState) -> Instant? {
-        let (speed, snapshots) = (state.speed, state.snapshots)
-        guard state.timeline.isLive, !state.isOver, !awaitsValue(at: state.now) else { return nil }
-        guard let heat = race.course.heats.last else {
-            return speed.commandTime(
-                at: .zero + min(speed.clusterTime(of: .seconds(1)), .seconds(1)))
-        }
-        // The next value replaces the curves, which take longer to read than the maps.
-        let rest =
-            race.hasChart
-            ? min(speed.clusterTime(of: .seconds(8)), .seconds(60))
-            : min(speed.clusterTime(of: .seconds(4)), .seconds(1))
-        if heat.isOver { return speed.commandTime(at: heat.latest + rest) }
-        let states = snapshots.map { $0.valueStates.state(of: heat.value) }
-        guard !states.contains(where: \.isUnderWay) else { return nil }
-        // A value whose state is unknown keeps the screen longer. The score follows it in any case.
-        return speed.commandTime(
-            at: heat.latest + rest + (states.contains(.unknown) ? .seconds(2) : .zero))
     }
 }
 
@@ -217,10 +182,11 @@ extension DashboardState {
         resetKeepingChoices(nodeCount: scenarios[0].nodeCount)
         (popup, view) = (nil, .map)
         let times = scenarios.map { max(ArrivalMap.expectedTime(in: $0), $0.gossipTime) }
-        speed = .slowMotion(of: times.reduce(.zero, max))
         let race = Race(
             names: names, rivals: scenarios.dropFirst().map(placeholder),
-            course: RaceCourse(scenarios), scenarios: scenarios)
+            course: RaceCourse(scenarios), scenarios: scenarios,
+            expectedTime: times.reduce(.zero, max))
+        speed = .slowMotion(of: race.expectedTime)
         mode = .race(RaceMode(race: race))
         notice =
             "\(Race.title(of: names)): the same value starts in \(race.everyone). "

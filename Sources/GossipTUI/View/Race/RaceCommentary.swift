@@ -1,10 +1,8 @@
 import Drawing
 import Engine
-import Formats
 import Text
 
-/// The commentary on a race: which cluster is first, by how much, and why. All numbers come from
-/// the runs.
+/// The commentary on the current value of a race: which cluster is first, by how much, and why.
 struct RaceCommentary {
     private let names: [String]
     /// `both` or `all`.
@@ -12,8 +10,8 @@ struct RaceCommentary {
     private let clusters: [ClusterSnapshot]
     private let course: RaceCourse
     private let now: Instant
-    /// The results so far.
-    let outcomes: [RaceCourse.Outcome]
+
+    static let repairAdvice = "Try --gossip-mode push."
 
     /// Creates the commentary on `race`, whose first cluster is `own`.
     init(race: Race, own: ClusterSnapshot) {
@@ -21,7 +19,6 @@ struct RaceCommentary {
         everyone = race.everyone
         course = race.course
         now = race.rivals.reduce(own.now) { max($0, $1.now) }
-        outcomes = race.course.outcomes(at: now)
         names = race.names.map(\.inSentence)
     }
 
@@ -29,178 +26,126 @@ struct RaceCommentary {
 
     // MARK: One cluster
 
-    /// Returns the state of a cluster in one or two words: `first!`, `300 ms later`; empty
-    /// while its value spreads.
-    func status(of side: Int) -> String {
+    /// Returns the state of a cluster in one or two words: `first!`, `300 ms later` or, if
+    /// `isBrief`, `+300 ms`. It is empty while the value spreads.
+    func status(of side: Int, isBrief: Bool = false) -> String {
         guard let heat = heats.last else { return "" }
         let leaders = heat.leaders(at: now)
         if leaders.contains(side) { return leaders.count == 1 ? "first!" : "tie" }
         guard let time = heat.runs[side].time else { return "" }
         guard !leaders.isEmpty, let best = heat.runs.compactMap(\.time).min() else { return "" }
+        var lag = (time - best).readingText
         if let count = heat.runs[side].roundCount,
             let fewest = heat.runs.compactMap(\.roundCount).min(),
             count > fewest
         {
-            return "\((count - fewest).grouped("round")) later"
+            lag = (count - fewest).grouped("round")
         }
-        return "\((time - best).readingText) later"
+        return isBrief ? "+\(lag)" : "\(lag) later"
     }
 
     // MARK: The sentence
 
-    /// Returns the most important facts at the moment: as many whole sentences as fit into `area`.
-    /// Without `hasTimes`, they leave out the worst times, which the screen shows elsewhere.
-    func sentence(hasTimes: Bool, fitting area: Rect) -> String {
-        let sentences = sentences(hasTimes: hasTimes).filter { !$0.isEmpty }
-        let choices = sentences.indices.reversed().map { sentences[...$0].joined(separator: " ") }
-        return choices.first { text in
-            text.wrapped(to: max(1, area.columns), style: .metric).count <= area.rows
-        } ?? ""
-    }
-
-    private func sentences(hasTimes: Bool) -> [String] {
-        let question = "Which cluster will finish first?"
+    /// The forms of the commentary, longest first.
+    var texts: [String] {
         guard let heat = heats.last else {
-            return ["The same value is about to start in \(everyone).", question]
+            return ["it is about to start in \(everyone).", "Which will finish first?"].abridgments
         }
+        let origin = clusters[0].names[heat.origin]
         if heat.isInterrupted {
+            let again = "\(origin) will run again."
             return [
-                "This round is not scored: the cut came while the value spread.",
-                "A message already under way can still arrive.", stop(of: heat) ?? "",
+                "not counted, because a fault began or ended while it spread. \(again)",
+                "interrupted by a fault, and not counted. \(again)", "not counted.",
             ]
         }
-        if let stop = stop(of: heat) { return [stop, repairAdvice] }
-        if repairAdvice.isEmpty, let upset = upset(in: heat) { return [upset] }
-        let origin = clusters[0].names[heat.origin]
-        var start = "The value started at \(origin) in \(everyone)."
-        if let worst = course.worstCase, worst.origin == heat.origin {
-            start = "The value started at \(origin), the worst origin for \(names[worst.side])."
+        if let stop = stop(of: heat) { return stop }
+
+        let places = [role(of: heat.origin).map { "\(origin), \($0)" }, origin].compactMap(\.self)
+        let leaders = heat.leaders(at: now)
+        guard let leader = leaders.first else { return places.map { "it started at \($0)." } }
+
+        var verdict = "\(names[leader]) is first."
+        if leaders.count == names.count {
+            verdict = "a tie."
+        } else if leaders.count > 1 {
+            verdict = "\(leaders.map { names[$0] }.listed(atMost: 4)) tie."
         }
-        if let summary = summary(hasTimes: hasTimes) { return summary + [start] }
-        guard case .first(let side)? = heat.outcome(at: now) else { return [start, question] }
-        return ["\(names[side]) is first.", start]
-    }
-
-    /// The way to repair lost values; empty if there are none, or if all clusters repair them.
-    private var repairAdvice: String {
-        clusters.contains { $0.repairAdvice != nil }
-            ? "A race with --gossip-mode push would repair that." : ""
-    }
-
-    /// Each cluster's slowest run among the finished heats; nil before the first result.
-    private var slowest: [RaceCourse.Run]? {
-        heats.contains { $0.isOver && !$0.isInterrupted }
-            ? clusters.indices.compactMap(course.slowestRun) : nil
-    }
-
-    /// The clusters by their maximum latency, lowest first; empty until a heat has finished.
-    private var ranking: [Int] {
-        guard let runs = slowest else { return [] }
-        return runs.indices.sorted { (runs[$0].elapsed, $0) < (runs[$1].elapsed, $1) }
-    }
-
-    /// The first cluster whose maximum latency is clearly above the lowest; nil for a tie.
-    private var slower: Int? {
-        guard let runs = slowest, let best = ranking.first else { return nil }
-        return ranking.first { !RaceCourse.areTied(runs[$0].elapsed, runs[best].elapsed) }
-    }
-
-    /// Returns the clusters' worst times and the reason for the lead; nil before any result.
-    private func summary(hasTimes: Bool) -> [String]? {
-        let counts = clusters.indices.map(course.incompleteCount)
-        if counts.contains(where: { $0 > 0 }) {
-            let list = zip(names, counts).map { "\($0) \($1)" }.joined(separator: ", ")
-            return ["Earlier values that some nodes still lack: \(list).", repairAdvice]
+        guard heat.isOver else {
+            return places.map { "\(verdict) It started at \($0)." } + [verdict]
         }
-        guard let runs = slowest, let best = ranking.first, let last = ranking.last else {
-            return nil
-        }
-        guard let slower else {
-            let time = hasTimes ? ": \(runs[last].result ?? "") at worst" : " at worst"
-            return ["\(runs.count == 2 ? "Both" : "All") are equally fast\(time)."]
-        }
-        let times = ranking.map { "\(names[$0]) \(runs[$0].result ?? "")" }
-        let result =
-            hasTimes
-            ? "Worst so far: \(times.joined(separator: ", "))."
-            : "\(names[best]) reaches the last node sooner."
-        return [result, gossipReason(best, slower) ?? reason(runs[best], runs[slower])]
+        let comparison = comparison(in: heat, leaders: leaders)
+        return places.map { "\(verdict) From \($0), it took \(comparison)." }
+            + ["\(verdict) From \(origin): \(comparison).", verdict]
     }
 
-    /// Returns the reason why the cluster `better` is faster if gossip alone spreads the values of
-    /// either cluster, so that paths explain nothing; otherwise nil.
-    private func gossipReason(_ better: Int, _ worse: Int) -> String? {
-        let modes = [better, worse].map { BareWord.name(of: clusters[$0].scenario) }
-        switch (modes[0], modes[1]) {
-        case (nil, nil): return nil
-        case (nil, _): return "Gossip waits for the next round at every hop."
-        case ("pull", "push"): return "Push must hit the last nodes by chance; with pull they ask."
-        case ("push-pull", "push"), ("push-pull", "pull"):
-            return "With push-pull, every exchange works in both directions."
-        default: return ""
+    /// Returns the significance of an origin in some cluster; nil if it has none.
+    private func role(of node: NodeID) -> String? {
+        if let worst = course.worstCase, worst.origin == node {
+            return "the worst origin for \(names[worst.side])"
         }
+        let cluster = clusters.first {
+            !$0.ignoresLinks && $0.overlay.middle(nodeCount: $0.neighbors.count).contains(node)
+        }
+        return cluster.map { "in the middle of the \($0.overlay.title)" }
     }
 
-    /// Returns the reason why `better` was faster: fewer hops, or faster hops.
-    private func reason(_ better: RaceCourse.Run, _ worse: RaceCourse.Run) -> String {
-        let hops = (Double(max(1, better.hopCount)), Double(max(1, worse.hopCount)))
-        let times = (better.elapsed.inSeconds, worse.elapsed.inSeconds)
+    /// Compares the leader of a finished heat with the next cluster: by its hops, by the time of a
+    /// hop or, if gossip makes paths meaningless, by its result.
+    private func comparison(in heat: RaceCourse.Heat, leaders: [Int]) -> String {
+        let others = heat.runs.indices.filter { !leaders.contains($0) }
+        let next = others.min { heat.runs[$0].elapsed < heat.runs[$1].elapsed }
+        let sides = next.map { [leaders[0], $0] } ?? leaders
+        let runs = sides.map { heat.runs[$0] }
+        func listing(_ figures: [String]) -> String {
+            figures.attributed(to: sides.map { names[$0] })
+        }
+
+        let hasGossip = sides.contains { clusters[$0].scenario.gossipTime > .zero }
+        guard !hasGossip else { return listing(runs.compactMap(\.result)) }
+
+        let hopCounts = runs.map { Double(max(1, $0.hopCount)) }
+        let hopTimes = zip(runs, hopCounts).map { $0.elapsed.inMilliseconds / $1 }
         // The larger factor is the reason.
-        if hops.1 / hops.0 >= (times.1 / hops.1) / (times.0 / hops.0) {
-            return "The path to the farthest node is shorter: "
-                + "\(better.hopCount.grouped("hop")) instead of \(worse.hopCount)."
+        if next == nil || hopCounts[1] * hopTimes[0] >= hopTimes[1] * hopCounts[0] {
+            return listing(runs.map { $0.hopCount.grouped("hop") })
         }
-        let perHop = [times.0 / hops.0, times.1 / hops.1].map {
-            TimeSpan.milliseconds(Int64(($0 * 1_000).rounded())).readingText
-        }
-        return "A hop takes less time: \(perHop[0]) instead of \(perHop[1])."
+        let times = hopTimes.map { TimeSpan.microseconds(Int64($0 * 1_000)).readingText }
+        return listing(["\(times[0]) per hop", times[1]])
     }
 
-    /// Returns a remark if the usually slower cluster won this heat; otherwise nil.
-    private func upset(in heat: RaceCourse.Heat) -> String? {
-        guard case .first(let side)? = heat.outcome(at: now), side == slower,
-            let usual = ranking.first, names.count == 2
-        else { return nil }
-        let topology = clusters[side].overlay.title
-        let location =
-            isInMiddle(heat.origin, of: side) ? ", in the middle of the \(topology)," : ""
-        let (better, worse) = (heat.runs[side], heat.runs[usual])
-        let start = "From \(clusters[0].names[heat.origin])\(location) \(names[side]) is first"
-        guard heat.isOver else { return start + "." }
-        let hops =
-            better.hopCount < worse.hopCount && gossipReason(side, usual) == nil
-            ? ": \(better.hopCount.grouped("hop")) instead of \(worse.hopCount)" : ""
-        return "\(start) by \((worse.elapsed - better.elapsed).readingText)\(hops)."
-    }
-
-    /// `grid only from its middle` if the slower cluster won only heats that started in its middle.
-    var upsets: String? {
-        guard let slower else { return nil }
-        let origins = heats.filter { $0.outcome(at: now) == .first(slower) }.map(\.origin)
-        guard !origins.isEmpty, origins.allSatisfy({ isInMiddle($0, of: slower) }) else {
-            return nil
-        }
-        return "\(names[slower]) only from its middle"
-    }
-
-    private func isInMiddle(_ node: NodeID, of side: Int) -> Bool {
-        guard !clusters[side].ignoresLinks else { return false }
-        return clusters[side].overlay.middle(nodeCount: clusters[side].neighbors.count)
-            .contains(node)
-    }
-
-    /// Returns the reason why a value is stranded; nil if it has reached every node or still can.
-    private func stop(of heat: RaceCourse.Heat) -> String? {
+    /// Returns the reason why a value is stranded, longest first; nil if it has reached every node
+    /// or still can.
+    private func stop(of heat: RaceCourse.Heat) -> [String]? {
         let stopped = clusters.indices.filter { heat.runs[$0].time == nil }
         let states = stopped.map { clusters[$0].valueStates.state(of: heat.value) }
         guard let state = states.first, states.allSatisfy(\.isStranded) else { return nil }
-        let counts = stopped.map { side in
-            "\(heat.runs[side].holderCount) of \(heat.runs[side].nodeCount) nodes know it in "
-                + names[side]
-        }
+
         let predicate = (states.allSatisfy { $0 == state } ? state : .unknown).predicate()
-        return "The value \(predicate): "
-            + counts.joined(separator: ", ") + "."
+        let place =
+            stopped.count == names.count ? everyone : stopped.map { names[$0] }.listed(atMost: 4)
+        let fate = "it \(predicate) in \(place)."
+        guard stopped.contains(where: { clusters[$0].repairAdvice != nil }) else { return [fate] }
+        return [
+            "\(fate) A race with --gossip-mode push would repair that.",
+            "\(fate) \(Self.repairAdvice)", fate,
+        ]
+    }
+}
+
+extension [String] {
+    /// These sentences as one text, and then with ever fewer of them. Empty sentences are skipped.
+    var abridgments: [String] {
+        let sentences = filter { !$0.isEmpty }
+        return sentences.indices.reversed().map { sentences[...$0].joined(separator: " ") }
+    }
+
+    /// Returns these figures with the names of their clusters: `4 hops in heap, 8 hops in grid`.
+    func attributed(to names: [String]) -> String {
+        if count > 1, allSatisfy({ $0 == self[0] }) {
+            return "\(self[0]) in \(count == 2 ? "both" : "each")"
+        }
+        return zip(self, names).map { "\($0) in \($1)" }.joined(separator: ", ")
     }
 }
 

@@ -12,17 +12,29 @@ import Engine
 ///  └───┴───┘  └───┴───────┘   └───┴───┘      └───────────┘
 /// ```
 struct RaceLayout {
-    /// The frames of the clusters, and the pictures in them.
-    let frames: [Rect]
-    let pictures: [Rect]
-    /// The line below each picture, about the current value.
-    let progress: [Rect]
-    /// The areas of the results in large digits; empty if there is no room for them.
-    let results: [Rect]
+    /// The parts of one cluster's frame, from top to bottom.
+    struct Lane {
+        let frame: Rect
+        /// The part of the upper edge for the name and the status.
+        let title: Rect
+        let picture: Rect
+        /// The legend of the picture; nil if it shares the upper edge with the name.
+        let legend: Rect?
+        /// The line about the current value. In a very low frame, it is in the upper edge.
+        let progress: Rect
+        /// The line across the frame, with the histogram's title; nil if there is no room for it.
+        let divider: Rect?
+        /// The histogram of all values. A small one has its axis in the lower edge.
+        let histogram: Rect
+    }
+
+    let lanes: [Lane]
     /// The frame of the chart of the nodes reached; nil if there is none.
     let chart: Rect?
-    let score: Rect
+    /// The sentences about the current value and about all values.
     let words: Rect
+
+    var pictures: [Rect] { lanes.map(\.picture) }
 
     /// Creates the layout of `race`; nil if `area` has room only for lines of text.
     /// Spreads need height, so they take the chart's room, and are side by side if they fit.
@@ -30,10 +42,10 @@ struct RaceLayout {
         let (count, needsChart) = (race.names.count, race.hasGossip && !hasSpreads)
         let isDuel = count == 2 && !needsChart
         guard area.columns >= 60, area.rows >= (isDuel ? 14 : 17) else { return nil }
-        words = area.lowest(2).inset(columns: 2)
-        score = area.highest(area.rows - 2).lowest(1).inset(columns: 2)
-        let body = area.highest(score.row - area.row)
-        let topRows = needsChart ? max(8, body.rows * 4 / 9) : body.rows / 2
+        words = area.lowest(area.rows >= 30 ? 3 : 2).inset(columns: 1)
+        let body = area.highest(words.row - area.row)
+        let topRows = needsChart ? body.rows * 3 / 5 : (body.rows + 1) / 2
+        let frames: [Rect]
         let (top, bottom) = (body.highest(topRows), body.droppingRows(topRows))
         if isDuel {
             frames = hasSpreads ? body.halves : Self.duelFrames(of: race, in: body)
@@ -46,12 +58,8 @@ struct RaceLayout {
             frames = Array((top.halves + bottom.halves).prefix(count))
             chart = count == 3 && !hasSpreads ? bottom.halves[1] : nil
         }
-        let hasResults = isDuel && area.rows >= 32 && area.columns >= 100
-        let below = hasResults ? LargeNumber.rows + 1 : 1
-        pictures = frames.map { $0.inner.highest($0.inner.rows - below) }
-        let text = frames.map { $0.inner.lowest(below).inset(columns: 1) }
-        progress = text.map { $0.line(0) }
-        results = hasResults ? text.map { $0.droppingRows(1) } : []
+        let rows = frames.map(\.rows).reduce(.max, min)
+        lanes = frames.map { Lane(in: $0, plannedRows: hasSpreads ? min(rows, 20) : rows) }
     }
 
     /// Returns the halves of `area`. On a narrow screen, a heap takes the columns for the names of
@@ -66,6 +74,36 @@ struct RaceLayout {
 
         let first = overlays[0] == .heap ? heapColumns : area.columns - heapColumns
         return [area.leftmost(first), area.droppingColumns(first)]
+    }
+}
+
+extension RaceLayout.Lane {
+    /// Divides `frame` like a frame of `plannedRows`, so that all histograms have the same height.
+    fileprivate init(in frame: Rect, plannedRows: Int) {
+        self.frame = frame
+        let isTall = plannedRows >= 25
+        let hasDivider = plannedRows >= 11
+        if isTall {
+            histogram = PaneFrame.inside(of: frame).lowest(
+                max(5, min(plannedRows - 23, plannedRows / 3)))
+        } else {
+            histogram = frame.inset(columns: 2).lowest(max(hasDivider ? 3 : 2, plannedRows / 5))
+        }
+        divider = hasDivider ? frame.line(histogram.row - frame.row - 1) : nil
+
+        let above = frame.inner.highest((divider ?? histogram).row - frame.inner.row)
+        // A picture of fewer than six rows would lose its links.
+        guard plannedRows >= 10 || frame.columns < 40 else {
+            title = frame.line(0).leftmost(frame.columns - 17)
+            progress = frame.line(0).inset(columns: 2).droppingColumns(title.columns - 4)
+            picture = above.highest(plannedRows - 3)
+            legend = above.droppingRows(picture.rows).inset(columns: 1)
+            return
+        }
+        title = frame.line(0)
+        progress = above.lowest(1).inset(columns: 1)
+        legend = isTall ? progress.line(-1) : nil
+        picture = above.highest((legend ?? progress).row - above.row)
     }
 }
 

@@ -9,16 +9,21 @@ import Text
 /// ╭ grid ──────────────────────────╮╭ heap ── first! ────────────────╮
 /// │   n0 ── n1 ── n2 ── n3 ── n4   ││              n0                │
 /// │                                ││                                │
-/// │ ███████░░░ 19 of 25  5 hops    ││ 400 ms  4 hops  49 messages    │
-/// ╰────────────────────────────────╯╰────────────────────────────────╯
-///  wins so far   grid 0   heap 1
-///  heap is first. The value started at n0, the worst origin for grid.
+/// │ this value  19 of 25  5 hops   ││ this value  400 ms  4 hops     │
+/// ├ all 2 values ───── max 800 ms ─┤├ all 2 values ───── max 500 ms ─┤
+/// │                 ▂▂       ▂▂    ││              ▂▂ ▂▂             │
+/// ╰ 0   200   400   600   800   ms ╯╰ 0   200   400   600   800   ms ╯
+///  This value: heap is first. It started at n22.
+///  All values: heap was first once, with 1 tie.
 /// ```
 ///
 /// In the statistics view, the screen shows `RaceMetrics` instead.
 struct RaceScreen {
     let state: DashboardState
     let race: Race
+
+    /// The room that a legend in the upper edge leaves after the name.
+    private static let statusColumns = 15
 
     private func plan(in area: Rect) -> RaceLayout? {
         RaceLayout(of: race, in: area, hasSpreads: state.showsSpread)
@@ -37,20 +42,19 @@ struct RaceScreen {
         let commentary = RaceCommentary(race: race, own: state.snapshot)
         guard let plan = plan(in: area) else { return drawLines(commentary, on: &canvas, in: area) }
         for side in race.names.indices {
-            drawFrame(side, commentary.status(of: side), on: &canvas, plan)
+            drawFrame(side, commentary, on: &canvas, plan)
         }
         drawLegends(on: &canvas, plan)
         drawClusters(on: &canvas, plan)
-        for (side, area) in plan.results.enumerated() { drawResult(side, on: &canvas, in: area) }
+        RaceHistograms(race: race, round: state.snapshots.commonRound).draw(
+            on: &canvas, in: plan.lanes)
         if let frame = plan.chart {
             RaceCurves(
                 names: race.names, clusters: state.snapshots, paths: state.shownArrivals,
                 measure: race.measure
             ).draw(on: &canvas, in: frame, glyphs: state.glyphs)
         }
-        canvas.writeLine(score(commentary, within: plan.score.columns), in: plan.score)
-        let sentence = commentary.sentence(hasTimes: plan.results.isEmpty, fitting: plan.words)
-        canvas.write(sentence, wrappedIn: plan.words, style: .metric)
+        drawSentences(commentary, on: &canvas, in: plan.words)
     }
 
     /// Redraws only the moving parts: the clusters and their progress. Returns false if the whole
@@ -61,9 +65,22 @@ struct RaceScreen {
         return true
     }
 
-    private func score(_ commentary: RaceCommentary, within columns: Int) -> StyledText {
-        RaceScore(names: race.names, outcomes: commentary.outcomes, remark: commentary.upsets)
-            .line(within: columns)
+    /// Writes a paragraph about the current value, and another about all values.
+    private func drawSentences(_ commentary: RaceCommentary, on canvas: inout Canvas, in area: Rect)
+    {
+        let standings = RaceStandings(race: race, state: state)
+        let upper = area.highest(min(max(1, area.rows / 2), 4))
+        let paragraphs: [(heading: StyledText, texts: [String], area: Rect)] = [
+            (.metric("This value:"), commentary.texts, upper),
+            (StyledText("All values:", .bar), standings.texts, area.droppingRows(upper.rows)),
+        ]
+        for (heading, texts, area) in paragraphs {
+            let choices = texts.map {
+                "\(heading.text) \($0)".wrapped(to: max(1, area.columns), style: .plain)
+            }
+            canvas.write(choices.first { $0.count <= area.rows } ?? choices.last ?? [], in: area)
+            if heading.columns <= area.columns { canvas.writeLine(heading, in: area) }
+        }
     }
 
     private var heat: RaceCourse.Heat? { race.course.heats.last }
@@ -79,52 +96,67 @@ struct RaceScreen {
     private func drawClusters(on canvas: inout Canvas, _ plan: RaceLayout) {
         let spreads = SpreadPane.panes(state, in: plan.pictures)
         for (spread, area) in spreads { spread.drawPicture(on: &canvas, in: area) }
-        for (side, area) in plan.progress.enumerated() {
+        for (side, area) in plan.lanes.map(\.progress).enumerated() {
             if spreads.isEmpty {
                 clusterPane(side).drawPicture(on: &canvas, in: plan.pictures[side])
             }
-            canvas.fill(area, with: .blank)
+            canvas.fill(area.inset(columns: -1), with: .blank)
             canvas.writeLine(progress(of: side, within: area.columns), in: area)
         }
     }
 
-    /// Writes each picture's legend in the lower edge of its frame, unless the previous frame has
-    /// the same.
+    /// Writes each picture's legend, unless a frame with more room has one for the same symbols.
     private func drawLegends(on canvas: inout Canvas, _ plan: RaceLayout) {
-        let room = plan.frames.map(\.columns).reduce(.max, min) - 5
-        let legends =
-            state.showsSpread
-            ? SpreadPane.panes(state, in: plan.pictures).map {
-                $0.legend(ofPictureIn: $1, within: room)
-            }
-            : race.names.indices.map {
-                clusterPane($0).legend(ofPictureIn: plan.pictures[$0], within: room)
-            }
-        for (side, legend) in legends.enumerated()
-        where legend.columns > 0 && (side == 0 || legend != legends[side - 1]) {
-            let edge = plan.frames[side].lowest(1).inset(columns: 1)
-            canvas.writeLine(.label(" ") + legend + .label(" "), in: edge)
+        let spreads = SpreadPane.panes(state, in: plan.pictures)
+        func legend(_ side: Int, within columns: Int) -> StyledText {
+            spreads.isEmpty
+                ? clusterPane(side).legend(ofPictureIn: plan.pictures[side], within: columns)
+                : spreads[side].0.legend(ofPictureIn: spreads[side].1, within: columns)
+        }
+        let areas: [Rect] = zip(plan.lanes, race.names).map { lane, name in
+            lane.legend
+                ?? lane.frame.line(0).inset(columns: 2)
+                .droppingColumns(name.columns + Self.statusColumns)
+        }
+
+        var drawn: [StyledText] = []
+        let widest = areas.map(\.columns).reduce(0, max)
+        for side in areas.indices.sorted(by: { areas[$0].columns > areas[$1].columns }) {
+            let whole = legend(side, within: widest)
+            guard areas[side].rows > 0, !drawn.contains(whole) else { continue }
+            drawn.append(whole)
+
+            let text = legend(side, within: areas[side].columns)
+            guard text.columns > 0 else { continue }
+            let indent = plan.lanes[side].legend == nil ? areas[side].columns - text.columns : 0
+            let place = areas[side].droppingColumns(indent).inset(columns: -1)
+            canvas.writeLine(.label(" ") + text + .label(" "), in: place)
         }
     }
 
     /// Draws the frame, with the name and the state in its upper edge.
     private func drawFrame(
-        _ side: Int, _ status: String, on canvas: inout Canvas, _ plan: RaceLayout
+        _ side: Int, _ commentary: RaceCommentary, on canvas: inout Canvas, _ plan: RaceLayout
     ) {
-        let area = plan.frames[side]
+        let area = plan.lanes[side].frame
         let style: Style = hasWon(side) ? .informed : .frame
-        canvas.drawBox(area, style: style)
-        let edges = area.droppingColumns(1).leftmost(area.columns - 3)
-        // In a narrow frame, the name matters more than the status.
-        var status = status
-        if area.columns < race.names[side].columns + status.columns + 10, status.hasSuffix(" later")
-        {
-            status = "+" + status.dropLast(" later".count)
+        canvas.drawBox(area, style: .frame)
+        // A win is about the current value, so its colour ends above the histogram.
+        canvas.fill(area.line(0).inset(columns: 1), with: Cell(glyph: "─", style: style))
+        for row in area.row...plan.lanes[side].progress.row {
+            canvas[area.column, row].style = style
+            canvas[area.endColumn - 1, row].style = style
         }
+
+        let title = plan.lanes[side].title
+        let edges = title.droppingColumns(1).leftmost(title.columns - 3)
+        let status = commentary.status(
+            of: side, isBrief: plan.lanes[side].legend == nil || title.columns < 40)
+        // In a narrow frame, the name matters more than the status.
         let fullColumns = race.names[side].columns + status.columns + 10
         let canShorten = race.names[side].contains(" ")
-        let isNarrow = area.columns < (canShorten ? min(30, fullColumns) : fullColumns)
-        let room = area.columns - (isNarrow ? 5 : status.columns + 10)
+        let isNarrow = title.columns < (canShorten ? min(30, fullColumns) : fullColumns)
+        let room = title.columns - (isNarrow ? 5 : status.columns + 10)
         let name = race.names[side].shortened(to: max(1, room))
         let note =
             StyledText("── ", style) + StyledText("\(status) ", hasWon(side) ? .tree : .label)
@@ -153,45 +185,16 @@ struct RaceScreen {
     /// then its hops and messages.
     private func progress(of side: Int, within columns: Int) -> StyledText {
         guard let run = heat?.runs[side] else { return .empty }
-        var start = StyledText(run.result ?? "", hasWon(side) ? .informed : .metric)
-        if run.time == nil {
-            let cells = columns >= 50 ? 12 : 0
-            let filled = cells * run.holderCount / max(1, run.nodeCount)
-            start = .joining(
-                [
-                    .bar(filled, of: cells, .partlyInformed),
-                    .metric("\(run.holderCount.grouped) of \(run.nodeCount.grouped)"),
-                ], by: " ")
-        }
-        let lines = ["message", "msg"].map { noun in
-            let facts = [run.messageCount?.grouped(noun) ?? "", run.hopCount.grouped("hop")]
-            return [start] + facts.map(StyledText.label)
-        }
-        let isShort = StyledText.joining(Array(lines[0].prefix(2))).columns > columns
-        return .joining(lines[isShort ? 1 : 0], within: columns)
-    }
-
-    /// Draws a cluster's longest time to the last node, which stays while the next value spreads.
-    private func drawResult(_ side: Int, on canvas: inout Canvas, in area: Rect) {
-        let times = race.names.indices.map { race.course.slowestRun(of: $0)?.time }
-        let runs = race.course.heats.map { $0.runs[side] }
-        let missed = runs.dropLast().count { $0.time == nil }
-        var words: [StyledText] = [StyledText("time to the last node", .title), .label("not yet")]
-        var rest = area
-        if let time = times[side] {
-            let number = LargeNumber(
-                number: time.reading.number, unit: time.reading.unit, glyphs: state.glyphs)
-            let isBest = times.indices.allSatisfy { other in
-                other == side
-                    || times[other].map { $0 > time && !RaceCourse.areTied($0, time) } ?? true
-            }
-            canvas.write(number.lines(style: isBest ? .informed : .metric), in: area)
-            rest = area.droppingColumns(number.columns + 2)
-            words[1] = .label("worst so far")
-        }
-        if missed > 0 { words.append(StyledText("\(missed.grouped("value")) stopped", .warning)) }
-        if words[0].columns > rest.columns { words[0] = StyledText("last node", .title) }
-        canvas.write(words, in: rest.droppingRows(1))
+        let reach = "\(run.holderCount.grouped) of \(run.nodeCount.grouped)"
+        let result = StyledText(run.result ?? reach, hasWon(side) ? .informed : .metric)
+        let name = StyledText.label("this value")
+        let hops = StyledText.label(run.hopCount.grouped("hop"))
+        let costs = ["message", "msg"].map { StyledText.label(run.messageCount?.grouped($0) ?? "") }
+        let choices: [[StyledText]] = [
+            [name, result, hops, costs[0]], [name, result, hops, costs[1]],
+            [name, result, costs[1]], [result, costs[1]],
+        ]
+        return choices.map { .joining($0) }.first { $0.columns <= columns } ?? result
     }
 
     // MARK: Small screens
@@ -208,8 +211,7 @@ struct RaceScreen {
                 + .label("  \(commentary.status(of: side))")
         }
         var rest = area
-        canvas.append(clusters + [score(commentary, within: area.columns)], to: &rest)
-        let sentence = commentary.sentence(hasTimes: true, fitting: rest)
-        canvas.write(sentence, wrappedIn: rest, style: .metric)
+        canvas.append(clusters, to: &rest)
+        drawSentences(commentary, on: &canvas, in: rest)
     }
 }

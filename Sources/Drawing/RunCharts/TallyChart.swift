@@ -1,0 +1,103 @@
+package import Engine
+import Text
+
+/// Histograms of a few samples each, on the same axes. Every sample adds one block to its bar, and
+/// the newest block stands out.
+///
+/// ```
+///               3
+///          1   ███   2
+///         ███  ███  ███
+///  ▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔
+///  0     200       400   ms
+/// ```
+package struct TallyChart {
+    /// The horizontal axis.
+    package struct Scale {
+        /// The time that the axis covers from the start, so that early bars stay in place.
+        let expected: TimeSpan
+        /// The time of which all samples are multiples; zero if there is none.
+        let step: TimeSpan
+        /// The name of one millisecond of a sample.
+        let unit: String
+
+        package init(expected: TimeSpan, step: TimeSpan, unit: String) {
+            self.expected = expected
+            self.step = step
+            self.unit = unit
+        }
+    }
+
+    private let axis: LinearLatencyAxis
+    private let unit: String
+    /// Entry i holds the bars of histogram i.
+    private let counts: [[Int]]
+
+    /// Creates a histogram of each list of `samples`, `columns` wide.
+    package init(samples: [[TimeSpan]], scale: Scale, columns: Int) {
+        let axis = LinearLatencyAxis(
+            upTo: samples.joined().reduce(scale.expected, max), columns: max(1, columns - 2),
+            hop: scale.step, narrowestBar: scale.step > .zero ? 2 : 3)
+        self.axis = axis
+        unit = scale.unit
+        counts = samples.map { times in
+            var bars = Array(repeating: 0, count: axis.barCount)
+            for bar in times.compactMap(axis.bar(of:)) { bars[bar] += 1 }
+            return bars
+        }
+    }
+
+    /// Draws histogram `index`, with the labels of the axis in the last row of `area`. `newest` is
+    /// the sample that stands out; nil for none.
+    package func draw(_ index: Int, newest: TimeSpan?, on canvas: inout Canvas, in area: Rect) {
+        let ticks = axis.ticks.compactMap { tick in axis.column(at: tick).map { ($0, tick.grouped) }
+        }
+        canvas.fill(area.lowest(1), with: .blank)
+        ChartAxes.drawLabels(ticks, ending: .label(unit), on: &canvas, in: area.lowest(1))
+
+        var plot = area.highest(area.rows - 1)
+        if plot.rows >= 5 {
+            canvas.fill(plot.lowest(1), with: Cell(glyph: "▔", style: .frame))
+            plot.rows -= 1
+        }
+        let newestBar = newest.flatMap(axis.bar(of:))
+        for (bar, count) in counts[index].enumerated() where count > 0 {
+            let place = plot.droppingColumns(bar * axis.barColumns).leftmost(axis.barColumns)
+            drawBar(count, isNewest: bar == newestBar, on: &canvas, in: place)
+        }
+    }
+
+    /// Draws a bar with its count above it or, in a single row, beside it.
+    private func drawBar(_ count: Int, isNewest: Bool, on canvas: inout Canvas, in place: Rect) {
+        let highest = counts.joined().reduce(1, max)
+        let hasCounts = "\(highest)".count < place.columns
+        let label = StyledText("\(count)", isNewest ? .metric : .label)
+        var bar = place.leftmost(max(1, place.columns - 1))
+        if place.rows > 1 {
+            bar = bar.droppingRows(1)
+        } else if hasCounts {
+            bar.columns = 1
+        }
+
+        // A block is a whole row until the highest bar needs more, and an eighth in a flat chart.
+        let peak = max(highest, bar.rows < 4 ? 8 : bar.rows)
+        ColumnChart(heights: [count], peak: peak, barColumns: bar.columns)
+            .draw(on: &canvas, in: bar, style: .bar)
+        guard let top = bar.rowRange.first(where: { canvas[bar.column, $0] != .blank }) else {
+            return
+        }
+
+        // A cell has one colour, so a block cannot stand out in a cell that it shares.
+        let isAlone = (count - 1) * bar.rows <= (bar.endRow - 1 - top) * peak
+        if isNewest, isAlone {
+            for column in bar.columnRange { canvas[column, top].style = .metric }
+        }
+
+        guard hasCounts else { return }
+        if place.rows > 1 {
+            canvas.write(label, centeredIn: bar.line(top - bar.row - 1))
+        } else {
+            canvas.writeLine(label, in: place.droppingColumns(1))
+        }
+    }
+}

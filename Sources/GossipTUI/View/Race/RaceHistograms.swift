@@ -1,0 +1,89 @@
+import Drawing
+import Engine
+import Text
+
+/// The times of all values of a race, in a histogram below each cluster.
+///
+/// ```
+/// ├ all 9 values ── time to the last node ── max 500 ms ┤
+/// │                  2    ███                           │
+/// │                 ███   ███                           │
+/// ╰ 0      200      400      600      800            ms ╯
+/// ```
+struct RaceHistograms {
+    let race: Race
+    /// The length of the rounds that the axis counts; nil for milliseconds.
+    let round: TimeSpan?
+
+    /// The start of a histogram that has no title.
+    private static let prefix = StyledText("all ", .title)
+
+    /// Returns the place of a run on the axis; nil if some nodes lack its value.
+    private func sample(of run: RaceCourse.Run) -> TimeSpan? {
+        guard round != nil else { return run.time }
+        return run.roundCount.map { .milliseconds(Int64($0)) }
+    }
+
+    private var scale: TallyChart.Scale {
+        guard let round else {
+            let hop = race.scenarios.map(\.constantHop).min() ?? .zero
+            return TallyChart.Scale(
+                expected: race.expectedTime, step: race.hasGossip ? .zero : hop, unit: "ms")
+        }
+        return TallyChart.Scale(
+            expected: .milliseconds(race.expectedTime.microseconds / round.microseconds),
+            step: .milliseconds(1), unit: "rounds")
+    }
+
+    func draw(on canvas: inout Canvas, in lanes: [RaceLayout.Lane]) {
+        let heats = race.course.scoredHeats
+        let indent = lanes[0].divider == nil ? Self.prefix.columns : 0
+        let columns = lanes.map(\.histogram.columns).reduce(.max, min) - indent
+        let chart = TallyChart(
+            samples: lanes.indices.map { side in heats.compactMap { sample(of: $0.runs[side]) } },
+            scale: scale, columns: columns)
+        let newest = race.course.heats.last.flatMap { $0.isScored ? $0 : nil }
+
+        for (side, lane) in lanes.enumerated() {
+            if let divider = lane.divider {
+                drawTitle(side, of: heats, on: &canvas, in: divider)
+            } else {
+                canvas.writeLine(Self.prefix, in: lane.histogram)
+            }
+            chart.draw(
+                side, newest: newest.flatMap { sample(of: $0.runs[side]) }, on: &canvas,
+                in: lane.histogram.droppingColumns(indent).leftmost(columns))
+        }
+    }
+
+    /// Draws the number of values, and their maximum unless some have missed a node.
+    private func drawTitle(
+        _ side: Int, of heats: [RaceCourse.Heat], on canvas: inout Canvas, in line: Rect
+    ) {
+        let edge = line.inset(columns: 1)
+        canvas.fill(edge, with: Cell(glyph: "─", style: .frame))
+        canvas[line.column, line.row].glyph = "├"
+        canvas[edge.endColumn, line.row].glyph = "┤"
+
+        var result = StyledText.empty
+        if let slowest = race.course.slowestRun(of: side)?.result {
+            result = .metric(" max \(slowest) ")
+        } else if !heats.isEmpty {
+            let count = heats.count { $0.runs[side].time == nil }
+            result = StyledText(" \(count.grouped) incomplete ", .warning)
+        }
+
+        let count = heats.count > 1 ? "\(heats.count.grouped) " : ""
+        let name = StyledText(" all \(count)values ", .title)
+        var titles = LatencyMeasure.lastNode.descriptions.map {
+            name + StyledText("── ", .frame) + .label("\($0) ")
+        }
+        titles += [name, StyledText(" all \(count)", .title)]
+        guard let title = titles.first(where: { $0.columns + result.columns <= edge.columns })
+        else {
+            return canvas.writeLine(name, in: edge)
+        }
+        canvas.writeLine(title, in: edge)
+        canvas.writeLine(result, in: edge.droppingColumns(edge.columns - result.columns))
+    }
+}
