@@ -21,7 +21,7 @@ def test_every_chapter_is_told_to_its_end(lesson):
     session = lesson()
     for number in range(1, CHAPTER_COUNT + 1):
         session.wait_for(f"{number} of {CHAPTER_COUNT}  ")
-        session.wait_for("continue")
+        session.wait_for("Esc leave")
         session.press(RIGHT)
         session.wait_for("1-3 choose")
         session.press("1" + RIGHT)
@@ -37,6 +37,8 @@ def test_every_chapter_is_told_to_its_end(lesson):
 
 def test_nothing_moves_at_a_question_until_it_is_answered(lesson):
     session = lesson("grid", "--speed", "1")
+    session.wait_for("→ question")
+    session.press(RIGHT)
     session.wait_for("When will n24 know the value")
     question = session.text
     session.wait_for_silence(1)
@@ -81,6 +83,8 @@ def test_a_file_is_reloaded_when_it_is_saved(start_in_terminal, folder):
 
     save(text)
     session = start_in_terminal(DASHBOARD, "lesson", "mine.md", "--speed", "4", columns=80, rows=24)
+    session.wait_for("→ question")
+    session.press(RIGHT)
     session.wait_for("When will all 12 nodes have it?")
     save(text.replace("--node-count 12", "--node-cuont 12"))
     session.wait_for("mine.md:8: Unknown option '--node-cuont'")

@@ -34,6 +34,8 @@ package struct ArrivalMap: Hashable, Sendable {
     private var delay: TimeSpan?
     /// The nodes that had to wait for the end of a cut, however short it was.
     private var heldUpNodes = NodeSet()
+    /// False to leave the expected time out of the legend, where it would answer a question.
+    package var namesTimes = true
 
     /// The upper bounds of the blue colours, in sixteenths of the expected time. They lie between
     /// the hops of a small cluster, because messages arrive slightly late.
@@ -189,6 +191,7 @@ package struct ArrivalMap: Hashable, Sendable {
 
     /// Returns the explanations of the marks, longest first. The last two have no heading.
     func markLegends(_ form: ArrivalScale) -> [StyledText] {
+        guard namesTimes else { return legends(form) }
         let time = (markUnit * 4).brief
         let early = ["+4: reached after about", "+4: after", "+4 ="].map {
             StyledText.faint("\($0) \(time)")
@@ -202,6 +205,7 @@ package struct ArrivalMap: Hashable, Sendable {
 
     /// Returns the forms of the scale, longest first. The last two have no heading.
     func legends(_ form: ArrivalScale) -> [StyledText] {
+        guard namesTimes else { return orderLegends(form) }
         let mark =
             repairedNodes.isEmpty || repairName != nil
             ? .empty : StyledText("◆", .repair) + .faint(" anti-entropy")
@@ -215,6 +219,13 @@ package struct ArrivalMap: Hashable, Sendable {
             )
         let long = [wide + [mark], wide, medium, narrow]
         return long.map { .joining($0, by: "   ") } + [.joining(brief), brief[0]]
+    }
+
+    /// Returns the same forms with only the order of the arrivals.
+    private func orderLegends(_ form: ArrivalScale) -> [StyledText] {
+        let colors = Style.heard.prefix(Self.expectedBounds.count).map { StyledText.sign(" ", $0) }
+        let steps = form == .colors ? colors.reduce(.empty, +) : .faint("0 1 2")
+        return ["reached first ", "first ", ""].map { .faint($0) + steps + .faint(" later") }
     }
 
     /// Returns the blue and the orange part of the scale with their time ranges. Each colour is

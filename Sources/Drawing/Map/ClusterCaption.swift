@@ -17,6 +17,8 @@ package struct ClusterCaption {
     let hasTime: Bool
     /// The start of the next value, to count down to; nil for no countdown.
     package var nextValueTime: Instant?
+    /// False to only count the nodes, and not say whether the value can reach the others.
+    package var tellsFate = true
 
     package init(
         snapshot: ClusterSnapshot, focus: ValueSpread?, latency: TimeSpan? = nil,
@@ -90,13 +92,14 @@ package struct ClusterCaption {
                 + .metric("\(focus.value)")
                 + .label(time.map { " after \($0.wholeMilliseconds) ms." } ?? ".")
         }
-        if case let state = snapshot.valueStates.state(of: focus.value), state.isStranded {
+        if case let state = snapshot.valueStates.state(of: focus.value), state.isStranded, tellsFate
+        {
             return .label("Value ") + .metric("\(focus.value)") + .label(" \(state.predicate()): ")
                 + .metric(focus.holderCount.grouped + (hasAge ? " of \(live.grouped)" : ""))
                 + .label(focus.holderCount == 1 ? " has it." : " have it.")
         }
         let audience = snapshot.blockedLinks.isEmpty ? live : snapshot.audience(of: focus).count
-        if audience < live && focus.holderCount > 0 {
+        if tellsFate, audience < live, focus.holderCount > 0 {
             let share = StyledText.metric("\(audience.grouped) of \(live.grouped)")
             return .label("Only ") + share + .label(" can get value ")
                 + .metric("\(focus.value)") + .label(hasAge ? ". The cut stops it." : ".")

@@ -19,6 +19,7 @@ package struct ClusterGlyphs {
     /// The symbols for messages with one new value and with several.
     package var useful: Unicode.Scalar { pick("•", "•", "*") }
     package var batch: Unicode.Scalar { pick("■", "■", "#") }
+    package var emptyBatch: Unicode.Scalar { pick("•", "•", "o") }
     package var redundant: Unicode.Scalar { pick("◦", "·", ".") }
     package var repair: Unicode.Scalar { pick("◆", "♦", "+") }
     /// A message that steers the protocol, and carries no values.

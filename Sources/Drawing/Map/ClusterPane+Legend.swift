@@ -53,12 +53,7 @@ extension ClusterPane {
         }
 
         let size = ClusterGlyphs.batch(of: 3)
-        var sample = size
-        if snapshot.drawnOverlay.base.hasMinorLinks, layout.size.columns == 3 {
-            sample += " \(ClusterGlyphs(glyphs).singleCell(ofBatch: 3))"
-        } else if layout.size.rows == 1, snapshot.showsLinks, !layout.isGrouped {
-            sample = "3\(ClusterGlyphs(glyphs).arrows[0]) \(ClusterGlyphs(glyphs).batch)"
-        }
+        let sample = batchSample(in: layout)
         var batches = [" batch of 3", " batch"].map { StyledText.label(sample) + .faint($0) }
         let shortest = batches[1]
         if let value = focus?.value {
@@ -76,7 +71,37 @@ extension ClusterPane {
             [held[0], batches[0]], [held[0], batches[1]], [held[1], batches[1]],
             [held[1], shortest],
         ]
-        return choices.map { .joining($0) }
+        guard snapshot.scenario.broadcastProtocol.batching.sendsEmpty else {
+            return choices.map { .joining($0) }
+        }
+
+        let dot = StyledText.sign(ClusterGlyphs(glyphs).emptyBatch, .label)
+        let hasValues = snapshot.messages.contains {
+            $0.content.kind == .dissemination && !$0.content.isEmptyBatch
+        }
+        guard hasValues else { return held.map { .joining([$0, dot + .faint(" empty batch")]) } }
+
+        let lines = choices.map { StyledText.joining($0 + [dot + .faint(" empty")]) }
+        guard snapshot.scenario.broadcastProtocol.antiEntropy != nil else { return lines }
+        let gossip = StyledText.sign(ClusterGlyphs(glyphs).repair, .repair) + .faint(" gossip")
+        return lines.dropLast().map { .joining([$0, gossip]) } + lines
+    }
+
+    /// Returns the forms that a batch of three values has in `layout`.
+    private func batchSample(in layout: ClusterLayout) -> String {
+        let signs = ClusterGlyphs(glyphs)
+        let bracketed = ClusterGlyphs.batch(of: 3)
+        let overlay = snapshot.drawnOverlay.base
+        if overlay.hasMinorLinks, layout.size.columns == 3 {
+            return "\(bracketed) \(signs.singleCell(ofBatch: 3))"
+        }
+        guard layout.size.rows == 1, snapshot.showsLinks, !layout.isGrouped else {
+            return bracketed
+        }
+
+        // Only short links with a batch for each direction have no room for brackets.
+        if overlay.isUndirected, overlay != .star { return "3\(signs.arrows[0]) \(signs.batch)" }
+        return layout.size.columns < 3 ? "\(bracketed) \(signs.batch)" : bracketed
     }
 
     /// Returns the same scale, and the main symbols if there is room.
@@ -87,7 +112,7 @@ extension ClusterPane {
     /// Returns the arrival time scale with the main symbols, or with a note if some links between
     /// groups are hidden.
     func legend(of layout: ClusterLayout, within columns: Int) -> StyledText {
-        if let membership { return membership.legend(names: snapshot.names, within: columns) }
+        if let membership { return membership.legend(of: layout, in: self, within: columns) }
         if let marks { return marks.legend(within: columns) }
         let scales = scales(in: layout)
         let scale = scales.first { $0.columns <= columns } ?? .empty
@@ -103,7 +128,13 @@ extension ClusterPane {
             let room = columns - 2 - (scales.dropLast(2).last?.columns ?? 0)
             let both = symbols.map { StyledText.joining([first, $0]) }.filter { $0.columns <= room }
             let marked = essentials.map { StyledText.joining([symbolLegend, $0]) }
-            return line(of: both + marked + essentials, after: scales, within: columns)
+            // A riddle on the map is worse than colours without a scale.
+            let leastColumns = (essentials.last?.columns ?? 0) + 2 + (scales.last?.columns ?? 0)
+            let dropsScale =
+                snapshot.sendsBatches && leastColumns > columns
+                && essentials.contains { $0.columns <= columns }
+            return line(
+                of: both + marked + essentials, after: dropsScale ? [] : scales, within: columns)
         }
 
         let shown = groups.links.count

@@ -65,9 +65,9 @@ package struct ClusterPane {
             return canvas.writeLine(both.columns <= below.columns ? both : caption, in: below)
         }
         // The room for the count is fixed, so that the scale does not change with it.
-        let isBrief = below.columns < 72
-        // The meaning of an observer's symbols matters more than the count.
-        let hasCount = countsMessages && (!isBrief || membership?.observer == nil)
+        let isBrief = below.columns < (snapshot.sendsBatches ? 90 : 72)
+        // The meaning of a detector's symbols matters more than the count.
+        let hasCount = countsMessages && (!isBrief || membership == nil)
         let room = below.columns - (!hasCount ? 0 : isBrief ? 16 : 26)
         canvas.writeLine(legend(of: layout, within: room), in: below)
         let count = inFlight(isBrief: isBrief)

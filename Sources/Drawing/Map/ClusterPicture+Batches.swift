@@ -76,6 +76,45 @@ extension ClusterPicture {
         return put(shape.text, at: shape.start, for: batch)
     }
 
+    // MARK: Empty batches
+
+    /// Returns true for an empty batch that the user has not selected.
+    func isQuietBatch(_ message: InFlightMessage) -> Bool {
+        sendsBatches && message.content.isEmptyBatch && message.number != pane.selectedMessage
+    }
+
+    /// Draws a dot for the leading empty batch on each arc that carries nothing else.
+    mutating func drawEmptyBatches() {
+        let arcs = messages.map { LinkPlan.Arc(from: $0.source, to: $0.destination) }
+        var takenArcs = Set(zip(arcs, messages).filter { !isQuietBatch($1) }.map(\.0))
+
+        for (index, message) in messages.enumerated() where message.fate != .cut {
+            guard takenArcs.insert(arcs[index]).inserted, let cell = cell(forEmptyBatch: message)
+            else { continue }
+            put(Cell(glyph: glyphs.emptyBatch, style: .label), at: cell, for: index)
+        }
+    }
+
+    /// Returns a cell at the label of a batch, or the free cell of its line that is nearest to it;
+    /// nil if there is none.
+    private func cell(forEmptyBatch message: InFlightMessage) -> Point? {
+        if let label = plan.label(from: message.source, to: message.destination) {
+            guard messageAt[label.markCell] < 0 else { return nil }
+            if label.hasArrow { return label.markCell }
+            let next = Point(column: label.area.endColumn, row: label.area.row)
+            return isVacant(next) && canvas[next] == .blank ? next : nil
+        }
+        guard let link = plan.link(from: message.source, to: message.destination) else {
+            let cell = place(of: message, isProminent: false)?.head
+            return cell.flatMap { leavesLineVisible($0) ? $0 : nil }
+        }
+
+        let steps = plan.links[link].route(from: message.source).steps
+        let wanted = Self.position(at: message.progress(at: snapshot.now), count: steps.count)
+        return steps.indices.ordered(from: wanted).lazy.map { steps[$0].cell }
+            .first(where: leavesLineVisible)
+    }
+
     // MARK: Lines
 
     /// Draws a batch in the widest form that fits, as near to its place as possible.

@@ -28,7 +28,7 @@ extension ClusterPicture {
 
     /// True if there are so many messages that those without the value in focus must take little
     /// room.
-    var isBusy: Bool { messages.count > Self.maxProminentMessages }
+    var isBusy: Bool { loadedCount > Self.maxProminentMessages }
 
     private var omitsTails: Bool { layout.size == .dot && snapshot.hasMesh }
 
@@ -64,7 +64,8 @@ extension ClusterPicture {
         guard !messages.isEmpty else { return }
         let copied = copiedNumbers
         let ranks = messages.map(rank)
-        let order = Rank.allCases.flatMap { rank in ranks.indices.filter { ranks[$0] == rank } }
+        let loaded = ranks.indices.filter { !isQuietBatch(messages[$0]) }
+        let order = Rank.allCases.flatMap { rank in loaded.filter { ranks[$0] == rank } }
         var tails: [(index: Int, place: MessagePlace, style: Style, rank: Rank)] = []
 
         for index in drawBatches(among: order, ranks: ranks) {
@@ -89,6 +90,7 @@ extension ClusterPicture {
         for tail in tails where !(isBusy && sendsBatches) {
             drawTail(of: tail.index, tail.rank, at: tail.place, style: tail.style)
         }
+        if loaded.count < messages.count { drawEmptyBatches() }
     }
 
     /// Draws the tail of a message and, unless it is redundant or one of many, its value's number.
@@ -167,7 +169,7 @@ extension ClusterPicture {
     }
 
     /// True if a message in `cell` would hide no bend, fork or arrowhead, and touch no other.
-    private func leavesLineVisible(_ cell: Point) -> Bool {
+    func leavesLineVisible(_ cell: Point) -> Bool {
         guard isVacant(cell), message(near: cell) == nil else { return false }
         if case .box(let sides)? = plan.router.strokes[cell], sides != 0b0101, sides != 0b1010 {
             return false

@@ -19,6 +19,8 @@ struct ClusterPicture {
     /// The messages to draw.
     let messages: [InFlightMessage]
     let sendsBatches: Bool
+    /// The number of `messages` that are not empty batches.
+    let loadedCount: Int
     /// Entry i is the number of messages on `plan.links[i]`, without batches.
     private(set) var traffic: [Int]
     /// The index in `messages` of the message that is drawn in a cell; -1 for none.
@@ -35,11 +37,8 @@ struct ClusterPicture {
             wall == nil ? Self.isolatedNodes(in: pane.snapshot, layout, plan) : NodeSet()
         canvas = plan.canvas
         sendsBatches = pane.snapshot.sendsBatches
-        var visible = Self.visibleMessages(in: pane)
-        if sendsBatches {
-            visible.removeAll { $0.content.isEmptyBatch && $0.number != pane.selectedMessage }
-        }
-        messages = visible
+        messages = Self.visibleMessages(in: pane)
+        loadedCount = sendsBatches ? messages.count { !$0.content.isEmptyBatch } : messages.count
         messageAt = CellMap(-1, columns: columns, rows: rows)
         traffic = Array(repeating: 0, count: plan.links.count)
         for message in messages where message.fate != .cut && !sendsBatches {

@@ -73,16 +73,27 @@ struct LabelPlacement {
     func key(to labels: [LinkLabel]) -> [(text: StyledText, area: Rect)] {
         var entries: [StyledText] = []
         let example = labels.first { $0.text.hasPrefix("→") && $0.destinations.count == 1 }
+        let hasBareNumbers = example == nil && labels.contains { !$0.hasArrow && !$0.isLoop }
         if let example {
             let name = input.names[example.destinations[0]]
             entries.append(.faint("\(example.text): sends to \(name)"))
-        } else if labels.contains(where: { !$0.hasArrow && !$0.isLoop }) {
+        } else if hasBareNumbers {
             entries.append(.faint("below: sends to"))
         }
         if labels.contains(where: { $0.text.hasSuffix("↺") }) {
             entries.append(.faint(example == nil ? "↺: sends to itself" : "↺: to itself"))
         }
-        var (placement, key) = (self, [(text: StyledText, area: Rect)]())
+        let key = place(key: entries)
+        guard key.isEmpty, hasBareNumbers else { return key }
+
+        let narrow = place(key: [.faint("below:"), .faint("sends to")])
+        return narrow.count == 2 && narrow[0].area.column == narrow[1].area.column ? narrow : []
+    }
+
+    /// Returns the first `entries` that have room, with their areas.
+    private func place(key entries: [StyledText]) -> [(text: StyledText, area: Rect)] {
+        var placement = self
+        var key: [(text: StyledText, area: Rect)] = []
         for entry in entries {
             let areas = edgeAreas(columns: entry.columns, rows: key.isEmpty ? [0] : [1, 0])
             let free = areas.first { area in

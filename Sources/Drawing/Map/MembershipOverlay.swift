@@ -22,27 +22,49 @@ package struct MembershipOverlay {
     }
 
     /// Returns the meaning of the symbols in at most `columns`.
-    func legend(names: NodeNames, within columns: Int) -> StyledText {
-        var signs = MemberStatus.allCases.map {
+    func legend(of layout: ClusterLayout, in pane: ClusterPane, within columns: Int) -> StyledText {
+        let names = pane.snapshot.names
+        let marksAlive = Self.marksAlive(in: layout, of: pane)
+        var signs = MemberStatus.allCases.filter { marksAlive || $0 != .alive }.map {
             StyledText.sign($0.sign, $0.style) + .label(" \($0)")
         }
         if probe != nil { signs.append(StyledText("··", .useful) + .label(" indirect probe")) }
+        if !marksAlive { signs.append(.label("else alive")) }
         guard let observer else { return .joining(signs, within: columns) }
         let start = StyledText.metric(names[observer]) + .label(" sees:")
         return .joining([start] + signs, within: columns)
+    }
+
+    /// Returns true if every node has room for the sign of a live member. Otherwise none gets it.
+    private static func marksAlive(in layout: ClusterLayout, of pane: ClusterPane) -> Bool {
+        layout.isTerritory
+            || layout.positions.indices.allSatisfy { index in
+                let columns = layout.area(of: index).columns
+                return columns < 2
+                    || name(of: NodeID(index), within: columns, pane).columns < columns
+            }
+    }
+
+    private static func name(of node: NodeID, within columns: Int, _ pane: ClusterPane) -> String {
+        columns == 2
+            ? "\(pane.snapshot.overlay.editNumber(of: node))"
+            : pane.snapshot.names[node].shortened(to: columns)
     }
 
     /// Draws over the nodes of a finished picture.
     func draw(on canvas: inout Canvas, layout: ClusterLayout, of pane: ClusterPane) {
         let nodes = Array(layout.positions.indices.prefix(statuses.count))
         if let probe { draw(probe, on: &canvas, layout: layout, glyphs: pane.glyphs) }
+        let marksAlive = Self.marksAlive(in: layout, of: pane)
         // If nodes share a cell, the worst status is drawn last.
         for status in MemberStatus.allCases {
             for index in nodes where statuses[index] == status {
                 if layout.isTerritory || layout.area(of: index).columns < 2 {
                     drawDot(NodeID(index), on: &canvas, at: layout.positions[index], of: pane)
                 } else {
-                    drawNode(NodeID(index), on: &canvas, in: layout.area(of: index), of: pane)
+                    let tile = Tile(
+                        area: layout.area(of: index), hasSign: marksAlive || status != .alive)
+                    drawNode(NodeID(index), on: &canvas, in: tile, of: pane)
                 }
             }
         }
@@ -59,10 +81,16 @@ package struct MembershipOverlay {
         canvas[point] = cell
     }
 
+    private struct Tile {
+        let area: Rect
+        let hasSign: Bool
+    }
+
     /// Draws the status before the name, and a real outage after it.
     private func drawNode(
-        _ node: NodeID, on canvas: inout Canvas, in area: Rect, of pane: ClusterPane
+        _ node: NodeID, on canvas: inout Canvas, in tile: Tile, of pane: ClusterPane
     ) {
+        let area = tile.area
         let status = statuses[node.index]
         let isProbing = probe.map { $0.source == node || $0.helpers.contains(node) } ?? false
         var style = isProbing && status == .alive ? .useful : status.fillStyle
@@ -72,16 +100,13 @@ package struct MembershipOverlay {
         if area.rows > 1, word.columns <= area.columns {
             canvas.write(StyledText(word, style), centeredIn: area.lowest(1))
         }
-        let name =
-            area.columns == 2
-            ? "\(pane.snapshot.overlay.editNumber(of: node))"
-            : pane.snapshot.names[node].shortened(to: area.columns)
+        let name = Self.name(of: node, within: area.columns, pane)
         let start = area.column + (area.columns - name.columns + 1) / 2
         let row = area.row + (area.rows - 1) / 2
         canvas.write(
             name, column: start, row: row, style: node == pane.selectedNode ? .selected : style)
         // Without room inside the node, only a suspect or dead node takes a cell beside it.
-        if start > area.column || status != .alive {
+        if tile.hasSign {
             let column = start > 0 ? start - 1 : name.columns
             canvas[column, row] = Cell(glyph: status.sign, style: style)
         }

@@ -59,13 +59,16 @@ struct TerritoryPicture {
         }
     }
 
-    /// Returns the cell for a block of nodes. If at least half of them have the value, it shows
-    /// their latest arrival time.
+    /// Returns the cell for a block of nodes. It shows their latest arrival time once all live
+    /// ones have the value, and is half filled from half of them on.
     private func cell(_ columns: ClosedRange<Int>, _ rows: ClosedRange<Int>, of pane: ClusterPane)
         -> Cell
     {
-        var (nodeCount, holderCount, age) = (0, 0, -1)
+        var nodeCount = 0
+        var holderCount = 0
+        var age = -1
         var isExpected = false
+        var lackingRow: Int?
         for nodeRow in rows {
             for nodeColumn in columns {
                 let index = nodeRow * territory.side + nodeColumn
@@ -74,12 +77,17 @@ struct TerritoryPicture {
                 if pane.focus?.holders.contains(NodeID(index)) ?? (pane.snapshot.valueCount > 0) {
                     holderCount += 1
                     age = max(age, pane.arrivalMap?.age(at: index) ?? -1)
+                } else if pane.snapshot.nodeStates[index] != .down {
+                    lackingRow = lackingRow ?? nodeRow
                 }
                 if isArriving[index] { isExpected = true }
             }
         }
         guard nodeCount > 0 && 2 * holderCount >= nodeCount else {
             return isExpected ? Cell(glyph: "░", style: .frame) : .blank
+        }
+        if let lackingRow {
+            return Cell(glyph: lackingRow == rows.lowerBound ? "▄" : "▀", style: .bar)
         }
         guard age >= 0 else { return Cell(glyph: "█", style: .informed) }
         return ArrivalMap.cell(age: age, pane.scale == .digits ? .digits : .colors)
@@ -126,6 +134,8 @@ struct TerritoryPicture {
 
     /// Draws the paths of anti-entropy messages that deliver the value, across nodes that lack it.
     private mutating func drawRepairPaths() {
+        // Where gossip brings every value, its paths would cover the nodes that still lack it.
+        guard !pane.snapshot.scenario.broadcastProtocol.rule.sendsNothing else { return }
         for repairPath in pane.repairPaths {
             let path = LinkPath(
                 from: territory.middle(of: repairPath.source.index),

@@ -29,6 +29,8 @@ package struct SpreadPicture {
     package var rival: (name: String, depth: Int)?
     /// The node whose path is highlighted; nil for none.
     package var highlightedNode: NodeID?
+    /// The plans of the pictures beside this one. If any is too wide for a tree, none is a tree.
+    package var otherPlans: [SpreadTree] = []
 
     /// Creates the picture of `arrivals`. If known, `expected` has these and the future arrivals.
     package init(_ arrivals: ValueArrivals, expected: ValueArrivals? = nil, on map: ClusterPane) {
@@ -59,10 +61,16 @@ package struct SpreadPicture {
         let waiting = WaitingArea(in: bounds, names: names, nodeCount: tree.nodeCount)
         let body = bounds.leftmost(waiting.area.column)
             .droppingColumns(scale.labelColumns(in: area.columns))
-        let input = SpreadLayout.Input(
-            tree: plan, names: names, columns: body.columns, firstCompactHop: scale.firstCompactHop)
-        let layout = scale.hopsPerRow == 1 ? SpreadLayout.layout(for: input) : nil
-        return Geometry(scale: scale, waiting: waiting, body: body, layout: layout)
+        func layout(of tree: SpreadTree) -> SpreadLayout? {
+            SpreadLayout.layout(
+                for: SpreadLayout.Input(
+                    tree: tree, names: names, columns: body.columns,
+                    firstCompactHop: scale.firstCompactHop))
+        }
+        let comparable = otherPlans.filter { $0.nodeCount == plan.nodeCount }
+        let isTree = scale.hopsPerRow == 1 && comparable.allSatisfy { layout(of: $0) != nil }
+        return Geometry(
+            scale: scale, waiting: waiting, body: body, layout: isTree ? layout(of: plan) : nil)
     }
 
     /// Draws the picture into all of `area`.

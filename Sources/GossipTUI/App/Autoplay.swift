@@ -9,7 +9,7 @@ struct Autoplay {
     private var page: (index: Int, stage: ChapterState.Stage)?
 
     /// The time for a character, which includes some time to think, and the minimum for a page.
-    private static let perCharacter = ChapterState.readingTimePerCharacter * 1.25
+    private static let perCharacter = Duration.milliseconds(56)
     private static let minimum = Duration.seconds(4)
 
     /// Returns true once the time for the current page is over. `instant` is the cluster's time.
@@ -34,6 +34,10 @@ struct Autoplay {
     private func span(for lesson: ChapterState, _ stage: ChapterState.Stage) -> Duration? {
         switch stage {
         case .watching, .answering: return nil
+        case .reading:
+            // The text has been on the screen while the run played.
+            let rest = span(for: [lesson.chapter.introduction], in: lesson) - lesson.playingTime
+            return max(Self.minimum / 2, rest)
         case .asking:
             let question = lesson.chapter.question
             return span(

@@ -47,8 +47,6 @@ extension DashboardModel {
                 shown.lesson.earlierRule(of: shown.chapter)?.change ?? "the rule has changed"
             showNotice("\(change); your progress is kept", for: Self.longNoticeDuration)
         }
-        // Whoever sets the speed knows the text.
-        if state.preferences.lessonSpeed == nil { readingEnd = clock.now + shown.readingPause }
     }
 
     /// Gives a chapter its results, and a puzzle its first attempt.
@@ -161,6 +159,8 @@ extension DashboardModel {
             let index = lesson.chapters.firstIndex { $0.name == shown.chapter.name }
             var next = ChapterState(
                 LessonStep(lesson, index: index ?? min(shown.index, lesson.chapters.count - 1)))
+            // The author may be editing the question.
+            next.hasReadIntroduction = shown.hasReadIntroduction
             try run(&next, from: nil)
             begin(next)
             showNotice("reloaded \(lesson.name)")

@@ -58,8 +58,9 @@ private struct LessonPlayer {
         guard case .lesson(var lesson) = model.state.mode else { return }
         if let end, end > lesson.shown.stop, lesson.shown.chapter.question != nil {
             lesson.shown.answer(nil)
-            model.state.mode = .lesson(lesson)
         }
+        lesson.shown.hasReadIntroduction = true
+        model.state.mode = .lesson(lesson)
         let stop = min(end ?? .distantFuture, lesson.shown.stop)
         let step = model.state.speed.clusterTime(of: .microseconds(1_000_000 / rate))
         emit(body)

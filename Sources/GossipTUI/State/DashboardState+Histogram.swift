@@ -21,6 +21,17 @@ extension RunFigures {
 }
 
 extension LatencyMeasure {
+    /// Creates the measure of which `metric` is a quantile; nil if it is no latency.
+    init?(of metric: Metric) {
+        switch metric.name.prefix(while: { $0 != "-" && !$0.isNumber }) {
+        case "stable": self = .stable
+        case "delivery": self = .delivery
+        case "latency", "median", "max", "p": self = .lastNode
+        default: return nil
+        }
+        guard metric.isTime else { return nil }
+    }
+
     /// Returns the measure until the user chooses one. The challenges limit stable latencies.
     static func standard(for scenario: Scenario) -> LatencyMeasure {
         ChallengeLimits.areMeant(for: scenario) ? .stable : .delivery
@@ -29,6 +40,10 @@ extension LatencyMeasure {
 
 extension DashboardState {
     var latencyMeasure: LatencyMeasure {
+        if let asked = mode.traits.latencyMeasure {
+            // Without reads, there is only the latency that the stable latency estimates.
+            return asked == .stable && snapshot.scenario.workload.rate == 0 ? .lastNode : asked
+        }
         // A challenge's limits do not apply to a partition, whose answer is about deliveries.
         let isAboutPartition = latestChange.comparison?.isAboutPartition ?? false
         return preferences.latencyMeasure

@@ -58,6 +58,9 @@ package struct Chapter: Hashable, Sendable {
         /// The index of the choice that the author marked as right; nil in a handout.
         package let answer: Int?
         package let instant: Instant
+
+        /// The metrics that decide between the choices.
+        package var metrics: [Metric] { choices.flatMap(\.conditions).map(\.quantity.metric) }
     }
 
     /// The names on a command line, in lower case; the first is the main name.

@@ -62,10 +62,12 @@ struct BatchPictureTests {
         #expect(heap.picture(44, 17, about: 0).text.contains(" ³10 "))
     }
 
-    @Test func `An empty batch has no mark, and anti-entropy has no size`() {
+    @Test func `An empty batch is a dot on a link without values, and anti-entropy has no size`() {
         let pair = batching(.line, nodeCount: 2)
         let empty = pair.sending(.redundant, from: 0, to: 1, hundredths: 50, values: [])
-        #expect(empty.picture(40, 1) == pair.picture(40, 1))
+        #expect(empty.picture(40, 1).text.contains("─•─"))
+        let shared = empty.sending(.useful, from: 0, to: 1, hundredths: 10, values: [0, 1])
+        #expect(!shared.picture(40, 1).text.contains("•"))
         let text = pair.sending(.repair, from: 0, to: 1, hundredths: 50, values: [0, 1]).picture(
             40, 1
         ).text

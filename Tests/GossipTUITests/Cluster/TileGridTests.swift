@@ -65,7 +65,7 @@ struct TileGridTests {
             }
         }
         let upper = cluster.knowing(nodes { _, row in row < 11 }).picture(columns, rows, about: 0)
-        #expect((0..<rows).map { String(upper[9, $0].glyph) }.joined() == "██████          ")
+        #expect((0..<rows).map { String(upper[9, $0].glyph) }.joined() == "█████▀          ")
     }
 
     @Test("An area has the colour of its latest arrival, and digits stand for colours")

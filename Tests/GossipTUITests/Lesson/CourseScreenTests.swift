@@ -23,7 +23,8 @@ import Testing
             """
         var room = Classroom(try Lesson(source, name: "mine.md"))
         #expect(room.stage == .watching && room.text.contains("Read this first."))
-        #expect(try #require(room.state.lesson).readingPause > .milliseconds(500))
+        room.play(.seconds(30))
+        #expect(room.stage == .reading && room.text.contains("Read this first."))
         room.press(.right)
         #expect(room.stage == .asking && room.text.contains("How many?"))
     }
@@ -88,7 +89,8 @@ import Testing
 
     /// The texts of these chapters refer to the pictures, which depend on the seed.
     @Test(arguments: [
-        ("uplink", "uplink ── n0, 10 Mbit/s"), ("large-value", "Queues took"),
+        ("uplink", "uplink ── n6, 10 Mbit/s"), ("large-value", "Queues took"),
+        ("uplink", "15 copies, 15 useless"), ("mesh", "8 copies"),
         ("mesh-or-flood", "flood: 141 MB sent"), ("lazy-gossip", "n2→n1 IWANT"),
         ("too-late", " ms late"),
     ])
@@ -97,7 +99,7 @@ import Testing
         var room = Classroom(course, chapter: try #require(index))
         room.play(.seconds(60))
         #expect(!room.text.contains("MB sent"))
-        room.press("1")
+        room.press(.right, "1")
         room.play(.seconds(60))
         #expect(room.text.contains(phrase), "\(room.text)")
     }
@@ -131,7 +133,7 @@ import Testing
         var room = Classroom(article, chapter: try #require(index), columns: 120, rows: 40)
         room.play(.seconds(60))
         #expect(room.text.contains("│ max 800 ms") && !room.text.contains("│ median"))
-        room.press("1")
+        room.press(.right, "1")
         room.play(.seconds(60))
         let chart = try #require(room.text.firstMatch(of: /stable median (\d+)  max (\d+) ms/))
         #expect(room.text.contains("median \(chart.1) ms, max \(chart.2) ms"))

@@ -21,6 +21,8 @@ import Text
         #expect(room.stage == .watching)
         #expect(room.text.contains("\(index + 1) of 11  \(chapter.title)"))
         room.play(.seconds(30))
+        #expect(room.stage == .reading && !room.state.isMoving)
+        room.press(.right)
         #expect(room.stage == .asking && !room.state.isMoving)
         #expect(room.text.contains("Esc leave"))
         #expect(room.state.now == question.instant)
@@ -81,8 +83,8 @@ import Text
     func theCostsDoNotGiveTheAnswerAway(name: String) throws {
         let index = try #require(Lesson.first.chapters.firstIndex { $0.name == name })
         var room = Classroom(chapter: index)
-        let cost = /: \d+\.\d messages/
-        room.play(.seconds(30))
+        let cost = /: \d+\.\d msgs/
+        room.press(.right)
         #expect(room.stage == .asking && !room.text.contains(cost))
         room.press("1")
         room.play(.seconds(30))
@@ -213,9 +215,11 @@ import Text
         }
         #expect(!turns(after: 0) && autoplay.deadline == nil)
         room.play(.seconds(11))
-        #expect(!turns(after: 1))
+        #expect(room.stage == .reading && !turns(after: 1) && turns(after: 30))
+        room.press(.right)
+        #expect(!turns(after: 31))
         let deadline = try #require(autoplay.deadline)
-        #expect(deadline - start >= .seconds(5))
+        #expect(deadline - start >= .seconds(35))
         #expect(turns(after: 100))
         room.press(.right)
         #expect(!turns(after: 101) && autoplay.deadline == nil)

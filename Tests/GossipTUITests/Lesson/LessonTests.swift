@@ -40,6 +40,8 @@ import Testing
         let question = Instant.zero + .milliseconds(510)
         #expect(progress.stop == question)
         #expect(progress.stage(at: question - .milliseconds(1)) == .watching)
+        #expect(progress.stage(at: question) == .reading)
+        progress.hasReadIntroduction = true
         #expect(progress.stage(at: question) == .asking)
         progress.answer(nil)
         #expect(progress.stop == .zero + .milliseconds(1_250))

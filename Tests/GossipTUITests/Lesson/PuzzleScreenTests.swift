@@ -211,6 +211,10 @@ import Testing
                 / Double(room.state.speed.thousandths)
             #expect(seconds <= 20, "\(chapter.name)")
             room.play(.seconds(600))
+            if chapter.puzzle == nil {
+                expect(chapter.introduction)
+                room.press(.right)
+            }
             if let question = chapter.question {
                 expect(question.text)
                 room.press(question.answer == 0 ? "2" : "1")

@@ -88,7 +88,7 @@ struct SuspicionViewTests {
         #expect(finding.text == "Split brain: 16 and 16 nodes consider each other dead.")
         let small = Self.screen(run, columns: 80, rows: 24)
         #expect(small.contains("No cut, but nobody probes the dead."))
-        #expect(small.contains("sees:  ✓ alive  ? suspect  ✗ dead"))
+        #expect(small.contains("sees:  ? suspect  ✗ dead  else alive"))
         // Here a row stands for several observers.
         #expect(MembershipPane(state)?.title.contains("observers in rows") == true)
         var map = ClusterPane(state)

@@ -209,6 +209,6 @@ import Testing
         room.press("Y")
         #expect(room.state.showsSpread && room.text.contains("hop  ms new"))
         room.press("Y")
-        #expect(!room.state.showsSpread && room.stage == .asking)
+        #expect(!room.state.showsSpread && room.stage == .reading)
     }
 }

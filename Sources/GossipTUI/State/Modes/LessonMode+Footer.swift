@@ -24,7 +24,12 @@ extension LessonMode {
     private func chapterEntries(in state: DashboardState, isNarrow: Bool) -> [Entry?] {
         let (stage, chapter) = (shown.stage(at: state.now), shown.chapter)
         let isAnswered = stage == .answered
-        let forward = !isAnswered ? "continue" : shown.step.exercise == nil ? "next" : "puzzle"
+        let forward: String =
+            switch stage {
+            case .watching, .asking, .answering: "continue"
+            case .reading: chapter.question == nil ? "continue" : "question"
+            case .answered: shown.step.exercise == nil ? "next" : "puzzle"
+            }
         return [
             stage == .asking ? (nil, "1-\(chapter.question?.choices.count ?? 0)", "choose") : nil,
             isAnswered && shown.step.next == nil ? nil : (.right, "→", forward),

@@ -33,6 +33,9 @@ extension LessonMode {
             return .lesson(.showContents(ContentsSelection(lesson: index ?? 0)))
         case "y" where shown.chapter.view.hasCurves: return .display(.nextLatencyScale)
         case "L": return .lesson(.chapter(nil))
+        // An answer needs its question first.
+        case .character(let character) where stage == .reading && character.isWholeNumber:
+            return shown.chapter.question.map { _ in .lesson(.forward) }
         case .character(let character) where stage == .asking && character.isWholeNumber:
             let choice = (character.wholeNumberValue ?? 0) - 1
             let count = shown.chapter.question?.choices.count ?? 0

@@ -16,6 +16,8 @@ struct LessonMode: ModeBehavior, Hashable {
         var traits = ModeTraits(
             hasMainKeys: false, click: .nothing, drag: .link, demonstratesCommands: false,
             isUserRun: false, isJudged: false, isNarrated: true, selectsMessages: false)
+        traits.withholdsAnswer = shown.hidesCounts
+        traits.latencyMeasure = shown.latencyMeasure
         guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return traits }
         (traits.commandsAreMoves, traits.selectsMessages) = (true, true)
         traits.click = puzzle.changes.contains(.crashes) ? .crash : .nothing
@@ -67,8 +69,11 @@ struct LessonMode: ModeBehavior, Hashable {
         case .toggleMore: next.shown.showsMore.toggle()
         case .toggleHelp: next.shown.showsHelp.toggle()
         case .forward:
+            next.shown.hasReadIntroduction = true
             switch shown.stage(at: state.now) {
+            case .reading: break
             case .watching, .answering:
+                state.mode = .lesson(next)
                 return .advance(Waypoint(limit: shown.stop, resumesPlayback: true))
             case .asking: next.shown.answer(nil)
             case .answered: return shown.step.next.map(Effect.openLesson)
@@ -119,9 +124,21 @@ struct LessonMode: ModeBehavior, Hashable {
         if case .openLesson = effect { false } else { true }
     }
 
-    /// The clock stops at a question, at the end, and behind the list of courses.
+    /// The clock stops at the text, the question and the answer, and behind the list of courses.
     func holdsClock(in state: DashboardState) -> Bool {
-        shown.contents != nil || [.asking, .answered].contains(shown.stage(at: state.now))
+        shown.contents != nil
+            || [.reading, .asking, .answered].contains(shown.stage(at: state.now))
+    }
+
+    /// Under load, a still frame shows a value halfway through its spread, or else the newest. It
+    /// is then the same, however the run was played.
+    func focus(in state: DashboardState) -> ValueID? {
+        guard state.snapshot.scenario.workload.rate > 0, holdsClock(in: state) else {
+            return state.focus
+        }
+        let values = state.snapshot.recentValues.map(\.value)
+        let moving = values.filter { state.snapshot.valueStates.state(of: $0).isMoving }
+        return moving.isEmpty ? values.last : moving[moving.count / 2]
     }
 
     func nextStop(in state: DashboardState) -> PlaybackStop? { PlaybackStop(instant: shown.stop) }

@@ -33,9 +33,13 @@ struct ModeTraits {
     var isUserRun = true
     /// True if the run has an outcome where a challenge or the tester judges it.
     var isJudged = true
-    /// True if a text accompanies the picture. The map then shows the run's only value, or without
+    /// True if a text accompanies the picture. The map then shows a value at any speed, or without
     /// values the failure detector, and the panes leave out what the text does not explain.
     var isNarrated = false
+    /// True before a question is answered. The picture then predicts neither times nor fates.
+    var withholdsAnswer = false
+    /// The latency that a question is about; nil if there is none.
+    var latencyMeasure: LatencyMeasure?
     /// True if a message can be selected, so that the sequence diagram has room for its details.
     var selectsMessages = true
     /// The text that the header shows instead of the time; nil for the time.

@@ -45,7 +45,7 @@ struct MessagesPane: Pane {
         let parts = parts(of: area)
         drawDetails(on: &canvas, in: parts.details)
         let records = Array(window.rows.prefix(parts.rows.rows))
-        guard !records.isEmpty else {
+        guard !records.isEmpty || state.mode.traits.isNarrated else {
             let hint = "\(state.keys.label(for: .view(.filterLog(nil)))) changes the filter."
             return canvas.write("No such messages at this moment. \(hint)", wrappedIn: area)
         }

@@ -125,6 +125,9 @@ struct ClusterLegend {
             .label(state.glyphs == .braille ? "[3] 3 ³" : "[3] 3"), "a batch of three values",
             if: hasBatches || (hasMessages && state.snapshot.runsProtocolFile))
         add(StyledText("[3]", .batch), "a batch with the current value", if: hasBatches)
+        add(
+            .sign(ClusterGlyphs(state.glyphs).emptyBatch, .label), "an empty batch",
+            if: hasBatches && state.snapshot.scenario.broadcastProtocol.batching.sendsEmpty)
         add(.label("(3)"), "three values that wait for a batch", if: hasBatches)
         let hasControl =
             state.snapshot.runsProtocolFile

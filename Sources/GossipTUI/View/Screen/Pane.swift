@@ -26,6 +26,7 @@ extension ClusterPane: Pane {
         self.init(snapshot: cluster, glyphs: state.glyphs, focus: cluster.spread(of: state.focus))
         snapshot.outdatedNodes = NodeSet()
         (arrivalMap, scale) = (state.arrivalMaps[side], state.arrivalScale)
+        arrivalMap?.namesTimes = !state.mode.traits.withholdsAnswer
         if cluster.blockedLinks.isEmpty { crossing = state.details.crossing(inCluster: side) }
         if side == 0 { heldRanges = state.details.heldRanges }
         if state.realNodes != nil {

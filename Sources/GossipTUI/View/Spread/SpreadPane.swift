@@ -20,7 +20,7 @@ struct SpreadPane: Pane {
     static func panes(_ state: DashboardState) -> [SpreadPane] {
         guard state.showsSpread else { return [] }
         let forecasts = state.spread.forecasts
-        let pictures: [SpreadPicture?] = state.shownArrivals.enumerated().map { side, arrivals in
+        var pictures: [SpreadPicture?] = state.shownArrivals.enumerated().map { side, arrivals in
             guard let arrivals, state.awaitedValue == nil else { return nil }
             var map = ClusterPane(state, side: side)
             map.selectedNode = state.marksSelection ? state.selectedNode : nil
@@ -34,6 +34,9 @@ struct SpreadPane: Pane {
             return picture
         }
         let plans = pictures.compactMap { $0?.plan }
+        for side in pictures.indices where plans.count > 1 {
+            pictures[side]?.otherPlans = plans
+        }
         return pictures.map {
             SpreadPane(
                 picture: $0, plans: plans, value: state.shownValue,

@@ -25,6 +25,8 @@ struct LatencyPane: Pane {
     /// True beside a lesson's text, whose `median` is neither the stable median nor the median of
     /// the deliveries. The pane then names the first, and omits the second.
     var isNarrated = false
+    /// True before a lesson's question, which the median of its few values would seem to answer.
+    var omitsMedian = false
     /// True to give the mean and p95 of the deliveries before their median.
     var measuresDeliveries = false
 
@@ -107,7 +109,7 @@ struct LatencyPane: Pane {
         var name = hasBoth && width >= 44 ? Self.name(of: measure) : ""
         if isNarrated && measure == .stable && name.isEmpty { name = "stable " }
         var lines = [
-            isNarrated && measure == .delivery
+            omitsMedian || (isNarrated && measure == .delivery)
                 ? quantiles([], of: latencies) : line(.label(name), latencies, width: width)
         ]
         if let comparison {
@@ -201,7 +203,10 @@ extension LatencyPane {
             earlierRun: state.details.earlierRun, isJudged: state.realNodes?.verdict != nil,
             chosenMeasure: state.latencyMeasure,
             isBrief: state.view == .map,
-            isNarrated: state.mode.traits.isNarrated, measuresDeliveries: state.measuresDeliveries)
+            isNarrated: state.mode.traits.isNarrated,
+            omitsMedian: state.mode.traits.withholdsAnswer
+                && state.snapshot.scenario.workload.rate == 0,
+            measuresDeliveries: state.measuresDeliveries)
     }
 }
 
