@@ -1,5 +1,4 @@
 import Engine
-import Text
 
 extension DashboardState {
     /// Returns the node at which the next value of a race must start now; nil if it is not time.
@@ -10,14 +9,16 @@ extension DashboardState {
         else { return nil }
         defer { mode = .race(racing) }
 
+        // A change in the past may have replaced the end of a lap.
+        racing.race.course.lapEnds.removeAll { $0 > clusters.now }
         let previousCount = racing.race.lapCount
         racing.race.lapCount = racing.race.course.lapCount(in: snapshot)
         if racing.race.lapCount > previousCount {
-            let count = snapshot.nodeStates.count { $0 == .running }
+            racing.race.course.lapEnds.append(clusters.now)
             racing.race.restTime = clusters.now
             playback = .paused
             notice =
-                "all \(count.grouped("origin has", plural: "origins have")) raced; "
+                "every origin has raced; "
                 + "\(keys.label(for: .time(.togglePause))) starts another lap"
             return nil
         }

@@ -66,10 +66,7 @@ struct Race: Hashable {
 
     /// Returns the names in a phrase: `grid against heap`, `grid, heap and ring`.
     static func title(of names: [String]) -> String {
-        guard names.count > 2, let last = names.last else {
-            return names.joined(separator: " against ")
-        }
-        return names.dropLast().joined(separator: ", ") + " and " + last
+        names.count > 2 ? names.conjoined : names.joined(separator: " against ")
     }
 }
 

@@ -65,6 +65,9 @@ struct RaceCourse: Hashable {
     /// that lead to every node.
     private(set) var worstCase: WorstCase?
 
+    /// The times at which laps have ended. No later fault takes a heat out of their results.
+    var lapEnds: [Instant] = []
+
     /// Creates the course of a race between `scenarios`.
     init(_ scenarios: [Scenario] = []) {
         var longest = (time: TimeSpan.zero, hopCount: 0)
@@ -97,6 +100,7 @@ struct RaceCourse: Hashable {
                     runs: clusters.map { _ in Run() }))
         }
         for index in heats.indices where heats[index].mayChange(at: clusters[0].now) {
+            let wasScored = heats[index].isScored
             for side in clusters.indices {
                 guard let path = arrivals(side, heats[index].value) else { continue }
                 var run = run(of: path, in: clusters[side], heats[index], side)
@@ -107,7 +111,10 @@ struct RaceCourse: Hashable {
             }
             // The log forgets old faults.
             let known = heats[index].interruption.flatMap { $0 <= clusters[0].now ? $0 : nil }
-            heats[index].interruption = known ?? interruption(ofHeat: index, by: faults)
+            let start = heats[index].start
+            // A new fault does not concern a value that has already stopped.
+            let concerning = wasScored ? faults.filter { $0.start <= start } : faults
+            heats[index].interruption = known ?? interruption(ofHeat: index, by: concerning)
         }
     }
 
@@ -116,13 +123,11 @@ struct RaceCourse: Hashable {
     private func interruption(ofHeat index: Int, by faults: [FaultLog.Period]) -> Instant? {
         let heat = heats[index]
         let finish = heat.isOver ? heat.latest : .distantFuture
-        // A value that was lost long ago is not affected by later faults.
+        let lapEnd = lapEnds.first { $0 > heat.start } ?? .distantFuture
         let nextStart = heats.dropFirst(index + 1).first?.start ?? .distantFuture
         let starts = faults.map(\.start).filter { $0 < max(heat.latest, nextStart) }
-        let ends = faults.filter { $0.start <= heat.start }.map(\.end).filter {
-            $0 < .distantFuture
-        }
-        return (starts + ends).filter { heat.start < $0 && $0 <= finish }.min()
+        let ends = faults.filter { $0.start <= heat.start }.map(\.end)
+        return (starts + ends).filter { heat.start < $0 && $0 <= finish && $0 < lapEnd }.min()
     }
 
     private func run(
@@ -142,6 +147,8 @@ struct RaceCourse: Hashable {
         }
         run.latest = last.at - path.acceptedAt
         if run.holderCount == run.nodeCount {
+            // The crash of the last nodes that lack a value does not deliver it.
+            if previous.hasStopped, run.latest <= previous.latest { return previous }
             run.time = cluster.scenario.nominalTime(run.latest, hops: last.hop)
         } else {
             let state = cluster.valueStates.state(of: heat.value)

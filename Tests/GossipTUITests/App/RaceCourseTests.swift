@@ -247,6 +247,16 @@ struct RaceCourseTests {
         #expect(stage.text.contains("heap was first 20 times, grid once, with 4 ties."))
     }
 
+    @Test(arguments: ["heal", "kill n24", "kill n0"])
+    func `No later fault changes the result of a lap`(command: String) throws {
+        var stage = gridAgainstHeap()
+        stage.player.type("cut n24|*")
+        try stage.play { $0.playback == .paused }
+        stage.player.type(command)
+        try stage.play { $0.race?.course.heats.count == 26 }
+        #expect(stage.text.ranges(of: " 25 incomplete").count == 2 && stage.outcomes.isEmpty)
+    }
+
     @Test func `If the middle of the grid wins, the sentence says so`() throws {
         var stage = gridAgainstHeap()
         try stage.play { $0.race?.course.heats.last?.origin == NodeID(12) }
@@ -279,7 +289,7 @@ struct RaceCourseTests {
         try stage.play { [end = stage.state.now + .milliseconds(600)] in $0.now >= end }
         #expect(
             stage.sentence
-                == "it was lost at a cut in both. A race with --gossip-mode push would repair that."
+                == "it was lost at a cut in both. A race with --gossip-mode push sends lost values again."
         )
         #expect(stage.text.ranges(of: "this value  10 of 25").count == 2)
         #expect(stage.text.contains("1 incomplete") && !stage.text.contains("max"))

@@ -41,6 +41,14 @@ struct RaceOfFourTests {
         #expect(text.ranges(of: "●").count == 50 && text.contains("23─24─0 ─1 ─2"))
     }
 
+    @Test func `A histogram of one row still counts its incomplete values`() throws {
+        let player = try race(["grid", "heap", "star", "line", "--fault", "cut n0|n1 at 0s"])
+        let text = render(player.state).text
+        #expect(
+            text.ranges(of: "1 incomplete").count == 2 && text.contains("in star and line."),
+            "\(text)")
+    }
+
     @Test(arguments: [
         ["push", "pull"], ["grid", "heap", "torus"], ["push", "pull", "push-pull", "grid"],
     ])

@@ -34,7 +34,7 @@ struct RaceCommentary {
         if leaders.contains(side) { return leaders.count == 1 ? "first!" : "tie" }
         guard let time = heat.runs[side].time else { return "" }
         guard !leaders.isEmpty, let best = heat.runs.compactMap(\.time).min() else { return "" }
-        var lag = (time - best).readingText
+        var lag = time - best < .milliseconds(1) ? "<1 ms" : (time - best).readingText
         if let count = heat.runs[side].roundCount,
             let fewest = heat.runs.compactMap(\.roundCount).min(),
             count > fewest
@@ -69,7 +69,7 @@ struct RaceCommentary {
         if leaders.count == names.count {
             verdict = "a tie."
         } else if leaders.count > 1 {
-            verdict = "\(leaders.map { names[$0] }.listed(atMost: 4)) tie."
+            verdict = "\(leaders.map { names[$0] }.conjoined) tie."
         }
         guard heat.isOver else {
             return places.map { "\(verdict) It started at \($0)." } + [verdict]
@@ -85,7 +85,8 @@ struct RaceCommentary {
             return "the worst origin for \(names[worst.side])"
         }
         let cluster = clusters.first {
-            !$0.ignoresLinks && $0.overlay.middle(nodeCount: $0.neighbors.count).contains(node)
+            $0.neighbors.count > 4 && !$0.ignoresLinks
+                && $0.overlay.middle(nodeCount: $0.neighbors.count).contains(node)
         }
         return cluster.map { "in the middle of the \($0.overlay.title)" }
     }
@@ -111,6 +112,7 @@ struct RaceCommentary {
             return listing(runs.map { $0.hopCount.grouped("hop") })
         }
         let times = hopTimes.map { TimeSpan.microseconds(Int64($0 * 1_000)).readingText }
+        guard times[0] != times[1] else { return listing(runs.compactMap(\.result)) }
         return listing(["\(times[0]) per hop", times[1]])
     }
 
@@ -123,33 +125,12 @@ struct RaceCommentary {
 
         let predicate = (states.allSatisfy { $0 == state } ? state : .unknown).predicate()
         let place =
-            stopped.count == names.count ? everyone : stopped.map { names[$0] }.listed(atMost: 4)
+            stopped.count == names.count ? everyone : stopped.map { names[$0] }.conjoined
         let fate = "it \(predicate) in \(place)."
         guard stopped.contains(where: { clusters[$0].repairAdvice != nil }) else { return [fate] }
         return [
-            "\(fate) A race with --gossip-mode push would repair that.",
+            "\(fate) A race with --gossip-mode push sends lost values again.",
             "\(fate) \(Self.repairAdvice)", fate,
         ]
     }
-}
-
-extension [String] {
-    /// These sentences as one text, and then with ever fewer of them. Empty sentences are skipped.
-    var abridgments: [String] {
-        let sentences = filter { !$0.isEmpty }
-        return sentences.indices.reversed().map { sentences[...$0].joined(separator: " ") }
-    }
-
-    /// Returns these figures with the names of their clusters: `4 hops in heap, 8 hops in grid`.
-    func attributed(to names: [String]) -> String {
-        if count > 1, allSatisfy({ $0 == self[0] }) {
-            return "\(self[0]) in \(count == 2 ? "both" : "each")"
-        }
-        return zip(self, names).map { "\($0) in \($1)" }.joined(separator: ", ")
-    }
-}
-
-extension String {
-    /// The cluster's name for use in a sentence, quoted if it has several words.
-    var inSentence: String { contains(" ") ? "'\(self)'" : self }
 }

@@ -53,10 +53,40 @@ struct RaceHistograms {
             chart.draw(
                 side, newest: newest.flatMap { sample(of: $0.runs[side]) }, on: &canvas,
                 in: lane.histogram.droppingColumns(indent).leftmost(columns))
+            if lane.divider == nil {
+                write(result(of: side, in: heats), besideBarsIn: lane.histogram, on: &canvas)
+            }
         }
     }
 
-    /// Draws the number of values, and their maximum unless some have missed a node.
+    /// Returns a cluster's maximum, or the number of its values that have missed a node.
+    private func result(of side: Int, in heats: [RaceCourse.Heat]) -> StyledText {
+        if let slowest = race.course.slowestRun(of: side)?.result {
+            return .metric(" max \(slowest) ")
+        }
+        let count = heats.count { $0.runs[side].time == nil }
+        return count > 0 ? StyledText(" \(count.grouped) incomplete ", .warning) : .empty
+    }
+
+    /// Writes `result` at a free end of a single row of bars. If there is none, a warning replaces
+    /// the axis.
+    private func write(_ result: StyledText, besideBarsIn area: Rect, on canvas: inout Canvas) {
+        let line = area.line(0).inset(columns: -1)
+        let ends = [line.columns - result.columns, Self.prefix.columns].map {
+            line.droppingColumns(max(0, $0)).leftmost(result.columns)
+        }
+        let free = ends.first { place in
+            (place.column..<place.endColumn).allSatisfy { canvas[$0, place.row].glyph == " " }
+        }
+        if let free {
+            canvas.writeLine(result, in: free)
+        } else if result.spans.first?.style == .warning {
+            canvas.fill(area.lowest(1).inset(columns: -1), with: Cell(glyph: "─", style: .frame))
+            canvas.writeLine(result, in: area.lowest(1))
+        }
+    }
+
+    /// Draws the number of values, and their `result`.
     private func drawTitle(
         _ side: Int, of heats: [RaceCourse.Heat], on canvas: inout Canvas, in line: Rect
     ) {
@@ -65,14 +95,7 @@ struct RaceHistograms {
         canvas[line.column, line.row].glyph = "├"
         canvas[edge.endColumn, line.row].glyph = "┤"
 
-        var result = StyledText.empty
-        if let slowest = race.course.slowestRun(of: side)?.result {
-            result = .metric(" max \(slowest) ")
-        } else if !heats.isEmpty {
-            let count = heats.count { $0.runs[side].time == nil }
-            result = StyledText(" \(count.grouped) incomplete ", .warning)
-        }
-
+        let result = result(of: side, in: heats)
         let count = heats.count > 1 ? "\(heats.count.grouped) " : ""
         let name = StyledText(" all \(count)values ", .title)
         var titles = LatencyMeasure.lastNode.descriptions.map {

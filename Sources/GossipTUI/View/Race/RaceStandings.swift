@@ -27,11 +27,13 @@ struct RaceStandings {
     /// The forms of the text, longest first.
     var texts: [String] {
         let uncountedCount = race.course.heats.count(where: \.isInterrupted)
-        let uncounted = uncountedCount.grouped(
-            "interrupted value is", plural: "interrupted values are")
-        let advice = needsRepair && !losses.isEmpty ? RaceCommentary.repairAdvice : ""
-        var sentences = [wins, slowest, losses, advice, gossipReason]
-        if uncountedCount > 0 { sentences.append("\(uncounted) not counted.") }
+        let noun = wins.isEmpty && losses.isEmpty ? "value" : "more value"
+        let uncounted = "Faults left \(uncountedCount.grouped(noun)) unscored."
+        let hasFaults = uncountedCount > 0 || !losses.isEmpty
+        let sentences = [
+            wins, slowest, losses, uncountedCount > 0 ? uncounted : "",
+            needsRepair && hasFaults ? RaceCommentary.repairAdvice : "", gossipReason,
+        ]
         guard !wins.isEmpty else {
             return sentences.abridgments.map { $0.prefix(1).lowercased() + $0.dropFirst() } + [
                 "no result yet."
@@ -68,7 +70,7 @@ struct RaceStandings {
     /// The number of values that have stopped before they reached every node; empty for none.
     private var losses: String {
         let counts = names.indices.map { side in
-            race.course.heats.count { $0.runs[side].hasStopped }
+            race.course.scoredHeats.count { $0.runs[side].hasStopped }
         }
         let sides = names.indices.filter { counts[$0] > 0 }
         guard let first = sides.first else { return "" }
