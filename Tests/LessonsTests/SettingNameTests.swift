@@ -13,6 +13,7 @@ struct SettingNameTests {
             do: broadcast n0@0.3
             change: \(change)
             goal: unreached = 0
+            minimize: fanout
             answer: hidden
             ```
             Reach every node.

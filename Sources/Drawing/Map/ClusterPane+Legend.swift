@@ -71,14 +71,25 @@ extension ClusterPane {
             [held[0], batches[0]], [held[0], batches[1]], [held[1], batches[1]],
             [held[1], shortest],
         ]
-        guard snapshot.scenario.broadcastProtocol.batching.sendsEmpty else {
-            return choices.map { .joining($0) }
-        }
+        return legends(ofBatchesInFlight: choices, held: held)
+    }
 
-        let dot = StyledText.sign(ClusterGlyphs(glyphs).emptyBatch, .label)
+    /// Returns the `choices` for batches with values, with the empty batches of the protocol. In a
+    /// quiet cluster, only those and the counts in the nodes are left.
+    private func legends(ofBatchesInFlight choices: [[StyledText]], held: [StyledText])
+        -> [StyledText]
+    {
         let hasValues = snapshot.messages.contains {
             $0.content.kind == .dissemination && !$0.content.isEmptyBatch
         }
+        guard snapshot.scenario.broadcastProtocol.batching.sendsEmpty else {
+            // While clients send, the legend stays between two values.
+            let hasClients = snapshot.scenario.workload.rate > 0 && snapshot.phase == .operating
+            let isQuiet = !hasClients && !hasValues && snapshot.valueStates.incomplete.isEmpty
+            return isQuiet ? held.filter { $0.columns > 0 } : choices.map { .joining($0) }
+        }
+
+        let dot = StyledText.sign(ClusterGlyphs(glyphs).emptyBatch, .label)
         guard hasValues else { return held.map { .joining([$0, dot + .faint(" empty batch")]) } }
 
         let lines = choices.map { StyledText.joining($0 + [dot + .faint(" empty")]) }

@@ -12,11 +12,14 @@ extension Metric {
         // Tables call the median p50.
         if let metric = byName[word.replacing("p50", with: "median")] { return metric }
         if word == "latency-max" { return .latency(1) }
-        guard let setting = Setting.named(word.trimmingPrefix("--")), let unit = setting.unit else {
-            return nil
-        }
-        return .setting(byName[setting.name] == nil ? setting.name : word, unit) { scenario in
-            switch setting.value(scenario) {
+        let spelling = String(word.trimmingPrefix("--"))
+        guard !spelling.hasPrefix("no-"),
+            let unit = Setting.names(for: spelling).first.flatMap(Setting.named)?.unit
+        else { return nil }
+
+        return .setting(byName[spelling] == nil ? spelling : word, unit) { scenario in
+            let setting = Setting.declared(Setting.names(for: spelling, in: scenario)[0])
+            return switch setting.value(scenario) {
             case .duration(let span): span.inMilliseconds
             case .integer(let integer): Double(integer)
             // A time without a unit of its own is in seconds.
@@ -35,7 +38,7 @@ extension Metric {
         if let setting = Setting.named(word.trimmingPrefix("--")) {
             throw ValidationError(
                 "the setting '\(setting.name)' cannot be measured: use a metric, or a setting such "
-                    + "as dissemination-fanout")
+                    + "as fanout")
         }
         let settings = Setting.all.filter { $0.unit != nil }.map(\.name)
         let names = all.map(\.name)

@@ -183,6 +183,9 @@ extension DashboardState {
         if parameter.name == "dissemination", let file = snapshot.scenario.protocolFile {
             return file.name
         }
+        if parameter.name == "dissemination", let name = snapshot.scenario.textbookGossipName {
+            return name
+        }
         return parameter.phrase(for: value(of: parameter))
     }
 

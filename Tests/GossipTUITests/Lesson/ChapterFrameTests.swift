@@ -9,8 +9,8 @@ import Testing
 /// The three still frames of a chapter: its text, its question and its answer.
 struct ChapterFrameTests {
     private func open(_ course: String, _ chapter: String) throws -> Classroom {
-        let (lesson, index) = try Lesson.find(course, chapter: chapter)
-        return Classroom(lesson, chapter: try #require(index))
+        let place = try Lesson.find(course, chapter: chapter)
+        return Classroom(place.0, chapter: try #require(place.1))
     }
 
     private func frames(of course: String, _ chapter: String) throws -> [Canvas] {
