@@ -23,6 +23,8 @@ def test_a_long_check_gives_way_to_the_next_save_and_to_q(start_in_terminal, fol
 
     save(text)
     session = start_in_terminal(DASHBOARD, "lesson", "mine.md", "--speed", "4", columns=80, rows=24)
+    session.wait_for("→ question")
+    session.press(" ")
     session.wait_for("When will all 12 nodes have it?")
     save(heavy)
     wait_for_check()

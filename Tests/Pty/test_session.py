@@ -145,7 +145,7 @@ def test_a_script_that_starts_the_dashboard_is_in_the_command(dashboard):
 
 def test_after_a_race_the_command_says_which_cluster_it_repeats(dashboard):
     session = dashboard("race", "grid", "heap")
-    session.wait_for("Which cluster will finish first?")
+    session.wait_for("This value:")
     session.press("p3")
     session.wait_for("partitioned: ")
     session.assert_quits()
@@ -193,7 +193,7 @@ def test_pipes_that_nobody_writes_to_hold_nothing_up(dashboard):
 
 def test_the_figures_of_both_clusters_of_a_race_are_exported(dashboard):
     session = dashboard("race", "grid", "heap")
-    session.wait_for("Which cluster will finish first?")
+    session.wait_for("This value:")
     session.press("e")
     session.wait_for("the session has grid only")
     contenders = [line.split(",")[0] for line in read("gossip-1.csv").splitlines()]
