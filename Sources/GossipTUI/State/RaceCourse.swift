@@ -57,7 +57,7 @@ struct RaceCourse: Hashable {
     }
 
     /// The time without an arrival after which a value of unknown fate counts as stopped.
-    static let patience = TimeSpan.seconds(2)
+    static let timeout = TimeSpan.seconds(2)
 
     /// The heats so far, in order.
     private(set) var heats: [Heat] = []
@@ -153,7 +153,7 @@ struct RaceCourse: Hashable {
         } else {
             let state = cluster.valueStates.state(of: heat.value)
             run.hasStopped =
-                state == .unknown ? cluster.now >= last.at + Self.patience : !state.isUnderWay
+                state == .unknown ? cluster.now >= last.at + Self.timeout : !state.isUnderWay
         }
         let wasOver = previous.time != nil && run.time != nil
         run.messageCount = wasOver ? previous.messageCount : path.messageCount

@@ -65,7 +65,7 @@ extension RaceMode {
         let states = state.snapshots.map { $0.valueStates.state(of: heat.value) }
         guard !states.contains(where: \.isUnderWay) else { return nil }
         return speed.commandTime(
-            at: end + (states.contains(.unknown) ? RaceCourse.patience : .zero))
+            at: end + (states.contains(.unknown) ? RaceCourse.timeout : .zero))
     }
 
     /// A command ends the pause after a lap, so that its effect can be seen.
