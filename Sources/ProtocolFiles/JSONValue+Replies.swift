@@ -28,6 +28,8 @@ extension ProtocolFile.Declarations {
         legacyHash = json.value(at: "legacy_hash")?.text ?? ""
         hasSideEffects = json.value(at: "has_side_effects") == true
         starts = json.value(at: "starts") != false
+        readsNeighbors = json.value(at: "reads_neighbors") != false
+        setsTimers = json.value(at: "sets_timers") != false
         stops = json.value(at: "stops") == true
         spreadsValues = json.value(at: "spreads") != false
         if case .object(let sources)? = json.value(at: "sources") {

@@ -7,9 +7,6 @@ import Testing
 
 /// The states of missing values, and the promises that they make.
 @Suite struct ValueStateTests {
-    private static let examples =
-        "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/")
-        + "/docs/examples/protocols/"
     private static let files = [
         "cyclon", "fanout", "flood", "gossipsub", "gossipsub_silent", "gossipsub_v2", "heap",
         "retry", "tree",
@@ -50,7 +47,7 @@ import Testing
 
     @Test(.needsPython, arguments: LongTests.sample(files, oneIn: 3))
     func `A state keeps its promise in a protocol file`(name: String) throws {
-        try checkPromises(options: ["--protocol", "\(Self.examples)\(name).py"])
+        try checkPromises(options: ["--protocol", "\(Python.examples)\(name).py"])
     }
 
     private func checkPromises(options: [String]) throws {

@@ -1,6 +1,6 @@
 /// A colour for the time at which a value arrived at a node.
 ///
-/// Blue means within the expected time, and orange means late. Both run from bright (early) to
+/// Orange means that a fault has made it late, and blue that none has. Both run from bright (early) to
 /// dark, and the darkest is still visible on a projector. The scale is safe for red-green colour
 /// blindness. It avoids black and white, the usual backgrounds, and the colours that have other
 /// meanings: green for complete values, yellow for incomplete values, red for faults.
@@ -22,7 +22,7 @@ package struct ArrivalColor: Hashable, Sendable {
     /// All colours that serve as backgrounds.
     package static let backgrounds = all + [absent]
 
-    /// The colours for arrivals within the expected time.
+    /// The colours for arrivals that are not late.
     package static let usual = [
         ArrivalColor(number: 189, basic: 6, dots: 0, isBright: true),
         ArrivalColor(number: 81, basic: 6, dots: 0, isBright: true),

@@ -11,10 +11,10 @@ package enum ArrivalScale: Hashable, Sendable {
     case digits
 }
 
-/// The time at which a value arrived at each node, as a colour: blue within the expected time and
-/// orange if late, both from bright (early) to dark.
+/// The time at which a value arrived at each node, as a colour: orange if the run's record says
+/// that it was late, and otherwise blue, both from bright (early) to dark.
 ///
-/// A node keeps its colour, and equal times have equal colours in all topologies.
+/// Equal times have equal colours in all topologies, as long as values take the expected time.
 ///
 /// The finished map shows the value's whole history: where it started, where a partition delayed
 /// it, and where anti-entropy delivered it.
@@ -28,12 +28,12 @@ package struct ArrivalMap: Hashable, Sendable {
     let repairName: String?
     /// The node that got the value first.
     let origin: NodeID
-    /// The expected time for a value to reach every node in the absence of faults.
+    /// The end of the blue scale, which covers all arrivals that are not late.
     private let usual: TimeSpan
     /// The time of the first late arrival; nil if there is none.
-    private var delay: TimeSpan?
-    /// The nodes that had to wait for the end of a cut, however short it was.
-    private var heldUpNodes = NodeSet()
+    private let delay: TimeSpan?
+    /// The nodes to which a fault has held the value up, however briefly.
+    private let lateNodes: NodeSet
     /// False to leave the expected time out of the legend, where it would answer a question.
     package var namesTimes = true
 
@@ -67,24 +67,34 @@ package struct ArrivalMap: Hashable, Sendable {
         self.times = times
         self.repairedNodes = repairedNodes
         origin = arrivals.origin
-        self.usual = usual
-        delay = ([arrivals] + rivals).compactMap { arrivals in
-            arrivals.arrivals.lazy.map { $0.at - arrivals.acceptedAt }
-                .first { Self.isLate($0, usual: usual) }
-        }.min()
-    }
+        lateNodes = arrivals.lateNodes
 
-    /// Counts the repairs from `crossing` on as late, and all arrivals that they have led to.
-    package mutating func markAsLate(from crossing: ValueArrivals.Arrival, in path: ValueArrivals) {
-        guard repairedNodes.contains(crossing.node) else { return }
-
-        for arrival in path.arrivals where arrival.at >= crossing.at {
-            if arrival.isByAntiEntropy || arrival.source.map(heldUpNodes.contains) == true {
-                heldUpNodes.insert(arrival.node)
+        var longest = TimeSpan.zero
+        var delay: TimeSpan?
+        for path in [arrivals] + rivals {
+            var seen = NodeSet()
+            for arrival in path.arrivals.reversed() where !seen.contains(arrival.node) {
+                seen.insert(arrival.node)
+                let time = arrival.at - path.acceptedAt
+                if path.lateNodes.contains(arrival.node) {
+                    delay = min(delay ?? time, time)
+                } else {
+                    longest = max(longest, time)
+                }
             }
         }
-        let time = crossing.at - path.acceptedAt
-        delay = min(delay ?? time, time)
+        self.delay = delay
+        self.usual = Self.scale(usual, covering: longest)
+    }
+
+    /// Returns `usual`, doubled until its colours cover `time`. Doubling keeps the colours from
+    /// changing often.
+    package static func scale(_ usual: TimeSpan, covering time: TimeSpan) -> TimeSpan {
+        var end = max(usual, .milliseconds(1))
+        while time.microseconds * 16 >= end.microseconds * (expectedBounds.last ?? 16) {
+            end = end * 2
+        }
+        return end
     }
 
     /// Returns the time within which a value should reach every node, with any topology.
@@ -116,22 +126,8 @@ package struct ArrivalMap: Hashable, Sendable {
         return max(hop * hopCount + detour, .milliseconds(10) * hopCount)
     }
 
-    /// Returns the expected time for real nodes, whose processing time is unknown: at least twice
-    /// the median latency or, until a value is complete, twice this value's latency.
-    package static func expectedTime(
-        ofRealNodes snapshot: ClusterSnapshot, _ arrivals: ValueArrivals?
-    ) -> TimeSpan {
-        let measured = snapshot.statistics.propagation.quantile(0.5) ?? arrivals?.duration ?? .zero
-        var usual = expectedTime(in: snapshot.scenario)
-        // Doubling keeps the colours from changing often.
-        while usual < measured * 2 { usual = usual * 2 }
-        return usual
-    }
-
-    /// True if anti-entropy delivered the value to some node after a cut or the expected time.
-    package var isRepaired: Bool {
-        !heldUpNodes.isEmpty || repairedNodes.contains { (times[$0.index] ?? .zero) > usual }
-    }
+    /// True if anti-entropy or another repair has brought the value to a node that was late.
+    package var isRepaired: Bool { !lateNodes.intersection(repairedNodes).isEmpty }
 
     /// Returns the arrival time at a node as an index into `ArrivalColor.all`; nil if the value has
     /// not arrived.
@@ -159,14 +155,7 @@ package struct ArrivalMap: Hashable, Sendable {
         return isLate(at: node) ? "++" : "+\((time.microseconds + unit / 2) / unit)"
     }
 
-    func isLate(at node: Int) -> Bool {
-        heldUpNodes.contains(NodeID(node)) || Self.isLate(times[node] ?? .zero, usual: usual)
-    }
-
-    /// True if a value that took this time arrived late.
-    private static func isLate(_ time: TimeSpan, usual: TimeSpan) -> Bool {
-        time.microseconds * 16 >= usual.microseconds * (expectedBounds.last ?? 16)
-    }
+    func isLate(at node: Int) -> Bool { lateNodes.contains(NodeID(node)) }
 
     // MARK: Legend
 

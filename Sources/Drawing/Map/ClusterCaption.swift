@@ -98,11 +98,16 @@ package struct ClusterCaption {
                 + .metric(focus.holderCount.grouped + (hasAge ? " of \(live.grouped)" : ""))
                 + .label(focus.holderCount == 1 ? " has it." : " have it.")
         }
-        let audience = snapshot.blockedLinks.isEmpty ? live : snapshot.audience(of: focus).count
+        // The nodes of a protocol file may reach fewer nodes than their links do, or more.
+        let isLimited = !snapshot.blockedLinks.isEmpty && !snapshot.runsProtocolFile
+        let audience = isLimited ? snapshot.audience(of: focus).count : live
         if tellsFate, audience < live, focus.holderCount > 0 {
             let share = StyledText.metric("\(audience.grouped) of \(live.grouped)")
             return .label("Only ") + share + .label(" can get value ")
                 + .metric("\(focus.value)") + .label(hasAge ? ". The cut stops it." : ".")
+        }
+        guard focus.holderCount > 0 else {
+            return .label("No node has value ") + .metric("\(focus.value)") + .label(".")
         }
         return .label("Value ") + .metric("\(focus.value)")
             + .label("\(hasAge ? ", new at \(snapshot.label(of: focus.origin))" : ""): ")

@@ -128,7 +128,7 @@ package struct ClusterPane {
             neighbors: layout.isGrouped || !snapshot.showsLinks ? [] : drawnNeighbors,
             bounds: Rect(columns: columns, rows: rows), glyphs: glyphs, names: snapshot.names)
         input.isMoving = morph.map { $0.share < 1 } ?? false
-        input.isVolatile = snapshot.hasChosenLinks || snapshot.showsOneMesh
+        input.isVolatile = snapshot.hasVolatileLinks || snapshot.showsOneMesh
         guard !input.isVolatile else { return LinkPlan.plan(for: input) }
         let overlay = snapshot.drawnOverlay
         if case .tree(let arity) = overlay.base.outline {
@@ -239,7 +239,7 @@ extension ClusterPane {
 
     package var size: String {
         if snapshot.ignoresLinks { return nodes }
-        if snapshot.hasChosenLinks {
+        if snapshot.hasVolatileLinks {
             let dead = deadLinkCount.map { " (\($0.grouped) dead)" } ?? ""
             return "\(nodes), \(snapshot.neighbors.joined().count.grouped("peer link"))\(dead)"
         }
@@ -263,7 +263,7 @@ extension ClusterPane {
 
     /// The number of chosen links to nodes that are down; nil unless there could be any.
     private var deadLinkCount: Int? {
-        guard snapshot.hasChosenLinks, snapshot.nodeStates.contains(.down) else { return nil }
+        guard snapshot.hasVolatileLinks, snapshot.nodeStates.contains(.down) else { return nil }
         return snapshot.neighbors.joined().count(where: snapshot.isStalePeer)
     }
 

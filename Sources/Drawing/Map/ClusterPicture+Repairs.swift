@@ -51,7 +51,7 @@ extension ClusterPicture {
         }
         let end = route.steps[route.steps.count - 1]
         canvas[end.cell].glyph = glyphs.largeArrow(end.forward)
-        drawName(pane.name(of: crossing), along: route)
+        if let name = pane.name(of: crossing) { drawName(name, along: route) }
     }
 
     /// Writes `name` beside a line, as near to its middle as possible.
@@ -103,9 +103,9 @@ extension ClusterPicture {
 }
 
 extension ClusterPane {
-    /// Returns the word for the message of an arrival.
-    func name(of crossing: ValueArrivals.Arrival) -> String {
-        guard crossing.isByAntiEntropy else { return "forwarded" }
+    /// Returns the word for the message of an arrival; nil unless it is known to be a repair.
+    func name(of crossing: ValueArrivals.Arrival) -> String? {
+        guard crossing.isByAntiEntropy else { return nil }
         let spreading = snapshot.scenario.broadcastProtocol
         return spreading.antiEntropy == nil ? spreading.repair?.name ?? "repair" : "gossip"
     }

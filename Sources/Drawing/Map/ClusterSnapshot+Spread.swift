@@ -4,9 +4,10 @@ extension ClusterSnapshot {
     /// The number of nodes that are not down.
     package var liveCount: Int { nodeStates.count { $0 != .down } }
 
-    /// Returns how far `value` has spread; nil if it is not among the newest values.
+    /// Returns how far `value` has spread; nil unless it is a recent value or the `olderValue`.
     package func spread(of value: ValueID?) -> ValueSpread? {
-        recentValues.last { $0.value == value }
+        if let olderValue, olderValue.value == value { return olderValue }
+        return recentValues.last { $0.value == value }
     }
 
     /// The direction in which messages still pass between the two sides of a one-way cut; nil for
@@ -29,7 +30,7 @@ extension ClusterSnapshot {
         // Random peer selection reaches every node on the same side of a partition.
         let spreading = scenario.broadcastProtocol
         let repairsOffLinks = spreading.repairsLosses && !spreading.gossipsWithNeighbors
-        let leavesLinks = ignoresLinks || repairsOffLinks || runsProtocolFile
+        let leavesLinks = ignoresLinks || repairsOffLinks
         if leavesLinks || hasImplicitLinks || blockedLinks.isEmpty {
             var reached = Set(holders.map { sides[$0.index] })
             if let open = openDirection, reached.contains(open.from) { reached.insert(open.to) }
@@ -67,11 +68,19 @@ extension ClusterSnapshot {
     /// through a hub.
     package var ignoresLinks: Bool {
         switch scenario.broadcastProtocol.routing {
-        case .given: false
+        case .given:
+            runsProtocolFile && ignoresTopology && !hasChosenLinks && observedOverlay == nil
         case .own(let own): overlay != own
         case .random: true
         }
     }
+
+    /// True if a change of the topology would have no effect on simulated nodes.
+    package var isTopologyUnused: Bool { ignoresLinks || (runsProtocolFile && ignoresTopology) }
+
+    /// True if the links of a protocol file have no form that is recognized, and so may change at
+    /// any time.
+    package var hasVolatileLinks: Bool { hasChosenLinks && observedOverlay == nil }
 
     /// The topology whose layout the map has.
     package var drawnOverlay: Overlay { protocolState.center == nil ? overlay : .star }

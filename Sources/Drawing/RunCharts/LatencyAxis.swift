@@ -18,6 +18,8 @@ protocol LatencyAxis {
     var ticks: [Int] { get }
     /// The unit and the scale, as shown below the axis.
     var unit: String { get }
+    /// The time of a hop; zero if it varies.
+    var hop: TimeSpan { get }
     /// Returns the bar for `latency`; nil beyond the last one.
     func bar(of latency: TimeSpan) -> Int?
     /// Returns the cell for `milliseconds`; nil beyond the last bar.
@@ -32,7 +34,16 @@ extension LatencyAxis {
 
     /// Returns the number of latencies in each bar. The last bar includes all higher latencies.
     func bars(of latencies: LatencyHistogram) -> [Int] {
-        latencies.bars(count: barCount) { bar(of: $0) ?? barCount - 1 }
+        latencies.bars(count: barCount) { bar(of: withoutJitter($0)) ?? barCount - 1 }
+    }
+
+    /// Returns the nearest whole number of hops if `latency` is close to it, so that no edge between
+    /// two bars divides the deliveries of one hop.
+    private func withoutJitter(_ latency: TimeSpan) -> TimeSpan {
+        guard hop > .zero else { return latency }
+        let nearest =
+            hop * ((latency + .microseconds(hop.microseconds / 2)).microseconds / hop.microseconds)
+        return max(latency - nearest, nearest - latency) * 4 <= hop ? nearest : latency
     }
 }
 
@@ -47,10 +58,12 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     let barCount: Int
     /// The distance between two ticks, a multiple of a bar.
     let tickMilliseconds: Int
+    let hop: TimeSpan
 
     /// Creates an axis for latencies up to `maximum` in `columns` cells, 1 or more. If all
     /// latencies are multiples of a `hop`, the bars are as wide as that allows.
     init(upTo maximum: TimeSpan, columns: Int, hop: TimeSpan = .zero, narrowestBar: Int = 2) {
+        self.hop = hop
         let widestBar = 6
         var bar = 1
         while Double(Self.nextRoundNumber(than: bar)) <= hop.inMilliseconds {
@@ -113,6 +126,7 @@ struct LogarithmicLatencyAxis: LatencyAxis {
     let barCount: Int
     private(set) var ticks: [Int] = []
     let unit = "log ms"
+    let hop: TimeSpan
 
     /// The number of bars for a factor of ten.
     private let barsPerDecade: Int
@@ -121,7 +135,8 @@ struct LogarithmicLatencyAxis: LatencyAxis {
 
     /// Creates an axis for latencies from `minimum` to `maximum` in `columns` cells, 1 or more.
     /// Latencies below 1 ms count as 1 ms.
-    init(from minimum: TimeSpan, upTo maximum: TimeSpan, columns: Int) {
+    init(from minimum: TimeSpan, upTo maximum: TimeSpan, columns: Int, hop: TimeSpan = .zero) {
+        self.hop = hop
         let widestBar = 6
         // One more bar at each end, so that equal latencies do not fill the picture.
         func bars(_ perDecade: Int) -> ClosedRange<Int> {

@@ -145,7 +145,8 @@ package struct LatencyChart {
             return LinearLatencyAxis(upTo: maximum, columns: columns, hop: growth?.hop ?? .zero)
         }
         let minimum = both.compactMap { $0?.minimum }.min() ?? .zero
-        return LogarithmicLatencyAxis(from: minimum, upTo: maximum, columns: columns)
+        return LogarithmicLatencyAxis(
+            from: minimum, upTo: maximum, columns: columns, hop: growth?.hop ?? .zero)
     }
 
     /// Returns the bar heights of the comparison, scaled to the same total; empty if there is no

@@ -36,11 +36,14 @@ public struct ClusterSnapshot: Hashable, Sendable {
     package var disturbances = Disturbances()
     /// The names of the nodes.
     public var names = NodeNames()
-    /// The topology that real nodes actually use, if it differs from the topology that they were
-    /// given; nil if it does not, or if it is not recognized.
+    /// The topology that real nodes or a protocol file actually use in place of the topology that
+    /// they were given; nil if there is none, or if it is not recognized.
     package var observedOverlay: Overlay?
-    /// True if real nodes have sent messages over links that their topology does not have.
+    /// True if real nodes have sent messages over links that their topology does not have, or if a
+    /// protocol file never reads its neighbours.
     package var ignoresTopology = false
+    /// The spread of a value that the user follows, and that is too old for `recentValues`.
+    package var olderValue: ValueSpread?
     /// Messages of real nodes that have just arrived. Many would otherwise be too fast to see.
     public var arrivedMessages: [InFlightMessage] = []
     /// The services that real nodes have called.

@@ -13,15 +13,12 @@ public struct LatencyHistogram: Hashable, Sendable {
         var count = 0
         /// The sum of the latencies in the bucket, in microseconds.
         var sum = 0
-        /// The longest of them.
-        var longest = 0
 
         var mean: Int { sum / count }
 
         mutating func add(_ microseconds: Int, count repeats: Int) {
             count += repeats
             sum += microseconds * repeats
-            longest = max(longest, microseconds)
         }
     }
 
@@ -89,27 +86,11 @@ public struct LatencyHistogram: Hashable, Sendable {
         for index in buckets.indices {
             sum.buckets[index].count += buckets[index].count
             sum.buckets[index].sum += buckets[index].sum
-            sum.buckets[index].longest = max(sum.buckets[index].longest, buckets[index].longest)
         }
         sum.count += count
         sum.minimum = min(minimum, other.minimum ?? minimum)
         sum.maximum = max(maximum, other.maximum ?? maximum)
         return sum
-    }
-
-    /// Returns the latencies in the buckets up to that of `limit`, with their exact maximum.
-    /// O(buckets).
-    package func prefix(through limit: TimeSpan) -> LatencyHistogram {
-        guard let maximum, maximum > limit else { return self }
-        var part = LatencyHistogram(precision: precision)
-        let kept = buckets.prefix(bucket(of: Int(limit.microseconds)) + 1)
-        guard let last = kept.lastIndex(where: { $0.count > 0 }) else { return part }
-
-        part.buckets = Array(kept[...last])
-        part.count = kept.reduce(0) { $0 + $1.count }
-        part.minimum = minimum
-        part.maximum = .microseconds(Int64(kept[last].longest))
-        return part
     }
 
     /// The exact mean; nil if the histogram is empty. O(buckets).

@@ -9,6 +9,8 @@ public struct Measurements: Sendable {
 
     private(set) var faults = FaultLog()
     var periods: PeriodLog
+    /// The record of late deliveries; nil unless the dashboard shows the run.
+    var deliveryLog: DeliveryLog?
 
     /// The payload size of a value in bytes, in addition to its number.
     private let valueSize: Int
@@ -67,6 +69,7 @@ public struct Measurements: Sendable {
         var statistics = RunFigures(
             since: period.start, propagation: period.propagation, stable: period.stable)
         statistics.deliveries = period.deliveries
+        statistics.lateCount = period.lateCount
         statistics.nodeCount = participantCount
         statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(among: period.values)
         statistics.slowestValue = period.slowest?.value
@@ -123,6 +126,7 @@ public struct Measurements: Sendable {
                 message.content, from: message.source, to: message.destination, at: instant)
         case .delivered(let message):
             countDelivered(message.content)
+            deliveryLog?.carrier = (message.sentAt, message.content.kind)
         case .learned(let node, let value, let source):
             learn(value, at: node, from: source, instant: instant)
         default:
@@ -141,7 +145,7 @@ public struct Measurements: Sendable {
         guard spread.usefulCount > 0 else { return }
         if crashCount == 0 {
             let latency = deliveries.latency(of: value, at: instant)
-            periods.recordDeliveries(spread.usefulCount, of: value, after: latency, at: instant)
+            periods.recordDeliveries(spread.usefulCount, of: value, after: latency)
         }
         if let latency = ledger.learn(value, count: spread.usefulCount, instant: instant) {
             complete(value, after: latency, at: instant)
@@ -158,7 +162,7 @@ public struct Measurements: Sendable {
         guard let latency = deliveries.learn(value, at: node, instant: instant, faults) else {
             return
         }
-        periods.recordDeliveries(1, of: value, after: latency, at: instant)
+        periods.recordDeliveries(1, of: value, after: latency)
     }
 
     /// Counts a message in the whole run and in its period.
@@ -187,10 +191,6 @@ public struct Measurements: Sendable {
 
     private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
         disturbances.record(event, at: instant)
-        switch event {
-        case .dropped, .cut, .impaired, .nodes: periods.noteFault(at: instant)
-        default: break
-        }
         switch event {
         // `crash` records it, since the simulation also calls that directly.
         case .nodes(_, .killed), .invoked, .completed: break
@@ -232,6 +232,7 @@ public struct Measurements: Sendable {
         case .nodes, .believed, .impaired, .entered:
             break
         }
+        if deliveryLog != nil { recordHoldUps(by: event, at: instant) }
     }
 
     private mutating func invoke(_ operation: ClientOperation, at instant: Instant) {
@@ -255,6 +256,7 @@ public struct Measurements: Sendable {
         }
         checker.learn(value, at: node)
         recordDelivery(of: value, to: node, at: instant)
+        if deliveryLog != nil { judgeDelivery(of: value, to: node, from: source, at: instant) }
         if let latency = ledger.learn(value, at: node, instant: instant) {
             complete(value, after: latency, at: instant)
         }
@@ -267,17 +269,19 @@ public struct Measurements: Sendable {
         crashCount += 1
         faults.record(.nodes(nodes, .killed), at: instant)
         disturbances.hasFaults = true
-        periods.noteFault(at: instant)
         for node in nodes {
             deliveries.crash(node, holding: holdings?.values(at: node) ?? ledger.values(at: node))
         }
         checker.crash(nodes, holders: holdings?.holders ?? ledger.holders)
         for (value, latency) in ledger.crash(nodes, at: instant, holdings) {
-            complete(value, after: latency, at: instant)
+            complete(value, after: latency, at: instant, isByCrash: true)
         }
+        deliveryLog?.record(.nodes(nodes, .killed), at: instant, ledger)
     }
 
-    private mutating func complete(_ value: ValueID, after latency: TimeSpan, at instant: Instant) {
+    private mutating func complete(
+        _ value: ValueID, after latency: TimeSpan, at instant: Instant, isByCrash: Bool = false
+    ) {
         while firstOpenValue < ledger.valueCount, ledger.isComplete(ValueID(firstOpenValue)) {
             firstOpenValue += 1
         }
@@ -285,63 +289,11 @@ public struct Measurements: Sendable {
         // Maelstrom's report rounds down to whole milliseconds.
         let stable = TimeSpan.milliseconds(
             checker.stableLatency(ofComplete: value).microseconds / 1_000)
+        let isTimely = !isByCrash && deliveryLog?.lateNodes(of: value).isEmpty == true
         periods.record(
-            RunPeriod.Completion(value: value, latency: latency), stableLatency: stable, at: instant
-        )
-    }
-}
-
-/// The statistics of a run since its last change.
-public struct RunFigures: Hashable, Sendable {
-    /// The time of the last change of topology, protocol, network or rate; the start of the run if
-    /// there was none.
-    public var since = Instant.zero
-    /// The counts of messages and operations since then, without messages that only disseminate
-    /// older values.
-    public var traffic = TrafficCounts()
-    /// The times from accepting a value until every live node held it for the first time, for each
-    /// value accepted since then that has got that far.
-    public var propagation = LatencyHistogram()
-    /// The times from accepting a value until each other node had it.
-    package var deliveries = LatencyHistogram()
-    /// The number of nodes, without those that never ran.
-    var nodeCount = 0
-    /// Maelstrom's stable latencies of the values in `propagation`. Reads sample them, so a
-    /// value's stable latency never exceeds its propagation latency.
-    ///
-    /// At the end of a run without changes, they match Maelstrom's report, which also includes
-    /// values that did not reach every node.
-    public var stable = LatencyHistogram()
-    /// The age of the oldest value accepted since then that a live node lacks, possibly because of
-    /// a crash; nil if every live node holds them all.
-    public var oldestIncompleteAge: TimeSpan?
-    /// The number of values accepted since then that a live node lacks.
-    public var incompleteCount = 0
-    /// The number of values accepted since then; nil if all nodes are live.
-    var countIfAnyNodeIsDown: Int?
-    /// The messages per value since then; nil until a value has reached every node, and unless the
-    /// run is watched.
-    package var valueCost: ValueCost?
-    /// The value accepted since then that has the longest latency, or an incomplete value that has
-    /// already waited longer. Ties go to the earliest value; nil if there is none.
-    public var slowestValue: ValueID?
-    /// The messages sent in each full quarter of a second during the last 30 s of the run, newest
-    /// last.
-    public var sentPerQuarterSecond: [Int] = []
-
-    /// Creates statistics; by default nothing is measured.
-    public init(
-        since: Instant = .zero, traffic: TrafficCounts = TrafficCounts(),
-        propagation: LatencyHistogram = LatencyHistogram(),
-        stable: LatencyHistogram = LatencyHistogram(), oldestIncompleteAge: TimeSpan? = nil,
-        sentPerQuarterSecond: [Int] = []
-    ) {
-        self.since = since
-        self.traffic = traffic
-        self.propagation = propagation
-        self.stable = stable
-        self.oldestIncompleteAge = oldestIncompleteAge
-        self.sentPerQuarterSecond = sentPerQuarterSecond
+            RunPeriod.Completion(value: value, latency: latency), stableLatency: stable,
+            isTimely: isTimely, at: instant)
+        if isTimely { updateUsualLatency() }
     }
 }
 
@@ -356,5 +308,47 @@ extension Measurements {
         guard phase == .finished, statistics.since == .zero else { return statistics }
         statistics.stable = LatencyHistogram(ofMilliseconds: workload.stableLatencies)
         return statistics
+    }
+}
+
+// MARK: Late deliveries
+
+extension Measurements {
+    @inline(never)
+    private mutating func recordHoldUps(by event: RunEvent, at instant: Instant) {
+        switch event {
+        case .changed: updateUsualLatency()
+        case .dropped(let message, let reason):
+            deliveryLog?.recordDrop(of: message, reason, in: periods.current.scenario, ledger)
+        // `crash` has recorded it.
+        case .nodes(_, .killed): break
+        default: deliveryLog?.record(event, at: instant, ledger)
+        }
+    }
+
+    @inline(never)
+    private mutating func updateUsualLatency() {
+        let network = periods.current.scenario.network
+        deliveryLog?.usualLatency = periods.current.timely.slowest.map {
+            $0.latency + network.tolerance(onLinkOf: network.meanLatencies.lowerBound)
+        }
+    }
+
+    /// Records whether a delivery is late, before the ledger has it.
+    @inline(never)
+    private mutating func judgeDelivery(
+        of value: ValueID, to node: NodeID, from source: NodeID?, at instant: Instant
+    ) {
+        guard value.index < ledger.valueCount, ledger.isAccepted(value) else {
+            let spread = ValueSpread(
+                value: value, origin: node, acceptedAt: instant, holders: NodeSet([node]))
+            deliveryLog?.accept(spread)
+            return
+        }
+
+        let spread = ledger.spread(of: value)
+        let isLate = deliveryLog?.deliver(spread, to: node, from: source, at: instant, faults)
+        periods.judgeDelivery(
+            of: value, after: max(.zero, instant - spread.acceptedAt), isLate: isLate == true)
     }
 }

@@ -8,7 +8,8 @@ package struct PartitionRecovery: Hashable, Sendable {
     package internal(set) var valueCount: Int?
     /// The time at which the latest of those values became complete, if that was after the end.
     package private(set) var latestCompletion: Instant?
-    /// The slowest of the values that became complete after the end.
+    /// The slowest of the values that became complete after the end. A value from before the
+    /// partition counts only if there is no other.
     package private(set) var slowest: RunPeriod.Completion?
 
     /// Divides `period` at a partition that begins when the run has `valueCount` values.
@@ -28,6 +29,10 @@ package struct PartitionRecovery: Hashable, Sendable {
     mutating func record(_ completion: RunPeriod.Completion, at instant: Instant) {
         guard completion.value.index < valueCount ?? 0 else { return }
         latestCompletion = instant
-        if completion.latency > slowest?.latency ?? .zero { slowest = completion }
+        if slowest.map({ rank(of: completion) > rank(of: $0) }) ?? true { slowest = completion }
+    }
+
+    private func rank(of completion: RunPeriod.Completion) -> (Int, TimeSpan) {
+        (since.values.contains(completion.value.index) ? 1 : 0, completion.latency)
     }
 }

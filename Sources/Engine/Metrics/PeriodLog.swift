@@ -25,8 +25,6 @@ struct PeriodLog: Sendable {
     private var rule = PeriodRule()
     /// The traffic of all earlier periods together.
     private(set) var endedTraffic = TrafficCounts()
-    /// The time of the latest dropped message, or start or end of a fault.
-    private var latestFault: Instant?
 
     init(isWatched: Bool) {
         self.isWatched = isWatched
@@ -82,8 +80,6 @@ struct PeriodLog: Sendable {
         recovery?.since.scenario = scenario
     }
 
-    mutating func noteFault(at instant: Instant) { latestFault = instant }
-
     /// Records that exactly `links` are blocked now, when the run has `valueCount` values.
     mutating func recordCut(of links: BlockedLinks, at instant: Instant, valueCount: Int) {
         guard isWatched else { return }
@@ -98,24 +94,24 @@ struct PeriodLog: Sendable {
 
     // MARK: Values and messages
 
-    /// Records that `count` nodes got `value` at `instant`.
+    /// Records that `count` nodes got `value`.
     @inline(__always)
-    mutating func recordDeliveries(
-        _ count: Int, of value: ValueID, after latency: TimeSpan, at instant: Instant
-    ) {
-        let isDisturbed = isDisturbed(value, since: instant - latency)
-        updatePeriods(of: value) {
-            $0.recordDeliveries(count, after: latency, isDisturbed: isDisturbed)
-        }
+    mutating func recordDeliveries(_ count: Int, of value: ValueID, after latency: TimeSpan) {
+        updatePeriods(of: value) { $0.recordDeliveries(count, after: latency) }
+    }
+
+    /// Records how the `DeliveryLog` has judged a delivery of `value`.
+    mutating func judgeDelivery(of value: ValueID, after latency: TimeSpan, isLate: Bool) {
+        updatePeriods(of: value) { $0.judgeDelivery(after: latency, isLate: isLate) }
     }
 
     /// Records that a value has reached every live node at `instant`.
     mutating func record(
-        _ completion: RunPeriod.Completion, stableLatency: TimeSpan, at instant: Instant
+        _ completion: RunPeriod.Completion, stableLatency: TimeSpan, isTimely: Bool,
+        at instant: Instant
     ) {
-        let isDisturbed = isDisturbed(completion.value, since: instant - completion.latency)
         updatePeriods(of: completion.value) {
-            $0.record(completion, stableLatency: stableLatency, isDisturbed: isDisturbed)
+            $0.record(completion, stableLatency: stableLatency, isTimely: isTimely)
         }
         updateRecovery { $0?.record(completion, at: instant) }
     }
@@ -158,11 +154,5 @@ struct PeriodLog: Sendable {
     @inline(never)
     private func endedIndex(of value: ValueID) -> Int? {
         ended.lastIndex { $0.period.values.contains(value.index) }
-    }
-
-    /// Returns true if there was a fault or a change since `value` was accepted at `start`.
-    @inline(__always)
-    private func isDisturbed(_ value: ValueID, since start: Instant) -> Bool {
-        value.index < firstValue || latestFault.map { $0 >= start } == true
     }
 }

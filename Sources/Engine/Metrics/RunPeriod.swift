@@ -9,6 +9,16 @@ package struct RunPeriod: Hashable, Sendable {
         package let latency: TimeSpan
     }
 
+    /// The latencies that no fault has held up, as the `DeliveryLog` decides. A value counts if
+    /// none of its deliveries was late. They are empty in a run without that record.
+    package struct Timely: Hashable, Sendable {
+        package fileprivate(set) var deliveries = LatencyHistogram()
+        package fileprivate(set) var propagation = LatencyHistogram(isExact: true)
+        package fileprivate(set) var stable = LatencyHistogram(isExact: true)
+        /// The value with the longest propagation latency.
+        package fileprivate(set) var slowest: Completion?
+    }
+
     /// The settings of the period.
     @Indirect package internal(set) var scenario: Scenario
     package private(set) var start: Instant
@@ -24,10 +34,10 @@ package struct RunPeriod: Hashable, Sendable {
 
     /// The value with the longest propagation latency.
     private(set) var slowest: Completion?
-    /// The slowest of the values that met no fault and no change of settings on their way.
-    package private(set) var slowestUndisturbed: Completion?
-    /// The longest of the deliveries that met neither.
-    package private(set) var longestUndisturbedDelivery = TimeSpan.zero
+
+    @Indirect package private(set) var timely = Timely()
+    /// The number of late deliveries, including those of values that a node had lost in a crash.
+    package private(set) var lateCount = 0
 
     /// Creates a period without values. If `isExact`, so are its quantiles of whole values.
     init(of scenario: Scenario, start: Instant, firstValue: Int, isExact: Bool) {
@@ -50,26 +60,40 @@ package struct RunPeriod: Hashable, Sendable {
         stable = earlier.stable.adding(stable)
 
         slowest = Self.slower(earlier.slowest, slowest)
-        slowestUndisturbed = Self.slower(earlier.slowestUndisturbed, slowestUndisturbed)
-        longestUndisturbedDelivery = max(
-            earlier.longestUndisturbedDelivery, longestUndisturbedDelivery)
+
+        timely = Timely(
+            deliveries: earlier.timely.deliveries.adding(timely.deliveries),
+            propagation: earlier.timely.propagation.adding(timely.propagation),
+            stable: earlier.timely.stable.adding(timely.stable),
+            slowest: Self.slower(earlier.timely.slowest, timely.slowest))
+        lateCount += earlier.lateCount
 
         // Clients that were stopped for a change are no setting of the period.
         if scenario.workload.rate == 0 { scenario.workload = earlier.scenario.workload }
     }
 
     @inline(__always)
-    mutating func recordDeliveries(_ count: Int, after latency: TimeSpan, isDisturbed: Bool) {
+    mutating func recordDeliveries(_ count: Int, after latency: TimeSpan) {
         deliveries.record(latency, count: count)
-        if !isDisturbed { longestUndisturbedDelivery = max(longestUndisturbedDelivery, latency) }
     }
 
-    mutating func record(_ completion: Completion, stableLatency: TimeSpan, isDisturbed: Bool) {
+    /// Records how the `DeliveryLog` has judged a delivery.
+    mutating func judgeDelivery(after latency: TimeSpan, isLate: Bool) {
+        if isLate { return lateCount += 1 }
+        _timely.update { $0.deliveries.record(latency, count: 1) }
+    }
+
+    mutating func record(_ completion: Completion, stableLatency: TimeSpan, isTimely: Bool) {
         propagation.record(completion.latency)
         stable.record(stableLatency)
-
         slowest = Self.slower(slowest, completion)
-        if !isDisturbed { slowestUndisturbed = Self.slower(slowestUndisturbed, completion) }
+
+        guard isTimely else { return }
+        _timely.update {
+            $0.propagation.record(completion.latency)
+            $0.stable.record(stableLatency)
+            $0.slowest = Self.slower($0.slowest, completion)
+        }
     }
 
     /// Returns the slower completion; the first in a tie.

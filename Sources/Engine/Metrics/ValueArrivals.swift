@@ -68,6 +68,8 @@ public struct ValueArrivals: Hashable, Sendable {
     /// Entry i is the number of redundant copies that node i has received; empty if that is not
     /// known, as for old values and in large clusters.
     package internal(set) var redundantCounts: [Int] = []
+    /// The nodes whose latest arrival a fault has held up.
+    package var lateNodes = NodeSet()
 
     /// Creates the arrivals of `value`, in order; there must be at least one.
     public init(of value: ValueID, _ arrivals: [Arrival]) {

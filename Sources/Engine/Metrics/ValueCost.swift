@@ -4,6 +4,8 @@ package struct ValueCost: Hashable, Sendable {
     package var messageCount: Double
     /// The number of useful messages per value: messages that brought their receiver a new value.
     package var usefulCount: Double
+    /// The mean number of new values in a useful message.
+    package var newValuesPerUsefulMessage = 1.0
     /// The redundant copies per value, without the newest value; nil unless values are being sent
     /// one at a time.
     var redundantCount: Double?
@@ -21,6 +23,8 @@ struct CostLog: Sendable {
         var isAccepted = false
         var sentCount: Int32 = 0
         var usefulCount: Int32 = 0
+        /// The new values in those useful messages.
+        var newValueCount: Int32 = 0
         /// The messages that listed the value, and those with a set that included it.
         var copyCount: Int32 = 0
         var setCount: Int32 = 0
@@ -56,6 +60,11 @@ struct CostLog: Sendable {
     /// Counts a message that brought `value` and maybe others.
     mutating func countUseful(_ value: ValueID) {
         update(value) { $0.usefulCount += 1 }
+    }
+
+    /// Counts a new value in the useful message that counts towards `value`.
+    mutating func countNewValue(inMessageOf value: ValueID) {
+        update(value) { $0.newValueCount += 1 }
     }
 
     /// Makes room for a new value.
@@ -100,22 +109,27 @@ struct CostLog: Sendable {
         var valueCount =
             isOver
             ? traffic.broadcastCount : acceptedCount - (isSinceChange ? acceptedCountBefore : 0)
-        var (spreadCount, usefulCount) = (0, 0)
+        var (spreadCount, usefulCount, newValueCount) = (0, 0, 0)
         for index in entries.indices.reversed() {
             guard spreadCount < Self.sampleSize else { break }
             guard let hasSpread = hasSpread(ValueID(index)) else { continue }
             if hasSpread || isOver {
                 spreadCount += 1
                 usefulCount += Int(entries[index].usefulCount)
+                newValueCount += Int(entries[index].newValueCount)
             } else {
                 messageCount -= Int(entries[index].sentCount)
                 valueCount -= 1
             }
         }
         guard spreadCount > 0, valueCount > 0 else { return nil }
-        return ValueCost(
+        var cost = ValueCost(
             messageCount: Double(max(0, messageCount)) / Double(valueCount),
             usefulCount: Double(usefulCount) / Double(spreadCount))
+        if usefulCount > 0 {
+            cost.newValuesPerUsefulMessage = Double(newValueCount) / Double(usefulCount)
+        }
+        return cost
     }
 }
 

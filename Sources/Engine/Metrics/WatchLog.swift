@@ -11,6 +11,8 @@ struct WatchLog: Sendable {
     private(set) var costs = CostLog()
     private(set) var redundancy: RedundancyLog
     var periods = PeriodRule()
+    /// The links that a protocol file uses; nil unless it ignores the topology.
+    var usedLinks: UsedLinks?
     /// The latest suspicions.
     private(set) var alarms: SuspicionLog
     /// The latest message delivered, which brought the values learned next.
@@ -18,8 +20,8 @@ struct WatchLog: Sendable {
         number: -1, kind: Message.Kind.dissemination, sentAt: Instant.zero,
         transmission: Transmission()
     )
-    /// True once that message has brought its receiver a new value.
-    private var wasUseful = false
+    /// The first new value that this message has brought its receiver; nil for none.
+    private var firstNewValue: ValueID?
     /// The number of batches sent, including empty ones.
     private(set) var batchCount = 0
     /// The latest lines that a protocol file has printed, each with the number of the next event.
@@ -80,6 +82,7 @@ struct WatchLog: Sendable {
             content: content, sentAt: message.sentAt)
         messages.recordSending(of: sent, event: journal.eventCount)
         journal.recordSending(of: message, content, at: instant)
+        usedLinks?.use(sent, at: instant)
         count(content, sentBy: message.source)
     }
 
@@ -123,7 +126,7 @@ struct WatchLog: Sendable {
         let transmission = uplinks.finish(message: message.number, as: .duplicate, at: instant)
         if transmission != nil { uplinks.notice(message, at: instant) }
         carrier = (message.number, content.kind, message.sentAt, transmission ?? Transmission())
-        wasUseful = false
+        firstNewValue = nil
     }
 
     @inline(__always)
@@ -140,11 +143,12 @@ struct WatchLog: Sendable {
         arrival.transmission = carrier.transmission
         arrivals.learn(value, by: arrival)
         redundancy.countUseful(value, at: node)
-        if !wasUseful {
+        if firstNewValue == nil {
+            firstNewValue = value
             costs.countUseful(value)
             uplinks.set(.useful, ofMessage: carrier.number, from: source, at: instant)
         }
-        wasUseful = true
+        costs.countNewValue(inMessageOf: firstNewValue ?? value)
     }
 
     /// False for a service.

@@ -44,6 +44,17 @@ extension BroadcastProtocol {
             ? .given : traits.routing
     }
 
+    /// True if the topology has no effect, because a protocol file never reads its neighbours.
+    package var fileIgnoresTopology: Bool {
+        traits.file?.declarations?.readsNeighbors == false && !gossipsWithNeighbors
+    }
+
+    /// True if a node is known to forward a value as soon as it learns it, without a timer.
+    package var forwardsAtOnce: Bool {
+        let mayWait = traits.file.map { $0.declarations?.setsTimers ?? true } ?? false
+        return batching == .eager && roundInterval == nil && !mayWait
+    }
+
     /// The length of a round; nil unless values spread in rounds alone.
     package var roundInterval: TimeSpan? {
         rule.roundInterval ?? (rule.sendsNothing ? antiEntropy?.interval : nil)

@@ -88,7 +88,16 @@ extension SimulatedCluster: WatchedCluster {
         cluster.copyCount = watchLog.costs.copyCount
         cluster.detection = latestDetection(names: snapshot.names)
         snapshot.protocolState = monitor.state(of: cluster)
+
         let spreading = current.broadcastProtocol
+        if spreading.traits.file != nil {
+            snapshot.ignoresTopology = spreading.fileIgnoresTopology
+            snapshot.observedOverlay = overlayOfFile(chosen: monitor.links(in: cluster))
+            if let own = snapshot.observedOverlay {
+                snapshot.neighbors = own.neighbors(nodeCount: current.nodeCount)
+                snapshot.protocolState.links? = snapshot.neighbors
+            }
+        }
         if let links = snapshot.protocolState.links,
             spreading.routing == .own(current.overlay) || spreading.traits.file != nil
         {

@@ -28,13 +28,22 @@ extension WatchedRun {
         return (ended[last].change, ended[last].end, periods.joinedPeriod(at: before))
     }
 
-    /// Ends the current period, gives its values `time` to arrive, and returns it. Clients at a
-    /// rate go on, since their reads measure the stable latencies.
-    package mutating func finishPeriod(within time: TimeSpan) -> RunPeriod {
+    /// Ends the current period, runs until none of its deliveries is to come, and returns it.
+    ///
+    /// It gives up after `time`, or after about `deliveryLimit` deliveries. Clients at a rate go
+    /// on, since their reads measure the stable latencies.
+    package mutating func finishPeriod(within time: TimeSpan, deliveryLimit: Int) -> RunPeriod {
         let index = periods.ended.count
         let workload = currentScenario.workload
         apply(LiveCommand.change(.rate(workload.isConcurrent ? workload.rate : 0)))
-        run(until: now + time)
+
+        let values = periods.joinedPeriod(at: index).values
+        let (end, maxLearnedCount) = (now + time, learnedCount + deliveryLimit)
+        while now < end, learnedCount < maxLearnedCount, phase != .finished,
+            backlog(of: values, in: snapshot(newest: 0)).spreadingCount > 0
+        {
+            run(until: now + .milliseconds(100))
+        }
         return periods.joinedPeriod(at: index)
     }
 

@@ -48,7 +48,9 @@ public struct WatchedRun: Sendable {
 
     /// Creates a cluster at the start of `scenario`.
     public init(_ scenario: Scenario) {
-        cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
+        var simulated = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
+        simulated.recordLateDeliveries()
+        cluster = simulated
     }
 
     /// Creates the run of an observed cluster.
@@ -89,6 +91,9 @@ public struct WatchedRun: Sendable {
     public var moment: Moment {
         Moment(instant: cluster.now, eventCount: cluster.eventCount)
     }
+
+    /// True if the run is a recording of real nodes.
+    package var hasRealNodes: Bool { cluster is RecordedCluster }
 
     /// The phase of the run.
     public var phase: RunPhase { cluster.phase }
@@ -242,6 +247,7 @@ public struct WatchedRun: Sendable {
         var arrivals = cluster.watchLog.arrivals[value]
         arrivals?.messageCount = cluster.watchLog.costs.carrierCount(of: value)
         arrivals?.redundantCounts = cluster.watchLog.redundancy[value]
+        arrivals?.lateNodes = measurements.deliveryLog?.lateNodes(of: value) ?? NodeSet()
         return arrivals
     }
 }

@@ -16,9 +16,7 @@ extension Scenario {
     /// quantile. The jitter of a hundred hops can add up to another hop, so pass it if it is known.
     package func nominalTime(_ measured: TimeSpan, hops: Int? = nil) -> TimeSpan {
         guard network.delivery == .maelstrom, let latency = network.constantLatency,
-            latency >= Self.leastNominalLatency, !hasSlowSenders,
-            broadcastProtocol.batching == .eager,
-            broadcastProtocol.roundInterval == nil
+            latency >= Self.leastNominalLatency, !hasSlowSenders, broadcastProtocol.forwardsAtOnce
         else { return measured }
         let count =
             hops.map(Int64.init) ?? (measured + latency / 2).microseconds / latency.microseconds

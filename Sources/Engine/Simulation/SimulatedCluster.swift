@@ -18,6 +18,11 @@ struct SimulatedCluster: Sendable {
         nextCommand = scenario.script?.instant(afterCommands: 0) ?? .distantFuture
     }
 
+    /// Starts the record of late deliveries. The cluster must be observed, and at its start.
+    mutating func recordLateDeliveries() {
+        simulation.measurements.deliveryLog = DeliveryLog(nodeCount: simulation.scenario.nodeCount)
+    }
+
     var now: Instant { simulation.now }
     var eventCount: Int { simulation.eventCount }
     var phase: RunPhase { simulation.phase }

@@ -143,6 +143,11 @@ extension Simulation {
 
     private mutating func hand(_ operation: ClientOperation, _ nodes: inout some ClusterNodes) {
         prepare(operation.node, of: &nodes)
+        if isObserved, case .broadcast = operation.action,
+            measurements.deliveryLog?.hasObstacles == true
+        {
+            updateRoutes(of: nodes)
+        }
         nodes.serve(operation, on: &self)
     }
 

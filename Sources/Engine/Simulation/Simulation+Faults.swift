@@ -77,6 +77,7 @@ extension Simulation {
     /// `changed` have begun or ended.
     private mutating func applyFaults(_ changed: [ActiveFault], _ nodes: inout some ClusterNodes) {
         effort.faultCount += 1
+        updateRoutes(of: nodes)
         if changed.contains(where: { $0.cut != nil }) { applyCuts() }
         if changed.contains(where: { $0.impairment != nil }) { applyImpairments() }
         if changed.contains(where: { $0.killed != nil || $0.paused != nil }) {
@@ -203,6 +204,7 @@ extension Simulation {
                 faults[index].release(node, isDown: isRestart, nodeCount: scenario.nodeCount)
             }
             faults.removeAll(where: \.isEmpty)
+            updateRoutes(of: nodes)
             applyNodeFaults(&nodes)
         }
     }

@@ -192,6 +192,10 @@ extension Simulation: NodeHost {
     var isStopped: Bool { failure != nil }
 
     mutating func stop(after failure: ProtocolFailure) {
+        var failure = failure
+        let hasNewNeighbors =
+            current.overlay != scenario.overlay && !current.broadcastProtocol.fileIgnoresTopology
+        if hasNewNeighbors { failure.noteNewNeighbors() }
         enter(.finished)
         self.failure = failure
         current.broadcastProtocol.traits.file?.runner.report(failure, seed: scenario.seed)

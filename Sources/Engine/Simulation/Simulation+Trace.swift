@@ -28,7 +28,7 @@ extension Simulation {
             message.number, from: message.source, to: message.destination, at: now)
         if isMeasured {
             measurements.countDelivered(content)
-            if isObserved { watchLog.recordDelivery(of: content, in: message, at: now) }
+            if isObserved { watchDelivery(of: content, in: message) }
         } else {
             keep(.delivered(Message(message, content)))
         }
@@ -40,12 +40,16 @@ extension Simulation {
             message.number, from: message.source, to: message.destination, at: now)
         if isMeasured {
             measurements.record(RelayCounts(arrivedCount: 1), of: value, at: now)
-            if isObserved {
-                watchLog.recordDelivery(of: .disseminating(value), in: message, at: now)
-            }
+            if isObserved { watchDelivery(of: .disseminating(value), in: message) }
         } else {
             keep(.delivered(Message(message, .disseminating(value))))
         }
+    }
+
+    @inline(never)
+    private mutating func watchDelivery(of content: Message.Content, in message: QueuedMessage) {
+        watchLog.recordDelivery(of: content, in: message, at: now)
+        measurements.deliveryLog?.carrier = (message.sentAt, content.kind)
     }
 
     @inline(never)

@@ -156,6 +156,11 @@ struct Simulation: Sendable {
         timelines = NemesisTimeline.timelines(of: scenario.nemesis)
         measurements.periods.begin(scenario)
         watchLog.periods = PeriodRule(broadcastProtocol: scenario.broadcastProtocol)
+        if isObserved, scenario.broadcastProtocol.fileIgnoresTopology,
+            scenario.nodeCount <= UsedLinks.maxNodes
+        {
+            watchLog.usedLinks = UsedLinks(nodeCount: scenario.nodeCount, overlay: nil)
+        }
         buildLinks()
     }
 

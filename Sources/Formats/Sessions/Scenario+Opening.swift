@@ -62,12 +62,14 @@ extension Scenario {
         return origin.map { .broadcast(at: $0) } ?? broadcastInTheMiddle
     }
 
-    /// The broadcast that starts a new run on the dashboard. A flood of one value at a time starts
-    /// in the corner of a grid, because the middle is the grid's best case.
+    /// The broadcast that starts a new run on the dashboard. If values follow the links of a grid,
+    /// one at a time, the first starts in a corner, because the middle is the grid's best case.
     ///
     /// A `--do` line keeps the `firstBroadcast` unless it names another origin.
     package var openingBroadcast: LiveCommand? {
-        let isPlainGrid = overlay == .grid && broadcastProtocol.rule.floods && faults.isEmpty
+        let followsLinks =
+            broadcastProtocol.routing == .given && !broadcastProtocol.fileIgnoresTopology
+        let isPlainGrid = overlay == .grid && followsLinks && faults.isEmpty
         guard firstBroadcast != nil, isPlainGrid, workload.rest != nil else {
             return firstBroadcast
         }

@@ -60,16 +60,26 @@ struct ChangeSurvey {
 
         let isOpen =
             comparison?.id != cluster.closedChange && (latest.subject == .settings || isAboutValues)
-        return LatestChange(
-            comparison: isOpen ? comparison : nil, demonstration: demonstration(of: comparison))
+        var shown = demonstration(of: comparison)
+        if hasOwnResult {
+            shown?.readingTime = nil
+            shown?.isBeingRepaired = false
+        }
+        return LatestChange(comparison: isOpen ? comparison : nil, demonstration: shown)
+    }
+
+    /// True if the protocol works towards another result than spread values. The clock neither
+    /// waits nor hurries for a value then.
+    private var hasOwnResult: Bool {
+        state.hasMembership || !snapshot.protocolState.hasValues
+            || snapshot.scenario.broadcastProtocol.traits.goal != nil
     }
 
     /// True if the user plays with simulated nodes that only spread values. Other clusters have a
     /// result of their own, which matters more than the effect of a partition or of batches.
     private var isAboutValues: Bool {
         guard case .playground = state.mode else { return false }
-        return state.realNodes == nil && !state.hasMembership && snapshot.protocolState.hasValues
-            && snapshot.scenario.broadcastProtocol.traits.goal == nil
+        return state.realNodes == nil && !hasOwnResult
     }
 
     private func id(at start: Instant) -> LatestChange.ID {
@@ -128,15 +138,13 @@ struct ChangeSurvey {
         let isHealed = recovery.valueCount != nil && cut.period.end >= commandTime
         guard isPartitioned || isHealed else { return nil }
 
-        // The settings at the time of the cut may have been slower than the present settings.
-        let leeway = recovery.before.scenario.longestUsualLatency
         return Comparison(
             id: id(at: isPartitioned ? cut.period.start : cut.period.end),
             kind: isPartitioned
                 ? .partition : .healing(healing(recovery)),
             before: ComparedPeriod(recovery.before, of: run, snapshot),
             since: ComparedPeriod(
-                recovery.since, of: run, snapshot, leeway: leeway))
+                recovery.since, of: run, snapshot))
     }
 
     private func healing(_ recovery: PartitionRecovery)
@@ -145,7 +153,10 @@ struct ChangeSurvey {
         let pending = snapshot.valueStates.incomplete.prefix {
             $0.value.index < recovery.valueCount ?? 0
         }
-        let value = [recovery.slowest?.value, pending.first?.value].compactMap(\.self).min()
+        // A value from before the cut is the example only if the cut has held up no other.
+        let candidates = (pending.map(\.value) + [recovery.slowest?.value]).compactMap(\.self)
+        let value =
+            candidates.filter { recovery.since.values.contains($0.index) }.min() ?? candidates.min()
         return LatestChange.Healing(
             pending: ValueStates(Array(pending)), latestCompletion: recovery.latestCompletion,
             value: value.flatMap { run.spreads(of: $0.index..<$0.index + 1).first },
@@ -180,9 +191,14 @@ struct ChangeSurvey {
                 ?? Demonstration(start: start, value: values(since: start, from: nil).first)
             if comparison.isAboutPartition, shown.start == start, shown.origin != nil {
                 shown.readingTime = Demonstration.partitionReadingTime
+                shown.hasFilledItsSide = shown.value.map(hasNothingToCome) ?? false
             }
             return shown
         }
+    }
+
+    private func hasNothingToCome(_ value: ValueID) -> Bool {
+        run.backlog(of: value.index..<value.index + 1, in: snapshot).spreadingCount == 0
     }
 
     /// Follows `value` until all nodes agree. If clients send one value at a time, that includes

@@ -45,6 +45,16 @@ extension ClusterRun {
         }
         if layout.includes(.path) { details.path = path(for: state) }
         details.nextValueTime = run.nextValueTime
+
+        let period = run.currentPeriod
+        details.usualLatency = period.timely.propagation.quantile(0.5) ?? .zero
+        if period.propagation.count == 0 {
+            let first = ComparedPeriod(period, of: run, state.snapshot)
+            if !first.hasFinishedValue {
+                details.firstDeliveriesToCome = first.backlog.toCome.deliveries
+            }
+        }
+
         details.crossings = [details.arrivals.flatMap(crossing)]
         details.membership = run.membership
         details.heldRanges = run.heldRanges(limit: ValuesBrowser.maxDepth)
@@ -83,7 +93,7 @@ extension ClusterRun {
             .map { ProtocolFileStatus.PrintedEntry(number: $0.number, line: $0.line) }
     }
 
-    /// Returns the first arrival across the latest cut that has ended while the value spread; nil
+    /// Returns the first late arrival across the latest cut that has ended while the value spread; nil
     /// if there is none.
     func crossing(in path: ValueArrivals) -> ValueArrivals.Arrival? {
         let end = path.arrivals[path.arrivals.count - 1].at
@@ -91,7 +101,8 @@ extension ClusterRun {
             cut.period.end > path.acceptedAt
         else { return nil }
         return path.arrivals.first {
-            $0.at >= cut.period.end && cut.links.contains(from: $0.source ?? $0.node, to: $0.node)
+            $0.at >= cut.period.end && path.lateNodes.contains($0.node)
+                && cut.links.contains(from: $0.source ?? $0.node, to: $0.node)
         }
     }
 

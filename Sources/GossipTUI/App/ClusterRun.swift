@@ -72,6 +72,16 @@ struct ClusterRun: Sendable {
         return next
     }
 
+    /// Moves the first value of a run that has just started to `origin`. Returns false if the run
+    /// does not begin with such a value.
+    mutating func moveFirstValue(to origin: NodeID) -> Bool {
+        let scenario = history.run.scenario
+        guard nodes == nil, cues.isEmpty, scenario.firstBroadcast != nil else { return false }
+        history = RunHistory(scenario)
+        history.apply(.broadcast(at: origin))
+        return true
+    }
+
     /// The file that defines the protocol at the start; nil for a built-in protocol.
     var protocolFile: ProtocolFile? { history.run.scenario.protocolFile }
 
@@ -348,9 +358,12 @@ struct ClusterRun: Sendable {
     /// Hides the run before the latest change in the past.
     mutating func hideEarlierRun() { replaced = nil }
 
-    /// Returns a snapshot with as many of the newest values as `columns` can show.
-    func snapshot(columns: Int) -> ClusterSnapshot {
+    /// Returns a snapshot with as many of the newest values as `columns` can show, and `value`.
+    func snapshot(columns: Int, including value: ValueID? = nil) -> ClusterSnapshot {
         var snapshot = history.run.snapshot(newest: max(64, columns))
+        if let value, value.index < snapshot.recentValues.first?.value.index ?? 0 {
+            snapshot.olderValue = history.run.spreads(of: value.index..<value.index + 1).first
+        }
         // The figures of a run that has failed are not final.
         if failure != nil { snapshot.phase = .operating }
         // For real nodes, stable latency can be computed only from the replies to clients.

@@ -55,44 +55,74 @@ struct Dashboard: ~Copyable {
     mutating func runUntilQuit() -> Int32? {
         var last = clock.now
         while true {
-            let hasInput = !input.isEmpty
-            model.begin(input)
-            input = DashboardInput()
-            let begin = clock.now
-            var remarkTime = begin + Self.progressInterval
-            var response: String?
-            var report = model.report(waitingAtMost: waitLimit)
-            while report == nil {
-                let notice = state.notice
-                if ClusterLayout.$avoidsWaiting.withValue(true, operation: { applyPendingKeys() }) {
-                    return nil
-                }
-                if state.notice != notice { response = state.notice }
-                if clock.now > remarkTime {
-                    noteProgress(after: clock.now - begin, keeping: response)
-                    remarkTime += Self.progressInterval
-                }
-                if !isShown { ClusterLayout.$avoidsWaiting.withValue(true) { show() } }
-                if let signal = takeEvents(waitingAtMost: Self.pollInterval) { return signal }
-                report = model.report(waitingAtMost: .zero)
+            let report: DashboardModel.Report
+            switch takeTurn() {
+            case .ended(let signal): return signal
+            case .reported(let next): report = next
             }
-            guard let report else { continue }
-            // Do not wait for a model whose last turn was slow.
-            waitLimit = clock.now - begin > Self.timeout ? .zero : Self.timeout
-            (state, pendingKeys, isShown) = (report.state, input.keys, false)
-            session = report.session
-            if hasInput { painter.invalidate() }
-            if let text = report.copiedText { terminal.copy(text) }
-            if report.hasQuit { return nil }
+
+            // Keys that came during the turn go to the model first.
             if input.isEmpty {
                 show()
                 let deadline = input.isEmpty ? report.deadline : clock.now
                 let wait = deadline.map { max(.zero, $0 - clock.now) }
                 if let signal = takeEvents(waitingAtMost: wait) { return signal }
             }
+
             let now = clock.now
             input.elapsed = input.hasResumed ? .zero : now - last
             last = now
+        }
+    }
+
+    private enum Turn {
+        case reported(DashboardModel.Report)
+        /// The user has quit or, with its number, a signal ends the program.
+        case ended(signal: Int32?)
+    }
+
+    /// Gives the input to the model, and takes its next state.
+    private mutating func takeTurn() -> Turn {
+        let hasInput = !input.isEmpty
+        model.begin(input)
+        input = DashboardInput()
+
+        let begin = clock.now
+        let turn =
+            model.report(waitingAtMost: waitLimit).map(Turn.reported) ?? serveKeys(since: begin)
+        guard case .reported(let report) = turn else { return turn }
+        // Do not wait for a model whose last turn was slow.
+        waitLimit = clock.now - begin > Self.timeout ? .zero : Self.timeout
+
+        state = report.state
+        session = report.session
+        pendingKeys = input.keys
+        isShown = false
+        if hasInput { painter.invalidate() }
+        if let text = report.copiedText { terminal.copy(text) }
+        return report.hasQuit ? .ended(signal: nil) : turn
+    }
+
+    /// Keeps the screen responsive until the model, which has been busy since `begin`, reports.
+    private mutating func serveKeys(since begin: ContinuousClock.Instant) -> Turn {
+        var remarkTime = begin + Self.progressInterval
+        var response: String?
+        while true {
+            let notice = state.notice
+            let hasQuit = ClusterLayout.$avoidsWaiting.withValue(true) { applyPendingKeys() }
+            if hasQuit { return .ended(signal: nil) }
+            if state.notice != notice { response = state.notice }
+
+            if clock.now > remarkTime {
+                noteProgress(after: clock.now - begin, keeping: response)
+                remarkTime += Self.progressInterval
+            }
+            if !isShown { ClusterLayout.$avoidsWaiting.withValue(true) { show() } }
+
+            if let signal = takeEvents(waitingAtMost: Self.pollInterval) {
+                return .ended(signal: signal)
+            }
+            if let report = model.report(waitingAtMost: .zero) { return .reported(report) }
         }
     }
 

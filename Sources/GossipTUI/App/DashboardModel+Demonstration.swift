@@ -7,23 +7,27 @@ import Formats
 /// The broadcast is an ordinary recorded command, so replays do not depend on these rules, and
 /// `ChangeSurvey` finds its value in the history.
 extension DashboardModel {
-    /// Starts a value that shows the effect of `commands`, which have just changed the first
+    /// Starts a value that shows the `impact` of commands that have just changed the first
     /// cluster. `previous` is that cluster's snapshot before the commands.
-    mutating func demonstrate(_ commands: [LiveCommand], after previous: ClusterSnapshot) {
+    mutating func demonstrate(_ impact: CommandImpact, after previous: ClusterSnapshot) {
         guard demonstratesCommands else { return }
-        if case .broadcast? = commands.last { return turnToDemonstration() }
+        if impact.endsWithBroadcast { return turnToDemonstration() }
         let usualOrigin = previous.spread(of: state.shownValue)?.origin ?? state.selectedNode
         updateState()
         let present = state.snapshot
 
         if present.overlay.base != previous.overlay.base, demonstrateTopology() {
-            if !state.hasOutcome, present.names == previous.names { announceWorstOrigin() }
+            if !state.hasOutcome, !present.scenario.endsAtConvergence,
+                present.names == previous.names
+            {
+                announceWorstOrigin()
+            }
         } else if present.blockedLinks != previous.blockedLinks {
-            let isCut = commands.contains(where: \.cutsLinks)
+            let isCut = impact.cutsLinks
             // After healing, the values that were held up are the demonstration.
             let needsValue = isCut || present.valueStates.incomplete.isEmpty
             startValue(at: needsValue ? (isCut ? present : previous).nodeBesideCut : nil)
-        } else if present.scenario.spreadsDifferently(from: previous.scenario) {
+        } else if impact.changesSpreading {
             startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin)
         }
     }
@@ -56,8 +60,10 @@ extension DashboardModel {
 
     /// Broadcasts at `node`, if there is one, and turns the map to the demonstration.
     private mutating func startValue(at node: NodeID?) {
-        // A judged run must not get extra requests, and real nodes have their own clients.
-        if !state.hasOutcome, let origin = node.flatMap(state.snapshot.running) {
+        // A judged run must not get extra requests, and real nodes have their own clients. A run
+        // that ends with its first value would leave another unfinished.
+        let takesValues = !state.hasOutcome && !state.snapshot.scenario.endsAtConvergence
+        if takesValues, let origin = node.flatMap(state.snapshot.running) {
             _ = clusters.apply(.broadcast(at: origin))
         }
         turnToDemonstration()
@@ -82,14 +88,6 @@ extension Clusters {
             let values = first.history.run.spreads(of: count..<Int.max)
             if values.contains(where: { $0.origin == origin }) { return }
         }
-    }
-}
-
-extension Scenario {
-    /// Returns true if the scenarios differ in a way that can affect latency.
-    fileprivate func spreadsDifferently(from other: Scenario) -> Bool {
-        overlay != other.overlay || broadcastProtocol != other.broadcastProtocol
-            || network != other.network
     }
 }
 

@@ -12,7 +12,10 @@ extension DashboardModel {
         guard new.edits != old.edits || new.unseeded != old.unseeded else { return }
         updateState()
         guard new.base.unseeded == old.base.unseeded else {
-            if demonstratesCommands { demonstrateTopology() }
+            guard demonstratesCommands, let origin = state.latestChange.topologies?.origin else {
+                return
+            }
+            if !clusters.first.moveFirstValue(to: origin) { demonstrateTopology() }
             return
         }
         let origin = previous.snapshot.spread(of: previous.shownValue)?.origin

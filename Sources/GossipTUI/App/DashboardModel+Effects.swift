@@ -36,10 +36,12 @@ extension DashboardModel {
         case .view, .display, .output: break
         case .quit, .close, .point, .help, .menu, .input, .selection, .message, .time, .cluster,
             .run, .lesson, .puzzle, .front:
-            readingEnd = nil
+            pacing.readingEnd = nil
         }
-        guard let wanted = state.apply(action) else { return }
-        let effect = protectingValues(from: wanted)
+        guard var effect = state.apply(action) else { return pacing.plan(for: state) }
+        if case .commands(let commands) = effect {
+            effect = newRun(for: CommandImpact(of: commands, on: clusters.first.scenario)) ?? effect
+        }
         if !playPuzzle(effect, from: previous) {
             // While the user tries combinations, only the original cluster is kept on the stack.
             let replacesRun =

@@ -92,7 +92,7 @@ extension DashboardModel {
         (state.popup, state.marksSelection, rejectedVersion) = (nil, node != nil, nil)
         // A text may describe the view of the selected node.
         state.selectedNode = node ?? NodeID(shown.chapter.scenes[0].scenario.nodeCount / 2)
-        readingEnd = nil
+        pacing.readingEnd = nil
         show(shown)
     }
 

@@ -120,22 +120,29 @@ extension DashboardModel {
     /// fetched.
     mutating func advance(by elapsed: Duration, since before: Instant) {
         if case .heading(let waypoint) = state.playback { return head(for: waypoint) }
-        if let end = readingEnd, clock.now < end { return }
+        if pacing.isWaiting(at: clock.now) { return }
         if let waypoint = state.mode.behavior.shortcut(in: state) { return head(for: waypoint) }
+
         adoptSpeedOfMode()
-        if state.awaitsRepair(in: state.snapshot), hurry(for: elapsed) { return }
-        let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
+        if pacing.awaitsRepair(in: state.snapshot), hurry(for: elapsed) { return }
         if clusters.first.isFollowingNodes {
             let got = max(.zero, clusters.now - before)
             pace.note(wanted: clusterTime(of: elapsed), got: got, in: elapsed)
             state.actualSpeed = clusters.now > .zero && state.speed.isReal ? pace.actualSpeed : nil
-            return
+        } else {
+            play(for: elapsed)
         }
+    }
+
+    /// Runs the clusters for a frame at the usual speed, at most to the next stop.
+    private mutating func play(for elapsed: Duration) {
         let start = clusters.now
-        let stop = state.mode.behavior.nextStop(in: state)
+        let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
+        let stop = pacing.readingStop ?? state.mode.behavior.nextStop(in: state)
         let limit = [stop?.instant, state.sessionEnd].compactMap(\.self).reduce(start + span, min)
         _ = advance(to: Waypoint(limit: limit), within: Self.budget.usual)
         if let origin = state.beginHeat(in: clusters) { clusters.startValue(at: origin) }
+
         if let end = state.sessionEnd, clusters.now >= end {
             (state.sessionEnd, state.playback) = (nil, .paused)
             showNotice(
@@ -146,20 +153,14 @@ extension DashboardModel {
             // A value may have begun in this very frame. The nodes then agree only after it.
             let isPostponed =
                 state.latestChange.healing != nil && clusters.first.snapshot(columns: 0).isSpreading
-            if !isPostponed { readingEnd = clock.now + readingTime }
+            if !isPostponed { pacing.readingEnd = clock.now + readingTime }
             return
         }
+
         // Real nodes are never slower than their own time.
         guard !clusters.first.hasRunningNodes else { return }
         pace.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
         state.actualSpeed = pace.actualSpeed
-    }
-
-    /// The exception to the speed at this moment.
-    var pacing: Pacing {
-        guard case .playground = state.mode, state.playback == .playing else { return .usual }
-        if let end = readingEnd, clock.now < end { return .waiting }
-        return state.awaitsRepair(in: state.snapshot) ? .hurrying : .usual
     }
 
     /// Passes the wait for a repair, in steps so short that its message is seen from its start.
@@ -173,7 +174,7 @@ extension DashboardModel {
         repeat {
             clusters.advance(to: min(end, clusters.now + Self.hurriedStep))
         } while clusters.now < end && !clusters.isOver && clock.now < deadline
-            && state.awaitsRepair(in: clusters.first.snapshot(columns: 0))
+            && pacing.awaitsRepair(in: clusters.first.snapshot(columns: 0))
         return true
     }
 

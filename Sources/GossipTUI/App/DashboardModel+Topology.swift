@@ -5,58 +5,60 @@ import Engine
 ///
 /// A flood whose links change midway misses nodes. So the cluster is drained first: the clients
 /// wait, by a recorded command, until the values in flight have arrived. If that is not possible,
-/// or if the run is judged at its end, the new topology gets a new run. In a judged run, so do new
-/// batches.
+/// or if the run has one result, the new topology gets a new run. In such a run, so do new batches.
 extension DashboardModel {
-    /// Returns the new run that must replace the commands of `effect`, or else `effect`.
-    mutating func protectingValues(from effect: Effect) -> Effect {
-        guard case .commands(let commands) = effect,
-            state.mode.traits.demonstratesCommands, state.isSingleSimulation
-        else { return effect }
-        var (scenario, trial) = (clusters.first.scenario, clusters)
-        let batching = scenario.broadcastProtocol.batching
-        for case .change(let change) in commands { change.apply(to: &scenario) }
-        let isBatching = !commands.changeTopology
+    /// Returns the new run that must replace commands with this `impact`; nil if they can be
+    /// applied to the present run.
+    mutating func newRun(for impact: CommandImpact) -> Effect? {
+        guard state.mode.traits.demonstratesCommands, state.isSingleSimulation else { return nil }
         // Batches lose no value, so in the past they begin a branch like any other command.
-        guard !isBatching || scenario.broadcastProtocol.batching != batching && !state.isPast else {
-            return effect
-        }
-        let isJudged = state.hasOutcome && scenario.workload.timeLimit != nil
-        // A new run would end the faults that the user has caused.
-        let hasOwnFaults =
-            !state.snapshot.faults.isEmpty
-            && clusters.first.history.entries.contains(where: \.isFault)
-        let needsVerdict = isJudged && !hasOwnFaults
-        // Nodes that choose their own links have taken them from the topology at their start.
-        let needsStart = state.snapshot.hasChosenLinks
-        // Anti-entropy repairs what a flood misses.
-        let mayLoseValues = !isBatching && !state.snapshot.scenario.broadcastProtocol.repairsLosses
-        guard
-            needsVerdict || (!isBatching && (needsStart || state.isOver))
-                || (mayLoseValues && trial.drain() == nil)
-        else {
-            return effect
-        }
+        guard impact.changesTopology || (impact.changesBatches && !state.isPast) else { return nil }
+        guard needsVerdict || needsStart(for: impact) else { return nil }
+
+        let scenario = impact.scenario
+        let subject =
+            impact.changesTopology
+            ? "topology \(scenario.overlay.title)" : state.notice ?? "batches"
+        let notice =
+            "\(subject): a new run\(needsVerdict ? ", for its own verdict" : ""); "
+            + "\(state.keys.label(for: .run(.back))) goes back"
+
         let playback = state.playback
         state.resetKeepingChoices(nodeCount: scenario.nodeCount)
         if playback == .paused && !clusters.isOver { state.playback = .paused }
-        let subject = isBatching ? state.notice ?? "batches" : "topology \(scenario.overlay.title)"
-        let reason = needsVerdict ? ", for its own verdict" : ""
-        state.notice =
-            "\(subject): a new run\(reason); "
-            + "\(state.keys.label(for: .run(.back))) goes back"
+        state.notice = notice
         return .restart(scenario)
+    }
+
+    /// True if the run ends in a verdict, which belongs to one setting. A new run would end the
+    /// faults that the user has caused, so those come first.
+    private var needsVerdict: Bool {
+        let hasOwnFaults =
+            !state.snapshot.faults.isEmpty
+            && clusters.first.history.entries.contains(where: \.isFault)
+        return state.hasOutcome && clusters.first.scenario.workload.timeLimit != nil
+            && !hasOwnFaults
+    }
+
+    /// Returns true if the present run cannot show the new topology of `impact`.
+    private func needsStart(for impact: CommandImpact) -> Bool {
+        guard impact.changesTopology else { return false }
+        if state.isOver { return true }
+        if state.snapshot.isTopologyUnused { return false }
+
+        // A file may keep what it has read of its neighbours. A run that ends when all nodes have
+        // its value has no second value.
+        if state.snapshot.runsProtocolFile || impact.previous.endsAtConvergence { return true }
+
+        // Anti-entropy repairs what a flood misses.
+        var trial = clusters
+        return !impact.previous.broadcastProtocol.repairsLosses && trial.drain() == nil
     }
 }
 
 extension DashboardState {
     /// True if the screen has one cluster, whose nodes are simulated.
     var isSingleSimulation: Bool { realNodes == nil && rivals.isEmpty }
-}
-
-extension [LiveCommand] {
-    /// True if one of the commands sets or edits the topology.
-    var changeTopology: Bool { contains { $0.overlay != nil } }
 }
 
 extension RunHistory.Entry {

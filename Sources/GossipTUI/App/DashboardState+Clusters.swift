@@ -6,7 +6,8 @@ extension DashboardState {
     mutating func updateState(from clusters: Clusters) {
         let previous = snapshot.now
         let demonstration = latestChange.demonstration
-        snapshot = clusters.first.snapshot(columns: max(columns, demonstrationDepth))
+        snapshot = clusters.first.snapshot(
+            columns: max(columns, demonstrationDepth), including: selectedValue)
         updateMode(from: clusters)
         if clusters.rivals.isEmpty { topologies.update(from: clusters.first.history) }
         latestChange = ChangeSurvey(of: clusters.first, for: self).change
@@ -54,7 +55,7 @@ extension DashboardState {
 
     /// Gives the mode its part of the clusters.
     private mutating func updateMode(from clusters: Clusters) {
-        let rivals = clusters.rivals.map { $0.snapshot(columns: columns) }
+        let rivals = clusters.rivals.map { $0.snapshot(columns: columns, including: selectedValue) }
         switch mode {
         case .intro: break
         case .playground(var playground):

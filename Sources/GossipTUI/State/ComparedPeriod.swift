@@ -1,45 +1,48 @@
 import Engine
 
 /// One side of a comparison: the values that were broadcast before a change, or since.
+///
+/// Each of their deliveries is timely, late, or in the `backlog`. The run's record decides which.
 struct ComparedPeriod: Hashable {
-    /// The values that a fault or a change still keeps from some nodes.
-    struct Backlog: Hashable {
-        var valueCount = 0
-        var deliveryCount = 0
-        /// True if some of these values will never arrive.
-        var hasLosses = false
-    }
-
     let period: RunPeriod
     let valueCount: Int
     /// The node at which the only value began; nil if there are several.
     let origin: NodeID?
-    /// The longest latency that the settings explain. Anything slower is *late*: a fault or a
-    /// change has held it up.
-    let lateAfter: TimeSpan
-    var backlog = Backlog()
+    let backlog: Backlog
+    /// False if the deliveries to come may never happen: the run has been replaced, or the plans
+    /// of its nodes are unknown.
+    var expectsBacklog: Bool
 
     var scenario: Scenario { period.scenario }
 
-    /// True if any delivery is late or still waits.
-    var isHeldUp: Bool { backlog.valueCount > 0 || period.deliveries.maximum ?? .zero > lateAfter }
+    /// True if any delivery is late, waiting or missing.
+    var isHeldUp: Bool { heldUpCount(.delivery) > 0 }
+
+    /// True if some value has no delivery to come. Until then, a maximum would be too low.
+    var hasFinishedValue: Bool { valueCount > backlog.spreadingCount }
 
     /// Returns the latencies that are not late.
     func timely(_ measure: LatencyMeasure) -> LatencyHistogram {
-        period.latencies(measure).prefix(through: lateAfter)
+        switch measure {
+        case .delivery: period.timely.deliveries
+        case .lastNode: period.timely.propagation
+        // At the end of a run, the period has the latencies of the verdict.
+        case .stable: isHeldUp ? period.timely.stable : period.stable
+        }
     }
 
     func lateCount(_ measure: LatencyMeasure) -> Int {
-        period.latencies(measure).count - timely(measure).count
+        measure == .delivery
+            ? period.lateCount : period.propagation.count - period.timely.propagation.count
     }
 
-    /// Returns the number of samples that are late or still wait.
+    /// Returns the number of samples that are late, waiting or missing.
     func heldUpCount(_ measure: LatencyMeasure) -> Int {
-        lateCount(measure) + waitingCount(measure)
+        lateCount(measure) + backlog.waiting[measure] + backlog.missing[measure]
     }
+}
 
-    /// Returns the number of samples that the backlog will add.
-    func waitingCount(_ measure: LatencyMeasure) -> Int {
-        measure == .delivery ? backlog.deliveryCount : backlog.valueCount
-    }
+extension Backlog.Count {
+    /// The number of samples in a histogram of `measure`.
+    subscript(measure: LatencyMeasure) -> Int { measure == .delivery ? deliveries : values }
 }

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Formats
 
 /// Actions that become commands for the running cluster.
 extension DashboardState {
@@ -119,7 +120,7 @@ extension DashboardState {
         let next = snapshot.scenario.topology(offset: offset, own: topologies.own)
         var changed = snapshot
         changed.scenario.overlay = next
-        let remark = changed.ignoresLinks ? ": the nodes do not use its links" : ""
+        let remark = changed.isTopologyUnused ? ": the nodes do not use its links" : ""
         let commands: [LiveCommand] = [.change(.overlay(next))]
         // After the end of a run, the next topology gets a new run.
         if isOver, realNodes == nil, mode.traits.demonstratesCommands { return .commands(commands) }
@@ -130,6 +131,10 @@ extension DashboardState {
     /// Cycles from immediate sending through longer and longer batches, beginning with the
     /// article's 50 ms. The shortest interval comes last.
     private mutating func cycleBatchInterval() -> Effect? {
+        let settings = snapshot.scenario.protocolFile?.declarations?.settings ?? []
+        if let own = settings.first(where: { $0.name == "batch_interval" }) {
+            return refuse("the file has its own batches: change them with :set \(own.name)=0.1")
+        }
         if let inactiveReason = inactiveReason(of: .batchInterval) {
             return refuse("batches have no effect: \(inactiveReason)")
         }

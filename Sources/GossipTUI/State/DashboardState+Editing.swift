@@ -34,7 +34,7 @@ extension DashboardState {
             let edited = try snapshot.scenario.setting(link: (one, other), isPresent: isNew)
             let ends = "\(snapshot.names[one]) and \(snapshot.names[other])"
             let words = isNew ? "linked \(ends); do it again to unlink" : "unlinked \(ends)"
-            let remark = snapshot.ignoresLinks ? "; this protocol does not use the links" : ""
+            let remark = snapshot.isTopologyUnused ? "; this protocol does not use the links" : ""
             return change(
                 by: [.change(.overlay(edited.overlay))],
                 notice: words + remark + topologyWarning(in: edited))

@@ -40,20 +40,28 @@ extension LatencyMeasure {
 
 extension DashboardState {
     var latencyMeasure: LatencyMeasure {
-        if let asked = mode.traits.latencyMeasure {
-            // Without reads, there is only the latency that the stable latency estimates.
-            return asked == .stable && snapshot.scenario.workload.rate == 0 ? .lastNode : asked
-        }
         // A challenge's limits do not apply to a partition, whose answer is about deliveries.
         let isAboutPartition = latestChange.comparison?.isAboutPartition ?? false
-        return preferences.latencyMeasure
+        let asked =
+            mode.traits.latencyMeasure ?? preferences.latencyMeasure
             ?? (isAboutPartition ? .delivery : .standard(for: snapshot.scenario))
+        // Without reads, there is only the latency that the stable latency estimates.
+        return asked == .stable && !hasReads ? .lastNode : asked
+    }
+
+    /// True if clients read, which stable latencies need.
+    private var hasReads: Bool {
+        realNodes != nil || snapshot.scenario.workload.isConcurrent
     }
 
     /// Shows `measure` in the histogram; nil for the next measure.
     mutating func showHistogram(of measure: LatencyMeasure?) {
-        let next = measure ?? LatencyMeasure.allCases.element(1, after: latencyMeasure)
+        let measures = LatencyMeasure.allCases.filter { $0 != .stable || hasReads }
+        let next = measure ?? measures.element(1, after: latencyMeasure)
         preferences.latencyMeasure = next
-        notice = "histogram: \(next.descriptions[0])"
+        notice =
+            measures.contains(next)
+            ? "histogram: \(next.descriptions[0])"
+            : "stable latency needs reads, which these clients do not send: try :rate 100"
     }
 }

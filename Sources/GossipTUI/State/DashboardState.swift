@@ -45,7 +45,7 @@ struct DashboardState: Hashable {
     /// True if there is a previous run to return to.
     var hasPreviousRun = false
     var playback = Playback.playing
-    var pacing = Pacing.usual
+    var pacing = Pacing.Status.usual
     /// True if real nodes stop at their first mistake.
     var stopsAtMistake = false
     @Indirect var commandLine = CommandLine()

@@ -81,7 +81,7 @@ extension DashboardState {
             footer = footer.calling(.cluster(.cycleBatchInterval), nil)
         }
         // Protocols that choose their own peers ignore the topology.
-        guard snapshot.ignoresLinks else { return footer }
+        guard snapshot.isTopologyUnused else { return footer }
         return footer.calling(.cluster(.nextTopology), nil).calling(.cluster(.toggleLink), nil)
     }
 

@@ -66,6 +66,8 @@ struct LatestChange: Hashable {
         var value: ValueID?
         /// The wall time for which its finished picture stays; nil if that is no result.
         var readingTime: TimeSpan?
+        /// True if a cut keeps the value from all nodes that lack it.
+        var hasFilledItsSide = false
         /// True from the healing of a cut until all nodes agree, or no repair is left to wait for.
         var isBeingRepaired = false
         /// The time at which all nodes agreed after the healing; nil before, and under load.

@@ -29,6 +29,8 @@ struct MessageWindow: Hashable {
     /// True if there are matching messages above the rows, and below them.
     var hasEarlier = false
     var hasLater = false
+    /// True if older messages can be reached only by rewinding.
+    var hasForgottenMessages = false
     var selected: MessageRecord?
     /// The time for which the oldest value of the selected message waited for its batch.
     var batchWait: TimeSpan?

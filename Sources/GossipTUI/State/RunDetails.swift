@@ -41,6 +41,10 @@ struct RunDetails: Hashable {
     var crossings: [ValueArrivals.Arrival?] = []
     /// The equivalent of `membership` in the other clusters of a chapter.
     var rivalMemberships: [MembershipMatrix?] = []
+    /// The median time to the last node under the present settings, without faults.
+    var usualLatency = TimeSpan.zero
+    /// The number of deliveries to come while no value under the present settings has finished.
+    var firstDeliveriesToCome = 0
     /// The run before the user changed its past; nil if there is none.
     var earlierRun: EarlierRun?
     /// The holders of all values, ascending; nil if unknown.
@@ -69,13 +73,25 @@ extension DashboardState {
     /// The value that the picture and the value tab show; nil for none.
     var shownValue: ValueID? { selectedValue ?? focus }
 
+    /// Returns the spread of the shown value in a cluster; nil if there is no such value. A selected
+    /// value that no node has accepted has no holders.
+    func spread(in cluster: ClusterSnapshot) -> ValueSpread? {
+        cluster.spread(of: shownValue)
+            ?? selectedValue.map {
+                ValueSpread(
+                    value: $0, origin: selectedNode, acceptedAt: cluster.now, holders: NodeSet())
+            }
+    }
+
     /// The shown value if it has reached every node, or else the latest such value before it and
     /// since the last change; nil if there is none.
     var finishedValue: ValueID? {
         guard let shownValue else { return nil }
-        // A value that the user follows may be older than the recent values.
-        guard snapshot.spread(of: shownValue) != nil else { return shownValue }
         let liveCount = snapshot.liveCount
+        guard snapshot.recentValues.contains(where: { $0.value == shownValue }) else {
+            let holderCount = snapshot.spread(of: shownValue)?.holderCount ?? 0
+            return holderCount >= liveCount ? shownValue : nil
+        }
         return snapshot.recentValues.last {
             $0.value <= shownValue && $0.holderCount >= liveCount
                 && ($0.value == selectedValue || $0.acceptedAt >= snapshot.statistics.since)
@@ -93,29 +109,22 @@ extension DashboardState {
     /// The arrival maps of the shown value in each cluster; nil where its path is unknown.
     var arrivalMaps: [ArrivalMap?] {
         let paths = shownArrivals
-        // In a race, all maps share one expected time, so that the slower cluster is not marked as
-        // late.
-        let usual =
-            realNodes == nil
-            ? zip(snapshots, paths).map { snapshot, arrivals in
-                let stepCount = arrivals.map { snapshot.stepCount(from: $0.origin) }
-                let time = ArrivalMap.expectedTime(in: snapshot.scenario, stepCount: stepCount ?? 0)
-                return paths.count == 1 ? time : max(time, snapshot.scenario.gossipTime)
-            }.reduce(.zero, max)
-            : ArrivalMap.expectedTime(ofRealNodes: snapshot, paths[0])
+        // In a race, all maps share one scale.
+        let expected = zip(snapshots, paths).map { snapshot, arrivals in
+            let stepCount = arrivals.map { snapshot.stepCount(from: $0.origin) }
+            let time = ArrivalMap.expectedTime(in: snapshot.scenario, stepCount: stepCount ?? 0)
+            return paths.count == 1 ? time : max(time, snapshot.scenario.gossipTime)
+        }
+        let usual = ArrivalMap.scale(expected.reduce(.zero, max), covering: details.usualLatency)
         let rivals = paths.count == 1 ? [] : paths.compactMap(\.self)
         return snapshots.enumerated().map { side, cluster in
             let spreading = cluster.scenario.broadcastProtocol
             let rule = spreading.rule
             return paths[side].map {
-                var map = ArrivalMap(
+                ArrivalMap(
                     $0, nodeCount: cluster.neighbors.count, usual: usual, rivals: rivals,
                     hasRepairs: !rule.sendsNothing && rule.traits.goal == nil,
                     repairName: spreading.repair?.name)
-                if let crossing = details.crossing(inCluster: side) {
-                    map.markAsLate(from: crossing, in: $0)
-                }
-                return map
             }
         }
     }

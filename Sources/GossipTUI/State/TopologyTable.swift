@@ -134,5 +134,7 @@ extension LiveCommand {
 
 extension ClusterSnapshot {
     /// True if values travel over the links of the scenario's topology.
-    var followsTopology: Bool { !ignoresLinks && !hasChosenLinks && !ignoresTopology }
+    var followsTopology: Bool {
+        scenario.broadcastProtocol.routing == .given && !hasChosenLinks && !ignoresTopology
+    }
 }

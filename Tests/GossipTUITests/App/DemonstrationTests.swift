@@ -114,7 +114,7 @@ struct DemonstrationTests {
         var player = Player(Scenario.playground.withoutAntiEntropy)
         player.wait(34)
         #expect(player.value?.origin == NodeID(0) && player.state.headline.number == "800")
-        #expect(player.state.readingStop != nil && !player.clusters.first.hasUserCommands)
+        #expect(player.model.pacing.readingStop != nil && !player.clusters.first.hasUserCommands)
 
         player.press("t")
         player.wait(10)

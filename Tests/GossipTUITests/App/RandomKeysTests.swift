@@ -129,10 +129,9 @@ private struct Audit {
         let hasSameDeliveries = shown.period.deliveries == expected
         #expect(hasSameDeliveries, note)
 
-        let timely = part.latencies.sorted().dropLast(shown.lateCount(.delivery))
-        let late = part.latencies.sorted().dropFirst(timely.count)
-        #expect(includesLate || timely.last?.inMilliseconds ?? 0 < part.bound * 1.04 + 10, note)
-        #expect(late.first?.inMilliseconds ?? .infinity > part.bound, note)
+        let (timely, late) = (part.latencies(late: false)[...], part.latencies(late: true))
+        #expect(timely.last?.inMilliseconds ?? 0 < part.bound * 1.04 + 10 || includesLate, note)
+        #expect(late.count == shown.lateCount(.delivery), note)
         if !late.isEmpty { outcomes.append("late") }
 
         let pane = PaneFrame.inside(
@@ -141,7 +140,9 @@ private struct Audit {
         let area = (index == 0 ? pane : pane.lowest(height + 1)).highest(height)
         let heading = text(in: area)
         let maximum = number(/max (\d+)/, in: heading)
-        #expect(isClose(maximum, to: includesLate ? part.latencies.max() : timely.last), note)
+        let toCome = Int(number(/(\d+) (?:to come|unfinished)/, in: heading) ?? 0)
+        let longest = includesLate ? part.latencies.max() : timely.last
+        #expect(isClose(maximum, to: longest) || (maximum == nil && toCome > 0), note)
 
         // A whole number of hops is shown without its jitter, as below the map, also after a fault.
         let isEager = [part.scenario, replay.run.currentScenario].allSatisfy {
@@ -151,14 +152,17 @@ private struct Audit {
             #expect(!(1...5).contains(abs(maximum.remainder(dividingBy: 100))), note)
         }
 
-        let heldUpCount = [
-            /(\d+) late/, /(\d+) (?:waiting|missing|held up)/, /max \d+ (?:\+ )?(\d+)$/,
-        ].reduce(0) {
-            $0 + Int(number($1, in: heading) ?? 0)
+        // In a narrow pane, a number without a word is that of the extra column.
+        let figures = heading.replacing(/(\d),(\d)/) { "\($0.1)\($0.2)" }
+        let heldUpCount = figures.matches(
+            of:
+                /(?:^|[ ])(\d+) (?:late|waiting|missing|held up)|(?:, |\+ )(\d+)$|(\d+), \d+ (?:to come|unfinished)/
+        )
+        .reduce(0) { sum, match in
+            let isMaximum = figures[..<match.range.lowerBound].hasSuffix("max ")
+            return sum + (isMaximum ? 0 : Int(match.1 ?? match.2 ?? match.3 ?? "") ?? 0)
         }
-        let overdue = part.paths.filter { replay.run.now - $0.acceptedAt > shown.lateAfter }
-        let least = ReplayedRun.Part(scenario: part.scenario, paths: overdue).missingCount
-        #expect((least...part.missingCount).contains(heldUpCount - late.count), note)
+        #expect(heldUpCount + toCome == late.count + part.missingCount, note)
         if heldUpCount > late.count { outcomes.append("held up") }
 
         try checkBars(in: area, above: pane.lowest(1), timely: timely, isHeldUp: heldUpCount > 0)

@@ -13,6 +13,14 @@ struct ReplayedRun {
             paths.flatMap { path in path.arrivals.dropFirst().map { $0.at - path.acceptedAt } }
         }
 
+        /// Returns the latencies of the nodes that the map shows as late, or of the others, ascending.
+        func latencies(late: Bool) -> [TimeSpan] {
+            paths.flatMap { path in
+                path.arrivals.dropFirst().filter { path.lateNodes.contains($0.node) == late }
+                    .map { $0.at - path.acceptedAt }
+            }.sorted()
+        }
+
         /// The deliveries that have not happened yet.
         var missingCount: Int { paths.reduce(0) { $0 + scenario.nodeCount - $1.arrivals.count } }
 

@@ -97,12 +97,12 @@ struct TopologyComparisonTests {
         var player = Self.player()
         player.press("t")
         #expect(player.state.notice == "topology heap: a value starts at n0, grid's worst origin")
-        #expect(player.state.readingStop == nil)
+        #expect(player.model.pacing.readingStop == nil)
         _ = Self.finish(&player)
-        let (stop, value) = (try #require(player.state.readingStop), player.value)
+        let (stop, value) = (try #require(player.model.pacing.readingStop), player.value)
         player.play(to: stop.instant)
         #expect(stop.readingTime == .seconds(6) && player.value == value)
-        #expect(player.state.readingStop == nil && player.state.snapshot.messages.isEmpty)
+        #expect(player.model.pacing.readingStop == nil && player.state.snapshot.messages.isEmpty)
     }
 
     @Test(

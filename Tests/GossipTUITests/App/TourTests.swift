@@ -18,9 +18,9 @@ struct TourTests {
 
     /// Presses `key`, and plays until the clock waits. Returns the pacing of each turn.
     @discardableResult
-    private func finish(_ key: Key, _ player: inout Player) throws -> [Pacing] {
+    private func finish(_ key: Key, _ player: inout Player) throws -> [Pacing.Status] {
         player.takeTurn(pressing: key)
-        var turns: [Pacing] = []
+        var turns: [Pacing.Status] = []
         while player.state.pacing != .waiting {
             try #require(turns.count < 4_000)
             player.takeTurn()

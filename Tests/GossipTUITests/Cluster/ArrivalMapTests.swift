@@ -7,13 +7,13 @@ import Testing
 /// The colours of nodes by the time at which they heard a value.
 struct ArrivalMapTests {
     /// Returns the map of a value that node i of 25 heard after `times[i]` milliseconds. 800 ms are
-    /// usual, or eight hops.
+    /// usual, or eight hops, and a fault has held up the arrivals after 850 ms.
     private func map(_ times: [Int64], repairedNodes: Set<Int> = [], rival: [Int64]? = nil)
         -> ArrivalMap
     {
         func arrivals(_ times: [Int64]) -> ValueArrivals {
             let nodes = times.indices.sorted { times[$0] < times[$1] }
-            return ValueArrivals(
+            var path = ValueArrivals(
                 of: ValueID(0),
                 nodes.map { node in
                     let instant = Instant.zero + .milliseconds(times[node])
@@ -23,6 +23,8 @@ struct ArrivalMapTests {
                             at: instant)
                         : ValueArrivals.Arrival(node: NodeID(node), at: instant)
                 })
+            path.lateNodes = NodeSet(nodes.filter { times[$0] > 850 }.map(NodeID.init))
+            return path
         }
         return ArrivalMap(
             arrivals(times), nodeCount: 25, usual: .milliseconds(800),
@@ -86,7 +88,8 @@ struct ArrivalMapTests {
                 ValueArrivals.Arrival(node: NodeID(0), at: start),
                 ValueArrivals.Arrival(node: node, at: start + .seconds(2)),
             ])
-        #expect(state.arrivalMaps[0]?.age(at: node.index) == 6)
+        // The scale doubles twice, to 3.2 s.
+        #expect(state.arrivalMaps[0]?.age(at: node.index) == 4)
         // The same is true of the other cluster in a race.
         var race = state
         race.race = Race(names: ["grid", "batches"], rivals: [state.snapshot])

@@ -8,6 +8,22 @@ import Text
 @Suite struct LinearLatencyAxisTests {
     private static let maxima: [Int64] = [0, 1, 7, 99, 100, 640, 796, 800, 2_380, 9_999, 123_456]
 
+    @Test(arguments: [30, 100] as [Int64], [20, 39, 78])
+    func `No edge between two bars divides a hop`(hop: Int64, columns: Int) {
+        let (maximum, hopTime) = (TimeSpan.milliseconds(hop * 24), TimeSpan.milliseconds(hop))
+        let axes: [any LatencyAxis] = [
+            LinearLatencyAxis(upTo: maximum, columns: columns, hop: hopTime),
+            LogarithmicLatencyAxis(from: hopTime, upTo: maximum, columns: columns, hop: hopTime),
+        ]
+        for count in Int64(1)...24 {
+            var latencies = LatencyHistogram()
+            for jitter: Int64 in [-2, 0, 3] {
+                latencies.record(.milliseconds(hop * count + jitter))
+            }
+            #expect(axes.allSatisfy { $0.bars(of: latencies).contains(3) }, "hop \(count)")
+        }
+    }
+
     @Test(arguments: [1, 5, 20, 42, 44, 78, 160])
     func `The maximum has a bar, bars fit, and ticks are round and apart`(columns: Int) {
         for maximum in Self.maxima {

@@ -10,7 +10,7 @@ package struct ProtocolFailure: Error, Hashable, Sendable {
     }
 
     /// The mistake and its remedy, as a sentence without a full stop.
-    package let problem: String
+    package private(set) var problem: String
     package let path: String
     /// The line in the file at `path`, counted from 1; 0 if the mistake is in no single line.
     package var line = 0
@@ -22,6 +22,11 @@ package struct ProtocolFailure: Error, Hashable, Sendable {
     package var printed: [String] = []
     /// Nil if the file could not be loaded.
     package internal(set) var occasion: Occasion?
+
+    /// Adds to the problem that the topology has changed, which a file may not expect.
+    mutating func noteNewNeighbors() {
+        problem += "; self.neighbors has changed since the node started"
+    }
 
     package init(_ problem: String, in path: String) { (self.problem, self.path) = (problem, path) }
 

@@ -1,11 +1,14 @@
 /// The observer of all nodes of one protocol, which describes them as plain data.
 ///
 /// A monitor sees the whole simulated cluster, which no node can, and has no effect on the nodes.
-/// It is consulted only for a snapshot or a report and, if the protocol has a `ProtocolGoal`, at
-/// the end of each round. Only `state(of:)` has no default.
+/// It is consulted for snapshots, reports and the routes during a fault and, if the protocol has a
+/// `ProtocolGoal`, at the end of each round. Only `state(of:)` has no default.
 protocol ProtocolMonitor: Sendable {
     /// Returns the protocol's part of a snapshot.
     func state(of cluster: MonitoredCluster) -> ProtocolState
+
+    /// Returns the nodes that each node sends to; nil unless the nodes choose their own links.
+    func links(in cluster: MonitoredCluster) -> [[NodeID]]?
 
     /// Returns the protocol's part of a report. By default it has the metrics of `state(of:)`.
     func report(on cluster: MonitoredCluster) -> ProtocolReport
@@ -29,6 +32,8 @@ protocol ProtocolMonitor: Sendable {
 }
 
 extension ProtocolMonitor {
+    func links(in cluster: MonitoredCluster) -> [[NodeID]]? { nil }
+
     func report(on cluster: MonitoredCluster) -> ProtocolReport {
         ProtocolReport(metrics: state(of: cluster).metrics)
     }

@@ -24,6 +24,8 @@ struct HubMonitor: ProtocolMonitor {
             markings: [Marking(groups: [marked], hasColors: false)],
             links: links.map { Array($0) }, center: center)
     }
+
+    func links(in cluster: MonitoredCluster) -> [[NodeID]]? { state(of: cluster).links }
 }
 
 extension DisseminationRule {

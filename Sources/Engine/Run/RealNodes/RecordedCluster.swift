@@ -36,6 +36,7 @@ struct RecordedCluster: WatchedCluster {
         current = recording.scenario
         measurements = Measurements(nodeCount: nodeCount)
         measurements.periods.begin(current)
+        measurements.deliveryLog = DeliveryLog(nodeCount: nodeCount)
         watchLog = WatchLog(nodeCount: nodeCount)
         nodeStates = Array(repeating: .running, count: nodeCount)
         links = UsedLinks(
@@ -85,6 +86,10 @@ struct RecordedCluster: WatchedCluster {
 
     private mutating func record(_ next: RecordedEvent) {
         if case .changed(let change) = next.event { begin(change) }
+        switch next.event {
+        case .cut, .impaired, .nodes, .learned(_, _, from: nil): updateRoutes()
+        default: break
+        }
         measurements.fold(next.event, at: now)
         watchLog.fold(next.event, at: now)
         switch next.event {
@@ -111,6 +116,14 @@ struct RecordedCluster: WatchedCluster {
         case .entered(let phase): self.phase = phase
         default: break
         }
+    }
+
+    /// Real nodes are taken to use all links of their topology, until they use another link.
+    private mutating func updateRoutes() {
+        let isKnown = recording.hasTopology && links.areTold
+        let routes = Routes(
+            links: isKnown ? links.told : nil, areShortest: current.network.hasEqualLinks)
+        measurements.deliveryLog?.routes = routes
     }
 
     private func isBetweenNodes(_ message: Message) -> Bool {

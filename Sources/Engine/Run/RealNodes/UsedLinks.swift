@@ -1,12 +1,13 @@
-/// The links between real nodes: the suggested topology or, if the nodes ignore it, the links that
-/// they actually use.
+/// The links between nodes whose code is unknown: the suggested topology or, if the nodes ignore
+/// it, the links that they actually use.
 struct UsedLinks: Sendable {
     /// The time without a new link after which a topology is recognized.
     private static let settlingTime = TimeSpan.seconds(1)
     /// The largest cluster in which a topology is recognized.
-    private static let maxNodes = 200
+    static let maxNodes = 200
 
-    private let told: [[NodeID]]
+    /// The adjacency lists of the suggested topology.
+    let told: [[NodeID]]
     /// The nodes to which each node is linked, in either direction.
     private var used: [NodeSet]
     /// True while all messages have followed the suggested topology.
@@ -38,24 +39,18 @@ struct UsedLinks: Sendable {
     /// from the suggested topology.
     func shown(at now: Instant) -> (neighbors: [[NodeID]], observedOverlay: Overlay?) {
         if areTold { return (told, nil) }
-        if used.count <= Self.maxNodes && now - latest >= Self.settlingTime {
-            for overlay in Overlay.all where overlay.nodeCounts.contains(used.count) {
-                let neighbors = overlay.neighbors(nodeCount: used.count)
-                if Self.linked(neighbors) == used { return (neighbors, overlay) }
-            }
-        }
-        return (used.map(Array.init), nil)
+        guard let overlay = overlay(at: now) else { return (used.map(Array.init), nil) }
+        return (overlay.neighbors(nodeCount: used.count), overlay)
     }
 
-    /// Returns the nodes to which each node is linked, in either direction.
-    private static func linked(_ neighbors: [[NodeID]]) -> [NodeSet] {
-        var linked = neighbors.map { NodeSet($0) }
-        for (index, destinations) in neighbors.enumerated() {
-            for destination in destinations where destination.index != index {
-                linked[destination.index].insert(NodeID(index))
-            }
-            linked[index].remove(NodeID(index))
-        }
-        return linked
+    /// Returns the topology that the links form, unless it is the complete graph, which any random
+    /// peers form in the end.
+    func sparseOverlay(at now: Instant) -> Overlay? {
+        used.allSatisfy { $0.count == used.count - 1 } ? nil : overlay(at: now)
+    }
+
+    private func overlay(at now: Instant) -> Overlay? {
+        guard used.count <= Self.maxNodes, now - latest >= Self.settlingTime else { return nil }
+        return Overlay.formed(by: used)
     }
 }

@@ -30,9 +30,7 @@ struct PlaygroundMode: ModeBehavior, Hashable {
         state.usualFooter.calling(.run(.shrink), shrinkWord(in: state))
     }
 
-    func nextStop(in state: DashboardState) -> PlaybackStop? {
-        state.readingStop ?? state.slowMotionStop
-    }
+    func nextStop(in state: DashboardState) -> PlaybackStop? { state.slowMotionStop }
 
     func speed(in state: DashboardState) -> Speed? { state.automaticSpeed }
 

@@ -10,13 +10,16 @@ extension Answer {
     /// Shows how far the value on the map has got on each side.
     mutating func explainPartition(_ change: LatestChange.Comparison, in state: DashboardState) {
         let snapshot = state.snapshot
-        titles = ["partitioned for \((snapshot.now - change.id.start).inSeconds.withOneDecimal) s"]
+        let duration = snapshot.now - change.since.period.start
+        titles = ["partitioned for \(duration.inSeconds.withOneDecimal) s"]
         let spread =
             state.awaitedValue ?? snapshot.spread(of: state.shownValue)
             ?? snapshot.recentValues.last
         let sides = PartitionSides(state, origin: spread?.origin ?? NodeID(0))
         reasons = [Self.rule(of: sides, in: snapshot)]
-        if change.before.backlog.deliveryCount + change.since.backlog.deliveryCount > 0 {
+        if [change.before, change.since].contains(where: {
+            $0.heldUpCount(.delivery) > $0.lateCount(.delivery)
+        }) {
             remarks = [Self.remedy(in: state)]
         }
         guard let spread else { return }
@@ -103,7 +106,7 @@ extension Answer {
 
     // MARK: The healing
 
-    /// Compares the value that has waited longest with the slowest value that met no fault.
+    /// Compares the value that has waited longest with the slowest value that was not late.
     mutating func explain(
         _ healing: LatestChange.Healing, after change: LatestChange.Comparison,
         in snapshot: ClusterSnapshot
@@ -127,11 +130,14 @@ extension Answer {
             titles = ["healed"]
             reasons = [["No node had missed a value."]]
         }
-        guard let spread = healing.value else { return }
+        reasons.append(Self.story(of: healing, in: snapshot))
 
+        // The time of an earlier value is in neither maximum, since it is late.
+        guard let spread = healing.value, change.since.period.values.contains(spread.value.index)
+        else { return }
         quantity = "time to the last node"
         let undisturbed = [change.before, change.since].lazy.compactMap { side -> Bar? in
-            guard let usual = side.period.slowestUndisturbed, usual.value != spread.value else {
+            guard let usual = side.period.timely.slowest, usual.value != spread.value else {
                 return nil
             }
             return Self.bar(
@@ -139,7 +145,6 @@ extension Answer {
                 style: .faint)
         }
         bars = Array(undisturbed.prefix(1)) + [Self.bar(of: spread, in: healing, snapshot)]
-        reasons.append(Self.story(of: healing, in: snapshot))
     }
 
     private static func bar(of value: ValueID, _ time: TimeSpan, style: Style) -> Bar {
@@ -174,8 +179,11 @@ extension Answer {
 
         let repair =
             crossing.kind == .dissemination ? nil : snapshot.scenario.broadcastProtocol.repair
-        let means = "by \(repair?.name ?? "forwarding")"
+        let means = repair.map { " by \($0.name)" }
         let ends = "\(snapshot.names[source]) to \(snapshot.names[crossing.node])"
-        return ["Value \(value) got across \(means), from \(ends).", "\(ends) \(means)."]
+        return [
+            "Value \(value) got across\(means.map { "\($0)," } ?? "") from \(ends).",
+            ends + (means ?? " got it across") + ".",
+        ]
     }
 }

@@ -8,7 +8,8 @@ extension Answer {
         _ topologies: TopologyComparison, after change: LatestChange.Comparison,
         in state: DashboardState
     ) {
-        let verdict = TopologyVerdict(comparison: topologies, snapshot: state.snapshot)
+        var verdict = TopologyVerdict(comparison: topologies, snapshot: state.snapshot)
+        verdict.isConfirmed = change.isWon(by: topologies.winner.overlay)
         titles = [verdict.title]
         guard let longest = topologies.loser.worstFlood else {
             reasons = [verdict.result]
@@ -37,6 +38,7 @@ extension Answer {
         result = bars.last.map { ($0.number, "\($0.unit), \($0.label)") }
 
         reasons = [Self.reason(for: verdict, sides), verdict.remainingGap, verdict.caveat]
+        guard verdict.isAboutFlood else { return }
         remarks = [verdict.exception, verdict.advantage, verdict.cost, verdict.average]
     }
 
@@ -81,5 +83,17 @@ extension Answer {
         let fronts = (["New nodes per hop, from \(verdict.names[origin]):"] + counts).joined(
             separator: "\n")
         return ["\(sentences[0])\n\(fronts)", fronts] + sentences + verdict.result.suffix(1)
+    }
+}
+
+extension LatestChange.Comparison {
+    /// Returns true if the values have reached their last nodes clearly sooner in `overlay`.
+    fileprivate func isWon(by overlay: Overlay) -> Bool {
+        let sides = since.scenario.overlay == overlay ? [since, before] : [before, since]
+        guard sides.allSatisfy(\.hasFinishedValue), sides[0].backlog.missing.values == 0,
+            let own = sides[0].timely(.delivery).maximum,
+            let other = sides[1].timely(.delivery).maximum
+        else { return false }
+        return own < other && !RaceCourse.areTied(own, other)
     }
 }

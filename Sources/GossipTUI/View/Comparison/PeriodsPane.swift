@@ -82,10 +82,8 @@ struct PeriodsPane: Pane {
 
     private var heldUpLabel: String {
         let sides = [comparison.before, comparison.since]
-        let waiting = sides.filter { $0.waitingCount(measure) > 0 }
-        if waiting.isEmpty { return "late" }
-        if sides.contains(where: { $0.lateCount(measure) > 0 }) { return "held up" }
-        return waiting.contains(where: \.backlog.hasLosses) ? "missing" : "waiting"
+        let words = Set(sides.flatMap(heldUpParts).map(\.word))
+        return words.count > 1 ? "held up" : words.first ?? ""
     }
 
     // MARK: Headings
@@ -125,45 +123,73 @@ struct PeriodsPane: Pane {
             + settings
     }
 
-    /// Returns the figures of a period, longest first.
+    /// Returns the figures of a period, longest first. A maximum never stands without the number of
+    /// samples to come, and needs a finished value.
     private func figures(isNow: Bool) -> [StyledText] {
         let side = side(isNow: isNow)
         // Late deliveries are the result of a partition, but say nothing about a setting.
         let includesLate = isAboutPartition && isNow
         let latencies = includesLate ? side.period.latencies(measure) : side.timely(measure)
-        let separator = StyledText.label(includesLate ? ", " : " + ")
-        let notes = heldUpNotes(of: side).map { StyledText($0, .partlyInformed) }
-        guard latencies.count > 0 else { return notes }
+        let notes = heldUpNotes(of: side)
+        let toCome = side.backlog.toCome[measure]
+        let rest: StyledText =
+            toCome == 0
+            ? .empty : .label("\(toCome.grouped) \(side.expectsBacklog ? "to come" : "unfinished")")
 
+        let counts = (notes.isEmpty ? [.empty] : notes).map {
+            StyledText.joining([$0, rest], by: ", ")
+        }
+        guard latencies.count > 0, side.hasFinishedValue else { return counts }
+
+        let times = times(of: latencies, under: side.scenario)
+        let separator = includesLate || notes.isEmpty ? ", " : " + "
+        // The label of the column must explain a bare number, so that comes last.
+        let worded = notes.isEmpty ? counts : counts.dropLast()
+        let lines = times.flatMap { time in
+            worded.map { StyledText.joining([time, $0], by: separator) }
+        }
+        let shortest = StyledText.joining(
+            [times[times.count - 1], counts[counts.count - 1]], by: separator)
+        return lines + [shortest] + (toCome == 0 ? [] : counts)
+    }
+
+    /// Returns the percentiles and the maximum, longest first. The last has no unit.
+    private func times(of latencies: LatencyHistogram, under scenario: Scenario) -> [StyledText] {
         func quantile(_ percent: Int) -> StyledText {
             let measured = latencies.quantile(Double(percent) / 100) ?? .zero
             let time =
-                measure == .stable ? measured : snapshot.nominalTime(measured, under: side.scenario)
+                measure == .stable ? measured : snapshot.nominalTime(measured, under: scenario)
             let name = percent == 50 ? "median" : percent == 100 ? "max" : "p\(percent)"
             return .label("\(name) ") + .metric(time.wholeMilliseconds)
         }
         let quantiles = percents.map(quantile)
-        let maximum = quantile(100) + .label(" ms")
-        let times = (0...quantiles.count).reversed().map {
-            StyledText.joining(quantiles.prefix($0) + [maximum])
+        let maximum = quantile(100)
+        let lines = (0...quantiles.count).reversed().map {
+            StyledText.joining(quantiles.prefix($0) + [maximum + .label(" ms")])
         }
-        guard let shortestNote = notes.last else { return times }
-
-        // In the end, the label of the column must explain the number.
-        let count = StyledText(side.heldUpCount(measure).grouped, .partlyInformed)
-        return times.flatMap { time in notes.map { time + separator + $0 } }
-            + [shortestNote, count].map { quantile(100) + separator + $0 }
+        return lines + [maximum]
     }
 
-    /// Returns the words for the samples in the extra column, longest first.
-    private func heldUpNotes(of side: ComparedPeriod) -> [String] {
-        let lateCount = side.lateCount(measure)
-        let count = side.waitingCount(measure)
-        guard count > 0 else { return lateCount > 0 ? ["\(lateCount.grouped) late"] : [] }
+    /// Returns the kinds of samples in the extra column, with their numbers.
+    private func heldUpParts(of side: ComparedPeriod) -> [(count: Int, word: String)] {
+        let parts = [
+            (count: side.lateCount(measure), word: "late"),
+            (count: side.backlog.waiting[measure], word: "waiting"),
+            (count: side.backlog.missing[measure], word: "missing"),
+        ]
+        return parts.filter { $0.count > 0 }
+    }
 
-        let waiting = "\(count.grouped) \(side.backlog.hasLosses ? "missing" : "waiting")"
-        guard lateCount > 0 else { return [waiting] }
-        return ["\(lateCount.grouped) late, \(waiting)", "\((lateCount + count).grouped) held up"]
+    /// Returns the words for the samples in the extra column, longest first. The last is only their
+    /// number.
+    private func heldUpNotes(of side: ComparedPeriod) -> [StyledText] {
+        let parts = heldUpParts(of: side)
+        guard !parts.isEmpty else { return [] }
+
+        let total = side.heldUpCount(measure).grouped
+        let whole = parts.map { "\($0.count.grouped) \($0.word)" }.joined(separator: ", ")
+        let texts = parts.count == 1 ? [whole, total] : [whole, "\(total) held up", total]
+        return texts.map { StyledText($0, .partlyInformed) }
     }
 }
 

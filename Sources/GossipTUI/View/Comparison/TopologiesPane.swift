@@ -34,7 +34,7 @@ struct TopologiesPane: Pane {
 
     /// The verdict on the present and the previous topology, longest first.
     private var verdicts: [String] {
-        if snapshot.ignoresLinks {
+        if snapshot.isTopologyUnused {
             return [
                 "This protocol does not use the links; a flood would.", "The links are not used.",
             ]

@@ -9,6 +9,8 @@ struct TopologyVerdict: Equatable {
     let scenario: Scenario
     let names: NodeNames
     private let hasFaults: Bool
+    /// True if the measured times agree with the ranking of the graphs.
+    var isConfirmed = false
 
     init(comparison: TopologyComparison, snapshot: ClusterSnapshot) {
         (self.comparison, scenario, names) = (comparison, snapshot.scenario, snapshot.names)
@@ -25,15 +27,28 @@ struct TopologyVerdict: Equatable {
     /// True if all links have the same latency, so that hops decide.
     var countsHops: Bool { scenario.network.hasEqualLinks }
 
+    /// True if the protocol is the flood that the figures are computed for.
+    var isAboutFlood: Bool { scenario.broadcastProtocol.rule.floods }
+
+    /// True if the graphs or the measurements show which topology is faster. For other protocols
+    /// than a flood, shorter paths alone do not.
+    private var hasWinner: Bool { isAboutFlood || isConfirmed }
+
     /// The result without its reason.
     var title: String {
-        comparison.isTie ? "\(first) ties with \(second)" : "\(first) beats \(second)"
+        if comparison.isTie {
+            return isAboutFlood ? "\(first) ties with \(second)" : "equally long paths"
+        }
+        return hasWinner ? "\(first) beats \(second)" : "shorter paths in \(first)"
     }
+
+    /// The start of a short result.
+    private var winning: String { hasWinner ? "\(first) wins" : first }
 
     /// The result with its reason, and the exceptions if there is room.
     var texts: [String] {
         let results = result
-        guard let long = (remainingGap + exception).first,
+        guard isAboutFlood, let long = (remainingGap + exception).first,
             let brief = (remainingGap.last ?? exception.last)
         else { return results }
         let short = results[results.count / 2]
@@ -53,7 +68,7 @@ struct TopologyVerdict: Equatable {
         guard !comparison.isTie else { return tie(hops: hops) }
         guard countsHops else {
             let times = "\(time.wholeMilliseconds) ms, not \(longer.wholeMilliseconds)"
-            return ["\(title): its slowest path takes \(times).", "\(first) wins: \(times)."]
+            return ["\(title): its slowest path takes \(times).", "\(winning): \(times)."]
         }
         let counts = "\(hops.grouped("hop")), not \(more.grouped)"
         guard winner.profile.isExact else {
@@ -62,7 +77,7 @@ struct TopologyVerdict: Equatable {
         return [
             "\(title): no node is more than \(hops.grouped("hop")) from another, "
                 + "against \(more.grouped).",
-            "\(first) wins: at most \(counts).", "\(first) wins: \(counts).",
+            "\(winning): at most \(counts).", "\(winning): \(counts).",
         ]
     }
 
@@ -75,7 +90,7 @@ struct TopologyVerdict: Equatable {
         let both =
             countsHops
             ? "Both need \(hops.grouped("hop")) at worst" : "Both are equally fast at worst"
-        guard costs[0] < costs[1] else { return ["\(both).", "It is a tie."] }
+        guard isAboutFlood, costs[0] < costs[1] else { return ["\(both).", "It is a tie."] }
         return [
             "\(both), but \(name) sends \(costs[0].grouped("message")), not \(costs[1].grouped).",
             "\(name) is as fast, and cheaper.",
@@ -166,9 +181,11 @@ struct TopologyVerdict: Equatable {
     /// The parts of the run that the computed figures leave out.
     var caveat: [String] {
         let (spreading, network) = (scenario.broadcastProtocol, scenario.network)
-        guard spreading.rule.floods else {
+        guard isAboutFlood else {
+            let gossip = spreading.rule.sendsNothing ? spreading.repairMode?.name : nil
             return [
-                "Computed for a flood, not for \(spreading.rule.name).", "Computed for a flood.",
+                "Computed for a flood, not for \(gossip ?? spreading.rule.name).",
+                "Computed for a flood.",
             ]
         }
 

@@ -94,7 +94,7 @@ struct MetricsPane: Pane {
         let total =
             StyledText.metric(mean.whole)
             + .label(count == 1 ? " message per value" : " messages per value")
-        let valueCount = Double(snapshot.liveCount - 1) / max(1, cost.usefulCount)
+        let valueCount = cost.newValuesPerUsefulMessage
         if snapshot.scenario.broadcastProtocol.batching != .eager, valueCount >= 1.1 {
             let size = ((valueCount * 10).rounded() / 10).grouped
             return (

@@ -85,6 +85,7 @@ extension WatchedRun {
         var window = MessageWindow(filter: state.messageFilter)
         window.selected = state.messageBrowser.selection.flatMap(message(event:))
         window.batchWait = window.selected.flatMap(batchWait)
+        window.hasForgottenMessages = hasForgottenMessages
         let count = state.messageRowCount
         guard count > 0 else { return window }
         window.rows = messages(count, near: state.firstMessageRow, window.filter)

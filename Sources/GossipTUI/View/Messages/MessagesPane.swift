@@ -41,13 +41,26 @@ struct MessagesPane: Pane {
         )
     }
 
+    /// The reason why there are no rows, and the way to get some.
+    private var absence: String {
+        if case .value(let value) = window.filter, window.hasForgottenMessages,
+            let start = state.snapshot.spread(of: value)?.acceptedAt,
+            case let second = start.microseconds / 1_000_000 + 2,
+            Instant.zero + .seconds(second) < state.now
+        {
+            return
+                "The messages of value \(value) are too old to be kept. Rewind with :seek \(second)."
+        }
+        let key = state.keys.label(for: .view(.filterLog(nil)))
+        return "No such messages at this moment. \(key) changes the filter."
+    }
+
     func draw(on canvas: inout Canvas, in area: Rect) {
         let parts = parts(of: area)
         drawDetails(on: &canvas, in: parts.details)
         let records = Array(window.rows.prefix(parts.rows.rows))
         guard !records.isEmpty || state.mode.traits.isNarrated else {
-            let hint = "\(state.keys.label(for: .view(.filterLog(nil)))) changes the filter."
-            return canvas.write("No such messages at this moment. \(hint)", wrappedIn: area)
+            return canvas.write(absence, wrappedIn: area)
         }
         // The picture is clipped to the pane, however many lifelines it has.
         var picture = Canvas(columns: area.columns, rows: parts.names.rows + parts.rows.rows)

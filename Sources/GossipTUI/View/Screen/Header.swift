@@ -79,14 +79,18 @@ struct Header {
     /// Returns the phrases that describe the scenario. Unused links, a feature that is off and the
     /// default seed would only raise questions.
     private func phrases(isBrief: Bool) -> [ScenarioPhrase] {
-        let scenario = state.snapshot.scenario
+        var scenario = state.snapshot.scenario
         if let real = state.realNodes {
             return real.phrases(in: state.snapshot, isBrief: isBrief).map {
                 ScenarioPhrase(.other, $0)
             }
         }
+        let ownLinks = state.snapshot.observedOverlay
+        scenario.overlay = ownLinks ?? scenario.overlay
         var omitted: [ScenarioPhrase.Topic] = [.noRepair]
-        if state.snapshot.ignoresLinks { omitted.append(.topology) }
+        if state.snapshot.isTopologyUnused, ownLinks == nil {
+            omitted.append(.topology)
+        }
         if scenario.seed == Self.defaultSeed { omitted.append(.seed) }
         let own = scenario.phrases(isBrief: isBrief).filter { !omitted.contains($0.topic) }
         var phrases = state.mode.behavior.headerPhrases(own, isBrief: isBrief, in: state)

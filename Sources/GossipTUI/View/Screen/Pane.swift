@@ -23,7 +23,7 @@ extension ClusterPane: Pane {
     /// Sides from 1 are the rivals in a race.
     init(_ state: DashboardState, side: Int = 0) {
         let cluster = side == 0 ? state.snapshot : state.rivals[side - 1]
-        self.init(snapshot: cluster, glyphs: state.glyphs, focus: cluster.spread(of: state.focus))
+        self.init(snapshot: cluster, glyphs: state.glyphs, focus: state.spread(in: cluster))
         snapshot.outdatedNodes = NodeSet()
         (arrivalMap, scale) = (state.arrivalMaps[side], state.arrivalScale)
         arrivalMap?.namesTimes = !state.mode.traits.withholdsAnswer

@@ -167,7 +167,7 @@ struct Screen {
     /// Returns the cluster pane, which has a caption only if `layout` is given.
     func clusterPane(in layout: ScreenLayout?) -> ClusterPane {
         var pane = ClusterPane(state)
-        let focus = state.awaitedValue ?? state.snapshot.spread(of: state.shownValue)
+        let focus = state.awaitedValue ?? state.spread(in: state.snapshot)
         (pane.snapshot, pane.focus) = (state.snapshot, focus)
         // Without a selection, a picture of one mesh would have no links at all.
         let isMarked = state.marksSelection || state.snapshot.showsOneMesh

@@ -29,6 +29,8 @@ struct LatencyPane: Pane {
     var omitsMedian = false
     /// True to give the mean and p95 of the deliveries before their median.
     var measuresDeliveries = false
+    /// The deliveries to come while no value has finished. Their number replaces the quantiles.
+    var firstDeliveriesToCome = 0
 
     private var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
 
@@ -44,7 +46,7 @@ struct LatencyPane: Pane {
         let earlier =
             earlierRun.map { Self.outline("earlier") + quantiles(of: $0.statistics.propagation) }
             ?? .empty
-        if hasMean, latencies.count > 0 {
+        if hasMean, latencies.count > 0, firstDeliveriesToCome == 0 {
             return .joining([line(.empty, latencies, width: columns), earlier], within: columns)
         }
         guard propagation.count > 0 else {
@@ -112,6 +114,14 @@ struct LatencyPane: Pane {
             omitsMedian || (isNarrated && measure == .delivery)
                 ? quantiles([], of: latencies) : line(.label(name), latencies, width: width)
         ]
+        if measure == .delivery, snapshot.statistics.lateCount > 0, !isNarrated {
+            let late = StyledText("\(snapshot.statistics.lateCount.grouped) late", .partlyInformed)
+            lines[0] = .joining([lines[0], late], by: ", ", within: max(width, lines[0].columns))
+        }
+        if measure == .delivery, firstDeliveriesToCome > 0 {
+            let count = firstDeliveriesToCome.grouped("delivery", plural: "deliveries")
+            lines = [.label("\(count) to come")]
+        }
         if let comparison {
             let title = Self.outline("earlier")
             let hint = StyledText.label(", Esc hides")
@@ -206,7 +216,8 @@ extension LatencyPane {
             isNarrated: state.mode.traits.isNarrated,
             omitsMedian: state.mode.traits.withholdsAnswer
                 && state.snapshot.scenario.workload.rate == 0,
-            measuresDeliveries: state.measuresDeliveries)
+            measuresDeliveries: state.measuresDeliveries,
+            firstDeliveriesToCome: state.details.firstDeliveriesToCome)
     }
 }
 

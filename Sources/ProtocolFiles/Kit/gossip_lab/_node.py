@@ -48,7 +48,7 @@ class Node:
     #: The node's number, from 0.
     id: int
     node_count: int
-    #: The nodes to which the topology links this one.
+    #: The nodes to which the topology links this one. A command can change them during a run.
     neighbors: list[int]
     #: The neighbours and links, present or previous, that are down or behind a cut.
     disconnected: frozenset[int]

@@ -33,6 +33,12 @@ class Outline:
         self.has_side_effects = any(re.fullmatch(_SIDE_EFFECTS, name) for name in self._names)
         #: True if the code may write to a database, which cannot be muted as a file can.
         self.uses_database = "sqlite3" in self._names
+        # With getattr, a name is a text.
+        words = self._names | {str(tree.value) for tree in trees if isinstance(tree, ast.Constant)}
+        #: True if the code may read the neighbours that the topology gives a node.
+        self.reads_neighbors = "neighbors" in words
+        #: True if the code may set a timer.
+        self.sets_timers = "after" in words
 
     def literals(self, *methods: str) -> list[str]:
         """Returns the literal texts among the first two arguments in calls of these methods."""

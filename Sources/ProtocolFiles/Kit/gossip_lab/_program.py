@@ -84,6 +84,8 @@ class Program:
                 [name, type(value).__name__, str(value)] for name, value in self.defaults.items()
             ],
             "has_side_effects": self.outline.has_side_effects,
+            "reads_neighbors": self.outline.reads_neighbors,
+            "sets_timers": self.outline.sets_timers,
             "class": self.protocol.__name__ if self._is_one_of_several else "",
             "records": [name for name in records if re.fullmatch(RECORD_NAME, name)],
             "starts": self._starts,

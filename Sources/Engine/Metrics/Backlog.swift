@@ -1,0 +1,54 @@
+/// The deliveries of some values to live nodes that have not happened.
+package struct Backlog: Hashable, Sendable {
+    /// A number of deliveries, and of the values that are counted with them.
+    package struct Count: Hashable, Sendable {
+        package var deliveries = 0
+        package var values = 0
+    }
+
+    /// The deliveries that no fault holds up. A value counts here if that is true of all.
+    package private(set) var toCome = Count()
+    /// The deliveries that a fault holds up. They will be late.
+    package private(set) var waiting = Count()
+    /// The deliveries that will never happen.
+    package private(set) var missing = Count()
+    /// The number of values that have a delivery to come.
+    package private(set) var spreadingCount = 0
+
+    package init() {}
+
+    /// Adds a value that `lackingCount` nodes lack, of which a fault holds up `heldUpCount`.
+    mutating func add(lackingCount: Int, heldUpCount: Int, hasStopped: Bool) {
+        guard !hasStopped else {
+            missing.deliveries += lackingCount
+            missing.values += 1
+            return
+        }
+
+        toCome.deliveries += lackingCount - heldUpCount
+        waiting.deliveries += heldUpCount
+        if heldUpCount > 0 { waiting.values += 1 } else { toCome.values += 1 }
+        if lackingCount > heldUpCount { spreadingCount += 1 }
+    }
+}
+
+extension WatchedRun {
+    /// Returns the backlog of `values`. `snapshot` must be that of this moment.
+    /// O(incomplete values).
+    package func backlog(of values: Range<Int>, in snapshot: ClusterSnapshot) -> Backlog {
+        let measurements = cluster.measurements
+        let states = snapshot.nodeStates
+        let down = NodeSet(states.indices.lazy.filter { states[$0] == .down }.map(NodeID.init))
+
+        var backlog = Backlog()
+        for entry in snapshot.valueStates.incomplete where values.contains(entry.value.index) {
+            let heldUp = measurements.deliveryLog?.heldUpNodes(
+                of: measurements.ledger.spread(of: entry.value), in: entry.state, at: now)
+            backlog.add(
+                lackingCount: states.count - down.count - entry.holders.count,
+                heldUpCount: heldUp?.subtracting(down).count ?? 0,
+                hasStopped: entry.state.hasStopped || snapshot.phase == .finished)
+        }
+        return backlog
+    }
+}

@@ -1,0 +1,275 @@
+/// The record of the deliveries that faults hold up. It is the only place that decides what is
+/// *late*: a delivery is late if it was held up before it arrived.
+///
+/// A fault holds up the delivery of a value to a node if
+///
+/// * it blocks all of the value's `Routes` to the node;
+/// * it drops a copy for the node that would have arrived sooner;
+/// * the node has been down since the value was broadcast; or
+/// * the node gets the value from a node that was late.
+///
+/// The routes do not show all effects of a lost message, nor those of any fault on random peers.
+/// A value that has met such a fault is also late where it needs a repair, and where it is slower
+/// than all values that were not late.
+///
+/// A value that meets no fault has no entry.
+struct DeliveryLog: Sendable {
+    private struct Entry: Sendable {
+        /// The time from which some node was `blocked`.
+        var blockedSince = Instant.distantFuture
+        /// The nodes to which the active faults leave no route.
+        var blocked = NodeSet()
+        /// The nodes that an earlier fault has kept waiting.
+        var delayed = NodeSet()
+        /// For each receiver of a dropped copy, the time by which that copy would have arrived.
+        var dueTimes: [NodeID: Instant] = [:]
+        /// The time from which repairs make up for a loss.
+        var repairsAreLateAfter = Instant.distantFuture
+        /// The time from which all deliveries are late, if the routes cannot tell.
+        var deadline = Instant.distantFuture
+        /// The nodes whose latest delivery was late.
+        var late = NodeSet()
+        /// The `routeVersion` for which `blocked` was computed.
+        var routeVersion = 0
+
+        var waiting: NodeSet { blocked.union(delayed) }
+    }
+
+    /// The routes at the next fault or broadcast. The owner sets them.
+    var routes = Routes() {
+        didSet {
+            guard routes != oldValue else { return }
+            routeVersion += 1
+            latestMap = nil
+        }
+    }
+
+    /// The latest message delivered, which brought the values learned next.
+    var carrier = (sentAt: Instant.zero, kind: Message.Kind.dissemination)
+
+    /// The longest latency that the present settings have been seen to explain; nil until a value
+    /// has reached every node. The owner sets it.
+    var usualLatency: TimeSpan?
+
+    private let nodeCount: Int
+    private var entries = ValueTable<Entry?>()
+    private var obstacles = Obstacles()
+    private var downNodes = NodeSet()
+    /// The latest restart of each node that has had one, oldest first.
+    private var restarts: [(nodes: NodeSet, at: Instant)] = []
+    private var routeVersion = 0
+    private var latestMap: RouteMap?
+    private var latencies = RouteCache()
+
+    init(nodeCount: Int) { self.nodeCount = nodeCount }
+
+    /// True while a fault stops or delays messages.
+    var hasObstacles: Bool { !obstacles.isEmpty }
+
+    private subscript(value: ValueID) -> Entry? {
+        value.index < entries.count ? entries[value.index] : nil
+    }
+
+    private mutating func update(_ value: ValueID, _ change: (inout Entry) -> Void) {
+        while entries.count <= value.index { entries.append(nil) }
+        entries.update(value.index) { stored in
+            var entry = stored.take() ?? Entry()
+            change(&entry)
+            stored = entry
+        }
+    }
+
+    private mutating func map(from origin: NodeID) -> RouteMap {
+        if let latestMap, latestMap.origin == origin { return latestMap }
+        let map = RouteMap(routes, from: origin, nodeCount: nodeCount)
+        latestMap = map
+        return map
+    }
+
+    // MARK: Faults
+
+    /// Records the start or the end of a fault, after `ledger` has. O(incomplete values x links).
+    mutating func record(_ event: RunEvent, at instant: Instant, _ ledger: SpreadLedger) {
+        let previous = obstacles
+        switch event {
+        case .cut(let links): obstacles.cuts = links
+        case .impaired(let faults): obstacles.clogs = cloggedLinks(by: faults)
+        case .nodes(let nodes, let change): record(change, of: nodes, at: instant)
+        default: return
+        }
+
+        for spread in ledger.incompleteSpreads() {
+            settle(spread, after: previous)
+            block(spread, at: instant)
+        }
+    }
+
+    private func cloggedLinks(by faults: [Fault]) -> BlockedLinks {
+        .union(
+            of: faults.compactMap { fault in
+                guard case .clog(let links, _) = fault else { return nil }
+                return BlockedLinks(links, nodeCount: nodeCount)
+            })
+    }
+
+    private mutating func record(_ change: NodeChange, of nodes: NodeSet, at instant: Instant) {
+        let stops = change == .killed || change == .paused
+        let stopped = obstacles.stoppedNodes
+        obstacles.stoppedNodes = stops ? stopped.union(nodes) : stopped.subtracting(nodes)
+        downNodes = change == .killed ? downNodes.union(nodes) : downNodes.subtracting(nodes)
+        guard change == .restarted else { return }
+
+        restarts = restarts.map { ($0.nodes.subtracting(nodes), $0.at) }.filter { !$0.0.isEmpty }
+        restarts.append((nodes, instant))
+    }
+
+    /// Finds the nodes that the active faults keep from a value.
+    private mutating func block(_ spread: ValueSpread, at instant: Instant) {
+        guard hasObstacles else { return }
+        let entry = self[spread.value] ?? Entry()
+        let candidates = spread.holders.union(entry.delayed)
+            .union(crashedNodes(since: spread.acceptedAt)).complement(nodeCount: nodeCount)
+        guard !candidates.isEmpty else { return }
+
+        let blocked = map(from: spread.origin)
+            .nodesCutOff(from: spread.holders.subtracting(entry.late), by: obstacles)
+            .intersection(candidates)
+        guard !blocked.isEmpty else { return }
+        let deadline = routes.areExact ? .distantFuture : deadline(of: spread)
+        update(spread.value) { [routeVersion] in
+            $0.deadline = min($0.deadline, deadline)
+            $0.blocked = blocked
+            $0.blockedSince = min($0.blockedSince, instant)
+            $0.routeVersion = routeVersion
+        }
+    }
+
+    private func deadline(of spread: ValueSpread) -> Instant {
+        usualLatency.map { spread.acceptedAt + $0 } ?? .distantFuture
+    }
+
+    /// Counts the nodes that the `previous` faults have blocked as delayed, unless the value had
+    /// not got as far as those faults.
+    private mutating func settle(_ spread: ValueSpread, after previous: Obstacles) {
+        guard let entry = self[spread.value], !entry.blocked.isEmpty else { return }
+        var delayed = entry.blocked
+        if routes.areExact, entry.routeVersion == routeVersion {
+            let holders = spread.holders.subtracting(entry.late)
+            let ahead = map(from: spread.origin).reach(from: holders) { source, destination in
+                let hasWaited =
+                    holders.contains(source) && previous.block(from: source, to: destination)
+                return !hasWaited && !spread.holders.contains(destination)
+                    && !entry.delayed.contains(destination)
+            }
+            delayed = delayed.subtracting(ahead)
+        }
+        update(spread.value) {
+            $0.delayed = $0.delayed.union(delayed)
+            $0.blocked = NodeSet()
+        }
+    }
+
+    /// Records that `message` will never arrive.
+    mutating func recordDrop(
+        of message: Message, _ reason: DropReason, in scenario: Scenario, _ ledger: SpreadLedger
+    ) {
+        // Anti-entropy sends whole sets to random nodes, so no delivery depends on one of them.
+        if case .all = message.content.payload { return }
+        let receiver = message.destination
+        guard max(message.source, receiver).index < nodeCount else { return }
+        let values = message.content.values.filter {
+            $0.index < ledger.valueCount && !ledger.holders(of: $0).contains(receiver)
+        }
+        guard !values.isEmpty else { return }
+
+        let latency = scenario.network.latency(
+            from: message.source, to: receiver, routes: &latencies
+        ).mean
+        let due = message.sentAt + latency + scenario.network.tolerance(onLinkOf: latency)
+        let isUntraced = reason == .lost || !routes.areExact
+        // Where exchanges are the protocol itself, they repair nothing.
+        let spreading = scenario.broadcastProtocol
+        let hasRepairs = !spreading.rule.sendsNothing && spreading.traits.goal == nil
+
+        for value in values {
+            let deadline = deadline(of: ledger.spread(of: value))
+            update(value) {
+                $0.dueTimes[receiver] = min($0.dueTimes[receiver] ?? due, due)
+                guard isUntraced else { return }
+                $0.deadline = min($0.deadline, deadline)
+                if hasRepairs { $0.repairsAreLateAfter = min($0.repairsAreLateAfter, due) }
+            }
+        }
+    }
+
+    // MARK: Values
+
+    /// Records that a node has accepted a new value.
+    mutating func accept(_ spread: ValueSpread) { block(spread, at: spread.acceptedAt) }
+
+    /// Records that `node` gets the value of `spread`, which does not include it yet. Returns true
+    /// if the delivery is late.
+    mutating func deliver(
+        _ spread: ValueSpread, to node: NodeID, from source: NodeID?, at instant: Instant,
+        _ faults: FaultLog
+    ) -> Bool {
+        let hasCrashed = crashedNodes(since: spread.acceptedAt).contains(node)
+        guard hasCrashed || self[spread.value] != nil else { return false }
+
+        let wasPaused = faults.outages(of: node).last?.end ?? .zero > carrier.sentAt
+        var wasWaiting = false
+        var isLate = hasCrashed
+        update(spread.value) { [carrier] entry in
+            let due = entry.dueTimes.removeValue(forKey: node) ?? instant
+            let isOverdue = min(due, entry.deadline) < instant
+            let isRepair = carrier.kind != .dissemination && entry.repairsAreLateAfter < instant
+            let isFromLateNode = source.map(entry.late.contains) == true
+            let wasUnderWay = carrier.sentAt < entry.blockedSince && !wasPaused
+
+            wasWaiting = entry.blocked.contains(node) || entry.delayed.contains(node)
+            isLate =
+                isLate || isOverdue || isRepair || isFromLateNode || (wasWaiting && !wasUnderWay)
+            if isLate { entry.late.insert(node) }
+        }
+        guard wasWaiting, !isLate else { return isLate }
+
+        // A message that was under way when the fault began has taken the value beyond it.
+        let freed = map(from: spread.origin).reach(from: NodeSet([node]), despite: obstacles)
+        update(spread.value) {
+            $0.blocked = $0.blocked.subtracting(freed)
+            $0.delayed = $0.delayed.subtracting(freed)
+        }
+        return false
+    }
+
+    // MARK: Queries
+
+    /// Returns the nodes whose latest delivery of `value` was late.
+    func lateNodes(of value: ValueID) -> NodeSet { self[value]?.late ?? NodeSet() }
+
+    /// Returns the nodes that lack a value, and to which a fault holds it up at `now`.
+    func heldUpNodes(of spread: ValueSpread, in state: ValueState, at now: Instant) -> NodeSet {
+        var nodes = crashedNodes(since: spread.acceptedAt)
+        if let entry = self[spread.value] {
+            nodes = nodes.union(entry.waiting)
+            for (node, due) in entry.dueTimes where due < now { nodes.insert(node) }
+            if entry.deadline < now || (state.isStranded && entry.repairsAreLateAfter < now) {
+                nodes = NodeSet().complement(nodeCount: nodeCount)
+            }
+        }
+        return nodes.subtracting(spread.holders)
+    }
+
+    /// Returns the nodes that have been down at some time after `start`.
+    private func crashedNodes(since start: Instant) -> NodeSet {
+        restarts.reversed().prefix { $0.at > start }.reduce(downNodes) { $0.union($1.nodes) }
+    }
+}
+
+extension NetworkModel {
+    /// Returns the time within which two copies of a value have taken equally good paths: half a
+    /// hop, and the jitter.
+    func tolerance(onLinkOf latency: TimeSpan) -> TimeSpan {
+        .microseconds(latency.microseconds / 2) + delivery.longestUsualDelay
+    }
+}

@@ -1,0 +1,107 @@
+/// The faults that stop or delay messages at one instant.
+struct Obstacles: Sendable {
+    var cuts = BlockedLinks.none
+    var clogs = BlockedLinks.none
+    /// The nodes that are paused or down.
+    var stoppedNodes = NodeSet()
+
+    var isEmpty: Bool { cuts.isEmpty && clogs.isEmpty && stoppedNodes.isEmpty }
+
+    func block(from source: NodeID, to destination: NodeID) -> Bool {
+        stoppedNodes.contains(source) || stoppedNodes.contains(destination)
+            || cuts.contains(from: source, to: destination)
+            || clogs.contains(from: source, to: destination)
+    }
+
+    /// Returns the nodes that `sources` can reach if any node may send to any other.
+    func reach(from sources: NodeSet, nodeCount: Int) -> NodeSet {
+        let running = stoppedNodes.complement(nodeCount: nodeCount)
+        let pairs = BlockedLinks.union(of: [cuts, clogs]).pairs
+        var reached = sources.intersection(running)
+        while !reached.isEmpty {
+            let closed = pairs.filter { reached.subtracting($0.sources).isEmpty }
+            let open = closed.reduce(running) { $0.subtracting($1.destinations) }
+            if open.subtracting(reached).isEmpty { break }
+            reached = reached.union(open)
+        }
+        return reached
+    }
+}
+
+/// The ways that values take while nothing goes wrong, as far as the protocol makes them known.
+struct Routes: Equatable, Sendable {
+    /// Entry i holds the nodes that node i sends to; nil if it may send to any node.
+    var links: [[NodeID]]?
+    /// True if a value goes over all links at once, and so arrives by a shortest path.
+    var areShortest = false
+
+    /// True if the routes show each delivery that a cut delays.
+    var areExact: Bool { links != nil && areShortest }
+}
+
+/// The routes of a value from one origin.
+struct RouteMap: Sendable {
+    let origin: NodeID
+    private let routes: Routes
+    private let nodeCount: Int
+    /// Entry i is the distance from the origin to node i; empty if the links are not known.
+    private var hops: [Int32] = []
+    /// The nodes to which the links lead.
+    private var linkedNodes = NodeSet()
+
+    /// Creates the routes from `origin`. O(links).
+    init(_ routes: Routes, from origin: NodeID, nodeCount: Int) {
+        self.origin = origin
+        self.routes = routes
+        self.nodeCount = nodeCount
+        guard let links = routes.links else { return }
+
+        var hops = [Int32](repeating: 0, count: nodeCount)
+        linkedNodes = Self.search(links, from: NodeSet([origin])) { source, destination in
+            hops[destination.index] = hops[source.index] + 1
+            return true
+        }
+        self.hops = hops
+    }
+
+    /// Returns the nodes to which `obstacles` leave no route from any of the `sources`. O(links).
+    func nodesCutOff(from sources: NodeSet, by obstacles: Obstacles) -> NodeSet {
+        let separated = obstacles.reach(from: sources, nodeCount: nodeCount)
+            .complement(nodeCount: nodeCount)
+        guard routes.links != nil else { return separated }
+        return separated.union(linkedNodes.subtracting(reach(from: sources, despite: obstacles)))
+    }
+
+    /// Returns the nodes to which a route leads from `sources`, in spite of `obstacles`.
+    func reach(from sources: NodeSet, despite obstacles: Obstacles) -> NodeSet {
+        guard routes.links != nil else {
+            return obstacles.reach(from: sources, nodeCount: nodeCount)
+        }
+        return reach(from: sources) { !obstacles.block(from: $0, to: $1) }
+    }
+
+    /// Returns `sources` and the nodes to which a route of open links leads from them.
+    func reach(from sources: NodeSet, where isOpen: (NodeID, NodeID) -> Bool) -> NodeSet {
+        guard let links = routes.links else { return sources }
+        return Self.search(links, from: sources) { source, destination in
+            let isDetour = routes.areShortest && hops[destination.index] != hops[source.index] + 1
+            return !isDetour && isOpen(source, destination)
+        }
+    }
+
+    /// Returns the nodes that a breadth-first search reaches. `follows` is called for each link to
+    /// a node that has not been reached yet.
+    private static func search(
+        _ links: [[NodeID]], from starts: NodeSet, where follows: (NodeID, NodeID) -> Bool
+    ) -> NodeSet {
+        var reached = starts
+        var queue = Array(starts)[...]
+        while let node = queue.popFirst() {
+            for next in links[node.index] where !reached.contains(next) && follows(node, next) {
+                reached.insert(next)
+                queue.append(next)
+            }
+        }
+        return reached
+    }
+}

@@ -1,0 +1,55 @@
+/// The statistics of a run since its last change.
+public struct RunFigures: Hashable, Sendable {
+    /// The time of the last change of topology, protocol, network or rate; the start of the run if
+    /// there was none.
+    public var since = Instant.zero
+    /// The counts of messages and operations since then, without messages that only disseminate
+    /// older values.
+    public var traffic = TrafficCounts()
+    /// The times from accepting a value until every live node held it for the first time, for each
+    /// value accepted since then that has got that far.
+    public var propagation = LatencyHistogram()
+    /// The times from accepting a value until each other node had it.
+    package var deliveries = LatencyHistogram()
+    /// The number of deliveries that were late; 0 unless the dashboard shows the run.
+    package var lateCount = 0
+    /// The number of nodes, without those that never ran.
+    var nodeCount = 0
+    /// Maelstrom's stable latencies of the values in `propagation`. Reads sample them, so a
+    /// value's stable latency never exceeds its propagation latency.
+    ///
+    /// At the end of a run without changes, they match Maelstrom's report, which also includes
+    /// values that did not reach every node.
+    public var stable = LatencyHistogram()
+    /// The age of the oldest value accepted since then that a live node lacks, possibly because of
+    /// a crash; nil if every live node holds them all.
+    public var oldestIncompleteAge: TimeSpan?
+    /// The number of values accepted since then that a live node lacks.
+    public var incompleteCount = 0
+    /// The number of values accepted since then; nil if all nodes are live.
+    var countIfAnyNodeIsDown: Int?
+    /// The messages per value since then; nil until a value has reached every node, and unless the
+    /// run is watched.
+    package var valueCost: ValueCost?
+    /// The value accepted since then that has the longest latency, or an incomplete value that has
+    /// already waited longer. Ties go to the earliest value; nil if there is none.
+    public var slowestValue: ValueID?
+    /// The messages sent in each full quarter of a second during the last 30 s of the run, newest
+    /// last.
+    public var sentPerQuarterSecond: [Int] = []
+
+    /// Creates statistics; by default nothing is measured.
+    public init(
+        since: Instant = .zero, traffic: TrafficCounts = TrafficCounts(),
+        propagation: LatencyHistogram = LatencyHistogram(),
+        stable: LatencyHistogram = LatencyHistogram(), oldestIncompleteAge: TimeSpan? = nil,
+        sentPerQuarterSecond: [Int] = []
+    ) {
+        self.since = since
+        self.traffic = traffic
+        self.propagation = propagation
+        self.stable = stable
+        self.oldestIncompleteAge = oldestIncompleteAge
+        self.sentPerQuarterSecond = sentPerQuarterSecond
+    }
+}

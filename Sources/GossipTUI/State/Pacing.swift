@@ -1,0 +1,111 @@
+import Drawing
+import Engine
+
+/// The exceptions to the speed that let each step finish: the clock waits at a result, and hurries
+/// while nothing happens. They change only the wall time, and never the run.
+struct Pacing {
+    enum Status: Hashable {
+        case usual
+        case waiting
+        case hurrying
+    }
+
+    /// The speed at which the clock hurries.
+    static let hurriedSpeed = Speed(thousandths: 2_000)
+
+    /// The moment at which the clock waits, so that the finished picture of a result can be read
+    /// before the next value begins; nil if there is none ahead.
+    private(set) var readingStop: PlaybackStop?
+    /// The end of the wait for reading a result or a line of the minimal run; nil for no wait.
+    var readingEnd: ContinuousClock.Instant?
+    /// The newest value of the repair that the map follows in a slow motion that the user has not
+    /// chosen; nil if there is none.
+    private var repairedValue: ValueID?
+
+    /// Plans the next wait and the next hurry for what `state` shows.
+    mutating func plan(for state: DashboardState) {
+        let isSlow = state.preferences.hasAutomaticSpeed && !state.speed.isReal
+        let followsRepair = isSlow && state.latestChange.demonstration?.isBeingRepaired == true
+        repairedValue =
+            followsRepair ? state.latestChange.healing?.pending.incomplete.last?.value : nil
+        readingStop = Self.readingStop(in: state)
+    }
+
+    /// Returns true if the clock waits at the wall time `now`.
+    func isWaiting(at now: ContinuousClock.Instant) -> Bool { readingEnd.map { now < $0 } ?? false }
+
+    /// Returns true if the map follows a repair, and in `snapshot` all missing values only wait.
+    func awaitsRepair(in snapshot: ClusterSnapshot) -> Bool {
+        guard let repairedValue else { return false }
+        let pending = snapshot.valueStates.incomplete.prefix { $0.value <= repairedValue }
+        return !pending.isEmpty && pending.allSatisfy(\.state.isStranded)
+    }
+
+    /// Returns the exception that the screen names at the wall time `now`.
+    func status(of state: DashboardState, at now: ContinuousClock.Instant) -> Status {
+        guard case .playground = state.mode, state.playback == .playing else { return .usual }
+        if isWaiting(at: now) { return .waiting }
+        return awaitsRepair(in: state.snapshot) ? .hurrying : .usual
+    }
+
+    // MARK: Waiting at a result
+
+    /// A replay does not wait.
+    private static func readingStop(in state: DashboardState) -> PlaybackStop? {
+        guard case .playground = state.mode, !state.isPast, state.sessionEnd == nil,
+            let shown = state.latestChange.demonstration, let margin = state.snapshot.settlingTime
+        else { return nil }
+
+        let stop: PlaybackStop?
+        if state.latestChange.comparesBatches {
+            stop = stopAmongBatches(of: shown, in: state)
+        } else if let time = shown.readingTime, let end = end(of: shown, in: state) {
+            stop = PlaybackStop(
+                instant: end + margin, readingTime: .microseconds(time.microseconds))
+        } else {
+            stop = nil
+        }
+        return stop.flatMap { state.snapshot.now < $0.instant ? $0 : nil }
+    }
+
+    /// Returns the moment at which a quarter of the nodes have sent their first batches, since a
+    /// finished picture has none. Nil if the interval is so long that few would be in flight
+    /// together.
+    private static func stopAmongBatches(
+        of shown: LatestChange.Demonstration, in state: DashboardState
+    ) -> PlaybackStop? {
+        let scenario = state.snapshot.scenario
+        let hop = scenario.network.meanLatencies.lowerBound
+        guard shown.start == state.latestChange.comparison?.id.start,
+            let interval = scenario.broadcastProtocol.batching.interval, interval < hop,
+            let path = state.details.arrivals, path.value == shown.value,
+            let arrival = path.arrivals.dropFirst(scenario.nodeCount / 4).first
+        else { return nil }
+
+        // The last batch should have left its node, and the first not yet have arrived.
+        return PlaybackStop(
+            instant: arrival.at + .microseconds((interval + hop).microseconds / 2),
+            readingTime: LatestChange.Demonstration.batchReadingTime)
+    }
+
+    /// Returns the time at which the picture of a demonstration was finished; nil before.
+    private static func end(of shown: LatestChange.Demonstration, in state: DashboardState)
+        -> Instant?
+    {
+        guard state.latestChange.healing == nil else { return shown.agreement }
+        guard let path = state.details.arrivals, path.value == shown.value else { return nil }
+
+        let valueState = state.snapshot.valueStates.state(of: path.value)
+        let isAtCut = shown.hasFilledItsSide && !valueState.isMoving
+        return valueState == .complete || isAtCut ? path.arrivals.last?.at : nil
+    }
+}
+
+extension ClusterSnapshot {
+    /// The time after a value's last arrival in which its redundant copies arrive, but the next
+    /// value does not begin yet; nil unless clients send one value at a time.
+    var settlingTime: TimeSpan? {
+        guard scenario.workload.rate > 0, let rest = scenario.workload.rest else { return nil }
+        return .microseconds(rest.microseconds * 4 / 5)
+    }
+}

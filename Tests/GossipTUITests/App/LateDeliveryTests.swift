@@ -1,0 +1,132 @@
+import Drawing
+import Engine
+import TestSupport
+import Testing
+
+@testable import Formats
+@testable import GossipTUI
+
+/// The keys `t`, `p`, `p` and `i` under protocols other than the flood, and old values.
+struct LateDeliveryTests {
+    private static let rows = "n0-n9|n10-n24"
+
+    private static func player(_ line: String, options: String) throws -> Player {
+        let scenario = try Player(options: options).clusters.first.scenario
+        return Player(ClusterRun(try Session(doing: "engine=4 \(line)", in: scenario)))
+    }
+
+    /// Takes turns until the clock waits, for half a minute at most. Returns true if it does.
+    private static func waits(_ player: inout Player, after key: Key? = nil) -> Bool {
+        if let key { player.takeTurn(pressing: key) }
+        for _ in 0..<600 where player.state.pacing != .waiting { player.takeTurn() }
+        return player.state.pacing == .waiting
+    }
+
+    @Test(arguments: ["flood", "acked-flood", "plumtree", "gossipsub"])
+    func `The ten that waited are the ten that are late`(name: String) throws {
+        var player = try Player(options: "--protocol \(name)")
+        player.play(for: 950)
+        player.press("t")
+        player.play(for: 650)
+        player.press("p")
+        player.play(for: 600)
+        #expect(try player.histogramHeadings()[1].hasSuffix(" 10 waiting"))
+
+        player.press("p")
+        for _ in 0..<100 where player.value?.holderCount != 25 { player.play(for: 50) }
+        #expect(try player.histogramHeadings()[1].contains(" 10 late"))
+        #expect(player.state.details.arrivals?.lateNodes.count == 10)
+    }
+
+    @Test func `A cut does not count against a setting, and batches do not look faster`() throws {
+        var player = try Player(options: "--protocol acked-flood")
+        for key: Key? in [nil, "t", "p", "p", "i"] { #expect(Self.waits(&player, after: key)) }
+        let headings = try player.histogramHeadings()
+        #expect(headings[0].hasSuffix("max 400 ms + 10 late"))
+        #expect(headings[1].hasSuffix("to come") && !headings[1].contains("max"))
+    }
+
+    @Test func `The values that a cut has surprised keep their maximum`() throws {
+        let player = try Self.player(
+            "cut \(Self.rows)@3 heal@6 end@10", options: "--preset frontier-3d")
+        #expect(try player.histogramHeadings()[0].hasSuffix("max 623 ms + 120 late"))
+    }
+
+    @Test func `No bar exceeds every maximum`() throws {
+        let player = try Self.player(
+            "cut n0-n12|n13-n24@2 heal@4.1 end@8.2", options: "--preset low-latency")
+        #expect(try player.text(of: .comparison).contains("value 107 4,837 ms"))
+        #expect(try player.histogramHeadings()[1].contains("max 4837"))
+    }
+
+    @Test func `A second cut prolongs the partition`() throws {
+        let player = try Self.player("cut n3|*@1 cut n7|*@4 end@5", options: "--rate 2")
+        #expect(try player.text(of: .comparison).hasPrefix("partitioned for 4.0 s"))
+    }
+
+    @Test func `A batch counts only the deliveries that have happened`() throws {
+        let player = try Self.player(
+            "cut \(Self.rows)@0.8 broadcast n12@0.8 end@2.3", options: "--protocol swim")
+        #expect(try player.text(of: .statistics).contains("a useful batch has 8 new values"))
+    }
+
+    @Test(arguments: ["swim", "push-sum"])
+    func `The clock does not wait for a value while a protocol works on its own result`(
+        name: String
+    ) throws {
+        var player = try Player(options: "--protocol \(name)")
+        player.play(for: 1_000)
+        for key: Key in ["p", "p"] {
+            player.takeTurn(pressing: key)
+            for _ in 0..<160 {
+                player.takeTurn()
+                #expect(player.state.pacing == .usual)
+            }
+        }
+    }
+
+    @Test func `The only value of an epidemic finishes in both topologies`() throws {
+        var player = try Player(options: "--preset epidemic")
+        player.play(for: 2_000)
+        player.press("t")
+        player.play(for: 20_000)
+        #expect(player.state.snapshot.valueCount == 1 && player.value?.holderCount == 25)
+        let headings = try player.histogramHeadings()
+        #expect(headings.allSatisfy { $0.hasSuffix(" ms") })
+        #expect(try player.text(of: .comparison).contains("not for push"))
+    }
+
+    @Test func `Without reads, there is no stable latency to choose`() {
+        var player = Player()
+        for _ in 0..<2 { player.press("H") }
+        #expect(player.state.latencyMeasure == .delivery)
+        player.state.showHistogram(of: .stable)
+        #expect(player.state.latencyMeasure == .lastNode)
+        #expect(player.state.notice?.contains("needs reads") == true)
+    }
+
+    @Test func `The first value has no maximum while it spreads`() throws {
+        var player = Player(Scenario.playground.withoutAntiEntropy)
+        player.play(for: 250)
+        #expect(try player.text(of: .latency).hasSuffix("19 deliveries to come"))
+        player.play(for: 600)
+        #expect(try player.text(of: .latency).hasSuffix("max 800 ms"))
+    }
+
+    @Test func `An old value is shown as it is`() throws {
+        var player = try Self.player(
+            "cut n24|*@1 heal@3 end@14", options: "--preset maelstrom-grid")
+        player.type("value 82")
+        #expect(player.value?.holders == NodeSet([NodeID(24)]))
+        #expect(render(player.state).text.contains("Value 82 was lost at a cut"))
+
+        player.press("1")
+        #expect(render(player.state).text.contains("Rewind with :seek 3."))
+        player.type("seek 3")
+        #expect(player.state.details.messageWindow.rows.count >= 2)
+
+        player.state.view = .map
+        player.type("seek 1")
+        #expect(render(player.state).text.contains("No node has value 82."))
+    }
+}

@@ -1,0 +1,56 @@
+import ArgumentParser
+import Engine
+import Formats
+import TestSupport
+import Testing
+
+@testable import Drawing
+@testable import GossipTUI
+
+extension Player {
+    /// Opens the dashboard as `gossip-tui` does with these options. The name of a protocol file
+    /// without a folder stands for one of the manual's.
+    init(options line: String, columns: Int = 120, rows: Int = 40) throws {
+        let words = line.split(separator: " ").map { word in
+            word.hasSuffix(".py") && !word.contains("/") ? Python.examples + word : String(word)
+        }
+        let options = try ScenarioOptions.parse(reading: words)
+        let scenario = try DefaultScenario.standard.scenario(with: options)
+        let defers = DefaultScenario.standard.defersAntiEntropy(in: scenario, with: options)
+        self.init(defers ? scenario.withoutAntiEntropy : scenario, columns: columns, rows: rows)
+        state.defersAntiEntropy = defers
+    }
+
+    /// Lets `milliseconds` of the cluster's time pass.
+    mutating func play(for milliseconds: Int) {
+        play(to: now + .milliseconds(Int64(milliseconds)))
+    }
+
+    /// Returns the headings of the upper and the lower histogram, without separators in numbers.
+    func histogramHeadings() throws -> [String] {
+        let pane = PaneFrame.inside(of: try #require(ScreenLayout(state).frame(of: .latency)))
+        let canvas = render(state)
+        return [pane.row, pane.lowest((pane.rows - 1) / 2 + 1).row].map { row in
+            let line = pane.columnRange.map { String(canvas[$0, row].glyph) }.joined()
+            return line.replacing(/(\d),(\d)/) { "\($0.1)\($0.2)" }.split(separator: " ")
+                .joined(separator: " ")
+        }
+    }
+
+    /// The nodes that the map draws in the colours of late arrivals.
+    var orangeNodes: NodeSet {
+        guard let frame = ScreenLayout(state).frame(of: .cluster) else { return NodeSet() }
+        let area = ClusterPane.pictureArea(in: frame.inner)
+        let layout = ClusterLayout(state.snapshot, columns: area.columns, rows: area.rows)
+        let canvas = render(state)
+        let lateStyles = Style.heard.suffix(ArrivalColor.late.count)
+
+        var nodes = NodeSet()
+        for node in layout.positions.indices {
+            let cell = layout.positions[node]
+            let style = canvas[area.column + cell.column, area.row + cell.row].style
+            if lateStyles.contains(style) { nodes.insert(NodeID(node)) }
+        }
+        return nodes
+    }
+}

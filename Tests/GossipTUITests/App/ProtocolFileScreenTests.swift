@@ -1,0 +1,153 @@
+import Drawing
+import Engine
+import TestSupport
+import Testing
+
+@testable import Formats
+@testable import GossipTUI
+
+/// The dashboard follows what a protocol file does.
+@Suite(.needsPython) struct ProtocolFileScreenTests {
+    /// Keeps a queue for each neighbour from its start.
+    private static let queues = """
+        def on_start(self):
+            self.pending = {peer: [] for peer in self.neighbors}
+            self.after(0.33, "flush")
+        def on_value(self, value, sender):
+            for peer in self.neighbors:
+                self.pending[peer].append(value)
+        def on_flush(self):
+            for peer, values in self.pending.items():
+                if values:
+                    self.send(peer, "push", values=values)
+                    values.clear()
+            self.after(0.33, "flush")
+        """
+
+    /// Returns a flood to the peers that a Python expression computes.
+    private static func flood(to peers: String, setsLinks: Bool = false) -> String {
+        """
+        def on_start(self):
+            self.\(setsLinks ? "links" : "peers") = \(peers)
+        def on_value(self, value, sender):
+            for peer in self.\(setsLinks ? "links" : "peers"):
+                self.send(peer, "push", values=[value])
+        """
+    }
+
+    /// Opens a protocol with these `methods`, and passes its dashboard to `body`.
+    private func open(
+        _ methods: String, options: String = "", _ body: (inout Player) throws -> Void
+    ) throws {
+        let lines = methods.split(separator: "\n").map { "    \($0)\n" }.joined()
+        let file = try TemporaryFile(
+            "from gossip_lab import Node\nclass Mine(Node):\n" + lines, ending: ".py")
+        defer { file.remove() }
+        var player = try Player(options: "--protocol \(file.path) \(options)")
+        try body(&player)
+    }
+
+    @Test func `The guide's flood starts at n0 in both topologies`() throws {
+        var player = try Player(options: "--protocol flood.py")
+        player.play(for: 300)
+        player.press("t")
+        #expect(try player.text(of: .comparison).hasPrefix("shorter paths in heap"))
+
+        player.play(for: 500)
+        #expect(
+            try player.histogramHeadings() == [
+                "grid, 1 value from n0 max 800 ms", "heap, 1 value from n0 max 400 ms",
+            ])
+        #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
+    }
+
+    @Test func `Nodes start again with their new neighbours`() throws {
+        try open(Self.queues) { player in
+            player.play(for: 500)
+            player.press("t")
+            player.play(for: 1_500)
+            #expect(player.state.fileStatus.failure == nil)
+            #expect(
+                player.value?.holderCount == 25 && player.state.details.arrivals?.lastHopCount == 4)
+        }
+    }
+
+    @Test func `An error after a recorded change of topology names that change`() throws {
+        try open(Self.queues) { player in
+            let session = try Session(doing: "heap@1 end@9", in: player.clusters.first.scenario)
+            let problem = try #require(ClusterRun(session).failure?.problem)
+            #expect(problem.hasPrefix("KeyError") && problem.contains("neighbors has changed"))
+        }
+    }
+
+    @Test func `Waits for a timer are neither late nor jitter`() throws {
+        try open(Self.queues, options: "--rate 0") { player in
+            player.play(for: 3_000)
+            #expect(player.orangeNodes.isEmpty)
+            let text = try player.text(of: .latency)
+            #expect(text.contains(/max 1,4[12]\d ms/))
+        }
+    }
+
+    @Test func `The guide's tree is laid out and cut as a tree`() throws {
+        var player = try Player(options: "--protocol tree.py")
+        #expect(player.state.snapshot.drawnOverlay.outline == .tree(5))
+        #expect(render(player.state).text.hasPrefix(" GossipTUI  tree5 · tree.py"))
+
+        player.play(for: 500)
+        player.press("p")
+        player.play(for: 900)
+        #expect(try player.histogramHeadings()[1].hasSuffix(" 6 waiting"))
+    }
+
+    @Test func `Behind a cut through a tree, all nodes wait`() throws {
+        var player = try Player(options: "--protocol tree.py --rate 0")
+        player.play(for: 1_000)
+        for line in ["cut n0-n9|n10-n24", "broadcast n17"] { player.type(line) }
+        player.play(for: 500)
+        #expect(try player.histogramHeadings()[1].hasSuffix(" 24 waiting"))
+        #expect(!render(player.state).text.contains("can get"))
+    }
+
+    @Test(arguments: [true, false])
+    func `A heap of the file's own is recognized`(setsLinks: Bool) throws {
+        let children = "[(2 * self.id + k) % self.node_count for k in (1, 2)]"
+        try open(Self.flood(to: children, setsLinks: setsLinks)) { player in
+            player.play(for: 2_000)
+            #expect(player.state.snapshot.drawnOverlay == .heap)
+        }
+    }
+
+    @Test func `Any spanning tree gets a layout of its own`() throws {
+        // A star around the last node.
+        let peers = "list(range(24)) if self.id == 24 else [24]"
+        try open(Self.flood(to: peers, setsLinks: true)) { player in
+            #expect(player.state.snapshot.drawnOverlay.title == "tree")
+        }
+    }
+
+    @Test func `A file that never reads its neighbours has no better topology`() throws {
+        try open(Self.flood(to: "self.pick(range(self.node_count), 6)")) { player in
+            player.play(for: 1_000)
+            player.press("t")
+            #expect(player.state.latestChange.comparison == nil && !player.state.hasPreviousRun)
+            #expect(player.state.notice == "topology heap: the nodes do not use its links")
+        }
+    }
+
+    @Test func `The key for batches names the file's own setting`() throws {
+        var player = try Player(options: "--protocol heap.py")
+        player.press("i")
+        #expect(player.state.notice?.contains(":set batch_interval=") == true)
+    }
+
+    @Test func `A file's retry is not called forwarding`() throws {
+        var player = try Player(options: "--protocol retry.py --rate 0")
+        player.play(for: 1_000)
+        for line in ["cut n0-n9|n10-n24", "broadcast n0"] { player.type(line) }
+        player.play(for: 1_500)
+        player.type("heal")
+        player.play(for: 2_500)
+        #expect(try player.text(of: .comparison).contains("Value 1 got across from n"))
+    }
+}

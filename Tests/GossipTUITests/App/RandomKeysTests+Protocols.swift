@@ -1,0 +1,238 @@
+import Drawing
+import Engine
+import Formats
+import TestSupport
+import Testing
+
+@testable import GossipTUI
+
+/// `t`, `p` and `i` at random under every protocol. What is late is read from the screen, and
+/// compared with the arrivals and the cuts of the run.
+extension RandomKeysTests {
+    private static let builtIn =
+        DisseminationRule.all.filter { !$0.sendsNothing }.map { "--protocol \($0.name)" } + [
+            "--protocol push", "--protocol pull", "--preset epidemic",
+            "--preset default-node --rate 10", "--protocol plumtree --rate 20",
+        ]
+
+    private static let files = [
+        "flood", "retry", "tree", "heap", "fanout", "cyclon", "gossipsub",
+    ].map { "--protocol \($0).py" }
+
+    @Test(arguments: LongTests.sample(builtIn, oneIn: 4))
+    func `Map and histogram agree on who is late under a built-in protocol`(options: String) throws
+    {
+        try checkLateness(options, seedCount: 8)
+    }
+
+    @Test(.needsPython, arguments: LongTests.sample(files, oneIn: 7))
+    func `Map and histogram agree on who is late under a protocol file`(options: String) throws {
+        try checkLateness(options, seedCount: 3)
+    }
+
+    private func checkLateness(_ options: String, seedCount: Int) throws {
+        var seen = Set<LatenessAudit.Case>()
+        var player = try Player(options: options)
+        for seed in 0..<(LongTests.areWanted ? seedCount : 1) {
+            player = try Player(options: "\(options) --seed \(seed)", columns: 160, rows: 50)
+            seen.formUnion(try playKeys(&player, seed: seed))
+        }
+
+        // Other protocols have no histograms for a cut, or no second value.
+        let scenario = player.clusters.first.scenario
+        var expected: Set<LatenessAudit.Case> = [.noFault]
+        if !scenario.detectsFailures, scenario.broadcastProtocol.traits.goal == nil {
+            expected.insert(.finishedFigure)
+            if !scenario.endsAtConvergence { expected.formUnion([.waiting, .unfinishedPeriod]) }
+            if scenario.broadcastProtocol.repairsLosses || options.contains(/retry|tree|heap/) {
+                expected.formUnion([.orangeNodes, .heldUpByCut])
+            }
+            if options.contains(/flood$|hub|plumtree/) { expected.insert(.lateBesideSetting) }
+        }
+        let unseen = expected.subtracting(seen)
+        #expect(LongTests.areWanted ? unseen.isEmpty : unseen != expected, "\(unseen)")
+    }
+
+    /// Plays the README's keys and then random keys, checks the screen three times after each, and
+    /// returns the cases that occurred.
+    private func playKeys(_ player: inout Player, seed: Int) throws -> Set<LatenessAudit.Case> {
+        var random = RandomStream(seed: UInt64(seed), purpose: .faults)
+        player.state.preferences.latencyMeasure = .delivery
+        player.play(for: 1 + random.integer(below: 2_500))
+
+        let choices: [Key] = ["t", "p", "p", "i"]
+        let keys = (0..<8).map {
+            seed == 0 && $0 < 4 ? choices[$0] : choices[random.integer(below: 4)]
+        }
+        var audit = LatenessAudit()
+        for key in keys {
+            let depth = player.model.runStack.count
+            let earlier = player
+            player.press(key)
+            if player.model.runStack.count != depth || player.now < earlier.now {
+                audit.checkFigures(atEndOf: earlier)
+            }
+            for limit in [300, 1_000, 2_500] {
+                player.play(for: 1 + random.integer(below: limit))
+                try audit.check(player)
+            }
+        }
+        audit.checkFigures(atEndOf: player)
+        return audit.cases
+    }
+}
+
+/// The checks of the screens of one session.
+private struct LatenessAudit {
+    enum Case {
+        case noFault
+        case orangeNodes
+        case waiting
+        case heldUpByCut
+        case lateBesideSetting
+        case unfinishedPeriod
+        case finishedFigure
+    }
+
+    /// A maximum that stood on the screen without any delivery to come.
+    private struct Figure {
+        let values: Range<Int>
+        let maximum: Double
+        let includesLate: Bool
+        let note: Comment
+    }
+
+    private(set) var cases = Set<Case>()
+    private var figures: [Figure] = []
+
+    mutating func check(_ player: Player) throws {
+        let run = player.clusters.first.history.run
+        let commands = player.clusters.first.session.arguments?.shellCommand ?? ""
+        let note: Comment = "\(commands)\n\(render(player.state).text)"
+        let paths = (0..<player.state.snapshot.valueCount).compactMap {
+            run.arrivals(of: ValueID($0))
+        }
+        for path in paths { checkCuts(run.faultLog.cuts, against: path, note) }
+        checkMap(of: player, note)
+
+        guard let comparison = player.state.latestChange.comparison else { return }
+        let hasOwnPast = comparison.isAboutPartition || run.latestSettingsChange != nil
+        let headings = try player.histogramHeadings()
+        for (index, side) in [comparison.before, comparison.since].enumerated()
+        where index == 1 || hasOwnPast {
+            let values = side.period.values.clamped(to: 0..<player.state.snapshot.valueCount)
+            let figure = checkHeading(
+                headings[index], of: paths.filter { values.contains($0.value.index) },
+                in: comparison, isSince: index == 1, note)
+            if let figure {
+                figures.append(
+                    Figure(
+                        values: values, maximum: figure,
+                        includesLate: comparison.isAboutPartition && index == 1, note: note))
+            }
+        }
+    }
+
+    /// Checks that a value is late nowhere if it has met no cut, and late wherever it was behind a
+    /// cut for longer than it can take to get there.
+    private mutating func checkCuts(
+        _ cuts: [FaultLog.Cut], against path: ValueArrivals, _ note: Comment
+    ) {
+        let end = path.arrivals.last?.at ?? path.acceptedAt
+        let met = cuts.filter { $0.period.start <= end && $0.period.end >= path.acceptedAt }
+        if met.isEmpty {
+            #expect(path.lateNodes.isEmpty, "value \(path.value): \(note)")
+            cases.insert(.noFault)
+        }
+
+        for cut in met where cut.period.start <= path.acceptedAt {
+            let before = path.arrivals.filter { $0.at < cut.period.end }
+            let hasStalled = before.allSatisfy { $0.at + .milliseconds(700) < cut.period.end }
+            guard hasStalled else { continue }
+            for arrival in path.arrivals
+            where cut.links.contains(from: path.origin, to: arrival.node) {
+                #expect(path.lateNodes.contains(arrival.node), "value \(path.value): \(note)")
+                cases.insert(.heldUpByCut)
+            }
+        }
+    }
+
+    /// Checks that the orange nodes are the late nodes of the value on the map.
+    private mutating func checkMap(of player: Player, _ note: Comment) {
+        let state = player.state
+        let hasOwnColors =
+            state.suspicionView != nil
+            || state.snapshot.protocolState.markings.contains(where: \.hasColors)
+        guard let path = state.shownArrivals[0], !hasOwnColors, state.awaitedValue == nil else {
+            return
+        }
+
+        // The ends of the message that crossed the cut have a colour of their own.
+        let crossing =
+            state.snapshot.blockedLinks.isEmpty ? state.details.crossing(inCluster: 0) : nil
+        let ends = NodeSet([crossing?.node, crossing?.source].compactMap(\.self))
+        let orange = player.orangeNodes
+        #expect(orange.union(ends) == path.lateNodes.union(ends), note)
+        if !orange.isEmpty { cases.insert(.orangeNodes) }
+    }
+
+    /// Checks the numbers above a histogram, and returns its maximum if that is finished.
+    private mutating func checkHeading(
+        _ heading: String, of paths: [ValueArrivals], in comparison: LatestChange.Comparison,
+        isSince: Bool, _ note: Comment
+    ) -> Double? {
+        func count(_ words: String) -> Int {
+            heading.matches(of: /(\d+) ([a-z]+(?: up| come)?)/)
+                .filter { words.split(separator: "|").contains($0.2) }
+                .reduce(0) { $0 + (Int($1.1) ?? 0) }
+        }
+        let lateCount = paths.reduce(0) { $0 + $1.lateNodes.count }
+        let absentCount = paths.reduce(0) { $0 + 25 - $1.arrivals.count }
+        let openCount = count("waiting|to come|unfinished")
+        #expect(count("late") == lateCount || count("held up") > 0, note)
+        #expect(count("late|held up|missing") + openCount == lateCount + absentCount, note)
+        if count("waiting|missing") > 0 { cases.insert(.waiting) }
+
+        let includesLate = comparison.isAboutPartition && isSince
+        guard let maximum = heading.firstMatch(of: /max (\d+)/).flatMap({ Double($0.1) }) else {
+            if count("to come|unfinished") > 0 { cases.insert(.unfinishedPeriod) }
+            return nil
+        }
+        let longest = Self.longest(in: paths, includesLate: includesLate)
+        #expect(abs(maximum - longest) <= Self.rounding(of: maximum), note)
+        if lateCount > 0, !comparison.isAboutPartition { cases.insert(.lateBesideSetting) }
+
+        let mayGrow = count("to come|unfinished") > 0 || (includesLate && absentCount > 0)
+        return mayGrow ? nil : maximum
+    }
+
+    /// Lets the run go on, with all cuts healed, and checks that no finished figure is exceeded.
+    mutating func checkFigures(atEndOf player: Player) {
+        var run = player.clusters.first.history.run
+        run.apply(LiveCommand.heal)
+        run.apply(LiveCommand.change(.rate(0)))
+        run.run(until: run.now + .seconds(8))
+
+        for figure in figures {
+            let paths = figure.values.compactMap { run.arrivals(of: ValueID($0)) }
+            let longest = Self.longest(in: paths, includesLate: figure.includesLate)
+            #expect(longest <= figure.maximum + Self.rounding(of: figure.maximum), figure.note)
+            cases.insert(.finishedFigure)
+        }
+        figures = []
+    }
+
+    private static func longest(in paths: [ValueArrivals], includesLate: Bool) -> Double {
+        let times = paths.flatMap { path in
+            path.arrivals.filter { includesLate || !path.lateNodes.contains($0.node) }
+                .map { ($0.at - path.acceptedAt).inMilliseconds }
+        }
+        return times.max() ?? 0
+    }
+
+    /// Returns the milliseconds by which a time on the screen may differ from the measurement. Whole
+    /// hops are shown without their jitter.
+    private static func rounding(of shown: Double) -> Double {
+        Int(shown) % 100 == 0 ? 5 + shown / 50 : 0.5
+    }
+}
