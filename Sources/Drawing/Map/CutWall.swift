@@ -30,7 +30,7 @@ struct CutWall: Sendable {
             let line = SeparatingLine(around: isInside, in: plan)
             let frame = Self.frame(around: group, in: plan)
             // A frame has four corners.
-            let prefersLine = line.map { $0.cornerCount < 4 } ?? false
+            let prefersLine = line.map { $0.isClear && $0.cornerCount < 4 } ?? false
             guard let path = prefersLine ? line?.path : frame ?? line?.path else { return nil }
             add(path)
         }

@@ -47,7 +47,15 @@ struct NodeAppearance {
             age = nil
             markFault(with: picture.glyphs.mistake, style: .fail)
         }
-        if picture.isolatedNodes.contains(node) { markFault(with: picture.glyphs.cut, style: .cut) }
+        if picture.isolatedNodes.contains(node) {
+            if picture.layout.size == .dot, !picture.layout.isGrouped {
+                // A cross would replace the node, which would then look dead.
+                fillStyle = .cut
+                lineStyle = .cut
+            } else {
+                markFault(with: picture.glyphs.cut, style: .cut)
+            }
+        }
         if let outage { markFault(with: outage.glyph, style: outage.style) }
     }
 

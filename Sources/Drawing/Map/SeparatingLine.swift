@@ -4,10 +4,13 @@ import Engine
 /// other. It runs from top to bottom or from left to right, and never turns back.
 ///
 /// Dynamic programming finds the cheapest line, row by row, in O(cells). Corners cost most, then
-/// crossings of links, then closeness to nodes.
+/// crossings of links, then closeness to nodes. Where the sides touch, the line passes behind a
+/// node.
 struct SeparatingLine {
     /// The ends, which lie outside the picture, and the corners between them.
     let path: [Point]
+    /// True if the sides leave room for the line everywhere.
+    let isClear: Bool
     private let cost: Int
 
     var cornerCount: Int { path.count - 2 }
@@ -26,6 +29,7 @@ struct SeparatingLine {
         /// Entry i has the first and the last column that the line may take in row i. The columns
         /// right outside the picture are allowed.
         private(set) var gaps: [(first: Int, last: Int)] = []
+        private(set) var isClear = true
         let columns: Int
 
         init(_ plan: LinkPlan, isLeft: [Bool], isTransposed: Bool) {
@@ -49,6 +53,12 @@ struct SeparatingLine {
                         gaps[row].last = min(gaps[row].last, box.column - 1)
                     }
                 }
+            }
+
+            // The outermost nodes of the sides are adjacent, or share a cell.
+            for (row, gap) in gaps.enumerated() where (1...2).contains(gap.first - gap.last) {
+                gaps[row] = (gap.first - 1, gap.last + 1)
+                isClear = false
             }
         }
 
@@ -77,7 +87,10 @@ struct SeparatingLine {
             [false, true].compactMap { Self(Orientation(plan, isLeft: isLeft, isTransposed: $0)) }
         }
         let simple = lines.filter { $0.cornerCount <= Self.maxCornerCount }
-        guard let best = simple.min(by: { $0.cost < $1.cost }) else { return nil }
+        let clear = simple.filter(\.isClear)
+        guard let best = (clear.isEmpty ? simple : clear).min(by: { $0.cost < $1.cost }) else {
+            return nil
+        }
         self = best
     }
 
@@ -99,6 +112,7 @@ struct SeparatingLine {
         }
         self.path = path + [picture.cell(column, -1)]
         self.cost = cost
+        isClear = picture.isClear
     }
 
     /// Turns the `costs` of entering `row` at each column into those of leaving it there. Returns

@@ -44,6 +44,27 @@ struct CutWallTests {
         #expect(text.count(where: "┏┓┗┛".contains) == cornerCount, "\(text)")
     }
 
+    @Test(arguments: [(64, 44, 17), (100, 72, 33), (127, 72, 33)])
+    func `A heap whose sides touch still has a line`(nodeCount: Int, columns: Int, rows: Int) {
+        let picture = halved(.heap, nodeCount: nodeCount).picture(columns, rows)
+        let line = picture.cells(styled: .cut).filter {
+            Self.wall.contains(picture[$0.column, $0.row].glyph)
+        }
+        #expect(Set(line.map(\.row)).count > rows / 2, "\(picture.text)")
+        #expect(!picture.text.contains("╳"), "\(picture.text)")
+    }
+
+    @Test func `Without a line, a dot that is cut off is red, and still a dot`() {
+        let odd = (0..<100).filter { $0 % 3 == 1 }
+        let snapshot = ClusterSnapshot.example(.heap, nodeCount: 100).cut(off: odd)
+        let picture = snapshot.picture(72, 33)
+        let positions = snapshot.layout(72, 33).positions
+        for node in odd {
+            let cell = picture[positions[node].column, positions[node].row]
+            #expect(cell.glyph == "○" && cell.style == .cut, "n\(node)")
+        }
+    }
+
     @Test func `A node in the middle gets a frame`() {
         let text = ClusterSnapshot.example(.grid, nodeCount: 25).cut(off: [12]).picture(72, 33).text
         #expect(text.filter("┏┓┗┛".contains) == "┏┓┗┛", "\(text)")
