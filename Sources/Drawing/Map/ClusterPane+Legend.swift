@@ -8,9 +8,9 @@ import Engine
 extension ClusterPane {
     /// Returns the arrival time scale for a picture in `area`, at most `columns` wide.
     package func legend(ofPictureIn area: Rect, within columns: Int) -> StyledText {
-        if let marks { return marks.legend(within: columns) }
-        guard arrivalMap != nil else { return .empty }
         let layout = ClusterLayout(snapshot, columns: area.columns, rows: area.rows)
+        if let marks { return marks.legend(of: layout, within: columns) }
+        guard arrivalMap != nil else { return .empty }
         return line(of: essentials(in: layout), after: scales(in: layout), within: columns)
     }
 
@@ -124,7 +124,7 @@ extension ClusterPane {
     /// groups are hidden.
     func legend(of layout: ClusterLayout, within columns: Int) -> StyledText {
         if let membership { return membership.legend(of: layout, in: self, within: columns) }
-        if let marks { return marks.legend(within: columns) }
+        if let marks { return marks.legend(of: layout, within: columns) }
         let scales = scales(in: layout)
         let scale = scales.first { $0.columns <= columns } ?? .empty
         guard let groups = layout.groups, groups.hiddenLinkCount > 0 else {

@@ -42,6 +42,7 @@ struct MarkingOverlay {
         if layout.isTerritory && !layout.isGrouped {
             return drawTiles(on: &canvas, nodeCount: states.count)
         }
+        let sets = marking.value == nil ? nil : pane.tileValues(in: layout)
         for index in layout.positions.indices.prefix(states.count) where states[index] == .running {
             let node = NodeID(index)
             guard let mark = marking.mark(of: node) else { continue }
@@ -76,7 +77,7 @@ struct MarkingOverlay {
             if showsSymbols {
                 canvas[area.endColumn - 1, area.row] = cell(of: mark)
             }
-            let number = area.rows > 1 ? numberText(of: node) : ""
+            let number = area.rows > 1 ? sets?.texts[index] ?? numberText(of: node) : ""
             if number.columns <= area.columns {
                 canvas.write(
                     number, column: area.column + (area.columns - number.columns) / 2,
@@ -109,12 +110,14 @@ struct MarkingOverlay {
     }
 
     /// Returns the meaning of the colours and symbols in at most `columns`.
-    func legend(within columns: Int) -> StyledText {
+    func legend(of layout: ClusterLayout, within columns: Int) -> StyledText {
         let marks = marking.groups.map(\.mark)
         let signs = marks.map(cell).map { StyledText.sign($0.glyph, $0.style) }
         guard let words = marking.scale else {
             let entries = zip(signs, marks).map { $0 + .faint(" \($1.meaning)") }
-            let rest = marking.unmarked.map { [StyledText.faint("empty: \($0)")] } ?? []
+            let hasGreyTiles = scale == .colors && !layout.isTerritory && layout.size != .dot
+            let sample: StyledText = hasGreyTiles ? .sign(" ", .tile) : .faint("else")
+            let rest = marking.unmarked.map { [sample + .faint(" \($0)")] } ?? []
             return .joining(entries + rest, within: columns)
         }
         let bar = signs.reduce(StyledText.empty, +)

@@ -26,7 +26,7 @@ package struct MembershipOverlay {
         let names = pane.snapshot.names
         let marksAlive = Self.marksAlive(in: layout, of: pane)
         var signs = MemberStatus.allCases.filter { marksAlive || $0 != .alive }.map {
-            StyledText.sign($0.sign, $0.style) + .label(" \($0)")
+            StyledText.sign($0.sign, $0.fillStyle) + .label(" \($0)")
         }
         if probe != nil { signs.append(StyledText("··", .useful) + .label(" indirect probe")) }
         if !marksAlive { signs.append(.label("else alive")) }
@@ -93,8 +93,7 @@ package struct MembershipOverlay {
         let area = tile.area
         let status = statuses[node.index]
         let isProbing = probe.map { $0.source == node || $0.helpers.contains(node) } ?? false
-        var style = isProbing && status == .alive ? .useful : status.fillStyle
-        if status == .alive, pane.scale == .colors { style = isProbing ? .holder : .tile }
+        let style = isProbing && status == .alive ? .useful : status.fillStyle
         canvas.fill(area, with: Cell(glyph: " ", style: style))
         let word = isProbing && status == .alive ? "probing" : "\(status)"
         if area.rows > 1, word.columns <= area.columns {

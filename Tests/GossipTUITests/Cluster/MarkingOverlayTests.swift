@@ -84,6 +84,26 @@ struct MarkingOverlayTests {
         #expect(picture(of: .rumor(), after: 15).contains(": residue "))
     }
 
+    @Test func theLegendOfARumorHasItsGreyTileAndEveryHolderItsSet() {
+        var scenario = Scenario(nodeCount: 9, protocol: .rumor())
+        (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
+        var run = WatchedRun(scenario)
+        run.apply(LiveCommand.broadcast(at: NodeID(4)))
+        run.run(until: .zero + .milliseconds(1))
+        let snapshot = run.snapshot(newest: 1)
+        let pane = ClusterPane(
+            snapshot: snapshot, glyphs: .braille, focus: snapshot.recentValues.first)
+        var canvas = Canvas(columns: 72, rows: 30)
+        pane.drawPicture(on: &canvas, in: canvas.bounds)
+        let infective = canvas.cells(styled: .heard6).map { canvas[$0.column, $0.row].glyph }
+        #expect(Set(infective) == Set(" n4!0".unicodeScalars))
+        #expect(!canvas.cells(styled: .tile).isEmpty)
+
+        let legend = pane.legend(ofPictureIn: canvas.bounds, within: 70)
+        #expect(plain(legend).hasSuffix("   susceptible"))
+        #expect(legend.spans.contains { $0.style == .tile })
+    }
+
     @Test func aLargeClusterShowsOnlyTheThreeStatesOfARumor() {
         let text = picture(of: .rumor(counter: 1), nodeCount: 400, after: 15)
         #expect(text.contains("has died out: residue ") && text.contains("✓"))

@@ -58,6 +58,9 @@ struct SuspicionViewTests {
         #expect(pane.membership?.statuses == (0..<32).map { $0 == 7 ? .dead : .alive })
         let map = drawn(pane, columns: 80, rows: 20)
         #expect(map.text.contains("✗n7") && map.text.contains("✓n8"))
+        let ticks = map.cells(in: map.bounds).filter { $0.glyph == "✓" }
+        #expect(ticks.allSatisfy { $0.style == .informed || $0.style == .useful })
+        #expect(map.cells(styled: .tile).isEmpty)
         #expect(!map.styleText.contains { $0.isNumber }, "the colours of values are not used")
         let seconds = try #require(state.headline.number.flatMap(Double.init))
         #expect(state.headline.heading == "time to detection of n7" && (6..<10).contains(seconds))
