@@ -63,10 +63,8 @@ package struct ClusterGlyphs {
         glyphs == .braille ? head(heading) : arrows[heading.rawValue]
     }
 
-    /// Returns a batch in one cell of a label. A raised digit stands apart from the label's number.
-    func singleCell(ofBatch size: Int) -> Unicode.Scalar {
-        glyphs == .braille && size < 10 ? GlyphSet.raisedDigits[size] : pick(batch, batch, "*")
-    }
+    /// A batch in place of a label's arrow. Its size would read as a part of the label's number.
+    var batchOnLabel: Unicode.Scalar { pick(batch, batch, "*") }
 
     /// Returns the character for the current glyph set.
     package func pick(

@@ -104,7 +104,7 @@ extension ClusterPane {
         let bracketed = ClusterGlyphs.batch(of: 3)
         let overlay = snapshot.drawnOverlay.base
         if overlay.hasMinorLinks, layout.size.columns == 3 {
-            return "\(bracketed) \(signs.singleCell(ofBatch: 3))"
+            return "\(bracketed) \(signs.batchOnLabel)"
         }
         guard layout.size.rows == 1, snapshot.showsLinks, !layout.isGrouped else {
             return bracketed

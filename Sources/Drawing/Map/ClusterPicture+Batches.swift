@@ -222,7 +222,7 @@ extension ClusterPicture {
 
     // MARK: Labels
 
-    /// Draws the size before a label or, between close labels, in place of its arrow.
+    /// Draws the size before a label or, between close labels, a square in place of its arrow.
     private mutating func draw(_ batch: Batch, on label: LinkLabel) {
         if batch.standsOut {
             markReceiver(of: batch.index) { [glyphs] in
@@ -242,8 +242,7 @@ extension ClusterPicture {
             isApart && (label.hasArrow || isLoop)
             && put(size, at: start, for: batch)
         if !isBefore, label.hasArrow || isLoop {
-            canvas[label.markCell] = Cell(
-                glyph: glyphs.singleCell(ofBatch: batch.size), style: batch.style)
+            canvas[label.markCell] = Cell(glyph: glyphs.batchOnLabel, style: batch.style)
             let next = label.markCell.moved(.right)
             if !label.hasArrow, isVacant(next) { canvas[next] = Cell(glyph: "↺", style: .faint) }
         } else if !isBefore {

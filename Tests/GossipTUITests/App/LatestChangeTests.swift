@@ -39,6 +39,8 @@ struct LatestChangeTests {
         try Self.expect("batches save messages", "messages per value", "50 ms", on: player)
         #expect(ScreenLayout(player.state).slots.map(\.frame) == frames)
         #expect(render(player.state).text.contains(/8 (values )?at a time/))
+        let header = render(player.state).text.prefix { $0 != "\n" }
+        #expect(header.contains(/heap · (50 ms batches|batches every 50 ms)/))
         player.press(.escape)
         #expect(!player.state.shows(.comparison))
     }

@@ -55,11 +55,11 @@ struct BatchPictureTests {
         #expect(pictures.allSatisfy { $0.text.contains("[2]▶") && !$0.text.contains("[3]") })
     }
 
-    @Test func `A label shows the size of its batch`() {
+    @Test func `A label shows the size of its batch only apart from its own number`() {
         let heap = batching(.heap, nodeCount: 25).sending(
             .useful, from: 17, to: 10, hundredths: 50, values: [1, 2, 3])
         #expect(heap.picture(72, 33, about: 0).text.contains(" 3→n10 "))
-        #expect(heap.picture(44, 17, about: 0).text.contains(" ³10 "))
+        #expect(heap.picture(44, 17, about: 0).text.contains(" ■10 "))
     }
 
     @Test func `An empty batch is a dot on a link without values, and anti-entropy has no size`() {

@@ -122,7 +122,7 @@ struct ClusterLegend {
             "a redundant message", if: hasMessages && (repairs || !state.snapshot.overlay.isTree))
         let hasBatches = hasMessages && state.snapshot.sendsBatches
         add(
-            .label(state.glyphs == .braille ? "[3] 3 ³" : "[3] 3"), "a batch of three values",
+            .label("[3] 3"), "a batch of three values",
             if: hasBatches || (hasMessages && state.snapshot.runsProtocolFile))
         add(StyledText("[3]", .batch), "a batch with the current value", if: hasBatches)
         add(

@@ -63,17 +63,24 @@ struct Header {
             // The phrase of a protocol in rounds is long, but its name may still fit.
             if rule.roundInterval != nil { selections.append(Array(phrases[..<index]) + [name]) }
         }
-        // The gain of batches depends on the load.
         if state.latestChange.comparesBatches {
-            let essentials = phrases.filter {
-                [.topology, .dissemination, .load].contains($0.topic)
-            }
-            // The answer beside the map has the batches.
-            selections.insert(
-                contentsOf: [essentials, essentials.filter { $0.topic != .dissemination }], at: 1)
+            selections.insert(contentsOf: batchSelections(of: phrases), at: 1)
         }
         guard let bandwidth else { return selections }
         return (selections + [[]]).map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] }
+    }
+
+    /// Returns ever shorter selections that name the batches and, if there is room, the load, on
+    /// which their gain depends.
+    private func batchSelections(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
+        let essentials = phrases.filter { [.topology, .dissemination, .load].contains($0.topic) }
+        let spreading = state.snapshot.scenario.broadcastProtocol
+        guard let interval = spreading.batching.interval else { return [essentials] }
+
+        let name = spreading.rule.floods ? "" : "\(spreading.rule.name), "
+        let batches = ScenarioPhrase(.dissemination, "\(name)\(interval.spaced) batches")
+        let brief = essentials.map { $0.topic == .dissemination ? batches : $0 }
+        return [essentials, brief, brief.filter { $0.topic != .load }, [batches]]
     }
 
     /// Returns the phrases that describe the scenario. Unused links, a feature that is off and the
