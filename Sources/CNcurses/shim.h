@@ -29,6 +29,16 @@ static inline WINDOW *curses_shown(void) { return curscr; }
 // The number of colours of the terminal, after `start_color`.
 static inline int curses_colors(void) { return COLORS; }
 
+// Defines a pair of colours. Unlike `init_pair`, it takes the 24-bit numbers of direct colour.
+// Versions of ncurses before 6.1 know no terminal that needs them.
+static inline void curses_define_pair(short pair, int foreground, int background) {
+#if defined(NCURSES_EXT_COLORS) && NCURSES_EXT_COLORS >= 20170401
+    init_extended_pair(pair, foreground, background);
+#else
+    init_pair(pair, (short)foreground, (short)background);
+#endif
+}
+
 static inline attr_t curses_bold(void) { return WA_BOLD; }
 static inline attr_t curses_dim(void) { return WA_DIM; }
 static inline attr_t curses_reverse(void) { return WA_REVERSE; }

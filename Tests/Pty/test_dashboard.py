@@ -99,6 +99,17 @@ def test_with_eight_colours_yellow_is_never_bold(dashboard):
     assert not any(cell.bold for cell in yellow)
 
 
+@pytest.mark.parametrize("name", ["xterm-direct", "tmux-direct"])
+def test_a_direct_colour_terminal_gets_the_usual_colours_as_rgb(start_in_terminal, name):
+    if not any(pathlib.Path("/usr/share/terminfo").glob(f"*/{name}")):
+        pytest.skip(f"there is no terminfo entry for {name}")
+    session = start_in_terminal(DASHBOARD, "--no-intro", environment={"TERM": name})
+    # The grey of a tile is colour 238 of the palette, and the green of a complete value is 34.
+    for colour in [rb"48[:;]2[:;]+68[:;]68[:;]68m", rb"38[:;]2[:;]+0[:;]175[:;]0m"]:
+        session.wait_until(lambda wanted=colour: re.search(wanted, session.output), repr(colour))
+    session.assert_quits()
+
+
 def test_keys_change_colours_and_signs(dashboard):
     session = dashboard("--theme", "monochrome", "--glyphs", "blocks", "--speed", "x1")
     session.wait_for("► x1 ")
