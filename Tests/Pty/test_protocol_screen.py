@@ -256,3 +256,25 @@ def test_a_slow_key_shows_progress_and_q_keeps_the_commands(played):
     session.wait_until(lambda: session.text != first, "the progress")
     session.assert_quits()
     assert "kill n4@0.5" in session.text.replace("\n", "")
+
+
+def test_the_chart_of_a_recorded_number_has_its_mean_as_a_curve():
+    save(
+        "from gossip_lab import Node\n"
+        "class Fading(Node):\n"
+        "    def on_start(self): self.record('lit', 1); self.after(self.id / 10, 'fade')\n"
+        "    def on_fade(self): self.record('lit', 0)\n"
+    )
+    lines = printed("mine.py", "--rate", "0", "--do", "end@2.4").stdout.splitlines()
+    top = next(row for row, line in enumerate(lines) if "mean and range" in line)
+    bottom = next(row for row in range(top, len(lines)) if re.search(r" 0┤", lines[row]))
+    left = lines[top].index("lit ──")
+    rows = [
+        row
+        for column in range(left, 120)
+        for row in range(top, bottom + 1)
+        if lines[row][column : column + 1] in ("▀", "▄", "█")
+    ]
+    # One cell in each column, from the top to the bottom.
+    assert rows == sorted(rows)
+    assert (rows[0], rows[-1]) == (top + 1, bottom)

@@ -2,7 +2,8 @@ package import Engine
 import Platform
 import Text
 
-/// A protocol's chart: the range of a quantity in each round, around a line for its target.
+/// A protocol's chart: the range of a quantity in each round, around a line for its target. If the
+/// samples have a mean, that is a curve, and the range is a stipple behind it.
 ///
 /// ```
 /// 25.0┤██▄
@@ -47,7 +48,13 @@ package struct RoundChart {
                 drawStack(parts, of: high, column: plot.column + column, in: plot, on: &canvas)
                 continue
             }
-            let halves = height(of: range.lowerBound)...height(of: range.upperBound)
+            var halves = height(of: range.lowerBound)...height(of: range.upperBound)
+            if let mean = sample.mean {
+                for line in row(of: range.upperBound)...row(of: range.lowerBound) {
+                    canvas[plot.column + column, plot.row + line] = Cell(glyph: "░", style: .faint)
+                }
+                halves = height(of: mean)...height(of: mean)
+            }
             let style: Style = sample.isOnTarget ? .pass : .bar
             for line in halves.lowerBound / 2...halves.upperBound / 2 {
                 let (lower, upper) = (halves.contains(2 * line), halves.contains(2 * line + 1))

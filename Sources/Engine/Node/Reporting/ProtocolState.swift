@@ -61,6 +61,8 @@ package struct ProtocolChart: Hashable, Sendable {
         package var isOnTarget = false
         /// The parts of a stacked bar, from the bottom; nil for a plain bar over the `range`.
         package var parts: [Part]?
+        /// The mean, which is drawn as a curve over the `range`; nil for none.
+        package var mean: Double?
     }
 
     /// The number of nodes with one mark.

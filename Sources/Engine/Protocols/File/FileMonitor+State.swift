@@ -131,9 +131,13 @@ extension FileMonitor {
             .init(label: "mean", value: summary.mean.significant()), .init(value: range),
             .init(label: summary.count.grouped("node")),
         ]
+        let samples = history.map {
+            let past = $0[summary.name]
+            return ProtocolChart.Sample(instant: $0.instant, range: past?.range, mean: past?.mean)
+        }
         return ProtocolChart(
-            name: summary.name, subtitle: "lowest to highest", axis: .linear, target: summary.mean,
-            samples: samples { $0[summary.name]?.range },
+            name: summary.name, subtitle: "mean and range", axis: .linear, target: summary.mean,
+            samples: samples,
             notes: summary.count == 0 ? [.init(label: absence)] : notes)
     }
 
