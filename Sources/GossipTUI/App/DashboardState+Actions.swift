@@ -189,12 +189,16 @@ extension DashboardState {
         case .step(nil) where stepsThroughUplink: return stepInUplink()
         case .stepBack(nil) where stepsThroughUplink: return stepBackInUplink()
         case .step(let unit):
-            (playback, preferences.stepUnit) = (.paused, unit ?? preferences.stepUnit)
+            preferences.stepUnit = unit ?? preferences.stepUnit
+            if let jumpTarget, case .time(let span) = stepUnit {
+                return seek(to: jumpTarget + span)
+            }
+            playback = .paused
             return whileRunning(.step(stepUnit))
         case .stepBack(let unit):
             (playback, preferences.stepUnit) = (.paused, unit ?? preferences.stepUnit)
             return .stepBack(stepUnit)
-        case .skip(let span): return seek(to: now + span)
+        case .skip(let span): return seek(to: (jumpTarget ?? now) + span)
         case .seek(let instant): return seek(to: instant)
         case .goLive:
             playback = .playing
@@ -202,6 +206,13 @@ extension DashboardState {
             return .seek(timeline.end)
         }
         return nil
+    }
+
+    /// The instant at which an unfinished jump will pause; nil if there is no such jump.
+    private var jumpTarget: Instant? {
+        guard case .heading(let goal) = playback, goal.milestone == nil, !goal.resumesPlayback
+        else { return nil }
+        return goal.limit
     }
 
     /// Shows `instant`, which may still lie in the future, and pauses there.

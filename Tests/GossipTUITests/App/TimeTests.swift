@@ -42,6 +42,23 @@ import Text
         #expect(state.notice?.contains("the run is over") == true)
     }
 
+    @Test func aKeyDuringAJumpAddsToItsTarget() {
+        func effect(of action: TimeAction, heading goal: Waypoint) -> Effect? {
+            var state = scene()
+            state.playback = .heading(goal)
+            return state.apply(.time(action))
+        }
+        let jump = Waypoint(limit: seconds(15))
+        let later = Effect.advance(Waypoint(limit: seconds(16)))
+        #expect(effect(of: .skip(.seconds(1)), heading: jump) == later)
+        #expect(effect(of: .step(.time(.seconds(1))), heading: jump) == later)
+        #expect(effect(of: .skip(.seconds(-10)), heading: jump) == .seek(seconds(5)))
+        // The limit of a search for an event is no target.
+        #expect(
+            effect(of: .skip(.seconds(1)), heading: StepUnit.batch.waypoint(from: seconds(12)))
+                == .advance(Waypoint(limit: seconds(13))))
+    }
+
     @Test func linesSeekToo() {
         var state = scene(isLive: false)
         #expect(state.run("seek 8.2s") == .seek(.zero + .milliseconds(8_200)))
