@@ -10,8 +10,7 @@ package struct SpreadTree: Equatable, Sendable {
     package struct Hop: Equatable, Sendable {
         /// The nodes, in the order of arrival.
         package var nodes: [NodeID] = []
-        /// The time until the first and the last of them had the value, as `Scenario.nominalTime`
-        /// gives it.
+        /// The time until the first and the last of them had the value, as the screen rounds it.
         var earliest: TimeSpan
         package var latency = TimeSpan.zero
     }
@@ -51,8 +50,8 @@ package struct SpreadTree: Equatable, Sendable {
             hops[hop].latency = arrival.at - acceptedAt
         }
         for hop in hops.indices {
-            hops[hop].earliest = snapshot.scenario.nominalTime(hops[hop].earliest, hops: hop)
-            hops[hop].latency = snapshot.scenario.nominalTime(hops[hop].latency, hops: hop)
+            hops[hop].earliest = snapshot.nominalTime(hops[hop].earliest, atHop: hop)
+            hops[hop].latency = snapshot.nominalTime(hops[hop].latency, atHop: hop)
         }
     }
 
@@ -82,4 +81,13 @@ package struct SpreadTree: Equatable, Sendable {
 
     /// Returns the nodes from `node` up to the origin.
     func path(from node: NodeID) -> [NodeID] { Array(sequence(first: node, next: parent)) }
+}
+
+extension ClusterSnapshot {
+    /// Like `nominalTime`, for a path of known length, whose jitter may add up to another hop.
+    fileprivate func nominalTime(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
+        let nominal = nominalTime(measured)
+        let counted = scenario.nominalTime(measured, hops: hop)
+        return nominal == measured || counted == measured ? nominal : counted
+    }
 }

@@ -114,6 +114,25 @@ import Testing
             ])
     }
 
+    @Test(arguments: [(0.0, "200 ms"), (100.0, "198 ms")])
+    func `A value has one time, which only a challenge shows with its jitter`(
+        rate: Double, time: String
+    ) {
+        var snapshot = ClusterSnapshot.example(.grid, nodeCount: 25).with(
+            Array(0..<25).filter { ![2, 7, 12, 13].contains($0) }, .down)
+        snapshot.scenario.workload.rate = rate
+        let last = ValueArrivals.Arrival(
+            node: NodeID(2), source: NodeID(7), kind: .dissemination,
+            sentAt: .zero + .milliseconds(800), at: .zero + .milliseconds(898))
+        let pane = ValuePane(
+            snapshot: snapshot, value: ValueID(3),
+            arrivals: ValueArrivals(of: ValueID(3), Array(arrivals.arrivals.dropLast()) + [last]),
+            glyphs: .ascii)
+        let text = lines(pane, columns: 60)
+        #expect(text.first == "4 of 4 nodes after \(time), from n12")
+        #expect(text.contains { $0.hasPrefix("hop 2") && $0.contains(time) })
+    }
+
     @Test func `The slowest hop of the path is named`() {
         let late = ValueArrivals.Arrival(
             node: NodeID(3), source: NodeID(2), kind: .repair,

@@ -85,8 +85,9 @@ struct ValuePane: Pane {
     {
         let live = snapshot.liveCount
         let holders = live - lackingNodes
-        let end = lackingNodes == 0 ? arrivals.arrivals.last?.at : snapshot.now
-        let latency = (end ?? snapshot.now) - arrivals.acceptedAt
+        let latency =
+            lackingNodes == 0
+            ? snapshot.nominalDuration(of: arrivals) : snapshot.now - arrivals.acceptedAt
         let progress =
             StyledText(
                 "\(holders.grouped) of \(live.grouped)", lackingNodes == 0 ? .informed : .metric)
@@ -153,8 +154,10 @@ struct ValuePane: Pane {
         let path = route.map { names[$0] }.joined(separator: arrow)
         let step = names[longest.arrival.source ?? origin] + arrow + names[longest.arrival.node]
         let pathLine = start + .metric(path.shortened(to: max(0, columns - start.columns)))
-        let time = longest.times.total
-        guard steps.contains(where: { $0.times.total < time }) else { return [pathLine] }
+        let time = snapshot.nominalTime(longest.times.total)
+        guard steps.contains(where: { snapshot.nominalTime($0.times.total) < time }) else {
+            return [pathLine]
+        }
         let hop: StyledText =
             .label("slowest hop: ") + .metric(step) + .label(", \(time.wholeMilliseconds) ms")
         let timed: StyledText = hop + .label(", until ") + .metric(longest.arrival.at.fineClock)
