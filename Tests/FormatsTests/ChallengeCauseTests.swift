@@ -45,6 +45,11 @@ struct ChallengeCauseTests {
                 == "The farthest nodes are 8 hops of 100 ms apart, "
                 + "and a value waits up to 50 ms at each.")
         #expect(
+            cause(.stable(share: 0.5)) {
+                $0.batching = .every(.milliseconds(50), sendsEmpty: false)
+                $0.batchClock = .poisson
+            }.hasSuffix("a value waits 50 ms on average at each."))
+        #expect(
             cause(.stable(share: 1)) { $0.dissemination = .none }
                 == "Values take too many hops, or wait too long at each.")
     }

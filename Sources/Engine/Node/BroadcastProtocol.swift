@@ -81,6 +81,10 @@ extension BroadcastProtocol {
         return batching.interval ?? (traits.alwaysBatches ? .milliseconds(1) : nil)
     }
 
+    /// True if the gaps between batches are exponential, so that the interval is the mean wait of a
+    /// value, and not its longest.
+    package var hasPoissonBatches: Bool { batchTick != nil && batchClock == .poisson }
+
     /// True if a node forwards a new value as soon as it learns it.
     var flushesAtOnce: Bool { batching == .eager && !traits.alwaysBatches }
 

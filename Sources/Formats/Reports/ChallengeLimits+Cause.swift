@@ -38,9 +38,12 @@ extension ChallengeLimits.Excess {
         guard let hops = scenario.overlay.diameter(nodeCount: scenario.nodeCount) else {
             return "Some nodes cannot reach each other over the links."
         }
-        let wait = scenario.broadcastProtocol.batching.interval
+        let spreading = scenario.broadcastProtocol
+        let wait = spreading.batching.interval.map {
+            spreading.hasPoissonBatches ? "\($0.spaced) on average" : "up to \($0.spaced)"
+        }
         return "The farthest nodes are \(hops) hops of \(hop) apart"
-            + (wait.map { ", and a value waits up to \($0.spaced) at each" } ?? "") + "."
+            + (wait.map { ", and a value waits \($0) at each" } ?? "") + "."
             + (scenario.network.hasBandwidthLimit ? " Each hop adds its time in an uplink." : "")
     }
 }

@@ -45,6 +45,15 @@ struct LatestChangeTests {
         #expect(!player.state.shows(.comparison))
     }
 
+    @Test func `With a Poisson clock, the batch interval is the mean wait`() throws {
+        var scenario = Scenario.playground.withoutAntiEntropy
+        scenario.broadcastProtocol.batchClock = .poisson
+        var player = Player(scenario)
+        player.play(to: .zero + .seconds(1))
+        player.type("batch-interval 500ms")
+        try Self.expect("500 ms on average", on: player)
+    }
+
     @Test func `If nothing repairs a value, the pane says what would`() throws {
         var player = Self.player()
         player.type("gossip-mode none")

@@ -11,12 +11,11 @@ extension Answer {
     ) {
         let scenario = change.since.scenario
         if let interval = scenario.broadcastProtocol.batching.interval?.spaced {
-            titles = ["batches every \(interval)"]
+            let isMean = scenario.broadcastProtocol.hasPoissonBatches
+            let wait = isMean ? "\(interval) on average" : "up to \(interval)"
+            titles = ["batches \(isMean ? "about " : "")every \(interval)"]
             reasons = [
-                [
-                    "Values wait up to \(interval) at each hop, and leave together.",
-                    "Each hop waits up to \(interval).",
-                ]
+                ["Values wait \(wait) at each hop, and leave together.", "Each hop waits \(wait)."]
             ]
         } else {
             titles = ["no batches"]
