@@ -189,6 +189,10 @@ def test_a_file_races_a_topology(write):
         ("def on_start(self): self.after(1, 'tikc')\ndef on_tick(self): 0", ["mean 'tick'?"]),
         ("def on_start(self): self.send(1, 'x', values=[0])", ["does not hold value 0"]),
         ("def on_value(self, v, s): self.send(1, 'x', values=v)", ["write values=[0]"]),
+        (
+            "def on_value(self, v, s): self.send(1, 'push', value=v)",
+            ["only values= carries a value", "add 'def on_push(self, message)'"],
+        ),
         ("def on_start(self): self.neighbors = []", ["self.links"]),
         ("repair_verbs = 'reply'" + FLOOD, ["repair_verbs is a list of verbs"]),
         ("def on_start(self): self.mark = 'hub'", ["one narrow character"]),
@@ -221,6 +225,36 @@ def test_a_file_races_a_topology(write):
 def test_a_mistake_gets_a_sentence(write, body, parts):
     write(body)
     refusal("run", *FILE, *SHORT, says=parts)
+
+
+@pytest.mark.parametrize("command", [["run"], ["explain", "0"]])
+@pytest.mark.parametrize(
+    ("body", "advice"),
+    [
+        (
+            "def on_value(self, v, s): self.send(1, 'gossip', messages=[v])\n"
+            "def on_gossip(self, message): pass",
+            ["only values= carries a value"],
+        ),
+        (
+            "def on_start(self): self.after(200, 'flush')\n"
+            "def on_value(self, v, s): pass\n"
+            "def on_flush(self): pass",
+            ["'flush' was due at 200.000 s, after the end"],
+        ),
+        (
+            "def on_start(self): self.after(0.2, 'tick')\n"
+            "def on_value(self, v, s): self.send(1, 'push', values=[v])\n"
+            "on_tick = on_start",
+            [],
+        ),
+    ],
+)
+def test_a_report_names_the_mistake_that_keeps_values_back(write, command, body, advice):
+    write(body)
+    stdout = run(*command, *FILE, *SHORT).stdout
+    assert sum(line.startswith("advice") for line in stdout.splitlines()) == len(advice)
+    assert all(part in " ".join(stdout.split()) for part in advice)
 
 
 @pytest.mark.parametrize(

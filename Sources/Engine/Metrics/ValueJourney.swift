@@ -35,6 +35,10 @@ public struct ValueJourney: Sendable {
     package private(set) var faults = FaultLog()
     /// The state at the end; unknown unless the run was simulated for the journey.
     package var state = ValueState.unknown
+    /// A timer that might have sent the value; nil unless the run was simulated for the journey.
+    package var lateTimer: LateTimer?
+    /// True if a message has carried this value or another.
+    package private(set) var hasSentValues = false
     /// The digest of the run; nil unless it was simulated for the journey.
     package internal(set) var digest: UInt64?
 
@@ -134,6 +138,7 @@ public struct ValueJourney: Sendable {
 
     private mutating func send(_ message: Message) {
         sentCount += 1
+        hasSentValues = hasSentValues || message.content.valueCount > 0
         guard message.content.carries(value) else {
             _ = uplinks?.send(message, isCopy: false)
             return

@@ -49,6 +49,7 @@ public struct Experiment: Sendable {
         journey.state = ValueSurvey.states(
             of: isComplete ? [] : [spread], among: 1, in: cluster, faults: journey.faults
         ).state(of: value)
+        if !isComplete { journey.lateTimer = cluster.lateTimer }
         return journey
     }
 

@@ -22,6 +22,8 @@ public struct RunReport: Sendable {
 
     /// True if messages with values still waited for a bandwidth limit at the end.
     package private(set) var hasQueuedValues = false
+    /// A timer that might have sent the missing values; nil if there is none.
+    package private(set) var lateTimer: LateTimer?
 
     /// The time at which the run ended the remaining faults, and the number of values that reached
     /// all nodes only afterwards; nil if no value was overdue then.
@@ -154,6 +156,7 @@ public struct RunReport: Sendable {
             report.protocolReport.name = monitored.broadcastProtocol.rule.name
         }
         report.hasQueuedValues = !propagation.incomplete.isEmpty && simulation.hasQueuedValues
+        if !propagation.incomplete.isEmpty { report.lateTimer = cluster.lateTimer }
         if let instant = simulation.convergence.forcedHealing {
             let count = (measurements ?? simulation.measurements).ledger.overdueCount(at: instant)
             if count > 0 { report.forcedHealing = (instant, count) }

@@ -213,7 +213,9 @@ struct ExplainCommand: ParsableCommand {
                 _ = try file.verify(while: { progress in line.update { progress.text } }, take)
                 // A trace does not have the plans of the nodes.
                 if !ProgressLine.isInterrupted, !journey.absences.isEmpty {
-                    journey.state = Experiment(file.scenario).journey(of: value).state
+                    let repeated = Experiment(file.scenario).journey(of: value)
+                    journey.state = repeated.state
+                    journey.lateTimer = repeated.lateTimer
                 }
             } else {
                 try file.read(while: { number in line.update { "line \(number)" } }, take)

@@ -9,7 +9,8 @@ extension Explanation {
         let absences = journey.absences.filter { !excused.contains($0.node) }
         let failures = lastReads?.failures(beside: journey) ?? []
         guard absences.isEmpty else {
-            return failures + [missingFact(for: absences)] + reasonFacts(for: absences)
+            let answer = [missingFact(for: absences)] + adviceFacts
+            return failures + answer + reasonFacts(for: absences)
         }
         return failures.isEmpty ? arrivalFacts : failures
     }
@@ -55,6 +56,13 @@ extension Explanation {
         let state = "\(nodes) value \(journey.value) \(isPartial ? "so far" : "in the end")"
         let sentences = [state] + causes(of: absences)
         return Fact("missing", sentences.map { "\($0)." }.joined(separator: " "))
+    }
+
+    private var adviceFacts: [Fact] {
+        guard !isPartial else { return [] }
+        return Fact.adviceOnFile(
+            in: scenario, sendsNoValues: journey.deliveryCount > 0 && !journey.hasSentValues,
+            lateTimer: journey.lateTimer)
     }
 
     /// Returns the causes as sentences without a full stop.

@@ -18,7 +18,8 @@ extension RunReport {
     ) -> String {
         var head = [verdict] + challengeFacts(challenge)
         head += missingFacts(in: PlannedRun(scenario, commands: session.commands))
-        head += [advice, Fact(forcedHealingIn: self), Fact(limitOfModelIn: [scenario])]
+        head += adviceFacts
+        head += [Fact(forcedHealingIn: self), Fact(limitOfModelIn: [scenario])]
             .compactMap(\.self)
         if !isPartial,
             let caution = Fact(
@@ -211,17 +212,19 @@ extension RunReport {
         return hasFailed && protocolReport.progress == nil ? missingExample : nil
     }
 
-    /// The likely causes of missing values if uplinks are full, or if the protocol recovers only
-    /// recent ones; else nil.
-    private var advice: Fact? {
+    /// The likely causes of missing values.
+    private var adviceFacts: [Fact] {
+        guard !isPartial, !areAllDown, !propagation.incomplete.isEmpty else { return [] }
+        let mistakes = Fact.adviceOnFile(
+            in: scenario, sendsNoValues: traffic.serverSendCount > 0 && traffic.sentCopies == 0,
+            lateTimer: lateTimer)
+        return mistakes.isEmpty ? [adviceOnSettings].compactMap(\.self) : mistakes
+    }
+
+    /// The advice after a split brain, if uplinks are full, or if the protocol recovers only recent
+    /// values; else nil.
+    private var adviceOnSettings: Fact? {
         let spreading = scenario.broadcastProtocol
-        guard !isPartial, !areAllDown, !propagation.incomplete.isEmpty else { return nil }
-        if let file = scenario.protocolFile, file.declarations?.spreadsValues == false {
-            return Fact(
-                "advice",
-                "\(file.name) has no on_value, so it spreads no values: run it without clients, with "
-                    + "'--rate 0'".unbroken)
-        }
         if missingValues.contains(where: { $0.state == .splitBrain }) { return .rejoinAdvice }
         if hasQueuedValues {
             return Fact(

@@ -39,6 +39,13 @@ struct FileNode: DisseminationStrategy {
 
     var maySendLater: Bool { !timers.isEmpty }
 
+    /// Returns the pending timers whose delays exceed `delay`, in any order.
+    func timers(longerThan delay: TimeSpan) -> [LateTimer] {
+        timers.unordered.filter { $0.entry.delay > delay }.map {
+            LateTimer(name: $0.entry.name, dueAt: Instant(microseconds: $0.time))
+        }
+    }
+
     var estimatedBytes: Int {
         300 + context.state.checkpoint.count + context.state.history.count + 100
             * (timers.count + records.count) + (links?.bufferBytes ?? 0)

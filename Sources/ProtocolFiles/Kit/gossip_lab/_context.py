@@ -145,7 +145,9 @@ class Context:
                 )
             if type(verb) is not str:
                 verb = _plain_text(verb)
-            _check_verb(verb, self.handlers, is_batch and not (about or numbers or data))
+            has_only_values = is_batch and not (about or numbers or data)
+            may_hide_value = not is_batch and bool(numbers or data) and any(self.held.values())
+            _check_verb(verb, self.handlers, has_only_values, may_hide_value)
         for value in about:
             if not 0 <= value < self.value_limit:
                 raise ProtocolError(
@@ -226,7 +228,9 @@ def _timer_name(name: Any) -> str:
 
 
 @functools.lru_cache(maxsize=256)
-def _check_verb(verb: str, handlers: frozenset[str], has_only_values: bool) -> None:
+def _check_verb(
+    verb: str, handlers: frozenset[str], has_only_values: bool, may_hide_value: bool
+) -> None:
     """Allows a verb without a handler if `on_value` gets everything that it carries."""
     if verb in handlers:
         return
@@ -235,7 +239,13 @@ def _check_verb(verb: str, handlers: frozenset[str], has_only_values: bool) -> N
             raise ProtocolError(
                 f"on_{name} does not get the verb {verb!r}: name its handler on_{verb}"
             )
-    if not has_only_values or any(is_typo(verb, name) for name in handlers - {"stop"}):
+    has_typo = any(is_typo(verb, name) for name in handlers - {"stop"})
+    if may_hide_value and not has_typo:
+        raise ProtocolError(
+            f"only values= carries a value, as in send(peer, {verb!r}, values=[value]); "
+            f"for other data, {_unhandled('verb', verb, 'message', handlers)}"
+        )
+    if not has_only_values or has_typo:
         raise _unhandled("verb", verb, "message", handlers)
 
 

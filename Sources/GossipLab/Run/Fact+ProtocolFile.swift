@@ -1,0 +1,31 @@
+import Engine
+import Formats
+import Text
+
+extension Fact {
+    /// Returns advice on the usual mistakes that keep the protocol file of `scenario` from
+    /// delivering values; empty if the run shows none, or has no file.
+    static func adviceOnFile(
+        in scenario: Scenario, sendsNoValues: Bool, lateTimer: LateTimer?
+    ) -> [Fact] {
+        guard let file = scenario.protocolFile else { return [] }
+        guard file.declarations?.spreadsValues != false else {
+            let text =
+                "\(file.name) has no on_value, so it spreads no values: run it without clients"
+            return [Fact("advice", "\(text), with " + "'--rate 0'".unbroken)]
+        }
+
+        var texts: [String] = []
+        if let lateTimer {
+            texts.append(
+                "the timer '\(lateTimer.name)' was due at \(lateTimer.dueAt.text), after the end "
+                    + "of the run; the delay of after() is in seconds")
+        }
+        if sendsNoValues {
+            texts.append(
+                "no message of \(file.name) carried a value; only values= carries a value, as in "
+                    + "send(peer, 'push', values=[value])".unbroken)
+        }
+        return texts.map { Fact("advice", $0) }
+    }
+}
