@@ -123,6 +123,7 @@ import Testing
     @Test(arguments: [
         ("--loss 0.9", "was lost with a message"),
         ("--node-count 400 --dissemination rumor", "died out"),
+        ("--topology geometric:0.25 --seed 42", "has no path to others"),
     ])
     func `A value that has stopped has one cause`(options: String, cause: String) throws {
         #expect(

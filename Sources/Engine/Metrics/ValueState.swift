@@ -10,6 +10,8 @@ package enum ValueState: Hashable, Sendable {
     /// No node will send it again, although nothing was lost. Nodes that notice a cut do not even
     /// try to cross it.
     case diedOut(isCutOff: Bool)
+    /// No link of the topology leads from its holders to another node.
+    case unreachable
     /// No node will send it again, after a message was dropped or a node crashed.
     case lost(DropReason)
     /// Its holders and the other nodes have declared each other dead, and no longer make contact.
@@ -26,7 +28,7 @@ package enum ValueState: Hashable, Sendable {
     /// True if it reaches no further node without a new command or fault.
     package var hasStopped: Bool {
         switch self {
-        case .diedOut, .lost, .splitBrain: true
+        case .diedOut, .unreachable, .lost, .splitBrain: true
         case .complete, .inFlight, .waiting, .blocked, .unknown: false
         }
     }
@@ -42,7 +44,7 @@ package enum ValueState: Hashable, Sendable {
     package var isStranded: Bool {
         switch self {
         case .waiting(let event): event.isRepair
-        case .blocked, .diedOut, .lost, .splitBrain: true
+        case .blocked, .diedOut, .unreachable, .lost, .splitBrain: true
         case .complete, .inFlight, .unknown: false
         }
     }
@@ -59,6 +61,7 @@ package enum ValueState: Hashable, Sendable {
         case .blocked(.pause): "\(are) blocked by a paused node"
         case .blocked(.crash): "\(are) blocked by a crashed node"
         case .diedOut(let isCutOff): isCutOff ? "died out during a cut" : "died out"
+        case .unreachable: "\(have) no path to others"
         case .lost(.cut): "\(were) lost at a cut"
         case .lost(.lost): "\(were) lost with a message"
         case .lost(.down): "\(were) lost in a crash"

@@ -10,6 +10,7 @@ final class ValueReach {
     private let hasOneWayCut: Bool
     private var pushes: [NodeSet: Bool] = [:]
     private var exchanges: [NodeSet: Bool] = [:]
+    private var enclosures: [NodeSet: Bool] = [:]
     /// The groups of live nodes that cannot hold a conversation with each other.
     private lazy var parts: [NodeSet] = cluster.simulation.liveParts().map { NodeSet($0) }
     /// The sides of a split brain; empty if there is none.
@@ -33,6 +34,20 @@ final class ValueReach {
         guard hasOneWayCut else { return parts }
         guard nodeCount <= Self.maxExaminedCount else { return [] }
         return parts.filter { canPush(from: $0.complement(nodeCount: nodeCount)) == false }
+    }
+
+    /// Returns true if values follow the links, and no link leads from the `holders` to another
+    /// node, whatever the faults are. O(links of the holders).
+    func isEnclosedByTopology(_ holders: NodeSet) -> Bool {
+        guard spreading.routing == .given || spreading.gossipsWithNeighbors, !holders.isEmpty,
+            !cluster.simulation.current.overlay.isImplicit(nodeCount: nodeCount)
+        else { return false }
+        if let isEnclosed = enclosures[holders] { return isEnclosed }
+
+        let links = cluster.simulation.links
+        let isEnclosed = holders.allSatisfy { links.neighbors(of: $0).allSatisfy(holders.contains) }
+        enclosures[holders] = isEnclosed
+        return isEnclosed
     }
 
     /// Returns true if a message of one of the `holders` can reach another node; nil if unknown.

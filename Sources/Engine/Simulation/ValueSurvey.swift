@@ -61,7 +61,7 @@ final class ValueSurvey {
             case .inFlight: 4
             case .waiting(let event): event.isRepair ? 2 : 3
             case .blocked: 1
-            case .complete, .diedOut, .lost, .splitBrain, .unknown: 0
+            case .complete, .diedOut, .unreachable, .lost, .splitBrain, .unknown: 0
             }
         }
         if rank(state) > rank(entries[index].state) { entries[index].state = state }
@@ -181,7 +181,7 @@ final class ValueSurvey {
         {
             return .unknown
         }
-        return state
+        return reach.isEnclosedByTopology(spread.holders) ? .unreachable : state
     }
 
     /// Returns the state of a value that only anti-entropy can spread; nil if that never will.

@@ -97,7 +97,7 @@ extension Explanation {
         case .splitBrain: return ["\(sentence); '--rejoin-interval' would reunite them"]
         case .inFlight where scenario.network.hasBandwidthLimit:
             return ["\(sentence), because the uplinks had not sent all copies"]
-        case .inFlight, .waiting, .blocked: return [sentence]
+        case .inFlight, .waiting, .blocked, .unreachable: return [sentence]
         }
     }
 

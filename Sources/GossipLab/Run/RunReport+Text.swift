@@ -173,8 +173,14 @@ extension RunReport {
     /// Returns the causes of missing values.
     private func missingFacts(in run: PlannedRun) -> [Fact] {
         guard !missingValues.isEmpty, protocolReport.progress == nil else { return [] }
-        let causes = missingValues.map {
-            "\($0.count.grouped("value")) \(Self.cause(of: $0, run))"
+        // In a disconnected topology, several states have one cause.
+        let groups = missingValues.grouped {
+            Self.cause(of: $0.state, count: 1, in: run)
+        }
+        let causes = groups.map { _, groups in
+            let state = groups[0].state
+            let count = groups.reduce(0) { $0 + $1.count }
+            return "\(count.grouped("value")) \(Self.cause(of: state, count: count, in: run))"
         }
         var facts = [Fact("missing", causes.joined(separator: "; "))]
         if !isPartial, shortfall == nil, !workload.lost.isEmpty {
@@ -185,14 +191,14 @@ extension RunReport {
     }
 
     /// Returns a predicate without the word "lost", which a report keeps for Maelstrom's verdict.
-    private static func cause(of group: ValueStates.Group, _ run: PlannedRun) -> String {
-        let were = group.count == 1 ? "was" : "were"
-        let usual = group.state.predicate(count: group.count)
-        return switch group.state {
+    private static func cause(of state: ValueState, count: Int, in run: PlannedRun) -> String {
+        let were = count == 1 ? "was" : "were"
+        let usual = state.predicate(count: count)
+        return switch state {
         case .lost(.cut): "\(were) stopped by a cut"
         case .lost(.lost): "\(were) not sent again after a message was dropped"
         case .lost(.down): "\(were) erased or stopped by a crash"
-        case .diedOut: lackOfPaths(in: run) ?? usual
+        case .diedOut, .unreachable: lackOfPaths(in: run) ?? usual
         case .complete, .inFlight, .waiting, .blocked, .splitBrain, .unknown: usual
         }
     }
