@@ -1,7 +1,7 @@
 /// A colour for the time at which a value arrived at a node.
 ///
-/// Orange means that a fault has made it late, and blue that none has. Both run from bright (early) to
-/// dark, and the darkest is still visible on a projector. The scale is safe for red-green colour
+/// Orange means that a fault has made it late, and blue that none has. Both run from bright (early)
+/// to dark, and the darkest is still visible on a projector. The scale is safe for red-green colour
 /// blindness. It avoids black and white, the usual backgrounds, and the colours that have other
 /// meanings: green for complete values, yellow for incomplete values, red for faults.
 package struct ArrivalColor: Hashable, Sendable {

@@ -239,7 +239,7 @@ extension ClusterPane {
 
     package var size: String {
         if snapshot.ignoresLinks { return nodes }
-        if snapshot.hasVolatileLinks {
+        if snapshot.hasChosenLinks {
             let dead = deadLinkCount.map { " (\($0.grouped) dead)" } ?? ""
             return "\(nodes), \(snapshot.neighbors.joined().count.grouped("peer link"))\(dead)"
         }
@@ -263,7 +263,7 @@ extension ClusterPane {
 
     /// The number of chosen links to nodes that are down; nil unless there could be any.
     private var deadLinkCount: Int? {
-        guard snapshot.hasVolatileLinks, snapshot.nodeStates.contains(.down) else { return nil }
+        guard snapshot.hasChosenLinks, snapshot.nodeStates.contains(.down) else { return nil }
         return snapshot.neighbors.joined().count(where: snapshot.isStalePeer)
     }
 

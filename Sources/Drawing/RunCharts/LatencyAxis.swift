@@ -37,8 +37,8 @@ extension LatencyAxis {
         latencies.bars(count: barCount) { bar(of: withoutJitter($0)) ?? barCount - 1 }
     }
 
-    /// Returns the nearest whole number of hops if `latency` is close to it, so that no edge between
-    /// two bars divides the deliveries of one hop.
+    /// Returns the nearest whole number of hops if `latency` is close to it, so that no edge
+    /// between two bars divides the deliveries of one hop.
     private func withoutJitter(_ latency: TimeSpan) -> TimeSpan {
         guard hop > .zero else { return latency }
         let nearest =

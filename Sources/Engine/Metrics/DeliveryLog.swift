@@ -17,6 +17,8 @@ struct DeliveryLog: Sendable {
     private struct Entry: Sendable {
         /// The time from which some node was `blocked`.
         var blockedSince = Instant.distantFuture
+        /// The latest time at which the value is known to have moved.
+        var progressAt = Instant.zero
         /// The nodes to which the active faults leave no route.
         var blocked = NodeSet()
         /// The nodes that an earlier fault has kept waiting.
@@ -63,9 +65,6 @@ struct DeliveryLog: Sendable {
 
     init(nodeCount: Int) { self.nodeCount = nodeCount }
 
-    /// True while a fault stops or delays messages.
-    var hasObstacles: Bool { !obstacles.isEmpty }
-
     private subscript(value: ValueID) -> Entry? {
         value.index < entries.count ? entries[value.index] : nil
     }
@@ -99,7 +98,7 @@ struct DeliveryLog: Sendable {
         }
 
         for spread in ledger.incompleteSpreads() {
-            settle(spread, after: previous)
+            settle(spread, after: previous, at: instant)
             block(spread, at: instant)
         }
     }
@@ -125,7 +124,7 @@ struct DeliveryLog: Sendable {
 
     /// Finds the nodes that the active faults keep from a value.
     private mutating func block(_ spread: ValueSpread, at instant: Instant) {
-        guard hasObstacles else { return }
+        guard !obstacles.isEmpty else { return }
         let entry = self[spread.value] ?? Entry()
         let candidates = spread.holders.union(entry.delayed)
             .union(crashedNodes(since: spread.acceptedAt)).complement(nodeCount: nodeCount)
@@ -134,26 +133,40 @@ struct DeliveryLog: Sendable {
         let blocked = map(from: spread.origin)
             .nodesCutOff(from: spread.holders.subtracting(entry.late), by: obstacles)
             .intersection(candidates)
+        if !routes.areExact {
+            // Repairs also run without a need, so for a new value only a drop shows that need.
+            let isOlder = spread.acceptedAt < instant
+            noteUntracedFault(of: spread, repairsAreLateAfter: isOlder ? instant : .distantFuture)
+        }
+
         guard !blocked.isEmpty else { return }
-        let deadline = routes.areExact ? .distantFuture : deadline(of: spread)
         update(spread.value) { [routeVersion] in
-            $0.deadline = min($0.deadline, deadline)
             $0.blocked = blocked
             $0.blockedSince = min($0.blockedSince, instant)
+            $0.progressAt = max($0.progressAt, $0.blockedSince)
             $0.routeVersion = routeVersion
         }
     }
 
-    private func deadline(of spread: ValueSpread) -> Instant {
-        usualLatency.map { spread.acceptedAt + $0 } ?? .distantFuture
+    /// Records that a value has met a fault whose effects the routes do not show.
+    private mutating func noteUntracedFault(of spread: ValueSpread, repairsAreLateAfter: Instant) {
+        let deadline = usualLatency.map { spread.acceptedAt + $0 } ?? .distantFuture
+        let limit = routes.hasRepairs ? repairsAreLateAfter : .distantFuture
+        update(spread.value) {
+            $0.deadline = min($0.deadline, deadline)
+            $0.repairsAreLateAfter = min($0.repairsAreLateAfter, limit)
+        }
     }
 
-    /// Counts the nodes that the `previous` faults have blocked as delayed, unless the value had
-    /// not got as far as those faults.
-    private mutating func settle(_ spread: ValueSpread, after previous: Obstacles) {
+    /// Counts the nodes that the `previous` faults have blocked as delayed, unless the value is
+    /// still on its way to where those faults were.
+    private mutating func settle(
+        _ spread: ValueSpread, after previous: Obstacles, at instant: Instant
+    ) {
         guard let entry = self[spread.value], !entry.blocked.isEmpty else { return }
         var delayed = entry.blocked
-        if routes.areExact, entry.routeVersion == routeVersion {
+        let isMoving = instant <= entry.progressAt + routes.hop
+        if isMoving, routes.areExact, entry.routeVersion == routeVersion {
             let holders = spread.holders.subtracting(entry.late)
             let ahead = map(from: spread.origin).reach(from: holders) { source, destination in
                 let hasWaited =
@@ -171,7 +184,8 @@ struct DeliveryLog: Sendable {
 
     /// Records that `message` will never arrive.
     mutating func recordDrop(
-        of message: Message, _ reason: DropReason, in scenario: Scenario, _ ledger: SpreadLedger
+        of message: Message, _ reason: DropReason, over network: NetworkModel,
+        _ ledger: SpreadLedger
     ) {
         // Anti-entropy sends whole sets to random nodes, so no delivery depends on one of them.
         if case .all = message.content.payload { return }
@@ -182,22 +196,16 @@ struct DeliveryLog: Sendable {
         }
         guard !values.isEmpty else { return }
 
-        let latency = scenario.network.latency(
+        let latency = network.latency(
             from: message.source, to: receiver, routes: &latencies
         ).mean
-        let due = message.sentAt + latency + scenario.network.tolerance(onLinkOf: latency)
+        let due = message.sentAt + latency + network.tolerance(onLinkOf: latency)
         let isUntraced = reason == .lost || !routes.areExact
-        // Where exchanges are the protocol itself, they repair nothing.
-        let spreading = scenario.broadcastProtocol
-        let hasRepairs = !spreading.rule.sendsNothing && spreading.traits.goal == nil
 
         for value in values {
-            let deadline = deadline(of: ledger.spread(of: value))
-            update(value) {
-                $0.dueTimes[receiver] = min($0.dueTimes[receiver] ?? due, due)
-                guard isUntraced else { return }
-                $0.deadline = min($0.deadline, deadline)
-                if hasRepairs { $0.repairsAreLateAfter = min($0.repairsAreLateAfter, due) }
+            update(value) { $0.dueTimes[receiver] = min($0.dueTimes[receiver] ?? due, due) }
+            if isUntraced {
+                noteUntracedFault(of: ledger.spread(of: value), repairsAreLateAfter: due)
             }
         }
     }
@@ -230,6 +238,7 @@ struct DeliveryLog: Sendable {
             isLate =
                 isLate || isOverdue || isRepair || isFromLateNode || (wasWaiting && !wasUnderWay)
             if isLate { entry.late.insert(node) }
+            entry.progressAt = instant
         }
         guard wasWaiting, !isLate else { return isLate }
 
@@ -251,7 +260,10 @@ struct DeliveryLog: Sendable {
     func heldUpNodes(of spread: ValueSpread, in state: ValueState, at now: Instant) -> NodeSet {
         var nodes = crashedNodes(since: spread.acceptedAt)
         if let entry = self[spread.value] {
-            nodes = nodes.union(entry.waiting)
+            // A message that was under way when the fault began may yet take the value beyond it.
+            let mayCross =
+                entry.blockedSince > max(spread.acceptedAt, now - routes.hop) && !state.isStranded
+            if !mayCross { nodes = nodes.union(entry.waiting) }
             for (node, due) in entry.dueTimes where due < now { nodes.insert(node) }
             if entry.deadline < now || (state.isStranded && entry.repairsAreLateAfter < now) {
                 nodes = NodeSet().complement(nodeCount: nodeCount)

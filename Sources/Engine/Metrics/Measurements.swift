@@ -319,7 +319,8 @@ extension Measurements {
         switch event {
         case .changed: updateUsualLatency()
         case .dropped(let message, let reason):
-            deliveryLog?.recordDrop(of: message, reason, in: periods.current.scenario, ledger)
+            deliveryLog?.recordDrop(
+                of: message, reason, over: periods.current.scenario.network, ledger)
         // `crash` has recorded it.
         case .nodes(_, .killed): break
         default: deliveryLog?.record(event, at: instant, ledger)

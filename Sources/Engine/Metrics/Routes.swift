@@ -34,9 +34,27 @@ struct Routes: Equatable, Sendable {
     var links: [[NodeID]]?
     /// True if a value goes over all links at once, and so arrives by a shortest path.
     var areShortest = false
+    /// The time within which a value that is spreading reaches a further node.
+    var hop = TimeSpan.zero
+    /// False if exchanges are the protocol itself, and so repair nothing.
+    var hasRepairs = true
 
     /// True if the routes show each delivery that a cut delays.
     var areExact: Bool { links != nil && areShortest }
+}
+
+extension Routes {
+    /// Creates the routes over `links` under the settings of `scenario`.
+    init(_ links: [[NodeID]]?, in scenario: Scenario) {
+        let (spreading, network) = (scenario.broadcastProtocol, scenario.network)
+        let usesAllLinks = spreading.traits.routing != .random && !spreading.traits.hasMesh
+        let latency = network.meanLatencies.upperBound
+        let wait = (spreading.batching.interval ?? .zero) + spreading.validationTime
+        self.init(
+            links: links, areShortest: usesAllLinks && network.hasEqualLinks,
+            hop: latency + wait + network.tolerance(onLinkOf: latency),
+            hasRepairs: !spreading.rule.sendsNothing && spreading.traits.goal == nil)
+    }
 }
 
 /// The routes of a value from one origin.

@@ -95,7 +95,6 @@ extension SimulatedCluster: WatchedCluster {
             snapshot.observedOverlay = overlayOfFile(chosen: monitor.links(in: cluster))
             if let own = snapshot.observedOverlay {
                 snapshot.neighbors = own.neighbors(nodeCount: current.nodeCount)
-                snapshot.protocolState.links? = snapshot.neighbors
             }
         }
         if let links = snapshot.protocolState.links,

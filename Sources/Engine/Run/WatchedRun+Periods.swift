@@ -28,7 +28,7 @@ extension WatchedRun {
         return (ended[last].change, ended[last].end, periods.joinedPeriod(at: before))
     }
 
-    /// Ends the current period, runs until none of its deliveries is to come, and returns it.
+    /// Ends the current period, runs until its values have stopped spreading, and returns it.
     ///
     /// It gives up after `time`, or after about `deliveryLimit` deliveries. Clients at a rate go
     /// on, since their reads measure the stable latencies.
@@ -39,12 +39,20 @@ extension WatchedRun {
 
         let values = periods.joinedPeriod(at: index).values
         let (end, maxLearnedCount) = (now + time, learnedCount + deliveryLimit)
-        while now < end, learnedCount < maxLearnedCount, phase != .finished,
-            backlog(of: values, in: snapshot(newest: 0)).spreadingCount > 0
-        {
+        while now < end, learnedCount < maxLearnedCount, isSpreading(values) {
             run(until: now + .milliseconds(100))
         }
         return periods.joinedPeriod(at: index)
+    }
+
+    /// Returns true if one of the `values` has a delivery to come, or is on a detour.
+    private func isSpreading(_ values: Range<Int>) -> Bool {
+        guard phase != .finished else { return false }
+        let snapshot = snapshot(newest: 0)
+        return backlog(of: values, in: snapshot).spreadingCount > 0
+            || snapshot.valueStates.incomplete.contains {
+                values.contains($0.value.index) && $0.state.isUnderWay && !$0.state.isStranded
+            }
     }
 
     /// True if a client waits for the reply to a request.

@@ -143,8 +143,7 @@ extension Simulation {
 
     private mutating func hand(_ operation: ClientOperation, _ nodes: inout some ClusterNodes) {
         prepare(operation.node, of: &nodes)
-        if isObserved, case .broadcast = operation.action,
-            measurements.deliveryLog?.hasObstacles == true
+        if isObserved, case .broadcast = operation.action, !faults.isEmpty || network.model.loss > 0
         {
             updateRoutes(of: nodes)
         }

@@ -3,12 +3,8 @@ extension Simulation {
     /// Gives the present routes to the record of deliveries, if the run has one.
     mutating func updateRoutes(of nodes: some ClusterNodes) {
         guard measurements.deliveryLog != nil else { return }
-        let traits = current.broadcastProtocol.traits
-        let routes = Routes(
-            links: convergence.monitor?.links(in: monitored(nodes)) ?? linksOfTopology,
-            areShortest: traits.routing != .random && !traits.hasMesh
-                && current.network.hasEqualLinks)
-        measurements.deliveryLog?.routes = routes
+        let links = convergence.monitor?.links(in: monitored(nodes)) ?? linksOfTopology
+        measurements.deliveryLog?.routes = Routes(links, in: current)
     }
 
     /// The links of the topology that values follow; nil if they may go to any node.

@@ -40,6 +40,7 @@ final class ValueReach {
     /// node, whatever the faults are. O(links of the holders).
     func isEnclosedByTopology(_ holders: NodeSet) -> Bool {
         guard spreading.routing == .given || spreading.gossipsWithNeighbors, !holders.isEmpty,
+            !spreading.fileIgnoresTopology,
             !cluster.simulation.current.overlay.isImplicit(nodeCount: nodeCount)
         else { return false }
         if let isEnclosed = enclosures[holders] { return isEnclosed }

@@ -93,8 +93,8 @@ extension ClusterRun {
             .map { ProtocolFileStatus.PrintedEntry(number: $0.number, line: $0.line) }
     }
 
-    /// Returns the first late arrival across the latest cut that has ended while the value spread; nil
-    /// if there is none.
+    /// Returns the first late arrival across the latest cut that has ended while the value spread;
+    /// nil if there is none.
     func crossing(in path: ValueArrivals) -> ValueArrivals.Arrival? {
         let end = path.arrivals[path.arrivals.count - 1].at
         guard let cut = history.run.faultLog.cuts.last(where: { $0.period.end <= end }),

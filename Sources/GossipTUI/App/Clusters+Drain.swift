@@ -6,7 +6,7 @@ extension Clusters {
     /// take too long for a key press.
     private static let drainLimit = (stepCount: 400, nodeCount: 2_000)
 
-    /// Runs until no value depends on the present links any more.
+    /// Runs until no value is spreading under the present settings.
     ///
     /// Returns the commands that let the clients continue, and whether stopping them has replaced
     /// the rest of the run. Returns nil if the cluster cannot be drained.
@@ -14,10 +14,7 @@ extension Clusters {
         settle()
         let snapshot = first.snapshot(columns: 0)
         let workload = snapshot.scenario.workload
-        let spreading = snapshot.scenario.broadcastProtocol
-        // Anti-entropy would repair an interrupted flood, but only seconds later.
-        let dependsOnLinks = spreading.rule.floods || !spreading.repairsLosses
-        guard dependsOnLinks, spreading.traits.goal == nil, !snapshot.ignoresLinks,
+        guard snapshot.scenario.broadcastProtocol.traits.goal == nil,
             !snapshot.valueStates.incomplete.isEmpty || awaitsRequest(in: snapshot)
         else { return ([], false) }
         guard snapshot.scenario.nodeCount <= Self.drainLimit.nodeCount else {

@@ -1,6 +1,6 @@
 import Engine
 
-/// What some commands do to a cluster. The model decides from it whether values in flight must
+/// The effect of commands on a cluster. The model decides from it whether values in flight must
 /// arrive first, whether a new run begins, and which value shows the effect.
 struct CommandImpact {
     /// The scenario before the commands.

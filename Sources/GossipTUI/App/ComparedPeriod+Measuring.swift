@@ -9,7 +9,7 @@ extension ComparedPeriod {
             period: period, valueCount: values.count,
             origin: values.count == 1 ? run.spreads(of: values).first?.origin : nil,
             backlog: run.backlog(of: values, in: snapshot),
-            expectsBacklog: !run.hasRealNodes && !snapshot.runsProtocolFile)
+            isForeseeable: !run.hasRealNodes && !snapshot.runsProtocolFile)
     }
 }
 
@@ -31,7 +31,8 @@ extension ClusterRun {
     var finalPeriod: ComparedPeriod {
         var last = currentPeriod(in: snapshot(columns: 0))
         let limit = Self.finalLimit
-        let isQuick = (1...limit.deliveryCount).contains(last.backlog.toCome.deliveries)
+        let openCount = last.backlog.toCome.deliveries + last.backlog.waiting.deliveries
+        let isQuick = (1...limit.deliveryCount).contains(openCount)
 
         if isQuick {
             var run = history.run
@@ -39,7 +40,7 @@ extension ClusterRun {
                 within: limit.time, deliveryLimit: 2 * limit.deliveryCount)
             last = ComparedPeriod(period, of: run, run.snapshot(newest: 0))
         }
-        last.expectsBacklog = false
+        last.isReplaced = true
         return last
     }
 }

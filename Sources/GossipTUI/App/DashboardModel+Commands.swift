@@ -41,11 +41,12 @@ extension DashboardModel {
     private func needsDrain(before impact: CommandImpact) -> Bool {
         guard state.isSingleSimulation else { return false }
         // A paused picture stays where it is for a link that is only added.
-        if impact.changesTopology { return state.playback != .paused || !impact.onlyAddsLinks }
+        if impact.changesTopology, !state.snapshot.isTopologyUnused {
+            return state.playback != .paused || !impact.onlyAddsLinks
+        }
 
         // Batches lose nothing, but a value that met both intervals would be typical of neither.
-        return impact.changesBatches && impact.previous.workload.isPaced && !state.isPast
-            && demonstratesCommands
+        return impact.changesBatches && !state.isPast && demonstratesCommands
     }
 
     /// Switches deferred anti-entropy on if `commands` need it, with a recorded command, and says

@@ -9,9 +9,10 @@ struct ComparedPeriod: Hashable {
     /// The node at which the only value began; nil if there are several.
     let origin: NodeID?
     let backlog: Backlog
-    /// False if the deliveries to come may never happen: the run has been replaced, or the plans
-    /// of its nodes are unknown.
-    var expectsBacklog: Bool
+    /// False if the plans of the nodes are unknown, so that the backlog may never arrive.
+    let isForeseeable: Bool
+    /// True if another run has replaced that of the period, so that its backlog stays.
+    var isReplaced = false
 
     var scenario: Scenario { period.scenario }
 

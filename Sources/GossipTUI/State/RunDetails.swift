@@ -73,8 +73,8 @@ extension DashboardState {
     /// The value that the picture and the value tab show; nil for none.
     var shownValue: ValueID? { selectedValue ?? focus }
 
-    /// Returns the spread of the shown value in a cluster; nil if there is no such value. A selected
-    /// value that no node has accepted has no holders.
+    /// Returns the spread of the shown value in a cluster; nil if there is no such value. A
+    /// selected value that no node has accepted has no holders.
     func spread(in cluster: ClusterSnapshot) -> ValueSpread? {
         cluster.spread(of: shownValue)
             ?? selectedValue.map {

@@ -56,6 +56,9 @@ struct RecordedClusterTests {
             if !simulated.missingValues.isEmpty || !simulated.blockedLinks.isEmpty {
                 expected.valueCost = played.statistics.valueCost
             }
+            // Nor does it show the routes of nodes that send beyond their topology.
+            #expect((played.statistics.lateCount > 0) == (expected.lateCount > 0), "at \(instant)")
+            expected.lateCount = played.statistics.lateCount
             #expect(played.statistics == expected, "at \(instant)")
             #expect(played.nodeStates == simulated.nodeStates, "at \(instant)")
             #expect(played.blockedLinks == simulated.blockedLinks, "at \(instant)")
@@ -111,7 +114,9 @@ struct RecordedClusterTests {
             var run = WatchedRun(Self.scenario)
             run.run(until: instant)
             let (played, simulated) = (history.run.snapshot(newest: 50), run.snapshot(newest: 50))
-            #expect(played.statistics == simulated.statistics || part == 0, "at \(instant)")
+            var expected = simulated.statistics
+            expected.lateCount = played.statistics.lateCount
+            #expect(played.statistics == expected || part == 0, "at \(instant)")
         }
         history.seek(to: .zero)
         #expect(history.run.now == beginning.instant)

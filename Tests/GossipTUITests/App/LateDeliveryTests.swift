@@ -1,19 +1,14 @@
 import Drawing
 import Engine
+import Formats
 import TestSupport
 import Testing
 
-@testable import Formats
 @testable import GossipTUI
 
 /// The keys `t`, `p`, `p` and `i` under protocols other than the flood, and old values.
 struct LateDeliveryTests {
     private static let rows = "n0-n9|n10-n24"
-
-    private static func player(_ line: String, options: String) throws -> Player {
-        let scenario = try Player(options: options).clusters.first.scenario
-        return Player(ClusterRun(try Session(doing: "engine=4 \(line)", in: scenario)))
-    }
 
     /// Takes turns until the clock waits, for half a minute at most. Returns true if it does.
     private static func waits(_ player: inout Player, after key: Key? = nil) -> Bool {
@@ -47,26 +42,26 @@ struct LateDeliveryTests {
     }
 
     @Test func `The values that a cut has surprised keep their maximum`() throws {
-        let player = try Self.player(
-            "cut \(Self.rows)@3 heal@6 end@10", options: "--preset frontier-3d")
+        let player = try Player(
+            options: "--preset frontier-3d", doing: "cut \(Self.rows)@3 heal@6 end@10")
         #expect(try player.histogramHeadings()[0].hasSuffix("max 623 ms + 120 late"))
     }
 
     @Test func `No bar exceeds every maximum`() throws {
-        let player = try Self.player(
-            "cut n0-n12|n13-n24@2 heal@4.1 end@8.2", options: "--preset low-latency")
+        let player = try Player(
+            options: "--preset low-latency", doing: "cut n0-n12|n13-n24@2 heal@4.1 end@8.2")
         #expect(try player.text(of: .comparison).contains("value 107 4,837 ms"))
         #expect(try player.histogramHeadings()[1].contains("max 4837"))
     }
 
     @Test func `A second cut prolongs the partition`() throws {
-        let player = try Self.player("cut n3|*@1 cut n7|*@4 end@5", options: "--rate 2")
+        let player = try Player(options: "--rate 2", doing: "cut n3|*@1 cut n7|*@4 end@5")
         #expect(try player.text(of: .comparison).hasPrefix("partitioned for 4.0 s"))
     }
 
     @Test func `A batch counts only the deliveries that have happened`() throws {
-        let player = try Self.player(
-            "cut \(Self.rows)@0.8 broadcast n12@0.8 end@2.3", options: "--protocol swim")
+        let player = try Player(
+            options: "--protocol swim", doing: "cut \(Self.rows)@0.8 broadcast n12@0.8 end@2.3")
         #expect(try player.text(of: .statistics).contains("a useful batch has 8 new values"))
     }
 
@@ -114,8 +109,8 @@ struct LateDeliveryTests {
     }
 
     @Test func `An old value is shown as it is`() throws {
-        var player = try Self.player(
-            "cut n24|*@1 heal@3 end@14", options: "--preset maelstrom-grid")
+        var player = try Player(
+            options: "--preset maelstrom-grid", doing: "cut n24|*@1 heal@3 end@14")
         player.type("value 82")
         #expect(player.value?.holders == NodeSet([NodeID(24)]))
         #expect(render(player.state).text.contains("Value 82 was lost at a cut"))

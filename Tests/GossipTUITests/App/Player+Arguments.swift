@@ -1,10 +1,10 @@
 import ArgumentParser
 import Engine
-import Formats
 import TestSupport
 import Testing
 
 @testable import Drawing
+@testable import Formats
 @testable import GossipTUI
 
 extension Player {
@@ -15,10 +15,16 @@ extension Player {
             word.hasSuffix(".py") && !word.contains("/") ? Python.examples + word : String(word)
         }
         let options = try ScenarioOptions.parse(reading: words)
-        let scenario = try DefaultScenario.standard.scenario(with: options)
+        let scenario = try options.given.typed(true).interactiveScenario(base: .playground)
         let defers = DefaultScenario.standard.defersAntiEntropy(in: scenario, with: options)
         self.init(defers ? scenario.withoutAntiEntropy : scenario, columns: columns, rows: rows)
         state.defersAntiEntropy = defers
+    }
+
+    /// Opens the dashboard at the end of a `--do` line.
+    init(options: String, doing line: String) throws {
+        let scenario = try Player(options: options).clusters.first.scenario
+        self.init(ClusterRun(try Session(doing: "engine=4 \(line)", in: scenario)))
     }
 
     /// Lets `milliseconds` of the cluster's time pass.

@@ -101,10 +101,9 @@ import Testing
     }
 
     @Test func `Behind a cut through a tree, all nodes wait`() throws {
-        var player = try Player(options: "--protocol tree.py --rate 0")
-        player.play(for: 1_000)
-        for line in ["cut n0-n9|n10-n24", "broadcast n17"] { player.type(line) }
-        player.play(for: 500)
+        let player = try Player(
+            options: "--protocol tree.py --rate 0",
+            doing: "cut n0-n9|n10-n24@1 broadcast n17@1 end@1.5")
         #expect(try player.histogramHeadings()[1].hasSuffix(" 24 waiting"))
         #expect(!render(player.state).text.contains("can get"))
     }
@@ -142,12 +141,10 @@ import Testing
     }
 
     @Test func `A file's retry is not called forwarding`() throws {
-        var player = try Player(options: "--protocol retry.py --rate 0")
-        player.play(for: 1_000)
-        for line in ["cut n0-n9|n10-n24", "broadcast n0"] { player.type(line) }
-        player.play(for: 1_500)
-        player.type("heal")
-        player.play(for: 2_500)
+        let player = try Player(
+            options: "--protocol retry.py --rate 0",
+            doing: "cut n0-n9|n10-n24@1 broadcast n0@1 heal@2.5 end@5")
+        #expect(!render(player.state).text.contains("forward"))
         #expect(try player.text(of: .comparison).contains("Value 1 got across from n"))
     }
 }

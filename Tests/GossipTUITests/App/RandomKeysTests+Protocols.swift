@@ -44,9 +44,11 @@ extension RandomKeysTests {
         if !scenario.detectsFailures, scenario.broadcastProtocol.traits.goal == nil {
             expected.insert(.finishedFigure)
             if !scenario.endsAtConvergence { expected.formUnion([.waiting, .unfinishedPeriod]) }
-            if scenario.broadcastProtocol.repairsLosses || options.contains(/retry|tree|heap/) {
-                expected.formUnion([.orangeNodes, .heldUpByCut])
-            }
+            let repairs =
+                scenario.broadcastProtocol.repairsLosses || options.contains(/retry|tree|heap/)
+            if repairs, !scenario.endsAtConvergence { expected.insert(.heldUpByCut) }
+            // The tiles of a rumour show the states of its nodes.
+            if repairs, !options.contains("rumor") { expected.insert(.orangeNodes) }
             if options.contains(/flood$|hub|plumtree/) { expected.insert(.lateBesideSetting) }
         }
         let unseen = expected.subtracting(seen)
@@ -230,8 +232,8 @@ private struct LatenessAudit {
         return times.max() ?? 0
     }
 
-    /// Returns the milliseconds by which a time on the screen may differ from the measurement. Whole
-    /// hops are shown without their jitter.
+    /// Returns the milliseconds by which a time on the screen may differ from the measurement.
+    /// Whole hops are shown without their jitter.
     private static func rounding(of shown: Double) -> Double {
         Int(shown) % 100 == 0 ? 5 + shown / 50 : 0.5
     }

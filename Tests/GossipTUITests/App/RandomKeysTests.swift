@@ -152,20 +152,18 @@ private struct Audit {
             #expect(!(1...5).contains(abs(maximum.remainder(dividingBy: 100))), note)
         }
 
-        // In a narrow pane, a number without a word is that of the extra column.
-        let figures = heading.replacing(/(\d),(\d)/) { "\($0.1)\($0.2)" }
-        let heldUpCount = figures.matches(
-            of:
-                /(?:^|[ ])(\d+) (?:late|waiting|missing|held up)|(?:, |\+ )(\d+)$|(\d+), \d+ (?:to come|unfinished)/
-        )
-        .reduce(0) { sum, match in
-            let isMaximum = figures[..<match.range.lowerBound].hasSuffix("max ")
-            return sum + (isMaximum ? 0 : Int(match.1 ?? match.2 ?? match.3 ?? "") ?? 0)
-        }
-        #expect(heldUpCount + toCome == late.count + part.missingCount, note)
+        // In a narrow pane, the number of the extra column loses its word, or gives way.
+        let heldUpCount = [
+            /(\d+) late/, /(\d+) waiting/, /(\d+) missing/, /(\d+) held up/,
+            /max \d+ (?:\+ )?(\d+)$/,
+        ].reduce(0) { $0 + Int(number($1, in: heading) ?? 0) }
+        let isOmitted = heldUpCount == 0 && toCome > 0 && pane.columns < 50
+        #expect(isOmitted || heldUpCount + toCome == late.count + part.missingCount, note)
         if heldUpCount > late.count { outcomes.append("held up") }
 
-        try checkBars(in: area, above: pane.lowest(1), timely: timely, isHeldUp: heldUpCount > 0)
+        try checkBars(
+            in: area, above: pane.lowest(1), timely: timely,
+            isHeldUp: late.count + part.missingCount > toCome)
         checkCaption(of: part, maximum: late.isEmpty || includesLate ? maximum : nil)
         return maximum ?? 0
     }

@@ -13,7 +13,8 @@ struct ReplayedRun {
             paths.flatMap { path in path.arrivals.dropFirst().map { $0.at - path.acceptedAt } }
         }
 
-        /// Returns the latencies of the nodes that the map shows as late, or of the others, ascending.
+        /// Returns the latencies of the nodes that the map shows as late, or of the others,
+        /// ascending.
         func latencies(late: Bool) -> [TimeSpan] {
             paths.flatMap { path in
                 path.arrivals.dropFirst().filter { path.lateNodes.contains($0.node) == late }

@@ -40,10 +40,10 @@ struct ScreenAgreementTests {
             #"without batches max 5\d\d ms \+ \d+ late.* max 5\d\d ms"#
         ),
         ("origin=n0 heap@0.8 broadcast n0@0.8 rate 0@5 end@6", "heap, 6 values max 500 ms"),
-        ("loss 0.3@1 heap@4 broadcast n0@4 end@15", "heap.* 61 missing"),
+        ("loss 0.3@1 heap@4 broadcast n0@4 end@15", #"heap max 500 ms \+ 81 held up"#),
         ("batch-interval 50ms@2 latency 10@2 end@5", "100 ms links.* 10 ms"),
         ("heap@8.2 end@20", "grid, .* max 700 ms.* heap, .* max 500 ms"),
-        ("\(cutGrid) heal@1.45 end@3", "since the cut, .* max 700 ms"),
+        ("\(cutGrid) heal@1.45 end@3", "since the cut max 700 ms, 2 late"),
     ])
     func `Each histogram has the maximum of its own values`(line: String, pattern: String) throws {
         let text = try Self.player(line).text(of: .latency)

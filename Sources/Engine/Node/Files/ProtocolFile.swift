@@ -42,7 +42,8 @@ package struct ProtocolFile: Hashable, Sendable {
         package var spreadsValues = true
         /// False if the code never reads the neighbours that the topology gives a node.
         package var readsNeighbors = true
-        /// False if the code never sets a timer, so that a node sends only in response to a message.
+        /// False if the code never sets a timer, so that a node sends only in response to a
+        /// message.
         package var setsTimers = true
         /// The names of the numbers that the code records, except for names that it computes.
         package var records: [String] = []

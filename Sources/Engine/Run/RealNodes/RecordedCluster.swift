@@ -121,9 +121,7 @@ struct RecordedCluster: WatchedCluster {
     /// Real nodes are taken to use all links of their topology, until they use another link.
     private mutating func updateRoutes() {
         let isKnown = recording.hasTopology && links.areTold
-        let routes = Routes(
-            links: isKnown ? links.told : nil, areShortest: current.network.hasEqualLinks)
-        measurements.deliveryLog?.routes = routes
+        measurements.deliveryLog?.routes = Routes(isKnown ? links.told : nil, in: current)
     }
 
     private func isBetweenNodes(_ message: Message) -> Bool {

@@ -130,27 +130,29 @@ struct PeriodsPane: Pane {
         // Late deliveries are the result of a partition, but say nothing about a setting.
         let includesLate = isAboutPartition && isNow
         let latencies = includesLate ? side.period.latencies(measure) : side.timely(measure)
+        let hasMaximum = latencies.count > 0 && side.hasFinishedValue
+        let times = hasMaximum ? times(of: latencies, under: side.scenario) : [.empty]
+
         let notes = heldUpNotes(of: side)
-        let toCome = side.backlog.toCome[measure]
-        let rest: StyledText =
-            toCome == 0
-            ? .empty : .label("\(toCome.grouped) \(side.expectsBacklog ? "to come" : "unfinished")")
-
-        let counts = (notes.isEmpty ? [.empty] : notes).map {
-            StyledText.joining([$0, rest], by: ", ")
+        let rest = restNote(of: side)
+        func line(_ time: StyledText, _ note: StyledText) -> StyledText {
+            .joining([.joining([time, note], by: includesLate ? ", " : " + "), rest], by: ", ")
         }
-        guard latencies.count > 0, side.hasFinishedValue else { return counts }
+        let lines = times.flatMap { time in notes.map { line(time, $0) } }
 
-        let times = times(of: latencies, under: side.scenario)
-        let separator = includesLate || notes.isEmpty ? ", " : " + "
-        // The label of the column must explain a bare number, so that comes last.
-        let worded = notes.isEmpty ? counts : counts.dropLast()
-        let lines = times.flatMap { time in
-            worded.map { StyledText.joining([time, $0], by: separator) }
+        // In the end, the extra column must speak for itself, or its label explain the number.
+        guard !notes.isEmpty, rest.columns == 0 else {
+            return lines + times.map { line($0, .empty) } + (rest.columns == 0 ? [] : [rest])
         }
-        let shortest = StyledText.joining(
-            [times[times.count - 1], counts[counts.count - 1]], by: separator)
-        return lines + [shortest] + (toCome == 0 ? [] : counts)
+        let count = StyledText(side.heldUpCount(measure).grouped, .partlyInformed)
+        return lines + [line(times[times.count - 1], count)]
+    }
+
+    /// Returns the words for the samples to come; empty if there are none.
+    private func restNote(of side: ComparedPeriod) -> StyledText {
+        let count = side.backlog.toCome[measure]
+        let words = side.isForeseeable && !side.isReplaced ? "to come" : "unfinished"
+        return count == 0 ? .empty : .label("\(count.grouped) \(words)")
     }
 
     /// Returns the percentiles and the maximum, longest first. The last has no unit.
@@ -174,21 +176,17 @@ struct PeriodsPane: Pane {
     private func heldUpParts(of side: ComparedPeriod) -> [(count: Int, word: String)] {
         let parts = [
             (count: side.lateCount(measure), word: "late"),
-            (count: side.backlog.waiting[measure], word: "waiting"),
+            (count: side.backlog.waiting[measure], word: side.isReplaced ? "held up" : "waiting"),
             (count: side.backlog.missing[measure], word: "missing"),
         ]
         return parts.filter { $0.count > 0 }
     }
 
-    /// Returns the words for the samples in the extra column, longest first. The last is only their
-    /// number.
+    /// Returns the words for the samples in the extra column, longest first.
     private func heldUpNotes(of side: ComparedPeriod) -> [StyledText] {
-        let parts = heldUpParts(of: side)
-        guard !parts.isEmpty else { return [] }
-
-        let total = side.heldUpCount(measure).grouped
-        let whole = parts.map { "\($0.count.grouped) \($0.word)" }.joined(separator: ", ")
-        let texts = parts.count == 1 ? [whole, total] : [whole, "\(total) held up", total]
+        let parts = heldUpParts(of: side).map { "\($0.count.grouped) \($0.word)" }
+        let total = "\(side.heldUpCount(measure).grouped) held up"
+        let texts = parts.count > 1 ? [parts.joined(separator: ", "), total] : parts
         return texts.map { StyledText($0, .partlyInformed) }
     }
 }

@@ -1,10 +1,3 @@
-/// A timer of a protocol file that was still pending at the end of a run, with a delay that the
-/// run's recovery period does not cover.
-package struct LateTimer: Hashable, Sendable {
-    package let name: String
-    package let dueAt: Instant
-}
-
 extension SimulatedCluster {
     /// The late timer that is due first; nil if there is none.
     var lateTimer: LateTimer? {
