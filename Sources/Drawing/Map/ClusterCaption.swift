@@ -19,6 +19,8 @@ package struct ClusterCaption {
     package var nextValueTime: Instant?
     /// False to only count the nodes, and not say whether the value can reach the others.
     package var tellsFate = true
+    /// True if the value spread under other settings than those of the map.
+    package var isFromEarlierSettings = false
 
     package init(
         snapshot: ClusterSnapshot, focus: ValueSpread?, latency: TimeSpan? = nil,
@@ -90,7 +92,8 @@ package struct ClusterCaption {
             return StyledText(all, .pass)
                 + .label(live == 1 ? " \(noun) knows value " : " \(noun)s know value ")
                 + .metric("\(focus.value)")
-                + .label(time.map { " after \($0.wholeMilliseconds) ms." } ?? ".")
+                + .label(time.map { " after \($0.wholeMilliseconds) ms" } ?? "")
+                + .label(hasAge && isFromEarlierSettings ? ", before the last change." : ".")
         }
         if case let state = snapshot.valueStates.state(of: focus.value), state.isStranded, tellsFate
         {

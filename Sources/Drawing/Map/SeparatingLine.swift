@@ -57,7 +57,8 @@ struct SeparatingLine {
 
             // The outermost nodes of the sides are adjacent, or share a cell.
             for (row, gap) in gaps.enumerated() where (1...2).contains(gap.first - gap.last) {
-                gaps[row] = (gap.first - 1, gap.last + 1)
+                // While nodes move to a new layout, they may overhang the picture.
+                gaps[row] = (max(-1, gap.first - 1), min(columns, gap.last + 1))
                 isClear = false
             }
         }

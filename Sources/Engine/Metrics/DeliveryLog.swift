@@ -5,12 +5,13 @@
 ///
 /// * it blocks all of the value's `Routes` to the node;
 /// * it drops a copy for the node that would have arrived sooner;
-/// * the node has been down since the value was broadcast; or
+/// * the node has lost or missed the value in a crash; or
 /// * the node gets the value from a node that was late.
 ///
 /// The routes do not show all effects of a lost message, nor those of any fault on random peers.
 /// A value that has met such a fault is also late where it needs a repair, and where it is slower
-/// than all values that were not late.
+/// than all values that met no fault. For a failure detector, a fault lasts until the values that
+/// it held up have arrived.
 ///
 /// A value that meets no fault has no entry.
 struct DeliveryLog: Sendable {
@@ -19,10 +20,14 @@ struct DeliveryLog: Sendable {
         var blockedSince = Instant.distantFuture
         /// The latest time at which the value is known to have moved.
         var progressAt = Instant.zero
+        /// The longest time between two deliveries that were not late.
+        var longestGap = TimeSpan.zero
         /// The nodes to which the active faults leave no route.
         var blocked = NodeSet()
         /// The nodes that an earlier fault has kept waiting.
         var delayed = NodeSet()
+        /// The nodes to which the routes were open again before the value came near.
+        var spared = NodeSet()
         /// For each receiver of a dropped copy, the time by which that copy would have arrived.
         var dueTimes: [NodeID: Instant] = [:]
         /// The time from which repairs make up for a loss.
@@ -49,9 +54,11 @@ struct DeliveryLog: Sendable {
     /// The latest message delivered, which brought the values learned next.
     var carrier = (sentAt: Instant.zero, kind: Message.Kind.dissemination)
 
-    /// The longest latency that the present settings have been seen to explain; nil until a value
-    /// has reached every node. The owner sets it.
-    var usualLatency: TimeSpan?
+    /// The longest latency, with some tolerance, of the values under the present settings that have
+    /// met no fault; nil if there is none.
+    private var usualLatency: TimeSpan?
+    /// The number of values that must be complete before the nodes have got over the latest fault.
+    private var recoveryValueCount = 0
 
     private let nodeCount: Int
     private var entries = ValueTable<Entry?>()
@@ -97,6 +104,7 @@ struct DeliveryLog: Sendable {
         default: return
         }
 
+        if routes.outlastFaults, !previous.isEmpty { recoveryValueCount = ledger.valueCount }
         for spread in ledger.incompleteSpreads() {
             settle(spread, after: previous, at: instant)
             block(spread, at: instant)
@@ -126,8 +134,9 @@ struct DeliveryLog: Sendable {
     private mutating func block(_ spread: ValueSpread, at instant: Instant) {
         guard !obstacles.isEmpty else { return }
         let entry = self[spread.value] ?? Entry()
-        let candidates = spread.holders.union(entry.delayed)
-            .union(crashedNodes(since: spread.acceptedAt)).complement(nodeCount: nodeCount)
+        let restarted = crashedNodes(for: spread).subtracting(downNodes)
+        let candidates = spread.holders.union(entry.delayed).union(restarted)
+            .complement(nodeCount: nodeCount)
         guard !candidates.isEmpty else { return }
 
         let blocked = map(from: spread.origin)
@@ -142,6 +151,7 @@ struct DeliveryLog: Sendable {
         guard !blocked.isEmpty else { return }
         update(spread.value) { [routeVersion] in
             $0.blocked = blocked
+            $0.spared = $0.spared.subtracting(blocked)
             $0.blockedSince = min($0.blockedSince, instant)
             $0.progressAt = max($0.progressAt, $0.blockedSince)
             $0.routeVersion = routeVersion
@@ -164,20 +174,24 @@ struct DeliveryLog: Sendable {
         _ spread: ValueSpread, after previous: Obstacles, at instant: Instant
     ) {
         guard let entry = self[spread.value], !entry.blocked.isEmpty else { return }
-        var delayed = entry.blocked
-        let isMoving = instant <= entry.progressAt + routes.hop
-        if isMoving, routes.areExact, entry.routeVersion == routeVersion {
+        let isMoving = instant <= entry.progressAt + max(routes.hop, entry.longestGap * 2)
+        var spared = NodeSet()
+        if !routes.areExact {
+            // Within a hop, only a dropped or a slow message shows that somebody has waited.
+            if instant - entry.blockedSince < routes.hop { spared = entry.blocked }
+        } else if isMoving, entry.routeVersion == routeVersion {
             let holders = spread.holders.subtracting(entry.late)
-            let ahead = map(from: spread.origin).reach(from: holders) { source, destination in
+            spared = map(from: spread.origin).reach(from: holders) { source, destination in
                 let hasWaited =
                     holders.contains(source) && previous.block(from: source, to: destination)
                 return !hasWaited && !spread.holders.contains(destination)
                     && !entry.delayed.contains(destination)
-            }
-            delayed = delayed.subtracting(ahead)
+            }.intersection(entry.blocked)
         }
+
         update(spread.value) {
-            $0.delayed = $0.delayed.union(delayed)
+            $0.delayed = $0.delayed.union($0.blocked.subtracting(spared))
+            $0.spared = $0.spared.union(spared)
             $0.blocked = NodeSet()
         }
     }
@@ -213,7 +227,22 @@ struct DeliveryLog: Sendable {
     // MARK: Values
 
     /// Records that a node has accepted a new value.
-    mutating func accept(_ spread: ValueSpread) { block(spread, at: spread.acceptedAt) }
+    mutating func accept(_ spread: ValueSpread, _ ledger: SpreadLedger) {
+        block(spread, at: spread.acceptedAt)
+        if ledger.firstOpen < recoveryValueCount {
+            noteUntracedFault(of: spread, repairsAreLateAfter: .distantFuture)
+        }
+    }
+
+    /// Records that a value has reached every live node after `latency`.
+    mutating func complete(_ value: ValueID, after latency: TimeSpan, over network: NetworkModel) {
+        guard self[value] == nil else { return }
+        let tolerance = network.tolerance(onLinkOf: network.meanLatencies.lowerBound)
+        usualLatency = max(usualLatency ?? .zero, latency + tolerance)
+    }
+
+    /// Forgets the usual latency, because the settings have changed.
+    mutating func beginPeriod() { usualLatency = nil }
 
     /// Records that `node` gets the value of `spread`, which does not include it yet. Returns true
     /// if the delivery is late.
@@ -221,7 +250,7 @@ struct DeliveryLog: Sendable {
         _ spread: ValueSpread, to node: NodeID, from source: NodeID?, at instant: Instant,
         _ faults: FaultLog
     ) -> Bool {
-        let hasCrashed = crashedNodes(since: spread.acceptedAt).contains(node)
+        let hasCrashed = crashedNodes(for: spread).contains(node)
         guard hasCrashed || self[spread.value] != nil else { return false }
 
         let wasPaused = faults.outages(of: node).last?.end ?? .zero > carrier.sentAt
@@ -237,7 +266,12 @@ struct DeliveryLog: Sendable {
             wasWaiting = entry.blocked.contains(node) || entry.delayed.contains(node)
             isLate =
                 isLate || isOverdue || isRepair || isFromLateNode || (wasWaiting && !wasUnderWay)
-            if isLate { entry.late.insert(node) }
+            if isLate {
+                entry.late.insert(node)
+            } else if !entry.blocked.isEmpty {
+                entry.longestGap = max(entry.longestGap, instant - entry.progressAt)
+            }
+            entry.spared.remove(node)
             entry.progressAt = instant
         }
         guard wasWaiting, !isLate else { return isLate }
@@ -258,7 +292,7 @@ struct DeliveryLog: Sendable {
 
     /// Returns the nodes that lack a value, and to which a fault holds it up at `now`.
     func heldUpNodes(of spread: ValueSpread, in state: ValueState, at now: Instant) -> NodeSet {
-        var nodes = crashedNodes(since: spread.acceptedAt)
+        var nodes = crashedNodes(for: spread)
         if let entry = self[spread.value] {
             // A message that was under way when the fault began may yet take the value beyond it.
             let mayCross =
@@ -272,9 +306,11 @@ struct DeliveryLog: Sendable {
         return nodes.subtracting(spread.holders)
     }
 
-    /// Returns the nodes that have been down at some time after `start`.
-    private func crashedNodes(since start: Instant) -> NodeSet {
-        restarts.reversed().prefix { $0.at > start }.reduce(downNodes) { $0.union($1.nodes) }
+    /// Returns the nodes that may have lost or missed a value in a crash.
+    private func crashedNodes(for spread: ValueSpread) -> NodeSet {
+        let restarted = restarts.reversed().prefix { $0.at > spread.acceptedAt }
+            .reduce(NodeSet()) { $0.union($1.nodes) }
+        return restarted.subtracting(self[spread.value]?.spared ?? NodeSet()).union(downNodes)
     }
 }
 

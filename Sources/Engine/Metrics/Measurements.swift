@@ -293,7 +293,9 @@ public struct Measurements: Sendable {
         periods.record(
             RunPeriod.Completion(value: value, latency: latency), stableLatency: stable,
             isTimely: isTimely, at: instant)
-        if isTimely { updateUsualLatency() }
+        if isTimely, value.index >= periods.firstValue {
+            deliveryLog?.complete(value, after: latency, over: periods.current.scenario.network)
+        }
     }
 }
 
@@ -317,21 +319,14 @@ extension Measurements {
     @inline(never)
     private mutating func recordHoldUps(by event: RunEvent, at instant: Instant) {
         switch event {
-        case .changed: updateUsualLatency()
+        case .changed(.rate): break
+        case .changed: if periods.current.start == instant { deliveryLog?.beginPeriod() }
         case .dropped(let message, let reason):
             deliveryLog?.recordDrop(
                 of: message, reason, over: periods.current.scenario.network, ledger)
         // `crash` has recorded it.
         case .nodes(_, .killed): break
         default: deliveryLog?.record(event, at: instant, ledger)
-        }
-    }
-
-    @inline(never)
-    private mutating func updateUsualLatency() {
-        let network = periods.current.scenario.network
-        deliveryLog?.usualLatency = periods.current.timely.slowest.map {
-            $0.latency + network.tolerance(onLinkOf: network.meanLatencies.lowerBound)
         }
     }
 
@@ -343,7 +338,7 @@ extension Measurements {
         guard value.index < ledger.valueCount, ledger.isAccepted(value) else {
             let spread = ValueSpread(
                 value: value, origin: node, acceptedAt: instant, holders: NodeSet([node]))
-            deliveryLog?.accept(spread)
+            deliveryLog?.accept(spread, ledger)
             return
         }
 

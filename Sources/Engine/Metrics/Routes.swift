@@ -38,6 +38,8 @@ struct Routes: Equatable, Sendable {
     var hop = TimeSpan.zero
     /// False if exchanges are the protocol itself, and so repair nothing.
     var hasRepairs = true
+    /// True if nodes avoid the peers that they have lost, even after the fault has ended.
+    var outlastFaults = false
 
     /// True if the routes show each delivery that a cut delays.
     var areExact: Bool { links != nil && areShortest }
@@ -53,7 +55,8 @@ extension Routes {
         self.init(
             links: links, areShortest: usesAllLinks && network.hasEqualLinks,
             hop: latency + wait + network.tolerance(onLinkOf: latency),
-            hasRepairs: !spreading.rule.sendsNothing && spreading.traits.goal == nil)
+            hasRepairs: !spreading.rule.sendsNothing && spreading.traits.goal == nil,
+            outlastFaults: scenario.detectsFailures)
     }
 }
 

@@ -50,6 +50,7 @@ extension ClusterRun {
         details.usualLatency = period.timely.propagation.quantile(0.5) ?? .zero
         if period.propagation.count == 0 {
             let first = ComparedPeriod(period, of: run, state.snapshot)
+            details.firstDeliveriesWaiting = first.backlog.waiting.deliveries
             if !first.hasFinishedValue {
                 details.firstDeliveriesToCome = first.backlog.toCome.deliveries
             }

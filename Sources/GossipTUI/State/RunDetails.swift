@@ -45,6 +45,8 @@ struct RunDetails: Hashable {
     var usualLatency = TimeSpan.zero
     /// The number of deliveries to come while no value under the present settings has finished.
     var firstDeliveriesToCome = 0
+    /// The number of deliveries that wait while no value under those settings is complete.
+    var firstDeliveriesWaiting = 0
     /// The run before the user changed its past; nil if there is none.
     var earlierRun: EarlierRun?
     /// The holders of all values, ascending; nil if unknown.

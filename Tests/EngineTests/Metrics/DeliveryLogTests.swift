@@ -126,6 +126,13 @@ struct DeliveryLogTests {
         #expect(late == Self.nodes([3]) && run.currentPeriod.timely.deliveries.count == 8)
     }
 
+    @Test mutating func `A node that restarts before the value comes near is not late`() {
+        run = Self.start(.line)
+        let kill = LiveCommand.strike(.kill(.nodes(.nodes(Self.nodes([8])))))
+        play((broadcast, 150), (kill, 100), (.restart(NodeID(8)), 1_000))
+        #expect(late == NodeSet() && run.currentPeriod.timely.deliveries.count == 8)
+    }
+
     @Test mutating func `The nodes behind a lost message are late`() {
         run = Self.start(.line, repairs: true)
         play((.message(MessageCommand(.drop, .next(from: NodeID(0), to: NodeID(1)))), 0))

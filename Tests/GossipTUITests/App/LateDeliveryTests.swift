@@ -54,6 +54,46 @@ struct LateDeliveryTests {
         #expect(try player.histogramHeadings()[1].contains("max 4837"))
     }
 
+    @Test func `Nodes that are still believed dead do not count against a setting`() throws {
+        let player = try Player(
+            options: "--preset memberlist-lan --time-limit 90",
+            doing: "cut n0-n14|n15-n24@28 heal@40 batch-interval 500ms@53 end@54")
+        let maximum = player.state.latestChange.comparison?.before.timely(.delivery).maximum
+        // Without the cut, the maximum of this run is 937 ms.
+        #expect(try #require(maximum) < .seconds(1))
+    }
+
+    @Test func `A maximum is not final while deliveries wait`() throws {
+        let player = try Player(
+            options: "--topology line --rate 0",
+            doing: "origin=n0 pause n1@0.01 resume n1@1 end@1.35")
+        let text = try player.text(of: .latency)
+        #expect(text.hasSuffix(" 20 waiting"))
+    }
+
+    @Test func `A value from another topology says so`() {
+        var player = Player(Scenario.playground.withoutAntiEntropy)
+        player.play(for: 900)
+        player.press("t")
+        player.type("value 0")
+        #expect(render(player.state).text.contains("after 800 ms, before the last change."))
+    }
+
+    @Test(arguments: [80, 120])
+    func `A cut is drawn while the nodes move to another topology`(columns: Int) {
+        var player = Player(
+            Scenario.playground.withoutAntiEntropy, columns: columns, rows: columns == 80 ? 24 : 40)
+        player.press("p")
+        for key: Key in ["t", "T", "t", "t", "t", "t", "t", "t"] {
+            let previous = player.state.snapshot.drawnOverlay
+            player.press(key)
+            for share in stride(from: 0.0, through: 1, by: 0.1) {
+                player.state.morph = LayoutTransition(from: previous, share: share)
+                #expect(render(player.state).text.contains("2 parts"))
+            }
+        }
+    }
+
     @Test func `A second cut prolongs the partition`() throws {
         let player = try Player(options: "--rate 2", doing: "cut n3|*@1 cut n7|*@4 end@5")
         #expect(try player.text(of: .comparison).hasPrefix("partitioned for 4.0 s"))

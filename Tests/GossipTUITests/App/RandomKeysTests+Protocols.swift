@@ -114,7 +114,7 @@ private struct LatenessAudit {
         let paths = (0..<player.state.snapshot.valueCount).compactMap {
             run.arrivals(of: ValueID($0))
         }
-        for path in paths { checkCuts(run.faultLog.cuts, against: path, note) }
+        for path in paths { checkCuts(of: run, against: path, note) }
         checkMap(of: player, note)
 
         guard let comparison = player.state.latestChange.comparison else { return }
@@ -138,11 +138,13 @@ private struct LatenessAudit {
     /// Checks that a value is late nowhere if it has met no cut, and late wherever it was behind a
     /// cut for longer than it can take to get there.
     private mutating func checkCuts(
-        _ cuts: [FaultLog.Cut], against path: ValueArrivals, _ note: Comment
+        of run: WatchedRun, against path: ValueArrivals, _ note: Comment
     ) {
         let end = path.arrivals.last?.at ?? path.acceptedAt
-        let met = cuts.filter { $0.period.start <= end && $0.period.end >= path.acceptedAt }
-        if met.isEmpty {
+        let begun = run.faultLog.cuts.filter { $0.period.start <= end }
+        let met = begun.filter { $0.period.end >= path.acceptedAt }
+        // A failure detector remembers a cut.
+        if (run.scenario.detectsFailures ? begun : met).isEmpty {
             #expect(path.lateNodes.isEmpty, "value \(path.value): \(note)")
             cases.insert(.noFault)
         }

@@ -192,6 +192,10 @@ struct Screen {
                 isRepaired: pane.arrivalMap?.isRepaired ?? false,
                 hasTime: hasHeadline || (isFinished && !state.hasTimeAsHeadline(of: focus?.value))
             )
+            caption.isFromEarlierSettings =
+                state.selectedValue != nil
+                && pane.arrivals?.arrivals.last?.at ?? .distantFuture
+                    < state.snapshot.statistics.since
             caption.tellsFate = !state.mode.traits.withholdsAnswer
             if let next = state.details.nextValueTime, !state.mode.traits.isNarrated,
                 focus.map({ state.snapshot.valueStates.state(of: $0.value).isMoving }) != true

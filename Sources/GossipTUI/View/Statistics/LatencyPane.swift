@@ -31,6 +31,8 @@ struct LatencyPane: Pane {
     var measuresDeliveries = false
     /// The deliveries to come while no value has finished. Their number replaces the quantiles.
     var firstDeliveriesToCome = 0
+    /// The deliveries that wait while no value is complete. Their number qualifies the maximum.
+    var firstDeliveriesWaiting = 0
 
     private var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
 
@@ -121,6 +123,10 @@ struct LatencyPane: Pane {
         if measure == .delivery, firstDeliveriesToCome > 0 {
             let count = firstDeliveriesToCome.grouped("delivery", plural: "deliveries")
             lines = [.label("\(count) to come")]
+        } else if measure == .delivery, firstDeliveriesWaiting > 0 {
+            let waiting = StyledText("\(firstDeliveriesWaiting.grouped) waiting", .partlyInformed)
+            let maximum = latencies.count > 0 ? quantiles([], of: latencies) : .empty
+            lines = [.joining([maximum, waiting], by: ", ")]
         }
         if let comparison {
             let title = Self.outline("earlier")
@@ -217,7 +223,8 @@ extension LatencyPane {
             omitsMedian: state.mode.traits.withholdsAnswer
                 && state.snapshot.scenario.workload.rate == 0,
             measuresDeliveries: state.measuresDeliveries,
-            firstDeliveriesToCome: state.details.firstDeliveriesToCome)
+            firstDeliveriesToCome: state.details.firstDeliveriesToCome,
+            firstDeliveriesWaiting: state.details.firstDeliveriesWaiting)
     }
 }
 
