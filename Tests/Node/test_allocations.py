@@ -56,7 +56,7 @@ def test_the_dashboard_does_not_allocate_for_each_delivery():
     words = "maelstrom-grid --node-count 100 --do 'cut n0|n1@0.1 heal@0.2' --print 80x24 --at"
     fewer, _ = count(DASHBOARD, f"{words} 3s")
     more, screen = count(DASHBOARD, f"{words} 7s")
-    assert "since the cut" in screen
+    assert "healed" in screen and "│ since " in screen
     # In four seconds, about 200 values reach 99 nodes each.
     assert more - fewer < 200 * 99 / 2
 
