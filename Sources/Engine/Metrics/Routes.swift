@@ -48,7 +48,8 @@ struct Routes: Equatable, Sendable {
 extension Routes {
     /// Creates the routes over `links` under the settings of `scenario`.
     init(_ links: [[NodeID]]?, in scenario: Scenario) {
-        let (spreading, network) = (scenario.broadcastProtocol, scenario.network)
+        let spreading = scenario.broadcastProtocol
+        let network = scenario.network
         let usesAllLinks = spreading.traits.routing != .random && !spreading.traits.hasMesh
         let latency = network.meanLatencies.upperBound
         let wait = (spreading.batching.interval ?? .zero) + spreading.validationTime

@@ -109,7 +109,9 @@ struct CostLog: Sendable {
         var valueCount =
             isOver
             ? traffic.broadcastCount : acceptedCount - (isSinceChange ? acceptedCountBefore : 0)
-        var (spreadCount, usefulCount, newValueCount) = (0, 0, 0)
+        var spreadCount = 0
+        var usefulCount = 0
+        var newValueCount = 0
         for index in entries.indices.reversed() {
             guard spreadCount < Self.sampleSize else { break }
             guard let hasSpread = hasSpread(ValueID(index)) else { continue }

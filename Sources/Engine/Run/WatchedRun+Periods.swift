@@ -38,7 +38,8 @@ extension WatchedRun {
         apply(LiveCommand.change(.rate(workload.isConcurrent ? workload.rate : 0)))
 
         let values = periods.joinedPeriod(at: index).values
-        let (end, maxLearnedCount) = (now + time, learnedCount + deliveryLimit)
+        let end = now + time
+        let maxLearnedCount = learnedCount + deliveryLimit
         while now < end, learnedCount < maxLearnedCount, isSpreading(values) {
             run(until: now + .milliseconds(100))
         }
