@@ -35,7 +35,7 @@ package struct RunPool: Sendable {
             _ report: RunReport, at index: Int, onReport: (Int, RunReport) throws(Failure) -> Void
         ) {
             progress.shares[index] = nil
-            guard !report.isPartial else { return }
+            guard !report.isInterrupted else { return }
             progress.finishedCount += 1
             waiting[index] = report
             while failure == nil, let report = waiting.removeValue(forKey: nextToReport) {

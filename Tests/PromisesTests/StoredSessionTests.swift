@@ -82,7 +82,7 @@ import Testing
         Self.check(run.session)
         // Saved again, it is a session of this engine.
         #expect(run.session.remark == nil)
-        #expect(session.repeated { _ in true }.live.digest == run.session.digest)
+        #expect(Experiment(try session.replayed()).run().digest == run.session.digest)
     }
 
     @Test func theCommandLineRepeatsItsRun() throws {
@@ -143,13 +143,31 @@ import Testing
         let run = ClusterRun(session)
         #expect(session.remark == nil && run.session.digest == session.digest)
         #expect(run.session.entries == session.entries && run.session.end == session.end)
+
+        let report = Experiment(try session.replayed()).run()
+        #expect(session.recorded(by: report).json(with: report) == session.json(with: run.report))
+    }
+
+    @Test func aSessionThatEndedBetweenTwoEventsOfAnInstantIsRepeatedExactly() throws {
+        var scenario = Scenario.opening
+        scenario.network.delivery = .ideal
+        var history = RunHistory(scenario)
+        history.apply(LiveCommand.broadcast(at: NodeID(12)))
+        history.advance(to: .zero + .milliseconds(199))
+        let count = history.run.moment.eventCount + 3
+        history.advance(to: .init(instant: .zero + .milliseconds(200), eventCount: count))
+        let session = Session(scenario: scenario, entries: history.entries, end: history.end)
+
+        let report = Experiment(try session.replayed()).run()
+        #expect(report.digest == history.run.digest && report.eventCount == count)
+        #expect(Experiment(try session.scripted()).run().eventCount > count)
     }
 
     @Test(arguments: [("short", false), ("membership", true), ("switch", true)])
-    func aCommandLineNamesItsEngineIfNodesProbe(name: String, hasProbes: Bool) throws {
+    func aCommandLineNamesItsVersionIfNodesProbe(name: String, hasProbes: Bool) throws {
         let session = try StoredFile.session(at: StoredFile.path("0.6.0/session-\(name).json"))
         let commands = try #require(session.arguments?.last)
-        #expect(commands.hasPrefix("engine=3 ") == hasProbes)
+        #expect(commands.hasPrefix("version=\(Release.version) ") == hasProbes)
     }
 
     @Test func aConfigurationWithKeysIsRead() throws {

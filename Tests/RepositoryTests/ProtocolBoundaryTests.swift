@@ -10,6 +10,7 @@ import Testing
         "\(folder)/BroadcastProtocol+Factories.swift": "the public factories",
         "Sources/Engine/Compatibility/": "the released interface",
         "Sources/Engine/Scenario/NamedScenario.swift": "the presets",
+        "Sources/Formats/Compatibility/": "the models of earlier releases",
         "Sources/Formats/Settings/Setting+": "the settings",
         "Sources/GossipLab/Advise/": "advice on memberlist's configuration",
     ]
@@ -18,8 +19,6 @@ import Testing
     private static let allowedNames: [String: Set<String>] = [
         // The default protocol, and its label in the menu of settings.
         "Scenario.swift": ["flood"], "Parameter.swift": ["flood"],
-        // Sessions of earlier engines, in which memberlist differed.
-        "LiveCommand+Line.swift": ["probes", "isLegacy"],
         // These choose a protocol for runs of their own.
         "ExplainCommand.swift": ["gossipOnly"], "ParetoPlan.swift": ["direct"],
         "TopologyReport.swift": ["flood"], "Disturbances+Reconstruction.swift": ["gossipOnly"],

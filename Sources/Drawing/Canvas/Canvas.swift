@@ -116,11 +116,8 @@ package struct Canvas: Hashable, Sendable {
     /// The glyphs, one line per row, without trailing blanks.
     package var text: String { plane { $0.glyph } }
 
-    /// The styles, one letter per cell (its raw value), one line per row, without trailing plain
-    /// cells.
-    package var styleText: String { plane { $0.style == .plain ? " " : $0.style.rawValue } }
-
-    private func plane(_ scalar: (Cell) -> Unicode.Scalar) -> String {
+    /// Returns a character for each cell, one line per row, without trailing blanks.
+    package func plane(_ scalar: (Cell) -> Unicode.Scalar) -> String {
         (0..<rows).map { row in
             var line = String.UnicodeScalarView()
             line.append(contentsOf: self.row(row).map(scalar).filter { $0 != Cell.covered })

@@ -1,5 +1,5 @@
 /// The semantic style of a cell, which a theme maps to colours and attributes. The raw value
-/// represents the style in `Canvas.styleText`.
+/// represents the style in the screens that tests compare.
 package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case plain = "."
     /// The name of the program or of a pane.

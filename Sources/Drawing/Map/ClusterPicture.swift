@@ -84,12 +84,6 @@ struct ClusterPicture {
     struct VisiblePath {
         let path: LinkPath
         let visible: ClosedRange<Int>
-
-        /// Returns the cell at a fraction, 0...1, of the visible path.
-        func cell(at share: Double) -> Point {
-            let length = Double(visible.count - 1)
-            return path.cell(at: visible.lowerBound + Int((share * length).rounded()))
-        }
     }
 }
 

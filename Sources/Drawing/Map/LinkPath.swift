@@ -43,12 +43,6 @@ struct LinkPath {
         return down >= 0 ? .down : .up
     }
 
-    /// True if the path is longer across than down, in dots.
-    var isFlat: Bool { abs(slope.x) >= abs(slope.y) }
-
-    /// True if the path falls from left to right.
-    var isFalling: Bool { (slope.x >= 0) == (slope.y >= 0) }
-
     /// Returns the position after `step` steps, in dots.
     func dot(at step: Int) -> (x: Int, y: Int) {
         let step = isReversed ? lastStep - step : step

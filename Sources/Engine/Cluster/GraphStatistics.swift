@@ -29,8 +29,8 @@ package struct GraphStatistics: Hashable, Sendable {
     package let isDirected: Bool
     /// Entry i is the number of other nodes that node i sends to.
     package let degrees: [Int]
-    /// The connected components, ignoring directions, in the order of their lowest nodes.
-    package private(set) var components: [Component] = []
+    /// The number of nodes in each connected component, ignoring directions.
+    package private(set) var componentSizes: [Int] = []
     /// A pair of nodes without a path from the first to the second; nil if there is none.
     package private(set) var missingPath: MissingPath?
     /// The nodes without which the graph has more components, ignoring directions; ascending.
@@ -41,12 +41,6 @@ package struct GraphStatistics: Hashable, Sendable {
     /// over equal latencies; nil if the graph is not connected. In an undirected graph, it is
     /// 2E - (n - 1) from any node.
     package private(set) var floodMessageCount: Int?
-
-    /// A connected component.
-    package struct Component: Hashable, Sendable {
-        package let lowestNode: NodeID
-        package let nodeCount: Int
-    }
 
     /// Two nodes, of which the first cannot reach the second.
     package struct MissingPath: Hashable, Sendable {
@@ -116,8 +110,7 @@ package struct GraphStatistics: Hashable, Sendable {
                         Bridge(first: NodeID(min(node, parent)), second: NodeID(max(node, parent))))
                 }
             }
-            components.append(
-                Component(lowestNode: NodeID(root), nodeCount: visitedCount - order[root]))
+            componentSizes.append(visitedCount - order[root])
         }
         cutVertices = (0..<nodeCount).filter { separatedChildren[$0] > 0 }.map(NodeID.init)
         bridges.sort { ($0.first, $0.second) < ($1.first, $1.second) }

@@ -62,6 +62,8 @@ public struct ClusterSnapshot: Hashable, Sendable {
 
     /// The number of live nodes that other nodes have declared dead.
     package var declaredDeadCount = 0
+    /// True if the end of the scenario's script has stopped the run before it was over.
+    package var endsEarly = false
 
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues { protocolState.metrics }

@@ -35,6 +35,8 @@ public struct ValueJourney: Sendable {
     package private(set) var faults = FaultLog()
     /// The state at the end; unknown unless the run was simulated for the journey.
     package var state = ValueState.unknown
+    /// The course of the scenario's script; nil unless the run was simulated for the journey.
+    package var scriptResult: ScriptResult?
     /// A timer that might have sent the value; nil unless the run was simulated for the journey.
     package var lateTimer: LateTimer?
     /// True if a message has carried this value or another.

@@ -51,9 +51,10 @@ extension Scenario {
         let last = max(lastFault, script?.commands.last?.instant.sinceStart ?? .zero)
         // After a fault other than a crash, convergence may take a push/pull exchange or two
         // rejoins: at the first rejoin, a node may only learn that it must refute its death.
-        let areCrashes = faults.allSatisfy { fault in
-            if case .kill = fault.fault { fault.end == nil } else { false }
-        }
+        let areCrashes =
+            faults.allSatisfy { fault in
+                if case .kill = fault.fault { fault.end == nil } else { false }
+            } && (script?.liveCommands ?? []).allSatisfy(\.needsNoRepair)
         let exchange = broadcastProtocol.exchangeInterval(nodeCount: nodeCount) ?? .zero
         let repair = areCrashes ? .zero : exchange + (membership.rejoinInterval ?? .zero) * 2
         let timeout =
@@ -62,5 +63,15 @@ extension Scenario {
             max(last, nemesis.families.isEmpty ? .zero : workload.timeLimit ?? .zero) + timeout
             + repair
         return scenario
+    }
+}
+
+extension LiveCommand {
+    /// True unless the command begins or ends a fault other than a lasting crash.
+    fileprivate var needsNoRepair: Bool {
+        switch self {
+        case .strike(.kill), .broadcast, .change, .message: true
+        case .strike, .partition, .heal, .healLinks, .restart, .resume: false
+        }
     }
 }

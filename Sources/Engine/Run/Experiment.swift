@@ -41,6 +41,7 @@ public struct Experiment: Sendable {
         var journey = ValueJourney(of: value, in: scenario)
         let cluster = run(while: isWanted) { journey.fold($0, at: $1) }
         journey.digest = cluster.simulation.digest.value
+        journey.scriptResult = cluster.scriptResult
         guard let first = journey.learnings.first else { return journey }
         let spread = ValueSpread(
             value: value, origin: first.node, acceptedAt: first.at,

@@ -130,7 +130,9 @@ public struct RaceReport: Sendable {
         guard let a = reach.a.mean, let b = reach.b.mean, !Metric.isSameReach(a, b) else {
             return nil
         }
-        return a < b ? .a : .b
+        // After an early end, a side may lack only the values that are still under way.
+        let side: Side = a < b ? .a : .b
+        return heats.allSatisfy { $0[side].mayStillComplete } ? nil : side
     }
 
     /// Returns the side that is significantly better in `metric`. A side that reaches fewer nodes

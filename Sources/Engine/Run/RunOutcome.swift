@@ -4,8 +4,11 @@ public struct RunOutcome: Hashable, Sendable {
     public let seed: UInt64
     /// A hash of the run's trace.
     public let digest: UInt64
-    /// True if every value reached every node and Maelstrom would accept the run.
+    /// True if every value reached every node and Maelstrom would accept the run. An early end
+    /// does not make a run invalid.
     public let isValid: Bool
+    /// The report's `endsEarly`.
+    package var endsEarly = false
     /// `values[i]` is the value of `Metric.stored[i]`; nil if there was nothing to measure, or if
     /// the run comes from a file without it.
     let values: [Double?]
@@ -22,6 +25,11 @@ public struct RunOutcome: Hashable, Sendable {
     package private(set) var neededForcedHealing = false
     /// The report's `hasOnlyFinalReads`. Files do not store this.
     package private(set) var hasOnlyFinalReads = false
+    /// True if the run ended early, and its missing values were all still under way. Files do not
+    /// store this.
+    private(set) var mayStillComplete = false
+    /// The commands for single messages that were never sent. Files do not store them.
+    package private(set) var unusedCommands: [MessageCommand] = []
 
     /// Creates an outcome. `value` returns each metric that a report has.
     @_disfavoredOverload
@@ -34,8 +42,11 @@ public struct RunOutcome: Hashable, Sendable {
     /// Creates the outcome of the run that `report` describes.
     public init(_ report: RunReport) {
         self.init(
-            seed: report.scenario.seed, digest: report.digest, isValid: report.isValid,
-            measuring: { $0.value(in: report) })
+            seed: report.scenario.seed, digest: report.digest,
+            isValid: report.isValid || report.endsEarly, measuring: { $0.value(in: report) })
+        endsEarly = report.endsEarly
+        mayStillComplete = endsEarly && !report.missingValues.contains(where: \.state.hasStopped)
+        unusedCommands = report.scriptResult.unusedCommands
         protocolMetrics = report.protocolMetrics
         kinds = report.traffic.byKind
         disturbances = report.disturbances
@@ -71,7 +82,7 @@ public struct RunOutcome: Hashable, Sendable {
     /// True if the run is valid, measured, and below all of `limits`. That is no verdict: the run
     /// may be shorter or easier than the challenge.
     public func isWithin(_ limits: ChallengeLimits) -> Bool {
-        isValid && isMeasured && limits.excesses(in: self).isEmpty
+        isValid && !endsEarly && isMeasured && limits.excesses(in: self).isEmpty
     }
 }
 
@@ -90,6 +101,9 @@ extension RunOutcome {
 }
 
 extension [RunOutcome] {
+    /// The runs that have a verdict, because they did not end early.
+    package var judged: [RunOutcome] { filter { !$0.endsEarly } }
+
     /// The protocol's own metrics that any of the runs lists.
     package var protocolMetrics: [Metric] {
         var metrics: [ProtocolMetric] = []

@@ -6,7 +6,16 @@ public struct RunReport: Sendable {
     public let digest: UInt64
     /// True if the run was stopped early, so values that seem missing may still have been in
     /// flight.
-    public let isPartial: Bool
+    public var isPartial: Bool { isInterrupted || endsEarly }
+    /// True if the caller stopped the run before the end that its scenario has.
+    package let isInterrupted: Bool
+    /// True if the end of the scenario's script stopped the run before its final reads, or before
+    /// convergence. The run is then neither valid nor invalid.
+    package var endsEarly: Bool { scriptResult.endsEarly }
+    /// The course of the scenario's script.
+    package private(set) var scriptResult = ScriptResult()
+    /// The number of events that were simulated; 0 for real nodes.
+    package private(set) var eventCount = 0
     /// The lifetime of the nodes: operations, recovery and the final reads.
     public let duration: TimeSpan
     /// The counts of messages and operations.
@@ -101,7 +110,7 @@ public struct RunReport: Sendable {
         let ledger = measurements.ledger
         self.scenario = scenario
         self.digest = digest
-        isPartial = phase != .finished
+        isInterrupted = phase != .finished
         duration = now.sinceStart
         traffic = measurements.traffic
         deliveries = measurements.periods.deliveries
@@ -144,9 +153,11 @@ public struct RunReport: Sendable {
         of cluster: SimulatedCluster, _ states: ValueStates, _ measurements: Measurements? = nil
     ) -> RunReport {
         var report = self
+        report.scriptResult = cluster.scriptResult
+        report.eventCount = cluster.eventCount
         report.missingValues = states.groups
         let entry = states.incomplete.first(where: \.state.isStranded) ?? states.incomplete.first
-        report.missingExample = (isPartial ? nil : workload.lost.first) ?? entry?.value
+        report.missingExample = (report.isPartial ? nil : workload.lost.first) ?? entry?.value
         let simulation = cluster.simulation
         if let monitor = simulation.convergence.monitor {
             var monitored = simulation.monitored(cluster.nodes)
@@ -164,7 +175,7 @@ public struct RunReport: Sendable {
         if let progress = report.protocolReport.progress {
             report.epidemic.rounds = progress.rounds.map(Double.init)
         }
-        if scenario.endsAtConvergence && !isPartial {
+        if scenario.endsAtConvergence && !report.isPartial {
             report.epidemic.ending =
                 simulation.convergence.ending ?? report.endingAtLimit(of: cluster)
             // All live nodes may have had the value before one of them restarted.

@@ -26,9 +26,10 @@ public struct SeriesReport: Sendable {
     /// The seeds of the runs that are not valid, ascending.
     public var invalidSeeds: [UInt64] { outcomes.lazy.filter { !$0.isValid }.map(\.seed) }
 
-    /// The share of valid runs.
+    /// The share of valid runs among those that have a verdict.
     public var validShare: MeanEstimate {
-        MeanEstimate(successCount: outcomes.count(where: \.isValid), of: outcomes.count)
+        let judged = outcomes.judged
+        return MeanEstimate(successCount: judged.count(where: \.isValid), of: judged.count)
     }
 }
 

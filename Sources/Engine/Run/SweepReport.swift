@@ -70,8 +70,8 @@ public struct SweepReport: Sendable {
     public let combinations: [Combination]
     /// The axes in place of messages per operation against `latency`; nil for those.
     package var chosenAxes: Axes?
-    /// The challenge that the user has named; nil for none.
-    package var chosenChallenge: BroadcastChallenge?
+    /// The challenges that were named for the combinations, by their scenarios with seed 0.
+    package var chosenChallenges: [Scenario: BroadcastChallenge] = [:]
     /// The presets that were named for the combinations, by their scenarios with seed 0.
     package var chosenPresets: [Scenario: String] = [:]
 
@@ -88,10 +88,15 @@ public struct SweepReport: Sendable {
 
     /// The challenges in which the combinations are judged.
     package var challenges: [BroadcastChallenge] {
-        if let chosenChallenge, !isChallenge || chosenChallenge.limits == nil {
-            return [chosenChallenge]
-        }
-        return isChallenge ? BroadcastChallenge.withLimits : []
+        let chosen = BroadcastChallenge.all.filter(chosenChallenges.values.contains)
+        let haveLimits = chosen.allSatisfy { $0.limits != nil }
+        return haveLimits && isChallenge ? BroadcastChallenge.withLimits : chosen
+    }
+
+    /// Returns true unless `combination` was made for another challenge, with a different load.
+    package func enters(_ combination: Combination, in challenge: BroadcastChallenge) -> Bool {
+        guard let own = chosenChallenges[combination.scenario.seeded(0)] else { return true }
+        return own == challenge || (own.limits != nil && challenge.limits != nil)
     }
 
     /// The latency by which combinations are compared: the maximum propagation latency or, for the
@@ -141,7 +146,9 @@ public struct SweepReport: Sendable {
     /// all `challenges`; nil if there is none.
     package func cheapest(passing challenges: [BroadcastChallenge]) -> Combination? {
         cheapest { combination in
-            challenges.allSatisfy { combination.result(in: $0).verdict == .passed }
+            challenges.allSatisfy {
+                enters(combination, in: $0) && combination.result(in: $0).verdict == .passed
+            }
         }
     }
 

@@ -25,6 +25,9 @@ public struct TracedRun: Sendable {
     /// The numbers that a protocol file has recorded so far; nil if there are none.
     package var recordedCurves: RecordedCurves? { RecordedCurves(cluster) }
 
+    /// The course of the scenario's script so far.
+    package var scriptResult: ScriptResult { cluster.scriptResult }
+
     /// The progress of the run.
     public var progress: RunProgress {
         RunProgress(share: cluster.simulation.scenario.share(overAt: now), eventCount: eventCount)

@@ -63,6 +63,7 @@ extension SimulatedCluster: WatchedCluster {
                 snapshot.messages[index].queuingDelay = transmission?.queue ?? .zero
             }
         }
+        snapshot.endsEarly = scriptResult.endsEarly
         snapshot.omittedMessageCount = inFlight.omittedCount
         snapshot.faults = simulation.faults.map(\.fault)
         snapshot.isHealable = simulation.faults.contains(where: \.isManuallyHealable)

@@ -8,11 +8,6 @@ extension WatchedRun {
     /// True if older messages can be reached only by rewinding.
     package var hasForgottenMessages: Bool { log.isTruncated }
 
-    /// The commands that wait for their message to be sent.
-    package var pendingMessageCommands: [MessageCommand] {
-        (cluster as? SimulatedCluster)?.simulation.pendingCommands ?? []
-    }
-
     /// Returns the message with this number; nil if it is not sent yet, or too old.
     package func message(number: Int) -> MessageRecord? {
         log[number: number].flatMap { withBodies([$0]).first }

@@ -3,8 +3,7 @@
 struct SimulatedCluster: Sendable {
     private(set) var simulation: Simulation
     private(set) var nodes: SimulatedNodes
-    /// The number of the script's commands that have been given.
-    private var commandCount = 0
+    private var followed = ScriptResult()
     /// The time of the script's next command, or of its end.
     private var nextCommand = Instant.distantFuture
     private var lookahead = Lookahead()
@@ -26,6 +25,13 @@ struct SimulatedCluster: Sendable {
     var now: Instant { simulation.now }
     var eventCount: Int { simulation.eventCount }
     var phase: RunPhase { simulation.phase }
+
+    /// The course of the script so far.
+    var scriptResult: ScriptResult {
+        var result = followed
+        result.unusedCommands = simulation.pendingCommands
+        return result
+    }
 
     /// The approximate size of the nodes' protocol state and of the messages in flight, in bytes.
     var protocolBytes: Int {
@@ -110,14 +116,21 @@ struct SimulatedCluster: Sendable {
     private mutating func followScript() {
         guard let script = simulation.scenario.script else { return }
         moveClock(to: nextCommand)
-        if commandCount < script.commands.count {
-            apply(script.commands[commandCount].command)
-            commandCount += 1
-            nextCommand = script.instant(afterCommands: commandCount) ?? .distantFuture
-        } else {
-            // No event marks this end, so that the digest is that of the session.
-            simulation.phase = .finished
+        let count = followed.eventCounts.count
+        if count < script.commands.count {
+            followed.eventCounts.append(eventCount)
+            apply(script.commands[count].command)
+            nextCommand = script.instant(afterCommands: count + 1) ?? .distantFuture
+            return
         }
+
+        if let end = script.end, let lastEventCount = script.lastEventCount {
+            nextCommand = .distantFuture
+            run(to: end, eventCount: lastEventCount)
+        }
+        // No event marks this end, so that the digest is that of the session.
+        followed.endsEarly = phase != .finished
+        simulation.phase = .finished
     }
 
     /// Tells the nodes of a protocol file that the run is over. A second call does nothing.

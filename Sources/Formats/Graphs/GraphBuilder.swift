@@ -150,7 +150,7 @@ struct GraphBuilder {
             warnings.append(GraphFileError("\(loops) ignored"))
         }
         if let path = statistics.missingPath {
-            let count = statistics.components.count
+            let count = statistics.componentSizes.count
             let cause =
                 count > 1
                 ? "the graph has \(count.grouped) parts that are not connected"

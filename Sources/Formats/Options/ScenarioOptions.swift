@@ -16,7 +16,9 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     }
 
     /// The settings given on the command line.
-    package private(set) var given = GivenSettings()
+    package internal(set) var given = GivenSettings()
+    /// True if a bare word stood for one of the settings.
+    private(set) var hasBareWords = false
 
     /// Creates an empty set of options.
     package init() {}
@@ -54,7 +56,8 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         given = GivenSettings(settings).typed(true)
     }
 
-    /// Adds an option that the user has typed. Throws a `ValidationError` if it is there already.
+    /// Adds the option for which the user has typed a bare word, `value`. Throws a
+    /// `ValidationError` if it is there already.
     package mutating func add(_ option: String, _ value: String) throws {
         let new = try Self.parse(reading: [option, value], isTyped: true).given
         if let other = new.values.keys.compactMap({ given.values[$0] }).first {
@@ -68,6 +71,7 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
                     + "\(Setting.usualName(of: other.name)): \(advice).")
         }
         given = given.adding(new)
+        hasBareWords = true
     }
 
     /// A synthesized mirror that declares the options, instead of a property for each.
@@ -79,13 +83,6 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         .flatMap(\.settings).map {
             ($0.name, $0.declaration)
         }
-
-    /// Uses the latency map in `text`, the contents of the file called `name`.
-    ///
-    /// Throws a `ValidationError` if `text` is not a latency map.
-    package mutating func useLatencyMap(_ text: String, called name: String) throws {
-        given = given.adding(GivenSettings([try Setting.latencyMap(text, called: name)]))
-    }
 
     /// True if the command line names a preset.
     package var presetWasGiven: Bool { given.contains("preset") }

@@ -27,14 +27,17 @@ package struct Contenders: Hashable, Sendable {
     /// Creates from two to `maxCount` contenders from the `arguments` of `program`, such as
     /// `gossip-lab race`.
     ///
-    /// Throws a `ValidationError` about the first mistake. A missing time limit is a mistake unless
+    /// `commands` is the text of `--do`, for all contenders; nil if there is none. Throws a
+    /// `ValidationError` about the first mistake. A run without an end is a mistake unless
     /// `allowsNoTimeLimit` is true.
     package init(
-        _ arguments: [String], of program: String, allowsNoTimeLimit: Bool = false
+        _ arguments: [String], of program: String, doing commands: String? = nil,
+        allowsNoTimeLimit: Bool = false
     ) throws {
         let arguments = try RaceArguments(arguments, of: program)
         let words = arguments.contenders
-        var readers = try words.map { try ContenderReader($0, common: arguments.common) }
+        let base = commands == nil ? Scenario() : .opening
+        var readers = try words.map { try ContenderReader($0, common: arguments.common, base) }
         // A graph of a fixed size sets the node count of the contenders that are given by name.
         let sizes = readers.filter { $0.name != nil }.map(\.scenario.overlay.nodeCounts)
         if let size = sizes.first(where: { $0.lowerBound == $0.upperBound })?.lowerBound {
@@ -45,7 +48,7 @@ package struct Contenders: Hashable, Sendable {
                     scenario.overlay.nodeCounts.contains(size)
                 else { continue }
                 readers[index] = try ContenderReader(
-                    words[index], common: [option] + arguments.common)
+                    words[index], common: [option] + arguments.common, base)
             }
         }
         for option in arguments.common.map(\.name) where option != "--fault" {
@@ -57,11 +60,18 @@ package struct Contenders: Hashable, Sendable {
         }
         let seedOptions = arguments.common.filter { $0.name == "--seed" }.flatMap(\.words)
         let seed = try ScenarioOptions.parse(reading: seedOptions).scenario().seed
-        scenarios = readers.map { $0.scenario.seeded(seed) }
+        scenarios = try readers.map { reader in
+            let scenario = reader.scenario.seeded(seed)
+            guard let commands else { return scenario }
+            return try arguments.given.adding(reader.given).session(doing: commands, in: scenario)
+                .scripted()
+        }
         names = readers.map(\.name)
         challenge = arguments.given.challenge
+        // A command may yet give any option an effect.
+        let common = arguments.given
         warnings =
-            arguments.given.warnings(in: scenarios)
+            (commands == nil ? common.warnings(in: scenarios) : common.ambiguities(in: scenarios))
             + Set(readers.flatMap { $0.given.ambiguities(in: [$0.scenario]) }).sorted()
         let omissions = zip(readers, words).filter { $0.0.commandCount > 0 }.map { reader, word in
             let count = reader.commandCount
@@ -71,7 +81,7 @@ package struct Contenders: Hashable, Sendable {
             omissions.isEmpty
             ? nil : "a race uses only scenarios, without " + omissions.joined(separator: " and ")
         try Self.checkFairness(of: scenarios, called: words)
-        guard allowsNoTimeLimit || scenarios[0].workload.timeLimit != nil else {
+        guard allowsNoTimeLimit || scenarios[0].length != nil else {
             throw ValidationError(
                 "'\(words[0])' has no time limit, since the dashboard needs none: give one for "
                     + "both, outside of quotes, such as '--time-limit 20'.")
@@ -123,10 +133,10 @@ private struct ContenderReader {
     private(set) var commandCount = 0
 
     /// Creates a contender from its word on the command line. Its own options override the `common`
-    /// ones, which override those of a preset or a file.
+    /// ones, which override those of a preset or a file, or else those of `base`.
     ///
     /// Throws a `ValidationError` if `word` is not a contender.
-    init(_ word: String, common: [RaceArguments.Option]) throws {
+    init(_ word: String, common: [RaceArguments.Option], _ base: Scenario) throws {
         do {
             if Self.holdsArguments(word) {
                 let words = try BareWord.spellingOut(word.shellWords())
@@ -137,29 +147,30 @@ private struct ContenderReader {
                         "both contenders have the same seeds: give '--seed' once, outside of quotes."
                     )
                 }
-                scenario = try Self.scenario(with: words, common)
+                scenario = try Self.scenario(with: words, common, base)
             } else if NamedScenario.named(word) != nil {
                 name = word
-                scenario = try Self.scenario(with: ["--preset", word], common)
+                scenario = try Self.scenario(with: ["--preset", word], common, base)
             } else if let options = BareWord.gossipOptions(called: word) {
                 name = word
                 ownOptions = ["--gossip-mode"]
                 // Options for all contenders override the fan-out and the timing.
                 let defaults = [RaceArguments.Option(words: options)]
-                scenario = try Self.scenario(with: ["--gossip-mode", word], defaults + common)
+                scenario = try Self.scenario(
+                    with: ["--gossip-mode", word], defaults + common, base)
             } else if Setting.isBuiltInProtocol(word),
                 !LineFile.exists(at: word) || Folder.exists(word)
             {
                 name = word
                 ownOptions = ["--dissemination", "--protocol"]
-                scenario = try Self.scenario(with: ["--dissemination", word], common)
+                scenario = try Self.scenario(with: ["--dissemination", word], common, base)
             } else if BareWord.isProtocolFile(word) {
                 ownOptions = ["--protocol"]
-                scenario = try Self.scenario(with: ["--protocol", word], common)
+                scenario = try Self.scenario(with: ["--protocol", word], common, base)
                 name = scenario.protocolFile?.name
             } else if BareWord.isTopology(word) {
                 ownOptions = ["--topology"]
-                scenario = try Self.scenario(with: ["--topology", word], common)
+                scenario = try Self.scenario(with: ["--topology", word], common, base)
                 name = Overlay.named(word) == nil ? scenario.overlay.title : word
                 if Overlay.named(word) != nil {
                     given = try GivenSettings(arguments: ["--topology", word])
@@ -185,10 +196,10 @@ private struct ContenderReader {
     }
 
     private static func scenario(
-        with own: [String], _ common: [RaceArguments.Option]
+        with own: [String], _ common: [RaceArguments.Option], _ base: Scenario
     ) throws -> Scenario {
         try ScenarioOptions.parse(reading: common.flatMap(\.words) + own, isTyped: true)
-            .scenario()
+            .scenario(base: base)
     }
 
     // MARK: Files
@@ -217,7 +228,7 @@ private struct ContenderReader {
     private static func scenario(
         in json: JSONValue, _ common: [RaceArguments.Option]
     ) throws -> Scenario {
-        let base = try Scenario(json.storedScenario, allowsNoTimeLimit: true)
+        let base = try Scenario(storedIn: json, allowsNoTimeLimit: true)
         // The file replaces the preset.
         let options = common.filter { $0.name != "--preset" }
         guard base.network.hasEqualLinks || !options.contains(where: { $0.name == "--latency" })
@@ -230,86 +241,5 @@ private struct ContenderReader {
         }
         return try ScenarioOptions.parse(reading: options.flatMap(\.words), isTyped: true).scenario(
             base: base)
-    }
-}
-
-/// The arguments of a race: contenders, and options for all of them.
-struct RaceArguments {
-    /// An option with its value, as one word or two.
-    struct Option {
-        let words: [String]
-
-        /// The name, such as `--seed`.
-        var name: String { String(words[0].prefix { $0 != "=" }) }
-    }
-
-    /// The contenders as the user wrote them.
-    let contenders: [String]
-    /// The options for all.
-    let common: [Option]
-    let given: GivenSettings
-
-    /// Separates contenders from options in `words`, the arguments of `program`, such as
-    /// `gossip-lab race`.
-    ///
-    /// An option includes the next word if it needs a value. Contenders are words without dashes,
-    /// and words with several options.
-    ///
-    /// Throws a `ValidationError` unless there are from two to `maxCount` contenders and all
-    /// options exist.
-    init(_ words: [String], of program: String) throws {
-        var contenders: [String] = []
-        var common: [Option] = []
-        var rest = words.filter { $0 != "--" }[...]
-        while let word = rest.popFirst() {
-            // Flags and options such as '--seed=4' do not need the next word.
-            let isComplete = word.contains("=") || (try? ScenarioOptions.parse([word])) != nil
-            if try Self.isContender(word) {
-                contenders.append(word)
-            } else {
-                let value = isComplete ? nil : rest.popFirst()
-                common.append(Option(words: [word] + [value].compactMap(\.self)))
-            }
-        }
-        if contenders.isEmpty, let flag = common.first(where: { Self.isNegated($0, in: common) }) {
-            // The blank makes each a contender, as if it stood in quotes with other options.
-            let both = [flag.name, "--no-\(flag.name.dropFirst(2))"]
-            contenders = both.map { $0 + " " }
-            common.removeAll { both.contains($0.name) }
-        }
-        given = try ScenarioOptions.parse(reading: common.flatMap(\.words)).given
-        guard (2...Contenders.maxCount).contains(contenders.count) else {
-            throw Self.wrongCount(of: contenders, program)
-        }
-        self.contenders = contenders
-        self.common = common
-    }
-
-    /// Returns true if `option` is a flag that `options` also have with `no-`.
-    private static func isNegated(_ option: Option, in options: [Option]) -> Bool {
-        options.contains { $0.name == "--no-\(option.name.dropFirst(2))" }
-    }
-
-    private static func isContender(_ word: String) throws -> Bool {
-        guard word.hasPrefix("--") else { return true }
-        guard word.contains(where: \.isWhitespace) else { return false }
-        let words = try word.shellWords()
-        // A single option with its value, such as '--fault=kill n3 at 2s', is not a contender.
-        return !(words.first?.contains("=") ?? false)
-            || words.dropFirst().contains { $0.hasPrefix("--") }
-    }
-
-    private static func wrongCount(of contenders: [String], _ program: String)
-        -> ValidationError
-    {
-        let names = contenders.map { "'\($0)'" }.joined(separator: ", ")
-        let count =
-            contenders.count < 2
-            ? "a race needs two contenders, and there is \(names.isEmpty ? "none" : "only \(names)")"
-            : "a race takes at most \(Contenders.maxCount) contenders, and there are \(contenders.count): \(names)"
-        return ValidationError(
-            "\(count). Each is one word or in quotes, as in: "
-                + "\(program) grid '--topology tree4 --batch-interval 50ms'. "
-                + "Options outside of quotes are for all.")
     }
 }

@@ -27,10 +27,8 @@ package struct Origin: Hashable, Sendable {
         self.init(version: version, engine: try EngineVersion(of: json))
     }
 
-    /// Returns true if the program is older than the version with these numbers.
-    package func precedes(version numbers: [Int]) -> Bool {
-        version.split(separator: ".").compactMap { Int($0) }.lexicographicallyPrecedes(numbers)
-    }
+    /// The release of the program; this release if the version is no number.
+    package var release: ReleaseNumber { ReleaseNumber(version) ?? .current }
 
     /// The members with which a stored run begins.
     package var members: [(String, JSONValue)] {
@@ -41,16 +39,7 @@ package struct Origin: Hashable, Sendable {
 extension EngineVersion {
     private static let name = "engine"
     /// The engine of files and commands that name no engine, as in version 0.4.0.
-    static let unnamed = EngineVersion(1)
-
-    /// The first engine in which memberlist nodes probe each other by default.
-    static let firstWithProbes = EngineVersion(3)
-
-    /// False if the options of this version mean memberlist without probes.
-    package var hasProbes: Bool { number >= Self.firstWithProbes.number }
-
-    /// True if the options of this version mean `--legacy-memberlist` where nodes probe.
-    package var hasLegacyMemberlist: Bool { number <= Self.firstWithProbes.number }
+    private static let unnamed = EngineVersion(1)
 
     /// Creates the version from the `engine` member of a stored run. Throws a `ValidationError`
     /// unless it is a positive integer or missing.

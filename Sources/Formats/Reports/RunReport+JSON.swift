@@ -3,6 +3,9 @@ package import JSON
 import Text
 
 extension RunReport {
+    /// The member that tells a run that its script has ended from one that was interrupted.
+    package static let earlyEndKey = "ended-early"
+
     /// The report as JSON, with Maelstrom's names. Latencies are in milliseconds, and unmeasured
     /// metrics are null.
     package var json: JSONValue {
@@ -13,6 +16,7 @@ extension RunReport {
             "valid?": isPartial ? "unknown" : .bool(isValid),
         ]
         return .report(by: Origin.current.members, results, isPartial: isPartial)
+            .with(Self.earlyEndKey, endsEarly ? .bool(true) : .none)
             .with(protocolReport.name, protocolReport.json)
     }
 

@@ -18,8 +18,6 @@ extension Scenario {
     private static let topologyGraph = "topology-graph"
     private static let scriptKey = "do"
     private static let protocolHash = "protocol-hash"
-    /// Written only if false, because files of engine 3 lack it and mean true.
-    private static let legacy = Setting.legacyMemberlist.name
 
     /// The options of version 0.4.0, which every file has. Any other option is written only if it
     /// differs from its default, so older versions can read every file that does not use it.
@@ -55,15 +53,17 @@ extension Scenario {
 
     /// The options by name, and the latencies and the graph that came from files, so that
     /// the scenario can be run again without any other file.
-    package var json: JSONValue {
+    package var json: JSONValue { PlannedRun(self).json }
+
+    /// Returns the JSON with the members that `complete` adds after the options.
+    fileprivate func json(completedBy complete: (inout JSONObject) -> Void) -> JSONValue {
         let written = zip(options, Self.standardOptions).filter { option, standard in
             Self.firstOptions.contains(option.name)
                 || option.value != standard.value && option.value != .absent
                     && option.name != Setting.topologyFormat.name
-                    && (option.name != Self.legacy || option.value == .flag(false))
         }
         var object = JSONObject(written.map { ($0.0.name, $0.0.value.json) })
-        PlannedRun(self).complete(&object)
+        complete(&object)
         if let map = network.latencyMap {
             object.append(Self.latencyMapText, .string("\(map)"))
         }
@@ -76,7 +76,7 @@ extension Scenario {
         return .object(object)
     }
 
-    /// Creates the scenario from its JSON.
+    /// Creates the scenario from its JSON. For that of a file, use `init(storedIn:)`.
     ///
     /// Throws a `ValidationError` if `json` has an unknown or duplicate option, or an invalid
     /// value. A null time limit is an error too, unless `allowsNoTimeLimit` is true.
@@ -112,15 +112,9 @@ extension Scenario {
                 "the scenario must have both '\(Self.latencyMap)', a name, and "
                     + "'\(Self.latencyMapText)', the groups and latencies")
         }
-        // Files from before probes existed mean memberlist without probes.
-        if object["probes"] == nil { settings.append(try Setting.reader(of: "probes")("off")) }
-        if object["probes"] == .bool(true), object[Self.legacy] == nil {
-            settings.append(try Setting.legacyMemberlist.read("on"))
-        }
         self = try GivenSettings(settings).scenario()
         if object["time-limit"] == .null { workload.timeLimit = nil }
         if case .string(let text)? = object[Self.scriptKey] { self = try following(text) }
-        self = PlannedRun(self).scenario(impliedBy: json)
         guard allowsNoTimeLimit || length != nil else {
             throw ValidationError(
                 "the scenario has no time limit: only the dashboard runs without end")
@@ -178,6 +172,23 @@ extension Scenario {
     }
 }
 
+extension PlannedRun {
+    /// The scenario as JSON, with the members that depend on the commands.
+    var json: JSONValue { scenario.json(completedBy: complete) }
+
+    private func complete(_ object: inout JSONObject) {
+        LegacyModel.state(in: &object, for: self)
+
+        // A preset may have set up a failure detector that only a command switches on.
+        guard !scenario.detectsFailures, scenario.membership != MembershipSettings(),
+            let probing = stages.first(where: \.detectsFailures)
+        else { return }
+        for setting in Setting.membership where setting.value(probing) != .absent {
+            object[setting.name] = setting.value(probing).json
+        }
+    }
+}
+
 extension Setting {
     /// Parses a single value in a file. Throws a `ValidationError` that says what is expected.
     fileprivate func read(json value: JSONValue) throws -> GivenSetting {
@@ -217,17 +228,6 @@ extension SettingValue {
 }
 
 extension JSONValue {
-    /// The scenario of this stored run, with the option that its version implies; null if it has
-    /// none.
-    package var storedScenario: JSONValue {
-        let scenario = value(at: "scenario") ?? .null
-        let option = Setting.legacyCopying.name
-        guard value(at: "version") == "0.8.0", scenario.value(at: option) == .none,
-            case .string? = scenario.value(at: Setting.protocolFile.name)
-        else { return scenario }
-        return scenario.with(option, true)
-    }
-
     /// Reads the object with a scenario at the start of a file: of a session, the report of a run,
     /// or a trace.
     ///

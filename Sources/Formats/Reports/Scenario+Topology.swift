@@ -12,8 +12,9 @@ extension Scenario {
     /// The warnings about settings that do not take effect as given.
     package var settingWarnings: [String] {
         let isolations = faults.filter { $0.share == nil }.map { $0.fault.isolationNote(in: self) }
-        return ([broadcastProtocol.traits.adjustment?(broadcastProtocol.rule)] + isolations)
-            .compactMap(\.self)
+        let adjustment = broadcastProtocol.traits.adjustment?(broadcastProtocol.rule)
+        let ofScript = script?.liveCommands.isolationNote(in: self)
+        return ([adjustment, ofScript] + isolations).compactMap(\.self)
     }
 
     /// The warnings about the topology's file, its edits, and a graph that is not connected.

@@ -62,15 +62,6 @@ extension LiveCommand {
         self = commands[0]
     }
 
-    /// Returns what the text of this command meant in `engine`.
-    func meaning(in engine: EngineVersion) -> LiveCommand {
-        guard case .change(.broadcastProtocol(var new)) = self, new.rule.probes == true else {
-            return self
-        }
-        if engine.hasLegacyMemberlist { new.rule.isLegacy = true }
-        return .change(.broadcastProtocol(engine.hasProbes ? new : new.withoutProbes))
-    }
-
     /// Returns the commands that `line` stands for; `restart` expands to one command per node.
     ///
     /// Throws a `ValidationError` if `line` does not change a running cluster.

@@ -4,9 +4,9 @@ package import JSON
 
 /// A run in the dashboard, with everything needed to repeat it: its scenario, and the user's
 /// commands with their times.
-package struct Session: Hashable {
+package struct Session: Equatable {
     /// The scenario at the start of the run.
-    package internal(set) var scenario: Scenario
+    package private(set) var scenario: Scenario
     /// The commands with their moments, in order.
     package let entries: [RunHistory.Entry]
     /// The latest moment that the run has reached; nil if the session is open-ended.
@@ -14,13 +14,11 @@ package struct Session: Hashable {
     /// The digest of the trace up to `end`; nil if it is not known.
     package let digest: UInt64?
     /// The engine of the run. Another engine may differ in details.
-    package internal(set) var engine: EngineVersion
-    /// True if the commands name no engine, and mean different runs in different versions.
-    var isEngineAssumed = false
-    /// True if such commands were also taken to mean `--legacy-convergence`.
-    var isConvergenceAssumed = false
-    /// True if the commands were taken to mean `--legacy-restarts`.
-    var areRestartsAssumed = false
+    package let engine: EngineVersion
+    /// The oldest model that a line got because it looks printed; nil if there is none.
+    var assumedModel: LegacyModel?
+    /// The challenge in which the stored run was judged; nil if there is none.
+    package private(set) var challenge: BroadcastChallenge?
     /// A warning that the protocol file does not run as it did when the session was saved.
     private var protocolRemark: String?
     /// The version that has saved the session; nil unless that is another version.
@@ -42,25 +40,16 @@ package struct Session: Hashable {
 
     /// The `remark`, and notes on commands that may not do what was meant.
     package var notes: [String] {
-        let restarts =
-            areRestartsAssumed
-            ? "restarts as in 0.9.0; with '--no-legacy-restarts', a restarted hub catches up by itself"
-            : nil
-        return [remark, restarts, entries.map(\.liveCommand).isolationNote(in: scenario)]
-            .compactMap(\.self)
+        [remark, entries.map(\.liveCommand).isolationNote(in: scenario)].compactMap(\.self)
     }
 
-    /// A warning that the run may differ from the one that was saved; otherwise nil.
+    /// A warning that the run may differ from the one that was saved or meant; otherwise nil.
     package var remark: String? {
-        if let protocolRemark { return protocolRemark }
-        if isConvergenceAssumed && !isEngineAssumed {
-            return "failed nodes as in 0.7.0; begin '--do' with "
-                + "engine=\(EngineVersion.current.number) for results about live nodes"
+        let assumption = assumedModel.map {
+            "\($0.title); for today's, begin '--do' with "
+                + "\(SessionLine.versionPrefix)\(ReleaseNumber.current)"
         }
-        return isEngineAssumed
-            ? "memberlist as in 0.6.0; begin '--do' with engine=\(EngineVersion.current.number) for "
-                + "today's, engine=2 for 0.5.0's"
-            : engine.remark
+        return protocolRemark ?? assumption ?? engine.remark
     }
 
     /// The same commands at the same times, for a session of another version whose protocol file
@@ -74,6 +63,7 @@ package struct Session: Hashable {
             },
             end: end?.byTimeOnly, engine: engine)
         session.protocolRemark = versionRemark
+        session.challenge = challenge
         return session
     }
 
@@ -113,15 +103,37 @@ package struct Session: Hashable {
 /// their moments.
 extension Session {
     /// Returns the session as JSON, including the report on its run.
-    package func json(with report: RunReport) -> JSONValue {
+    package func json(with report: RunReport) -> JSONValue { json(extending: report.json) }
+
+    /// Returns the session as JSON, given that of the report on its run.
+    package func json(extending report: JSONValue) -> JSONValue {
+        guard case .object(var object) = report else { return report }
+        object["scenario"] = planned.json
+        // A session has its end.
+        object[RunReport.earlyEndKey] = .none
+
         let commands = zip(entries, lines).map { Self.json(of: $0.moment).with("do", .string($1)) }
-        var json = report.json
-        if case .object(var object) = json, case .object(var options)? = object["scenario"] {
-            planned.complete(&options)
-            object["scenario"] = .object(options)
-            json = .object(object)
+        return JSONValue.object(object).with("commands", .array(commands))
+            .with("end", end.map(Self.json))
+    }
+
+    /// Returns the session with the moments and the digest that its run had in `report`.
+    package func recorded(by report: RunReport) -> Session {
+        let end = WatchedRun.Moment(instant: .zero + report.duration, eventCount: report.eventCount)
+        var moments = zip(entries, report.scriptResult.eventCounts).map {
+            WatchedRun.Moment(instant: $0.moment.instant, eventCount: $1)
         }
-        return json.with("commands", .array(commands)).with("end", end.map(Self.json))
+        // The commands after the end of a whole run have no effect.
+        if !report.isInterrupted {
+            moments += repeatElement(end, count: entries.count - moments.count)
+        }
+
+        let given = zip(moments, entries).map {
+            RunHistory.Entry(moment: $0, command: $1.liveCommand)
+        }
+        // The counts would include the commands of the scenario's own script.
+        let known = scenario.script == nil ? given : entries.filter { $0.moment <= end }
+        return Session(scenario: scenario, entries: known, end: end, digest: report.digest)
     }
 
     private static func json(of moment: WatchedRun.Moment) -> JSONValue {
@@ -134,10 +146,10 @@ extension Session {
     /// `load` may give the stored scenario the code of its protocol file. Throws a
     /// `ValidationError` that says what is wrong.
     package init(_ json: JSONValue, loading load: (Scenario) throws -> Scenario = { $0 }) throws {
-        guard let scenario = json.value(at: "scenario") else {
+        guard json.value(at: "scenario") != nil else {
             throw ValidationError("it has no scenario")
         }
-        let stored = try Scenario(json.storedScenario, allowsNoTimeLimit: true)
+        let stored = try Scenario(storedIn: json, allowsNoTimeLimit: true)
         self.scenario = try load(stored)
         let isChanged = self.scenario.protocolFile?.hash != stored.protocolFile?.hash
         if isChanged, let file = self.scenario.protocolFile {
@@ -149,6 +161,7 @@ extension Session {
         }
         let engine = try EngineVersion(of: json)
         self.engine = engine
+        challenge = json.challenge
         guard let commands = json.value(at: "commands") else {
             (entries, end, digest) = ([], nil, nil)
             if !isChanged { reportedDigest = json.value(at: "digest") }
@@ -158,6 +171,7 @@ extension Session {
             throw ValidationError("'commands' must be an array")
         }
         let hasSameEvents = engine.hasSameEvents(as: .current) && !isChanged
+        let models = LegacyModel.ofCommands(in: json)
         var live = self.scenario
         var last = WatchedRun.Moment.start
         entries = try list.enumerated().map { index, entry in
@@ -168,7 +182,7 @@ extension Session {
                     "\(name) must have 'us', 'events' and 'do', and come after the one before")
             }
             do {
-                let command = try LiveCommand(line: line, over: live).meaning(in: engine)
+                let command = models.meaning(of: try LiveCommand(line: line, over: live), in: live)
                 if case .change(let change) = command { change.apply(to: &live) }
                 last = moment
                 return RunHistory.Entry(moment: moment, command: command)
@@ -187,7 +201,7 @@ extension Session {
             let digest = UInt64(text, radix: 16)
         else { throw ValidationError("'digest' must be sixteen hexadecimal digits") }
         self.digest = isChanged ? nil : digest
-        self.scenario = planned.scenario(impliedBy: scenario)
+        self.scenario = try self.scenario.asMeant(by: json, with: entries.map(\.liveCommand))
     }
 
     /// True if the run has advanced, or the user has given commands.

@@ -14,7 +14,7 @@ package struct SessionOptions: ParsableArguments {
         help: ArgumentHelp(
             "Open an exported session, or the scenario of a report by 'gossip-lab run'.",
             valueName: "file"), completion: .file())
-    var scenario: String?
+    package var scenario: String?
 
     @Option(
         name: .customLong("do"), parsing: .upToNextOption,
@@ -24,7 +24,7 @@ package struct SessionOptions: ParsableArguments {
                 For example 'heap@2 cut n0-n9|n10-n24@5.1 heal@8 end@20': any command that changes \
                 the running cluster, with the time in seconds. The options of the scenario then \
                 change the dashboard's cluster, whose clients never stop. Quotes protect | and > from \
-                the shell.
+                the shell. A first word such as version=0.9.0 selects the models of that version.
                 """,
             valueName: "commands"))
     var commands: [String] = []
@@ -91,18 +91,23 @@ package struct SessionOptions: ParsableArguments {
             return session
         }
         guard !commands.isEmpty else { return nil }
-        return try options.given.session(doing: commands.joined(separator: " "))
+        return try options.given.session(
+            doing: commands.joined(separator: " "), in: options.scenario(base: .opening),
+            mayBePrinted: !options.hasBareWords)
     }
 }
 
 extension GivenSettings {
-    /// Returns the session with these settings and the `commands` of `--do`. Throws a
-    /// `ValidationError`.
-    package func session(doing commands: String, skipsInactive: Bool = false) throws -> Session {
-        let base = try scenario(base: .opening, skipsInactive: skipsInactive)
+    /// Returns the session with the `commands` of `--do` in `scenario`, which these settings
+    /// describe. `mayBePrinted` is true if an earlier release may have printed both.
+    ///
+    /// Throws a `ValidationError`.
+    func session(
+        doing commands: String, in scenario: Scenario, mayBePrinted: Bool = false
+    ) throws -> Session {
         do {
-            var session = try Session(doing: commands, in: base, given: self)
-            session.assumeEarlierRestarts(given: self)
+            let session = try SessionLine(commands).session(
+                in: scenario, given: self, mayBePrinted: mayBePrinted)
             try session.checkMessageCommands()
             return session
         } catch {

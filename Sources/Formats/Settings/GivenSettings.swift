@@ -284,13 +284,17 @@ extension Scenario {
     package func text(of name: String) -> String { Setting.declared(name).value(self).text }
 
     /// The command-line arguments for all settings that differ from the defaults, and for the seed.
-    package var arguments: [String] {
+    package var arguments: [String] { arguments(in: nil) }
+
+    /// Returns those arguments after the option for `challenge`, which changes the defaults.
+    package func arguments(in challenge: BroadcastChallenge?) -> [String] {
         var standard = Scenario()
+        challenge?.apply(to: &standard)
         var stated: Set = ["seed"]
         if broadcastProtocol.traits.hasOwnDefaults {
             let rule = DisseminationRule.all.first { $0.name == broadcastProtocol.rule.name }
             standard.broadcastProtocol.adopt(rule ?? broadcastProtocol.rule)
-            standard.recovery = recoveryForExchanges
+            if challenge == nil { standard.recovery = recoveryForExchanges }
             stated.formUnion(["dissemination", Setting.protocolFile.name, Setting.assignments.name])
             standard.hasLegacyCopying = false
         }
@@ -300,12 +304,16 @@ extension Scenario {
             }
             stated.insert(setting.name)
         }
-        return zip(options, standard.options).flatMap { option, standard -> [String] in
-            guard option.value != standard.value || stated.contains(option.name) else { return [] }
-            if let text = fileArgument(of: option.name) { return ["--\(option.name)", text] }
-            guard option.name == "fault" else { return option.value.arguments(of: option.name) }
-            return faults.flatMap { ["--fault", text(of: $0)] }
-        }
+        let start = challenge.map { ["--challenge", $0.name] } ?? []
+        return start
+            + zip(options, standard.options).flatMap { option, standard -> [String] in
+                guard option.value != standard.value || stated.contains(option.name) else {
+                    return []
+                }
+                if let text = fileArgument(of: option.name) { return ["--\(option.name)", text] }
+                guard option.name == "fault" else { return option.value.arguments(of: option.name) }
+                return faults.flatMap { ["--fault", text(of: $0)] }
+            }
     }
 
     /// Returns the value of a setting that refers to a file: with the contents in place of a file

@@ -14,7 +14,8 @@ extension Setting {
         example: "plumtree, push-pull, or a file such as mine.py", get: { $0.protocolFile?.path },
         set: { _, _ in }
     ).reading { text in
-        guard let builtIn = builtInProtocol(text) else { return nil }
+        guard var builtIn = builtInProtocol(text) else { return nil }
+        builtIn.spelling = "protocol"
         // A protocol file may have the name of a built-in protocol.
         let code = TextFile.mayBlock(path: text) ? nil : try? TextFile(path: text).text
         return code?.contains("gossip_lab") == true ? nil : builtIn

@@ -108,9 +108,6 @@ extension Setting {
         set: { if $1 { $0.makeLegacy() } else { $0.broadcastProtocol.rule.isLegacy = false } },
         ifAbsent: noProbes)
 
-    /// The names of the settings that came with engine 4. No earlier command has them.
-    package static let sinceEngine4 = ["legacy-memberlist", "rejoin-interval", "dead-gossip-time"]
-
     @Sendable private static func ifLegacyOrNoProbes(_ scenario: Scenario) -> Inactivity? {
         guard scenario.detectsFailures else { return noProbes }
         guard scenario.broadcastProtocol.rule.isLegacy == true else { return nil }
@@ -151,14 +148,8 @@ extension MembershipSettings {
 }
 
 extension Scenario {
-    /// A phrase that names the earlier model of memberlist; nil if the run has the current one.
-    package var legacyPhrase: String? {
-        guard detectsFailures, broadcastProtocol.rule.isLegacy == true else { return nil }
-        return "model of 0.6.0, not engine=\(EngineVersion.current.number)"
-    }
-
     /// Makes memberlist behave as in engine 3, which lacks the later settings.
-    mutating func makeLegacy() {
+    fileprivate mutating func makeLegacy() {
         guard detectsFailures else { return }
         broadcastProtocol.rule.isLegacy = true
         membership.rejoinInterval = nil

@@ -338,6 +338,6 @@ struct AdviceText {
             "scenario": usual.json, "run-count": JSONValue(advice.runCount), "rows": .array(rows),
             "keeps-settings": .bool(advice.keepsCurrent), "programs": .array(programs),
         ]
-        return .report(by: EngineVersion.current.members, results)
+        return .report(by: Origin.current.members, results)
     }
 }

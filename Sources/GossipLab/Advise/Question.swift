@@ -77,7 +77,9 @@ struct Question {
             isAboutFailureDetection: isAboutFailureDetection)
         space.mayRejoin =
             !isAboutFailureDetection && !axes.contains { $0.name == "rejoin-interval" }
-            && scenarios.allSatisfy { $0.text(of: "legacy-memberlist") == "false" }
+            && scenarios.allSatisfy {
+                Setting.named("rejoin-interval")?.inactiveReason(in: $0) == nil
+            }
         let current = space.axes.map { $0.at(usual.text(of: $0.name)) }
         (self.base, self.isAboutFailureDetection) = (base, isAboutFailureDetection)
         search = SettingSearch(

@@ -60,9 +60,8 @@ struct ExplainCommand: ParsableCommand {
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
 
-    /// The scenario and its session are kept, because a pipe can be read only once.
-    private var scenario = Scenario()
-    private var session: Session?
+    /// The run. It is kept because a pipe can be read only once.
+    private var request = RunRequest()
 
     private enum CodingKeys: CodingKey {
         case first, notable, trace, options, repetition
@@ -83,10 +82,8 @@ struct ExplainCommand: ParsableCommand {
         }
         if let index = words.firstIndex(where: isValue) { try choose(words.remove(at: index)) }
         repetition.words = words
-        options = try repetition.movingWords(to: options)
-        session = try repetition.session(with: options)
-        scenario = try session?.scripted() ?? options.scenario()
-        if let trace, scenario != Scenario() || options.presetWasGiven || options.seedWasGiven {
+        request = try RunRequest(repetition, options)
+        if let trace, request.isGiven {
             throw ValidationError(
                 "'--trace \(trace)' has a scenario of its own: leave its options out.")
         }
@@ -139,9 +136,8 @@ struct ExplainCommand: ParsableCommand {
     }
 
     private func simulatedAnswer(showing line: ProgressLine) throws -> Answer {
-        Scenario.announce(repetition.warnings(about: options, in: scenario))
-        Scenario.announce(session?.notes ?? [])
-        Scenario.announceWarnings(of: [scenario])
+        request.announce()
+        let scenario = request.scenario
         let experiment = Experiment(scenario)
         let isWanted = { (progress: RunProgress) in line.update { progress.text } }
 
@@ -150,8 +146,9 @@ struct ExplainCommand: ParsableCommand {
             let report = experiment.run(while: isWanted)
             try Self.checkSearch()
             guard let found = notable.value(in: report) else {
-                session?.announceDifference(from: report.digest, replacing: line)
-                return (notable.absence.line, false)
+                line.clear()
+                request.announceResult(report.scriptResult, digest: report.digest)
+                return (notable.absenceText(in: report), false)
             }
             value = found
         }
@@ -160,7 +157,8 @@ struct ExplainCommand: ParsableCommand {
             isInterrupted: ProgressLine.isInterrupted)
 
         let journey = explanation.journey
-        session?.announceDifference(from: journey.digest, replacing: line)
+        line.clear()
+        request.announceResult(journey.scriptResult, digest: journey.digest)
         if isValueAssumed, journey.state == .complete, journey.valueCount > 1 {
             explanation.remarks = Self.remarks(onOthersIn: experiment.run(while: isWanted))
         }
@@ -172,7 +170,12 @@ struct ExplainCommand: ParsableCommand {
         let count = report.missingValues.reduce(0) { $0 + $1.count }
         guard count > 0, !ProgressLine.isInterrupted else { return [] }
         let values = count.grouped("other value is", plural: "other values are")
-        return [Fact("caution", "\(values) missing: add '--lost' to explain one")]
+        return [
+            Fact(
+                "caution",
+                "\(values) missing\(report.endsEarly ? " so far" : ""): add '--lost' to explain one"
+            )
+        ]
     }
 
     /// Returns that remark for a file. It has a number, because `--lost` cannot search a pipe.

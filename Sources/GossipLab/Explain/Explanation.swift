@@ -42,29 +42,42 @@ struct Explanation {
     /// The explanation, 80 columns wide.
     var text: String {
         let names = title == nil ? scenario.overlay.nodeNames : NodeNames(names)
-        let named = facts.map { $0.naming(names) }
-        return (named + [Fact("scenario", title ?? scenario.summary)]).flatMap { $0.lines() }
-            .joined(separator: "\n")
+        let lines = { (facts: [Fact]) in facts.flatMap { $0.naming(names).lines() } }
+        let parts: [[String]] = [
+            lines(headFacts), title == nil ? LegacyNotice(on: [scenario]).lines() : [],
+            lines(detailFacts), Fact("scenario", title ?? scenario.summary).lines(),
+        ]
+        return parts.joined().joined(separator: "\n")
     }
 
-    private var facts: [Fact] {
-        guard let broadcast = journey.broadcast else { return partialFacts }
-        let request = [Fact("value \(journey.value)", text(of: broadcast))]
+    /// The answer, and the early end that qualifies it.
+    private var headFacts: [Fact] {
+        (journey.acceptedAt == nil ? requestFacts : answerFacts) + partialFacts
+    }
+
+    private var requestFacts: [Fact] {
+        journey.broadcast.map { [Fact("value \(journey.value)", text(of: $0))] } ?? []
+    }
+
+    private var detailFacts: [Fact] {
+        guard journey.broadcast != nil else { return [] }
         let reads = lastReads.map { [$0.summary] } ?? readsFacts
-        guard journey.acceptedAt != nil else { return request + partialFacts + remarks + reads }
+        guard journey.acceptedAt != nil else { return remarks + reads }
 
         let parts: [[Fact]] = [
-            answerFacts, partialFacts, remarks, request, hopFacts, pathFacts, messageFacts,
-            forgettingFacts, downFacts, [Fact("propagation", propagationText)], reads,
+            remarks, requestFacts, hopFacts, pathFacts, messageFacts, forgettingFacts, downFacts,
+            [Fact("propagation", propagationText)], reads,
         ]
         return Array(parts.joined())
     }
 
     private var partialFacts: [Fact] {
         guard isPartial else { return [] }
-        let end = (isInterrupted ? nil : scenario.script?.end) ?? journey.now
         let unit = lastReads == nil ? "simulated seconds" : "s"
-        var text = "ended after \(end.sinceStart.inSeconds.fixed(3)) \(unit)"
+        var text = "ended after \(journey.now.sinceStart.inSeconds.fixed(3)) \(unit)"
+        if !isInterrupted, let end = scenario.script?.end {
+            text = scenario.earlyEndText(after: end.sinceStart)
+        }
         if journey.broadcast == nil {
             text += ", before any client broadcast value \(journey.value)"
         } else if journey.heldCount < journey.nodeCount, !journey.state.hasStopped {

@@ -26,6 +26,17 @@ enum NotableValue: String, EnumerableFlag {
         }
     }
 
+    /// Returns that answer for a simulated run, with the notices that qualify it.
+    func absenceText(in report: RunReport) -> String {
+        let scenario = report.scenario
+        let end = Fact("PARTIAL", scenario.earlyEndText(after: report.duration))
+        let parts: [[String]] = [
+            [absence.line], report.endsEarly ? end.lines() : [],
+            LegacyNotice(on: [scenario]).lines(),
+        ]
+        return parts.joined().joined(separator: "\n")
+    }
+
     /// The choice in a run without any value. Its explanation says that none was broadcast.
     private static let placeholder = ValueID(0)
 

@@ -68,7 +68,7 @@ struct TopologyReport {
 
     private var pathFacts: [Fact] {
         guard let hops else {
-            let sizes = statistics.components.map(\.nodeCount).sorted(by: >)
+            let sizes = statistics.componentSizes.sorted(by: >)
             let parts =
                 "\(sizes.count.grouped) parts, with \(sizes.listed(atMost: 8, separator: ", ")) nodes; "
             let path = statistics.missingPath.map {
@@ -133,7 +133,7 @@ struct TopologyReport {
         object.append("self-loops", number(statistics.selfLoopCount))
         object.append("directed", .bool(statistics.isDirected))
         object.append("connected", .bool(statistics.isConnected))
-        object.append("components", number(statistics.components.count))
+        object.append("components", number(statistics.componentSizes.count))
         object.append("degree", degree)
         object.append("diameter", number(hops?.diameter))
         object.append("radius", number(hops?.radius))

@@ -37,7 +37,7 @@ struct RaceCommand: ParsableCommand {
             """)
 
     private enum CodingKeys: CodingKey {
-        case format, seeds, arguments
+        case format, seeds, commands, arguments
     }
 
     @Option(help: ReportFormat.help)
@@ -45,6 +45,13 @@ struct RaceCommand: ParsableCommand {
 
     @Option(runs: "The number of runs of each contender, with seeds from --seed on. (default: 20)")
     var seeds: Int?
+
+    @Option(
+        name: .customLong("do"),
+        help: ArgumentHelp(
+            "Commands with their times for every run, as for 'gossip-lab run'.",
+            valueName: "commands"))
+    var commands: String?
 
     @Argument(
         parsing: .allUnrecognized,
@@ -58,7 +65,7 @@ struct RaceCommand: ParsableCommand {
     private var race: Race?
 
     mutating func validate() throws {
-        race = try Race(arguments: arguments, seedCount: seeds ?? 20)
+        race = try Race(arguments: arguments, seedCount: seeds ?? 20, commands: commands)
     }
 
     func run() throws {
@@ -69,12 +76,14 @@ struct RaceCommand: ParsableCommand {
         }
         Scenario.announceCost(of: scenarios)
         Scenario.announce(race.warnings)
+        if format != .text { LegacyNotice(on: scenarios).announce() }
         SweepNames.namePrintedLines(of: scenarios)
         let line = ProgressLine()
         let pairs = race.runPairs { progress in
             line.update { progress().text(count: scenarios.count * race.seeds.count) }
         }
         line.clear()
+        Scenario.announceUnusedCommands(in: pairs.flatMap(\.series).flatMap(\.outcomes))
         if let ignoredCommandsNote = race.ignoredCommandsNote {
             StandardError.writeLine("gossip-lab: \(ignoredCommandsNote)")
         }
@@ -99,11 +108,12 @@ struct Race: Equatable {
     /// A note that the commands in the contenders' files are ignored; nil if there are none.
     let ignoredCommandsNote: String?
 
-    /// Creates the race that `arguments` describe: contenders, and options for all.
+    /// Creates the race that `arguments` describe: contenders, and options for all. `commands` is
+    /// the text of `--do`; nil if there is none.
     ///
     /// Throws a `ValidationError` about the first mistake.
-    init(arguments: [String], seedCount: Int) throws {
-        let contenders = try Contenders(arguments, of: "gossip-lab race")
+    init(arguments: [String], seedCount: Int, commands: String? = nil) throws {
+        let contenders = try Contenders(arguments, of: "gossip-lab race", doing: commands)
         seeds = try contenders.scenarios[0].seed.seeds(seedCount)
         let scenarios = contenders.scenarios
         let names = Self.names(of: scenarios, given: contenders.names)

@@ -17,10 +17,14 @@ extension RaceReport {
             "invalid-seeds": both { .array(invalidSeeds(of: $0).map { JSONValue($0) }) },
             "winner": Self.json(of: verdict.winner),
         ]
+        let earlySeeds = both { side in
+            .array(heats.filter { $0[side].endsEarly }.map { JSONValue($0.seed) })
+        }
         let verdicts = chosenChallenge.map { _ in both { self.results(of: $0).first?.json ?? .null }
         }
-        return .report(by: Origin.current.members, results, isPartial: isPartial).with(
-            ChallengeResult.key, verdicts)
+        return .report(by: Origin.current.members, results, isPartial: isPartial)
+            .with("ended-early-seeds", endsEarly ? .some(earlySeeds) : .none)
+            .with(ChallengeResult.key, verdicts)
     }
 
     private func json(of metric: Metric) -> JSONValue {

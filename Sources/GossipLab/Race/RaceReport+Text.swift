@@ -11,6 +11,7 @@ extension RaceReport {
         lines += [""] + differenceLines + [""]
         lines += Fact("A", a.scenario.summaryWithoutSeed).lines()
         lines += Fact("B", b.scenario.summaryWithoutSeed).lines()
+        lines += a.scenario.commandsFact?.lines() ?? []
         lines += Fact("seeds", seedsText).lines()
         lines += Fact(downNodesOf: heats.flatMap { [$0.a, $0.b] })?.lines() ?? []
         lines += [""] + tableLines + [""]
@@ -39,6 +40,7 @@ extension RaceReport {
         lines += zip(letters, columns).flatMap {
             Fact($0, $1.0.scenario.summaryWithoutSeed).lines()
         }
+        lines += first.a.scenario.commandsFact?.lines() ?? []
         lines += Fact("seeds", first.seedsText.replacing("both", with: "all")).lines()
         lines += [
             "", SeriesReport.row("", names.allSatisfy { $0.count <= 11 } ? names : Array(letters)),
@@ -49,10 +51,14 @@ extension RaceReport {
                     metric.shortHeading,
                     columns.map { $0.1.mean(of: metric).mean.map(metric.cell) ?? "-" }))
         }
-        lines += [
-            SeriesReport.row("valid runs", columns.map { "\($0.1.count(where: \.isValid))" }), "",
-        ]
+        lines += [SeriesReport.row("valid runs", columns.map { validCell(of: $0.1) }), ""]
         return (lines + commandLines(ofPairs: pairs)).joined(separator: "\n")
+    }
+
+    /// Returns the number of valid runs; a dash if all `outcomes` ended early.
+    private static func validCell(of outcomes: [RunOutcome]) -> String {
+        let judged = outcomes.judged
+        return judged.isEmpty && !outcomes.isEmpty ? "-" : "\(judged.count(where: \.isValid))"
     }
 
     /// Returns each contender once, with its runs.
@@ -68,14 +74,14 @@ extension RaceReport {
         let end = Fact(
             "PARTIAL", "ended after \(first.heats.count) of \(first.requestedCount) seeds")
         var lines = first.isPartial ? end.lines() : []
-        lines += challengeLines(ofPairs: pairs)
 
-        let series = pairs.flatMap(\.series)
-        lines += Fact(endOfFaultsIn: series, isRace: true)?.lines() ?? []
-        return lines + (Fact(limitOfModelIn: series.map(\.scenario))?.lines() ?? [])
+        let series = contenders(ofPairs: pairs).map { (scenario: $0.scenario, outcomes: $1) }
+        lines += Fact(earlyEndsIn: series)?.lines() ?? []
+        return lines + challengeLines(ofPairs: pairs) + Fact.cautionLines(on: series)
     }
 
-    private var series: [(scenario: Scenario, outcomes: [RunOutcome])] {
+    /// The runs of both contenders.
+    var series: [RunSeries] {
         [(a.scenario, heats.map(\.a)), (b.scenario, heats.map(\.b))]
     }
 
@@ -91,8 +97,9 @@ extension RaceReport {
                 explanations.append(Fact("explain \(letter)", explaining: run, preset: preset))
             }
             let options = ["--runs", "\(pairs[0].requestedCount)"]
-            repetitions.append(
-                Fact("repeat \(letter)", scenario.command(beside: options, preset: preset)))
+            let command = scenario.command(
+                beside: options, preset: preset, challenge: pairs[0].chosenChallenge)
+            repetitions.append(Fact("repeat \(letter)", command))
         }
         return (explanations + repetitions).compactMap { $0?.line }
     }
@@ -187,10 +194,11 @@ extension RaceReport {
             return Self.row(
                 title, comparison.cells(scale: metric.scale), better: name(better(in: metric)))
         }
-        let valid = Side.allCases.map { heats.count - invalidSeeds(of: $0).count }
+        let valid = series.map { Self.validCell(of: $0.outcomes) }
+        let counts = series.map { $0.outcomes.judged.count(where: \.isValid) }
         return [Self.row("", heads + ["A - B", "± 95 %", "A/B"], better: "better")] + rows + [
             Self.row(
-                "valid runs", ["\(valid[0])", "\(valid[1])", "\(valid[0] - valid[1])", "", ""],
+                "valid runs", valid + ["\(counts[0] - counts[1])", "", ""],
                 better: name(complete.count == 1 ? complete[0] : nil))
         ]
     }

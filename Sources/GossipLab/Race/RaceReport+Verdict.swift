@@ -33,10 +33,11 @@ extension RaceReport {
         }
         let verdict = verdict
         let areValid = verdict.complete.count == 2
-        if !areValid, let side = lessReaching {
+        if !areValid || endsEarly, let side = lessReaching {
             let reach = comparison(by: .reachedShare)
             let shares = [side, side.other].map { (100 * (reach[$0].mean ?? 0)).fixed(1) }
-            return "\(validityText) A value reaches \(shares[0]) % of the nodes with "
+            return (areValid ? "a" : "\(validityText) A")
+                + " value reaches \(shares[0]) % of the nodes with "
                 + "\(self[side].name), and \(shares[1]) % with \(self[side.other].name), so their "
                 + "costs and latencies are not comparable.\(repairText)"
         }
@@ -57,6 +58,9 @@ extension RaceReport {
         let text = (metrics.map { "\($0)." } ?? sameText) + repairText
         return areValid ? text : "\(validityText) Otherwise, \(text)"
     }
+
+    /// True if the commands have ended any run early.
+    var endsEarly: Bool { heats.contains { $0.a.endsEarly || $0.b.endsEarly } }
 
     /// A sentence that notes that only one contender repairs losses; otherwise empty.
     private var repairText: String {

@@ -297,7 +297,8 @@ extension SweepReport {
     /// Each of the `challenges` and, if there are two, both together.
     var questions: [(name: String, challenges: [BroadcastChallenge])] {
         let single = challenges.map { ("challenge \($0.name)", [$0]) }
-        return single.count > 1 ? single + [("both", challenges)] : single
+        return challenges == BroadcastChallenge.withLimits
+            ? single + [("both", challenges)] : single
     }
 }
 

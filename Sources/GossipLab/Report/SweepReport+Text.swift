@@ -28,7 +28,8 @@ extension SweepReport {
             ?? (hasTradeOff
                 ? TradeOffChart(self, names).text(columns: columns, isUTF8: isUTF8) : nil)
         let parts: [[String]] = [
-            head(names).flatMap { $0.lines(columns: columns) } + explanationLines,
+            head(names).flatMap { $0.lines(columns: columns) }
+                + Fact.cautionLines(on: series, columns: columns) + explanationLines,
             SweepTable(self, names, goals, isUTF8: isUTF8).lines(columns: columns),
             chart.map { [$0] } ?? [],
             goals.goals.isEmpty ? answer(names, columns: columns) : goals.facts.map(\.line),
@@ -38,6 +39,8 @@ extension SweepReport {
     }
 
     // MARK: Common facts
+
+    private var series: [RunSeries] { combinations.map { ($0.scenario, $0.outcomes) } }
 
     private func head(_ names: SweepNames) -> [Fact] {
         let runs = combinations.flatMap(\.outcomes)
@@ -59,9 +62,7 @@ extension SweepReport {
                 "the runs have \($0.versionCount) versions of \($0.path), which the column protocol-hash keeps apart"
             )
         }
-        let series = combinations.map { ($0.scenario, $0.outcomes) }
-        facts += Fact(endOfFaultsIn: series)?.wrapped() ?? []
-        facts += Fact(limitOfModelIn: combinations.map(\.scenario))?.wrapped() ?? []
+        if let earlyEnds = Fact(earlyEndsIn: series) { facts.append(earlyEnds) }
         if endsAtConvergence {
             return facts + [Fact(downNodesOf: runs), unconvergedFact].compactMap(\.self)
         }
@@ -133,7 +134,7 @@ extension SweepReport {
         for question in questions {
             lines += answer(to: question, names, columns: columns)
         }
-        let line = cheapest(passing: challenges).flatMap(command(of:))
+        let line = questions.last.flatMap { cheapest(passing: $0.challenges) }.flatMap(command(of:))
         return lines + (line.map { [Fact("repeat", $0).line] } ?? [])
     }
 
@@ -170,6 +171,9 @@ extension SweepReport {
 
     /// Returns the reason why no combination passes all `challenges`.
     private func shortfall(in challenges: [BroadcastChallenge], _ names: SweepNames) -> String {
+        let combinations = combinations.filter { combination in
+            challenges.allSatisfy { enters(combination, in: $0) }
+        }
         let results: [[ChallengeResult]] = combinations.map { challenges.map($0.result) }
         let unrefuted = results.first { $0.allSatisfy(\.verdict.failures.isEmpty) }
         if let open = unrefuted?.first(where: { $0.verdict != .passed }) { return open.statement }
@@ -203,8 +207,9 @@ extension SweepReport {
     func command(of combination: Combination) -> String? {
         let seeds = combination.outcomes.map(\.seed)
         guard zip(seeds, seeds.dropFirst()).allSatisfy({ $1 - $0 == 1 }) else { return nil }
+        let key = combination.scenario.seeded(0)
         return combination.scenario.command(
-            beside: ["--runs", "\(seeds.count)"],
-            preset: chosenPresets[combination.scenario.seeded(0)])
+            beside: ["--runs", "\(seeds.count)"], preset: chosenPresets[key],
+            challenge: chosenChallenges[key])
     }
 }

@@ -119,7 +119,9 @@ struct SweepTable {
         }) {
             notes.append("(1) mean over this many runs: the others had nothing to measure")
         }
-        let results = report.combinations.flatMap { report.challenges.map($0.result) }
+        let results = report.combinations.flatMap { combination in
+            report.challenges.filter { report.enters(combination, in: $0) }.map(combination.result)
+        }
         if results.contains(where: { $0.verdict == .passed && $0.passedCount < $0.verdicts.count })
         {
             notes.append("runs without a lasting partition neither pass nor fail")
@@ -188,11 +190,12 @@ struct SweepTable {
         if !rows.allSatisfy(\.isValid) {
             columns.append(
                 Column(("valid", "runs"), of: rows) {
-                    share($0.outcomes.count(where: \.isValid), of: $0)
+                    share($0.outcomes.judged.count(where: \.isValid), of: $0)
                 })
         }
         columns += report.challenges.map { challenge in
             Column(("within", challenge.name), of: rows) {
+                guard report.enters($0, in: challenge) else { return "-" }
                 let result = $0.result(in: challenge)
                 return result.verdict.gaps.isEmpty ? share(result.passedCount, of: $0) : "?"
             }

@@ -14,7 +14,7 @@ struct RunLine {
         case notJSON(JSONSyntaxError)
         /// The member at this path is missing or has the wrong type.
         case missing(String)
-        /// The run was ended early.
+        /// The run was interrupted.
         case partial
         /// The line is the first of a trace.
         case trace
@@ -70,10 +70,8 @@ struct RunLine {
         guard starts.contains(where: { FileKind(start: $0).isStart(bytes, isUnfinished: true) })
         else { return false }
         guard let index = text.firstRange(of: name)?.lowerBound else { return true }
-        let rest = "\(name)\(scenario.json),"
-        // Lines from before probes existed have no `probes` member.
-        return [rest, rest.replacing("\"probes\":false,", with: "")].contains {
-            zip(text[index...].utf8, $0.utf8).allSatisfy(==)
+        return scenario.storedForms.contains {
+            zip(text[index...].utf8, "\(name)\($0),".utf8).allSatisfy(==)
         }
     }
 
@@ -94,13 +92,21 @@ struct RunLine {
         }
         guard let engine = try? EngineVersion(of: json) else { throw .missing("engine") }
         origin = Origin(version: version, engine: engine)
-        guard json.value(at: "partial") == nil else { throw .partial }
+        let isSession = json.value(at: "commands") != nil
+        let isPartial = json.value(at: "partial") != nil
+        guard !isPartial || isSession || json.value(at: RunReport.earlyEndKey) != nil else {
+            throw .partial
+        }
         do {
-            scenario = try scenarios.scenario(json.storedScenario)
+            scenario =
+                try isSession
+                ? Session(json).scripted()
+                : scenarios.scenario(json.value(at: "scenario") ?? .null).asMeant(by: json)
         } catch {
             throw .scenario("\(error)")
         }
-        outcome = try Self.outcome(in: json, seed: scenario.seed)
+        let endsEarly = isPartial || Recount.hidesEarlyEnd(json, of: scenario)
+        outcome = try Self.outcome(in: json, seed: scenario.seed, endsEarly: endsEarly)
         outcome.protocolMetrics = Self.metrics(of: scenario.broadcastProtocol.rule, in: json)
         if case .object(let kinds)? = json.value(at: Metric.kindsPath) {
             outcome.kinds = kinds.members.map {
@@ -134,17 +140,23 @@ struct RunLine {
             })
     }
 
-    private static func outcome(in json: JSONValue, seed: UInt64) throws(Failure) -> RunOutcome {
+    private static func outcome(in json: JSONValue, seed: UInt64, endsEarly: Bool) throws(Failure)
+        -> RunOutcome
+    {
         guard case .string(let digits) = json.value(at: "digest"),
             let digest = UInt64(digits, radix: 16)
         else { throw .missing("digest") }
-        guard case .bool(let isValid) = json.value(at: "valid?") else { throw .missing("valid?") }
+        guard case .bool(let isValid)? = endsEarly ? true : json.value(at: "valid?") else {
+            throw .missing("valid?")
+        }
         for metric in Metric.columns
         where metric.value(inReport: json) == nil && !metric.isNull(inReport: json) {
             throw .missing(metric.path.joined(separator: "."))
         }
-        return RunOutcome(
+        var outcome = RunOutcome(
             seed: seed, digest: digest, isValid: isValid, measuring: { $0.value(inReport: json) })
+        outcome.endsEarly = endsEarly
+        return outcome
     }
 }
 

@@ -2,52 +2,52 @@ import Engine
 import Formats
 import Text
 
-extension RunReport {
-    /// The report as text: one fact per line, the verdict first.
-    var text: String { text(repeatedBy: scenario.command) }
-
-    /// Returns the report, with `command` as the command that repeats the run, and with the group
-    /// and failure detection results if there are any. `challenge` is the value of `--challenge`,
-    /// and `session` has the commands with their description. `explanation` is the command that
-    /// explains a missing value.
-    func text(
-        repeatedBy command: String, explainedBy explanation: String? = nil,
-        groups: GroupReport? = nil, membership: MembershipReport? = nil,
-        challenge: BroadcastChallenge? = nil, preset: String? = nil,
-        session: (facts: [Fact], commands: [LiveCommand]) = ([], [])
-    ) -> String {
-        var head = [verdict] + challengeFacts(challenge)
-        head += missingFacts(in: PlannedRun(scenario, commands: session.commands))
-        head += adviceFacts
-        head += [Fact(forcedHealingIn: self), Fact(limitOfModelIn: [scenario])]
-            .compactMap(\.self)
-        if !isPartial,
-            let caution = Fact(
-                endOfFaultsIn: scenario, commands: session.commands, metrics: protocolReport.metrics
-            )
-        {
-            head.append(caution)
-        }
-        let detection = membership.map { $0.facts + [Experiment(scenario).probeTraffic.fact] } ?? []
-        let setting =
-            [Fact("scenario", scenario.summary.brokenAtCommas)]
-            + session.facts + [Fact("digest", digest.digestText)]
+extension RunResults {
+    /// Returns the report on the run that `request` asks for: one fact per line, the verdict first.
+    func text(for request: RunRequest) -> String {
+        let scenario = report.scenario
+        let challenge = request.challenge
+        let series = report.isInterrupted ? [] : [RunOutcome(report)]
+        let causes = report.missingFacts + report.adviceFacts
         let commands = [
-            explanation.map { Fact("explain", $0) },
+            report.valueToExplain.flatMap(request.command(explaining:)).map { Fact("explain", $0) },
             Fact(
-                completing: challenge?.result(of: [ChallengeEvidence(self)]), of: scenario,
-                preset: preset),
+                completing: challenge?.result(of: [ChallengeEvidence(report)]), of: scenario,
+                preset: request.preset),
         ]
-        let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
+        let setting = [
+            Fact("scenario", scenario.summary.brokenAtCommas), scenario.commandsFact,
+            request.defaultsFact, Fact("digest", report.digest.digestText),
+        ]
+
+        let lines = { (facts: [Fact?]) in facts.flatMap { $0?.lines() ?? [] } }
         let parts: [[String]] = [
+            lines([report.verdict] + report.challengeFacts(challenge)),
+            Fact.cautionLines(on: [(scenario, series)]) { request.command(for: $0) }, lines(causes),
+            lines([Fact(forcedHealingIn: report)]),
             // A command stays in one line, so that it can be copied.
-            lines(head), commands.compactMap { $0?.line },
-            lines(detection.map { $0.naming(scenario.overlay.nodeNames) }),
-            lines(epidemicFacts + figures), groups?.lines ?? [], lines(setting),
-            [Fact("repeat", command).line],
+            commands.compactMap { $0?.line }, lines(detectionFacts),
+            lines(report.epidemicFacts + report.figures), groups?.lines ?? [], lines(setting),
+            [Fact("repeat", request.command).line],
         ]
         return parts.joined().joined(separator: "\n")
     }
+
+    /// The results of failure detection, with the nodes' names; empty if there are none.
+    private var detectionFacts: [Fact] {
+        guard let membership else { return [] }
+        var facts = membership.facts
+        if report.endsEarly, !facts.isEmpty {
+            facts.append(Fact("", "failure detection was followed only until the early end"))
+        }
+        facts.append(Experiment(report.scenario).probeTraffic.fact)
+        return facts.map { $0.naming(report.scenario.overlay.nodeNames) }
+    }
+}
+
+extension RunReport {
+    /// The report as text, without the details of a single run.
+    var text: String { RunResults(self).text(for: RunRequest(scenario)) }
 
     private var hasValues: Bool {
         traffic.broadcastCount > 0 || scenario.hasClients && protocolReport.progress == nil
@@ -61,15 +61,15 @@ extension RunReport {
     private var hasOperations: Bool { hasValues && !scenario.endsAtConvergence }
 
     /// Returns the verdict of the `chosen` challenge, or else of those whose load the run has.
-    private func challengeFacts(_ chosen: BroadcastChallenge?) -> [Fact] {
-        guard chosen != nil || !isPartial else { return [] }
+    fileprivate func challengeFacts(_ chosen: BroadcastChallenge?) -> [Fact] {
+        guard chosen != nil || !isInterrupted else { return [] }
         return BroadcastChallenge.judging(scenario, chosen: chosen).map {
             Fact($0.result(of: [ChallengeEvidence(self)]))
         }
     }
 
     /// The messages and latencies, beginning with those that the challenges limit.
-    private var figures: [Fact] {
+    fileprivate var figures: [Fact] {
         var facts = [Fact("messages", ratiosText)]
         if hasReads {
             facts += [
@@ -170,9 +170,10 @@ extension RunReport {
 
     // MARK: Verdicts
 
-    /// Returns the causes of missing values.
-    private func missingFacts(in run: PlannedRun) -> [Fact] {
+    /// The causes of missing values.
+    fileprivate var missingFacts: [Fact] {
         guard !missingValues.isEmpty, protocolReport.progress == nil else { return [] }
+        let run = PlannedRun(scenario)
         // In a disconnected topology, several states have one cause.
         let groups = missingValues.grouped {
             Self.cause(of: $0.state, count: 1, in: run)
@@ -219,7 +220,7 @@ extension RunReport {
     }
 
     /// The likely causes of missing values.
-    private var adviceFacts: [Fact] {
+    fileprivate var adviceFacts: [Fact] {
         guard !isPartial, !areAllDown, !propagation.incomplete.isEmpty else { return [] }
         let mistakes = Fact.adviceOnFile(
             in: scenario, sendsNoValues: traffic.serverSendCount > 0 && traffic.sentCopies == 0,
@@ -246,12 +247,16 @@ extension RunReport {
         return Fact("advice", "\(silence)\(limit): add '--gossip-mode push-pull-digest'")
     }
 
-    private var verdict: Fact {
+    fileprivate var verdict: Fact {
         if isPartial {
             let mayArrive = missingValues.contains { !$0.state.hasStopped }
+            let end =
+                endsEarly
+                ? scenario.earlyEndText(after: duration)
+                : "ended after \(duration.inSeconds.fixed(3)) simulated seconds"
             return Fact(
                 "PARTIAL",
-                "ended after \(duration.inSeconds.fixed(3)) simulated seconds"
+                end
                     + (mayArrive ? ": missing values may still have been on their way" : ""))
         }
         if areAllDown && !isValid { return Fact("INVALID", "all nodes are down in the end") }
@@ -271,7 +276,6 @@ extension RunReport {
             .filter { !$0.0.isEmpty }.map { "\($0.count) \($1): \($0.listed(atMost: 5))" }
         return Fact("INVALID", losses.joined(separator: "; "))
     }
-
 }
 
 extension Quantiles {

@@ -23,27 +23,28 @@ extension SeriesReport {
     var evidence: [ChallengeEvidence] { outcomes.map { ChallengeEvidence($0, of: scenario) } }
 
     /// The report as text: one metric per line, the verdict first.
-    var text: String { text(challenge: nil, preset: nil) }
+    var text: String { text(for: RunRequest(scenario)) }
 
-    /// Returns the text with the verdict of `--challenge`, and with a command that names `preset`.
-    func text(
-        challenge: BroadcastChallenge?, preset: String?, membership: MembershipSeries? = nil
-    ) -> String {
+    /// Returns the text for the runs that `request` asks for.
+    func text(for request: RunRequest, membership: MembershipSeries? = nil) -> String {
+        let challenge = request.challenge
+        let preset = request.preset
         let challenges = BroadcastChallenge.judging(scenario, chosen: challenge)
         let results = outcomes.isEmpty ? [] : challenges.map { Fact($0.result(of: evidence)) }
-        let cautions = [
-            Fact(forcedHealingIn: outcomes), Fact(endOfFaultsIn: [(scenario, outcomes)]),
-            Fact(limitOfModelIn: [scenario]),
-        ]
-        let command = scenario.command(beside: ["--runs", "\(requestedCount)"], preset: preset)
+        let runs = ["--runs", "\(requestedCount)"]
+        let cautions = Fact.cautionLines(on: [(scenario, outcomes)]) {
+            request.command(for: $0, beside: runs)
+        }
         let test = Fact(completing: challenge?.result(of: evidence), of: scenario, preset: preset)
 
         let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
         let parts: [[String]] = [
-            verdict.map(\.line), lines(results + cautions.compactMap(\.self)),
-            commandsForFailure(preset: preset).map(\.line), test.map { [$0.line] } ?? [],
+            lines(verdict + results), cautions,
+            Fact(forcedHealingIn: outcomes)?.lines() ?? [],
+            commandsForFailure(of: request).map(\.line), test.map { [$0.line] } ?? [],
             membership.map { $0.lines + [""] } ?? [], lines(figures), [""], tableLines, [""],
-            lines(details), [Fact("repeat", command).line],
+            lines(details(of: request)),
+            [Fact("repeat", request.command(for: scenario, beside: runs)).line],
         ]
         return parts.joined().joined(separator: "\n")
     }
@@ -107,22 +108,23 @@ extension SeriesReport {
             + [Self.row("valid runs, %", validShare, times: 100)]
     }
 
-    private var details: [Fact] {
+    private func details(of request: RunRequest) -> [Fact] {
         let hasGroups = scenario.network.latencyMap?.groups.count ?? 0 > 1
         return [
             Fact("by kind", kindsOf: outcomes), Fact(downNodesOf: outcomes),
             hasGroups ? Fact("groups", "a run without --runs has statistics per group") : nil,
-            Fact("scenario", scenario.summaryWithoutSeed), Fact("seeds", seedsText),
+            Fact("scenario", scenario.summaryWithoutSeed), scenario.commandsFact,
+            request.defaultsFact, Fact("seeds", seedsText),
         ].compactMap(\.self)
     }
 
     /// Returns the commands for the first invalid run; none if all are valid.
-    private func commandsForFailure(preset: String?) -> [Fact] {
+    private func commandsForFailure(of request: RunRequest) -> [Fact] {
         guard let seed = invalidSeeds.first else { return [] }
         let run = scenario.seeded(seed)
         return [
-            Fact("look at one", run.command(beside: [], preset: preset)),
-            Fact(explaining: run, preset: preset),
+            Fact("look at one", request.command(for: run)),
+            Fact(explaining: run, preset: request.preset),
         ].compactMap(\.self)
     }
 
@@ -146,14 +148,8 @@ extension SeriesReport {
             facts.append(
                 Fact("PARTIAL", "ended after \(outcomes.count) of \(requestedCount) runs"))
         }
-        if facts.isEmpty { facts = [Fact("valid", "every run")] }
-        if scenario.endsBeforeFinalReads, scenario.hasClients, !scenario.endsAtConvergence {
-            facts.insert(
-                Fact(
-                    "caution", "'end' comes before the final reads: values may still be in flight"),
-                at: 1)
-        }
-        return facts
+        if let earlyEnds = Fact(earlyEndsIn: [(scenario, outcomes)]) { facts.append(earlyEnds) }
+        return facts.isEmpty ? [Fact("valid", "every run")] : facts
     }
 
     /// Returns a line of a table with a title and several metrics.
@@ -178,15 +174,18 @@ extension SeriesReport {
         let own = outcomes.protocolMetrics.filter { $0.unit == .real }.map {
             ($0.name, outcomes.mean(of: $0).json)
         }
+        let earlySeeds = outcomes.filter(\.endsEarly).map { JSONValue($0.seed) }
+        let endsEarly = !earlySeeds.isEmpty
         let results: JSONObject = [
             "scenario": scenario.json,
             "seeds": ["first": JSONValue(scenario.seed), "count": JSONValue(outcomes.count)],
             "digests": .array(outcomes.map { .string($0.digest.digestText) }),
             "means": JSONValue(members: means + [("valid-share", validShare.json)] + own),
             "invalid-seeds": .array(invalidSeeds.map { JSONValue($0) }),
-            "valid?": isPartial && isValid ? "unknown" : .bool(isValid),
+            "valid?": (isPartial || endsEarly) && isValid ? "unknown" : .bool(isValid),
         ]
-        return .report(by: EngineVersion.current.members, results, isPartial: isPartial)
+        return .report(by: Origin.current.members, results, isPartial: isPartial)
+            .with("ended-early-seeds", endsEarly ? .array(earlySeeds) : .none)
     }
 }
 

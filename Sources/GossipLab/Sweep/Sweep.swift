@@ -64,19 +64,8 @@ extension SweepCommand {
         if let svg { try SweepReport.checkChart(at: svg) }
         let file = try output.map { try SweepFile(path: $0, plan: plan, for: .appending) }
         let runs = (file?.plan ?? plan).runs
-        if let output, let option = file?.plan.addedOption {
-            let mixture =
-                file?.plan.hasRunsWithoutOption == true
-                ? "; its runs from 0.9.0 lack that, and only 'report' keeps them apart" : ""
-            StandardError.writeLine(
-                "gossip-lab: '\(output)' was begun with an earlier model, so the sweep "
-                    + "continues with '\(option)'" + mixture)
-        }
-        if let output, let name = file?.plan.protocolWithoutAntiEntropy {
-            StandardError.writeLine(
-                "gossip-lab: '\(output)' was begun by a version in which the \(name) had no "
-                    + "anti-entropy, so it continues without")
-        }
+        if let output, let plan = file?.plan { Self.announceModels(of: plan, in: output) }
+        if printsRuns { LegacyNotice(on: plan.combinations).announce() }
         var sweep = Sweep(runs: runs, outcomes: file?.outcomes ?? [:], workerCount: parallel)
         Scenario.announceCost(
             of: runs.indices.filter { sweep.outcomes[$0] == nil }.map { runs[$0] })
@@ -93,8 +82,23 @@ extension SweepCommand {
                 "'--output \(output ?? "")' cannot be written: \(failure). "
                     + advice(for: failure, after: sweep, in: file))
         }
+        Scenario.announceUnusedCommands(
+            in: runs.indices.compactMap { file?.outcomes[$0] == nil ? sweep.outcomes[$0] : nil })
         if sweep.completedCount == runs.count { try measureQuantities(in: &sweep) }
         try report(on: sweep, of: file?.plan ?? plan, countBefore: countBefore)
+    }
+
+    /// Prints a warning if the file at `path` makes `plan` continue with earlier models.
+    private static func announceModels(of plan: SweepPlan, in path: String) {
+        guard !plan.models.isEmpty else { return }
+        let selections = plan.models.map(\.selection).joined(separator: " and ")
+        let mixture = plan.deviatingVersion.map {
+            "; its runs from \($0) lack that, and only 'report' keeps them apart"
+        }
+        Scenario.announce([
+            "'\(path)' was begun with an earlier model, so the sweep continues with \(selections)"
+                + "\(mixture ?? ""); for today's, name another file"
+        ])
     }
 
     private func makeRuns(of sweep: inout Sweep, into file: SweepFile?, recorded: [Metric]) throws {
@@ -161,7 +165,7 @@ extension SweepCommand {
                 outcome.map { (run, $0) }
             }
         ).choosingAxes(x: axes.xAxis, y: axes.yAxis)
-        report.chosenChallenge = plan.challenge
+        report.chosenChallenges = plan.challenges
         report.chosenPresets = plan.presets
         if !printsRuns {
             if completedCount > 0 {

@@ -36,8 +36,8 @@ final class SweepFile: Sendable {
     }
 
     let format: Format
-    /// The sweep that the file belongs to. If an earlier engine started the file, the plan uses
-    /// that engine's memberlist model.
+    /// The sweep that the file belongs to. If an earlier version started the file, the plan has
+    /// the models of that version.
     let plan: SweepPlan
     /// The outcomes that were in the file when it was opened, by the index of their runs in the
     /// plan.
@@ -82,53 +82,32 @@ final class SweepFile: Sendable {
         of plan: inout SweepPlan, in lines: inout LineFile, for use: LineFile.Use
     ) throws -> [Int: RunOutcome] {
         var combinations = plan.combinationIndices
-        var hasProbes = false
-        var firstVersion: String?
-        var hasOlderModel = false
         let seeds = Dictionary(uniqueKeysWithValues: zip(plan.seeds, 0...))
         var found: [Int: (outcome: RunOutcome, line: Int)] = [:]
         var foreignOrigin: (origin: Origin, line: Int)?
         let unfinished = try lines.readRuns(
             with: ScenarioReader(knowing: plan.combinations)
         ) { run, number throws(InvalidLine.Flaw) in
-            var scenario = run.scenario.seeded(plan.seeds[0]).asStored
-            if combinations[scenario] == nil, let older = plan.copying(like: scenario) {
-                plan = older
-                combinations = older.combinationIndices
-            }
-            // Version 0.9.0 continued the sweeps of 0.8.0 without copying.
-            firstVersion = firstVersion ?? run.origin.version
-            if firstVersion == "0.8.0", run.origin.version == "0.9.0", combinations[scenario] == nil
-            {
-                plan.hasRunsWithoutOption = true
-                scenario.hasLegacyCopying = true
-            }
-            if combinations[scenario] == nil, run.origin.precedes(version: [0, 11]),
-                let older = plan.skippingAntiEntropy(like: scenario)
-            {
-                found = plan.renumbering(found, for: older)
-                plan = older
-                combinations = older.combinationIndices
-            }
-            if combinations[scenario] == nil, !hasProbes, !hasOlderModel,
-                let older = scenario.workload.hasLegacyConvergence
-                    ? plan.adding("--legacy-convergence") : plan.meaning(in: run.origin.engine),
-                older.combinations.count == combinations.count
+            let stored = run.scenario.seeded(plan.seeds[0]).asStored
+            let release = run.origin.release
+            // The runs so far must also belong to the earlier plan.
+            if combinations[stored] == nil, let older = plan.continuing(stored, of: release),
+                case let kept = plan.renumbering(found, for: older), kept.count == found.count
             {
                 plan = older
-                combinations = older.combinationIndices
-                hasOlderModel = true
-            }
-            if combinations[scenario] == nil, scenario.hasLegacyRestarts,
-                let older = plan.withLegacyRestarts
-            {
-                plan = older
+                found = kept
                 combinations = older.combinationIndices
             }
-            hasProbes = hasProbes || scenario.detectsFailures
-            guard let seed = seeds[run.scenario.seed], let combination = combinations[scenario]
+            var combination = combinations[stored]
+            if combination == nil {
+                let planned = plan.models.counterpart(of: stored, by: release)
+                combination = combinations[planned.scenario]
+                if planned.isDifferent { plan.deviatingVersion = run.origin.version }
+            }
+
+            guard let seed = seeds[run.scenario.seed], let combination
             else { throw .otherSweep(option: plan.unknownOption(of: run.scenario)) }
-            let index = seed * combinations.count + combination
+            let index = seed * plan.combinations.count + combination
             if let other = found[index] { throw .repeated(line: other.line) }
             found[index] = (run.outcome, number)
             if !run.origin.engine.hasSameEvents(as: .current) {
@@ -213,7 +192,7 @@ extension SweepPlan {
         return results.reduce(into: [:]) { renumbered, result in
             let (seed, own) = result.key.quotientAndRemainder(dividingBy: combinations.count)
             guard let index = indices[combinations[own].asStored] else { return }
-            renumbered[seed * indices.count + index] = result.value
+            renumbered[seed * other.combinations.count + index] = result.value
         }
     }
 
@@ -280,7 +259,8 @@ enum RunRow {
         let cells: [[String]] = [
             [Release.version], options.first.map(\.value.text),
             [scenario.network.latencyMap.map { "\($0)" } ?? ""],
-            [report.digest.digestText, "\(report.isValid)"], Metric.columns.map(cell),
+            [report.digest.digestText, report.endsEarly ? "unknown" : "\(report.isValid)"],
+            Metric.columns.map(cell),
             ["\(EngineVersion.current.number)"], later, Metric.deliveryColumns.map(cell),
             withRecorded(options.newest.map(\.value.text), recorded.map(cell)),
         ]

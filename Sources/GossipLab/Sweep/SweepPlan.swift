@@ -15,12 +15,12 @@ struct SweepPlan {
     private(set) var combinations: [Scenario]
     /// The seeds that every combination is run with.
     let seeds: [UInt64]
-    /// The option that was added to reproduce an earlier engine; nil if there is none.
-    private(set) var addedOption: String?
-    /// True if the file also has runs without that option.
-    var hasRunsWithoutOption = false
-    /// The protocol that skips the options of anti-entropy, as in the file's version; else nil.
-    private(set) var protocolWithoutAntiEntropy: String?
+    /// The earlier models with which the sweep's file was begun; empty for a new sweep.
+    let models: [LegacyModel]
+    /// The version that has continued the file without those models; nil if none has.
+    var deviatingVersion: String?
+    /// The settings among all the choices.
+    private let given: GivenSettings
     private let arguments: [String]
     private let seedCount: Int?
     /// The text of `--do`; nil if there is none.
@@ -29,8 +29,8 @@ struct SweepPlan {
     let warnings: [String]
     /// The presets that were named, by the combinations with seed 0.
     private(set) var presets: [Scenario: String] = [:]
-    /// The challenge that was named for all combinations; nil for none.
-    let challenge: BroadcastChallenge?
+    /// The challenges that were named, by the combinations with seed 0.
+    private(set) var challenges: [Scenario: BroadcastChallenge] = [:]
 
     /// Creates the plan for `arguments`: options of a scenario, with lists and ranges among the
     /// values.
@@ -38,7 +38,9 @@ struct SweepPlan {
     /// `seedCount` is the number of consecutive seeds, starting with the scenario's own; nil means
     /// 10, or `fewSeedCount`. It must be nil if `--seed` is a list. Throws a `ValidationError`
     /// about the first mistake.
-    init(arguments: [String], seedCount: Int?, commands: String? = nil) throws {
+    init(arguments: [String], seedCount: Int?, commands: String? = nil, models: [LegacyModel] = [])
+        throws
+    {
         var axes = try SweepAxis.axes(of: arguments)
         let seedAxis = axes.first { $0.option == "--seed" }
         axes.removeAll { $0.option == "--seed" }
@@ -55,14 +57,20 @@ struct SweepPlan {
         let settings = try axes.map { axis in
             try axis.choices.map { try ScenarioOptions.parse(reading: $0, isTyped: true).given }
         }
-        let resolved = try Self.combinations(
-            of: axes, settings, firstSeed: seeds[0], commands: commands)
+        let firstSeed = seeds[0]
+        // Under an earlier model, choices that differ today may give the same run.
+        let resolved = try Self.combinations(of: axes, settings, mayRepeat: !models.isEmpty) {
+            try $0.firstRun(seed: firstSeed, doing: commands, models: models, skipsInactive: $1)
+        }
         let scenarios = resolved.map(\.scenario)
         combinations = scenarios
-        for case (let scenario, let preset?) in resolved { presets[scenario.seeded(0)] = preset }
+        for (scenario, choices) in resolved {
+            presets[scenario.seeded(0)] = choices.presetName
+            challenges[scenario.seeded(0)] = choices.challenge
+        }
 
-        let given = settings.joined().reduce(GivenSettings()) { $0.adding($1) }
-        challenge = settings.joined().count { $0.challenge != nil } == 1 ? given.challenge : nil
+        given = settings.joined().reduce(GivenSettings()) { $0.adding($1) }
+        self.models = models
         self.commands = commands
         warnings =
             (commands == nil ? given.ineffectiveOptions(in: scenarios) : [])
@@ -77,64 +85,19 @@ struct SweepPlan {
         (self.seeds, self.arguments, self.seedCount) = (seeds, arguments, seedCount)
     }
 
-    /// Returns the plan that the same arguments meant in an earlier engine with a different
-    /// memberlist model; nil if the meaning is unchanged, or the arguments exclude that model.
-    func meaning(in engine: EngineVersion) -> SweepPlan? {
-        let (option, opposite) =
-            engine.hasProbes
-            ? ("--legacy-memberlist", "--no-legacy-memberlist") : ("--no-probes", "--probes")
-        guard engine.hasLegacyMemberlist, !arguments.contains(opposite) else { return nil }
-        return adding(option)
-    }
-
-    /// Returns the plan with one more option; nil if the option does not fit.
-    func adding(_ option: String) -> SweepPlan? {
-        var plan = try? SweepPlan(
-            arguments: arguments + [option], seedCount: seedCount, commands: commands)
-        plan?.addedOption = option
-        return plan
-    }
-
-    /// The plan that the same arguments meant in version 0.9.0; nil if they exclude its restarts.
-    var withLegacyRestarts: SweepPlan? {
-        guard !arguments.contains("--no-legacy-restarts") else { return nil }
+    /// Returns the plan with the earlier models that the `stored` run of `release` has; nil if the
+    /// arguments allow none that makes a difference.
+    func continuing(_ stored: Scenario, of release: ReleaseNumber) -> SweepPlan? {
         var plan = self
-        plan.addedOption = "--legacy-restarts"
-        for index in combinations.indices {
-            plan.combinations[index].hasLegacyRestarts =
-                PlannedRun(combinations[index]).hadOtherRestarts
+        for model in LegacyModel.candidates(for: stored, of: release, among: combinations)
+        where !models.contains(model) && !model.isOverruled(by: given) {
+            let older = try? SweepPlan(
+                arguments: arguments, seedCount: seedCount, commands: commands,
+                models: plan.models + [model])
+            if let older, older.combinations != plan.combinations { plan = older }
         }
-        return plan
-    }
-
-    /// Returns the plan that the same arguments meant up to version 0.10.0, in which a protocol
-    /// with its own repair skipped the options of anti-entropy; nil unless `stored` is such a run.
-    func skippingAntiEntropy(like stored: Scenario) -> SweepPlan? {
-        let spreading = stored.broadcastProtocol
-        guard spreading.traits.ownRepair != nil, spreading.antiEntropy == nil,
-            combinations.contains(where: { $0.broadcastProtocol.rule != spreading.rule })
-        else { return nil }
-
-        var plan = self
-        plan.protocolWithoutAntiEntropy = spreading.rule.name
-        plan.combinations = []
-        var seen: Set<Scenario> = []
-        for combination in combinations {
-            let isSkipped = combination.broadcastProtocol.rule == spreading.rule
-            let scenario = isSkipped ? combination.withoutAntiEntropy : combination
-            if seen.insert(scenario).inserted { plan.combinations.append(scenario) }
-            plan.presets[scenario.seeded(0)] = presets[combination.seeded(0)]
-        }
-        return plan.combinations == combinations ? nil : plan
-    }
-
-    /// Returns the plan with `--legacy-copying`; nil unless `stored` has it and the arguments allow
-    /// it.
-    func copying(like stored: Scenario) -> SweepPlan? {
-        guard stored.hasLegacyCopying, !arguments.contains("--no-legacy-copying") else {
-            return nil
-        }
-        return adding("--legacy-copying")
+        plan.deviatingVersion = deviatingVersion
+        return plan.models == models ? nil : plan
     }
 
     /// All runs: every combination with the first seed, then every combination with the second, and
@@ -161,29 +124,27 @@ struct SweepPlan {
         return try (seeds.first ?? Scenario().seed).seeds(count ?? 10)
     }
 
+    /// Returns the scenario of each combination, with its settings. `resolve` makes a scenario of
+    /// settings, and may be asked to skip those that are inactive.
     private static func combinations(
-        of axes: [SweepAxis], _ settings: [[GivenSettings]], firstSeed: UInt64, commands: String?
-    ) throws -> [(scenario: Scenario, preset: String?)] {
-        func resolve(_ given: GivenSettings, skipsInactive: Bool = false) throws -> Scenario {
-            try commands.map {
-                try given.session(doing: $0, skipsInactive: skipsInactive).scripted()
-            } ?? given.scenario(skipsInactive: skipsInactive)
-        }
+        of axes: [SweepAxis], _ settings: [[GivenSettings]], mayRepeat: Bool,
+        resolve: (GivenSettings, _ skipsInactive: Bool) throws -> Scenario
+    ) throws -> [(scenario: Scenario, given: GivenSettings)] {
         let indices = axes.map { Array($0.choices.indices) }.combinations()
         var found: [Scenario: (indices: [Int], isReduced: Bool)] = [:]
         var refusal: (any Error)?
-        let combinations = try indices.compactMap { indices -> (Scenario, String?)? in
+        let combinations = try indices.compactMap { indices -> (Scenario, GivenSettings)? in
             let choices = zip(settings, indices).reduce(GivenSettings()) {
                 $0.adding($1.0[$1.1])
             }
             var scenario: Scenario
             var isReduced = false
             do {
-                scenario = try resolve(choices)
+                scenario = try resolve(choices, false)
             } catch {
                 // Leave out options without an effect in this combination; they may matter in other
                 // combinations.
-                guard let reduced = try? resolve(choices, skipsInactive: true) else {
+                guard let reduced = try? resolve(choices, true) else {
                     throw axes.allSatisfy { $0.choices.count == 1 }
                         ? error
                         : ValidationError("\(error)\nThis is about '\(words(axes, indices))'.")
@@ -192,15 +153,14 @@ struct SweepPlan {
                 isReduced = true
                 refusal = refusal ?? error
             }
-            scenario.seed = firstSeed
             if let other = found[scenario] {
-                if isReduced || other.isReduced { return nil }
+                if mayRepeat || isReduced || other.isReduced { return nil }
                 throw ValidationError(
                     "'\(words(axes, other.indices))' and '\(words(axes, indices))' "
                         + "are the same scenario: leave one out.")
             }
             found[scenario] = (indices, isReduced)
-            return (scenario, choices.presetName)
+            return (scenario, choices)
         }
         // No combination can use all of the options.
         if let refusal, found.values.allSatisfy(\.isReduced) { throw refusal }

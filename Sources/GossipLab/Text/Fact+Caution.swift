@@ -35,12 +35,9 @@ extension Fact {
 
     /// Creates the caution that the `metrics` of a protocol file were read after the time limit had
     /// ended the faults; nil if they were not, or if there are none.
-    init?(
-        endOfFaultsIn scenario: Scenario, commands: [LiveCommand] = [],
-        metrics: ProtocolMetricValues?, isRace: Bool = false
-    ) {
+    private init?(endOfFaultsIn scenario: Scenario, metrics: ProtocolMetricValues?) {
         guard scenario.protocolFile != nil, metrics?.entries.isEmpty == false,
-            let limit = PlannedRun(scenario, commands: commands).forcedEndOfFaults
+            let limit = PlannedRun(scenario).forcedEndOfFaults
         else { return nil }
         let end = (scenario.script?.end?.sinceStart ?? limit + scenario.recovery).inSeconds.plain
         let reading =
@@ -48,22 +45,16 @@ extension Fact {
             ? "nodes that were down until then do not count"
             : "the recorded numbers and marks were read at \(end) s"
         let option = "'--do end@\(end)'".unbroken
-        // A race takes no commands.
-        let action = isRace ? "use 'sweep' with" : "end the run with"
         self.init(
             "caution",
             "all faults had ended by the time limit of \(limit.inSeconds.plain) s, and \(reading): "
-                + "to keep the faults, \(action) \(option) in place of a time limit")
+                + "to keep the faults, end the run with \(option) in place of a time limit")
     }
 
     /// Creates that caution for the first of `series` that needs it.
-    init?(
-        endOfFaultsIn series: [(scenario: Scenario, outcomes: [RunOutcome])], isRace: Bool = false
-    ) {
+    init?(endOfFaultsIn series: [RunSeries]) {
         let cautions = series.lazy.compactMap {
-            Fact(
-                endOfFaultsIn: $0.scenario, metrics: $0.outcomes.first?.protocolMetrics,
-                isRace: isRace)
+            Fact(endOfFaultsIn: $0.scenario, metrics: $0.outcomes.first?.protocolMetrics)
         }
         guard let caution = cautions.first else { return nil }
         self = caution

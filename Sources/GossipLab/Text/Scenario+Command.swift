@@ -6,18 +6,29 @@ extension Scenario {
     var command: String { command(beside: []) }
 
     /// Returns the shell command `gossip-lab name` with `options`, followed by those of the
-    /// scenario, or by its differences from a `preset`.
-    func command(_ name: String = "run", beside options: [String], preset: String? = nil) -> String
-    {
-        // Without a preset, '--do' would begin with the dashboard's defaults.
-        var commands =
-            script.map { ["--preset", NamedScenario.maelstromGrid.name, "--do", $0.text] } ?? []
-        if script?.end != nil { commands = PlannedRun(self).restartArguments + commands }
-        let short = preset.flatMap { shortestArguments(preset: $0) }.map {
-            $0.contains("--seed") ? $0 : $0 + ["--seed", "\(seed)"]
+    /// scenario, or by its differences from a `preset`. It names the `challenge` of the run.
+    func command(
+        _ name: String = "run", beside options: [String], preset: String? = nil,
+        challenge: BroadcastChallenge? = nil
+    ) -> String {
+        let run = PlannedRun(self)
+        let isEndless = script != nil && workload.timeLimit == nil
+        let short =
+            preset != nil || challenge != nil || isEndless
+            ? run.start.shortestArguments(preset: preset, challenge: challenge) : nil
+        var words = usualSpelling(of: short ?? arguments(in: challenge))
+        if !words.contains("--seed") { words += ["--seed", "\(seed)"] }
+
+        if let script {
+            // Without a preset, '--do' would begin with the dashboard's defaults.
+            if short == nil, challenge == nil {
+                words += ["--preset", NamedScenario.maelstromGrid.name]
+            }
+            let start = run.lineStart(
+                hasEnd: script.end != nil, isEndless: isEndless && short == nil)
+            words += ["--do", (start + script.lines).joined(separator: " ")]
         }
-        return (["gossip-lab", name] + options + usualSpelling(of: short ?? arguments) + commands)
-            .shellCommand
+        return (["gossip-lab", name] + options + words).shellCommand
     }
 }
 

@@ -10,11 +10,13 @@ extension Scenario {
     /// The number of retries over one link from which they take seconds.
     private static let maxRetriesWithoutRemark = 50_000.0
 
-    /// Returns a warning if the run's cost is quadratic; otherwise nil. `injected` are the faults
-    /// from a session's commands.
-    func costRemark(with injected: [Fault] = []) -> String? {
-        var injected = injected
-        for case .strike(let fault) in script?.liveCommands ?? [] { injected.append(fault) }
+    /// A warning if the run's cost is quadratic; otherwise nil.
+    var costRemark: String? {
+        var injected: [Fault] = []
+        for command in script?.liveCommands ?? [] {
+            if case .strike(let fault) = command { injected.append(fault) }
+            if case .partition(let kind) = command { injected.append(.partition(kind)) }
+        }
         return suspicionRemark(with: injected) ?? retryRemark(with: injected)
     }
 
@@ -63,11 +65,10 @@ extension Scenario {
 
     /// Prints the warnings about topologies, and the cost warning for the largest of `runs` that
     /// needs it.
-    static func announceCost(of runs: some Collection<Scenario>, with injected: [Fault] = []) {
+    static func announceCost(of runs: some Collection<Scenario>) {
         announceWarnings(of: runs)
-        let costly = runs.lazy.filter { $0.costRemark(with: injected) != nil }
-        if let remark = costly.max(by: { $0.nodeCount < $1.nodeCount })?.costRemark(with: injected)
-        {
+        let costly = runs.lazy.filter { $0.costRemark != nil }
+        if let remark = costly.max(by: { $0.nodeCount < $1.nodeCount })?.costRemark {
             StandardError.writeLine("gossip-lab: \(remark)")
         }
     }

@@ -14,47 +14,8 @@ extension Origin {
         guard !isComplete, let stored = try? JSONValue(parsing: Array(stored.utf8)[...]) else {
             return new
         }
-        var corrected = Self.correctedKeys(in: stored, by: new)
-        // These versions also divided the duplicates by the nodes that never ran.
-        if ["0.7.0", "0.8.0"].contains("\(version)"), Metric.down.value(inReport: new) != 0 {
-            corrected.insert("duplicates-per-node")
-        }
-        if version == "0.9.0" { corrected.formUnion(Self.recountedKeys(in: stored, by: new)) }
-        return stored.updated(with: new, except: ignoredKeys.union(corrected))
-    }
-
-    /// Returns the recorded numbers and marks that version 0.9.0 took from other nodes. It
-    /// sometimes skipped `on_stop`, and counted nodes that had restarted in the last instant.
-    private static func recountedKeys(in stored: JSONValue, by new: JSONValue) -> [String] {
-        guard case .string(let path)? = stored.value(at: "scenario", "protocol"),
-            case .object(let metrics)? = stored.value(at: path.pathParts.name)
-        else { return [] }
-        let hasNoRecovery = stored.value(at: "scenario", "recovery") == "0ms"
-        let marks = metrics.members.map(\.key).filter {
-            hasNoRecovery && ProtocolMetric.countsMarks($0)
-        }
-        let recounted = metrics.members.filter {
-            $0.key.hasSuffix(".count") && $0.value != new.value(at: path.pathParts.name, $0.key)
-        }
-        return marks
-            + recounted.flatMap {
-                ProtocolMetric.statistics(of: String($0.key.prefix { $0 != "." })).map(\.name)
-            }
-    }
-
-    /// Returns the members in which a report of version 0.7.0 describes the same run differently:
-    /// it counted the nodes that were down, and took any run that reached its limit as unconverged.
-    private static func correctedKeys(in stored: JSONValue, by new: JSONValue) -> Set<String> {
-        var keys: Set<String> = []
-        if Metric.down.value(inReport: stored) == 0, Metric.down.value(inReport: new) != 0 {
-            keys = ["reached-share"]
-            // A protocol's own results stand under its name.
-            if case .string(let name)? = stored.value(at: "scenario", "dissemination") {
-                keys.insert(name)
-            }
-        }
-        if stored.value(at: "propagation", "ending") == "limit" { keys.insert("ending") }
-        return keys
+        let recounted = Recount.keys(in: stored, differingFrom: new)
+        return stored.updated(with: new, except: ignoredKeys.union(recounted))
     }
 
     /// Returns the trace line `new`, with its line break, reshaped to the members of `stored`.

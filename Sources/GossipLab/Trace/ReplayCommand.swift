@@ -127,10 +127,13 @@ extension Session {
         let run = history.run
         let again = Session(
             scenario: scenario, entries: entries, end: run.moment, digest: run.digest)
-        let results = run.finalReport
-        let new = again.json(with: results).withVerdict(
-            in: json.challenge, on: [ChallengeEvidence(results)])
-        let report = origin.form(of: new, like: text.text)
+        var results = RunResults(run.finalReport)
+        if let replayed = try? replayed() {
+            results.addDetails(
+                of: replayed, groups: json.value(at: "groups") != nil,
+                membership: json.value(at: "membership") != nil)
+        }
+        let report = origin.form(of: results.json(in: challenge, as: again), like: text.text)
         try file.check(
             text.text, from: 1, is: report.prettyDescription,
             cause: origin.difference(in: scenario)?.cause,

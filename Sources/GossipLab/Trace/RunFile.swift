@@ -128,12 +128,10 @@ struct RunFile: ~Copyable {
                 countBefore + progress.finishedCount, progress.shares.values.max() ?? 0)
         } onReport: { index, report in
             let run = entries[index].run
-            let experiment = Experiment(report.scenario)
-            let groups = run.hasGroups ? experiment.runByGroups().groups : nil
-            let membership = run.hasMembership ? experiment.membership() : nil
-            let new = report.json(with: groups, membership).withVerdict(
-                in: run.challenge, on: [ChallengeEvidence(report)])
-            let json = run.origin.form(of: new, like: run.text)
+            var results = RunResults(report)
+            results.addDetails(
+                of: report.scenario, groups: run.hasGroups, membership: run.hasMembership)
+            let json = run.origin.form(of: results.json(in: run.challenge), like: run.text)
             let text = entries[index].isPretty ? json.prettyDescription : json.description
             texts.withLock { $0.append(text) }
         }

@@ -44,18 +44,16 @@ struct TraceCommand: ParsableCommand {
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
 
-    /// The scenario and its session are kept, because a pipe can be read only once.
-    private var scenario = Scenario()
-    private var session: Session?
+    /// The run. It is kept because a pipe can be read only once.
+    private var request = RunRequest()
+    private var scenario: Scenario { request.scenario }
 
     private enum CodingKeys: CodingKey {
         case output, format, options, repetition
     }
 
     mutating func validate() throws {
-        options = try repetition.movingWords(to: options)
-        session = try repetition.session(with: options)
-        scenario = try session?.scripted() ?? options.scenario()
+        request = try RunRequest(repetition, options)
         if format == .shiviz && scenario.nodeCount > ShiVizLog.maxNodes {
             throw ValidationError(
                 "'--format shiviz' is for at most \(ShiVizLog.maxNodes) nodes: give a smaller "
@@ -69,9 +67,8 @@ struct TraceCommand: ParsableCommand {
     }
 
     func run() throws {
-        Scenario.announce(repetition.warnings(about: options, in: scenario))
-        Scenario.announce(session?.notes ?? [])
-        Scenario.announceWarnings(of: [scenario])
+        request.announce()
+        LegacyNotice(on: [scenario]).announce()
         switch format {
         case .ndjson: try write(scenario, as: NDJSONTrace(scenario))
         case .shiviz: try write(scenario, as: ShiVizLog(scenario))
@@ -127,6 +124,11 @@ struct TraceCommand: ParsableCommand {
             }
         }
         try write(block + encoder.end(of: run).utf8)
-        session?.announceDifference(from: run.digest, replacing: line)
+
+        line.clear()
+        request.announceResult(run.scriptResult, digest: run.digest)
+        if run.scriptResult.endsEarly {
+            Scenario.announce(["the run \(scenario.earlyEndText(after: run.now.sinceStart))"])
+        }
     }
 }

@@ -76,7 +76,7 @@ struct TraceFile: ~Copyable {
         let python: String? =
             if case .string(let version)? = head.value(at: "python") { version } else { nil }
         do {
-            return (try Scenario(head.storedScenario), try Origin(of: head), python)
+            return (try Scenario(storedIn: head), try Origin(of: head), python)
         } catch {
             throw lines.failure("\(error)", advice: Self.advice)
         }

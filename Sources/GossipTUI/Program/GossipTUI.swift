@@ -73,7 +73,7 @@ struct GossipTUI: ParsableCommand {
         // `--print` ignores the default configuration file, so that its output is the same for
         // everybody.
         var configuration = try screen.configuration(readsDefaultFile: output.print == nil)
-        configuration.challenge = options.given.challenge
+        configuration.challenge = options.given.challenge ?? session?.challenge
         if let session { return try open(session, configuration) }
         if let replay {
             let run = ClusterRun(try LeadingCommands.tester.replay(replay))

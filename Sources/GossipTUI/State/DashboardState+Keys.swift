@@ -28,7 +28,7 @@ extension DashboardState {
         }
         if case .mouse(let mouse) = key { return mode.behavior.action(for: mouse, in: self) }
         guard let popup else { return mode.behavior.action(for: key, in: self) }
-        let usual = KeyMap.action(for: key, in: keys.bindings(in: popup == .help ? .map : view))
+        let usual = KeyMap.action(for: key, in: keys.watching)
         // Only Ctrl-C ends the program while something is open.
         if usual == .quit, helpBrowser.search == nil {
             return key == .control("c") ? .quit : .close
@@ -48,7 +48,7 @@ extension DashboardState {
             return cut
         }
         return view.definition.action(for: key, in: self)
-            ?? KeyMap.action(for: key, in: keys.bindings(in: view))
+            ?? KeyMap.action(for: key, in: keys.watching)
     }
 
     private func commandLineAction(for key: Key) -> Action? {

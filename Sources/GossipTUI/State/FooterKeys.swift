@@ -62,7 +62,7 @@ extension DashboardState {
     /// The footer of the current view and protocol.
     var usualFooter: FooterKeys {
         var footer = view.definition.footer(in: self)
-        let next: [Action] = [.time(.togglePause), .menu(.open)] + limitedActions
+        let next: [Action] = [.time(.togglePause), .menu(.open)]
         if mainPane == .uplink {
             footer.actions =
                 [.view(.toggleUplink), .time(.togglePause)] + FooterKeys.steps + footer.actions
@@ -83,10 +83,5 @@ extension DashboardState {
         // Protocols that choose their own peers ignore the topology.
         guard snapshot.isTopologyUnused else { return footer }
         return footer.calling(.cluster(.nextTopology), nil).calling(.cluster(.toggleLink), nil)
-    }
-
-    /// The actions of the keys that work only in some views, such as the current one.
-    var limitedActions: [Action] {
-        keys.watching.filter { $0.views?.contains(view) ?? false }.map(\.action)
     }
 }

@@ -22,8 +22,6 @@ struct KeyBinding: Hashable {
     var footer: String?
     let group: Group
     let action: Action
-    /// The views in which the keys work; nil for all. There, they override unlimited bindings.
-    private(set) var views: [ViewKind]?
 
     init(
         _ name: String?, _ keys: [Key], and aliases: [Key] = [], _ summary: String,
@@ -31,19 +29,6 @@ struct KeyBinding: Hashable {
     ) {
         (self.name, self.keys, self.aliases) = (name, keys, aliases)
         (self.summary, self.footer, self.group, self.action) = (summary, footer, group, action)
-    }
-
-    /// Returns the binding, limited to these views.
-    func only(in views: ViewKind...) -> KeyBinding {
-        var binding = self
-        binding.views = views
-        return binding
-    }
-
-    /// Returns true if the two bindings cannot share a key, because neither overrides the other.
-    func competes(with other: KeyBinding) -> Bool {
-        guard let views, let others = other.views else { return views == other.views }
-        return views.contains(where: others.contains)
     }
 
     var allKeys: [Key] { keys + aliases }

@@ -17,17 +17,6 @@ struct KeyMap: Hashable {
         bindings.first { $0.allKeys.contains(key) }?.action
     }
 
-    /// Returns the bindings that work in `view`, without the keys that are overridden there.
-    func bindings(in view: ViewKind) -> [KeyBinding] {
-        let taken = watching.filter { $0.views?.contains(view) ?? false }.flatMap(\.allKeys)
-        return watching.compactMap { binding in
-            if let views = binding.views { return views.contains(view) ? binding : nil }
-            var binding = binding
-            if !taken.isEmpty { binding.unbind(taken) }
-            return binding
-        }
-    }
-
     /// The label of the keys for `action` on the main screen; empty if there are none.
     func label(for action: Action) -> String { watching.first { $0.action == action }?.label ?? "" }
 
@@ -56,13 +45,13 @@ struct KeyMap: Hashable {
     /// A key that is bound to two actions, with their names in table order; nil if there is no
     /// conflict.
     var conflict: (key: Key, names: [String])? {
-        var owners: [Key: [KeyBinding]] = [:]
+        var owners: [Key: KeyBinding] = [:]
         for binding in watching {
             for key in binding.allKeys {
-                if let owner = owners[key]?.first(where: binding.competes) {
+                if let owner = owners[key] {
                     return (key, [owner, binding].compactMap(\.name))
                 }
-                owners[key, default: []].append(binding)
+                owners[key] = binding
             }
         }
         return nil

@@ -54,7 +54,7 @@ import Testing
                     arcs.filter { $0.0 == node }.map { NodeID($0.1) }
                 })
             let (statistics, parts) = (graph.statistics, Self.componentCount(count, arcs))
-            #expect(statistics.components.count == parts, "seed \(seed)")
+            #expect(statistics.componentSizes.count == parts, "seed \(seed)")
             let cuts = (0..<count).filter { node in
                 Self.componentCount(count, arcs.filter { $0.0 != node && $0.1 != node }) > parts + 1
             }

@@ -39,7 +39,7 @@ struct MessageCommandTests {
             #expect(holderCount(run) == number + 1 && run.messageCount == number + 1)
             #expect(run.message(number: number)?.fate == .dropped(.lost))
             #expect(run.message(number: number)?.isDroppedByCommand == true)
-            #expect(run.pendingMessageCommands.isEmpty)
+            #expect(run.report.scriptResult.unusedCommands.isEmpty)
         }
     }
 

@@ -128,18 +128,9 @@ import Testing
             return
         }
         members["legacy-convergence"] = .none
-        let stored = try Scenario(JSONValue.object(members))
+        let stored = try Scenario(storedIn: ["version": "0.7.0", "scenario": .object(members)])
         #expect(stored.workload.hasLegacyConvergence)
         #expect(try Scenario(stored.json) == stored)
         #expect(Experiment(stored).run().digest == 0xf38f_b726_7966_0c3c)
-    }
-
-    @Test func `a printed line says which version it is from`() throws {
-        let epidemic = try scenario("")
-        let earlier = try Session(doing: "kill n1@0.5 end@20", in: epidemic)
-        #expect(earlier.scenario.workload.hasLegacyConvergence && earlier.remark != nil)
-        let current = try Session(doing: "engine=4 kill n1@0.5 end@20", in: epidemic)
-        #expect(current.scenario == epidemic && current.remark == nil)
-        #expect(current.arguments?.last == "engine=4 kill n1@0.5 end@20")
     }
 }

@@ -36,10 +36,12 @@ import Testing
         #expect(lines[4].hasPrefix("group-2 "))
         #expect(lines[4].contains(#/ 8 .* \d+ values, all there \d+ ms later$/#))
         #expect(lines[6].split(separator: " ") == ["group-0", "group-1", "group-2"])
-        let text = report.text(repeatedBy: "again", groups: groups)
+        var results = RunResults(report)
+        results.groups = groups
+        let text = results.text(for: RunRequest(report.scenario))
         #expect(text.contains("\n\(lines.joined(separator: "\n"))\nscenario "))
         #expect(
-            report.text(repeatedBy: "again").split(separator: "\n").count + 10
+            report.text.split(separator: "\n").count + 10
                 == text.split(separator: "\n").count)
     }
 

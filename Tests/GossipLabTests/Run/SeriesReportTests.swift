@@ -60,7 +60,7 @@ import Text
         let report = Self.report()
         let json = try Self.parse(report)
         #expect(
-            Set(json.keys).subtracting(["engine"])
+            Set(json.keys).subtracting(["version", "engine"])
                 == ["scenario", "seeds", "digests", "means", "invalid-seeds", "valid?"])
         #expect(json["seeds"] as? [String: Int] == ["first": 42, "count": 12])
         #expect((json["digests"] as? [String])?.count == 12)

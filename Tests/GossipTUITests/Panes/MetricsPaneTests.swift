@@ -91,7 +91,8 @@ import Testing
         state.snapshot.scenario.broadcastProtocol.antiEntropy = nil
         state.snapshot.scenario.workload.rate = 2
         func legend() -> String {
-            HelpOverlay.lines(of: state.signs, width: 60).map(plain).joined(separator: "\n")
+            let signs = ClusterLegend(state, of: state.clusterLayout).entries
+            return HelpOverlay.lines(of: signs, width: 60).map(plain).joined(separator: "\n")
         }
         #expect(legend().contains("a message with the current value"))
         #expect(!legend().contains("anti-entropy") && !legend().contains("cut"))

@@ -41,14 +41,6 @@ import Text
         }
     }
 
-    @Test func `Bindings compete for a key unless a view keeps them apart`() {
-        let general = KeyBinding("one", [.up], "", .views, .time(.faster))
-        #expect(general.competes(with: general))
-        #expect(!general.competes(with: general.only(in: .log)))
-        #expect(!general.only(in: .map).competes(with: general.only(in: .log)))
-        #expect(general.only(in: .map, .log).competes(with: general.only(in: .log)))
-    }
-
     @Test func `The footer has the keys of the view, also under a notice`() {
         var state = state
         state.notice = "a notice"

@@ -24,7 +24,7 @@ package struct ChallengeEvidence {
         // After a change, the metrics of the whole run mix two settings.
         self.measure = { disturbances.hasChanges ? nil : measure($0) }
 
-        if isValid == nil || scenario.endsBeforeFinalReads {
+        if isValid == nil {
             gaps = [.unfinished]
         } else if isValid == false {
             failures = [.invalid]
@@ -44,7 +44,8 @@ package struct ChallengeEvidence {
     package init(_ outcome: RunOutcome, of scenario: Scenario) {
         let disturbances =
             outcome.disturbances ?? Disturbances(reconstructing: scenario.seeded(outcome.seed))
-        self.init(scenario, disturbances, isValid: outcome.isValid) { $0.value(in: outcome) }
+        let isValid: Bool? = outcome.endsEarly ? nil : outcome.isValid
+        self.init(scenario, disturbances, isValid: isValid) { $0.value(in: outcome) }
     }
 
     package init(_ report: RunReport) {
@@ -54,7 +55,7 @@ package struct ChallengeEvidence {
 
     /// Creates the evidence so far. Until the end, it has the metrics since the last change.
     package init(_ snapshot: ClusterSnapshot) {
-        let isFinished = snapshot.phase == .finished && !snapshot.scenario.endsBeforeFinalReads
+        let isFinished = snapshot.phase == .finished && !snapshot.endsEarly
         self.init(snapshot.scenario, snapshot.disturbances, isValid: isFinished ? true : nil) { _ in
             nil
         }
@@ -65,13 +66,5 @@ package struct ChallengeEvidence {
         if snapshot.missingValues.contains(where: { isFinished || $0.state.hasStopped }) {
             failures = [.missingValues]
         }
-    }
-}
-
-extension Scenario {
-    /// True if the script stops the run before clients can check the nodes.
-    package var endsBeforeFinalReads: Bool {
-        guard let end = script?.end else { return false }
-        return workload.timeLimit.map { end.sinceStart < $0 + recovery } ?? true
     }
 }

@@ -90,7 +90,9 @@ struct ListedGraph {
     var maximumDegree: Int { lists.lazy.map(\.neighbors.count).max() ?? 0 }
 
     /// True if the graph is in one piece, ignoring directions.
-    var isInOnePiece: Bool { TopologyGraph(neighbors: neighbors).statistics.components.count == 1 }
+    var isInOnePiece: Bool {
+        TopologyGraph(neighbors: neighbors).statistics.componentSizes.count == 1
+    }
 
     /// True if the names are consecutive, such as `1` to `9`, `n0` to `n4`, or `A` to `F`.
     var hasConsecutiveNames: Bool {

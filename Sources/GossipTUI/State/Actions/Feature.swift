@@ -127,7 +127,7 @@ extension DashboardState {
 
     /// The keys that work at the moment.
     var activeBindings: [KeyBinding] {
-        keys.bindings(in: view).filter { binding in
+        keys.watching.filter { binding in
             var needsTime = binding.action == .time(.togglePause)
             if case .cluster = binding.action { needsTime = true }
             return !(needsTime && isOver) && refusal(of: binding.action) == nil

@@ -48,7 +48,7 @@ extension LessonMode {
 
     /// Returns the action of `key` in a puzzle; nil if it has the same meaning as in any chapter.
     private func action(for key: Key, at puzzle: Puzzle, in state: DashboardState) -> Action? {
-        let usual = KeyMap.action(for: key, in: state.keys.bindings(in: .map))
+        let usual = KeyMap.action(for: key, in: state.keys.watching)
         if let usual, let move = move(for: usual, at: puzzle, in: state) { return move }
         switch key {
         case .escape where state.linkStart != nil || state.selectedMessage != nil: return .close

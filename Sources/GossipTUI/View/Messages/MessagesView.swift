@@ -23,7 +23,7 @@ enum MessagesView: DashboardView {
             actions += [.time(.togglePause), .view(.filterLog(nil))]
         }
         actions += FooterKeys.messageCommands + [.time(.togglePause)]
-        actions += state.limitedActions + [.view(.filterLog(nil)), .time(.step(nil))]
+        actions += [.view(.filterLog(nil)), .time(.step(nil))]
         return FooterKeys(actions: actions)
     }
 

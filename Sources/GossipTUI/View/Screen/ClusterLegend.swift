@@ -174,8 +174,3 @@ struct ClusterLegend {
         add(.sign(signs.lost, .warning), "a lost message", if: hasLosses)
     }
 }
-
-extension DashboardState {
-    /// The legend of the picture on the screen.
-    var signs: [HelpOverlay.Entry] { ClusterLegend(self, of: clusterLayout).entries }
-}

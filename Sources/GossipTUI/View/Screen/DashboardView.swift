@@ -55,7 +55,7 @@ extension DashboardView {
     static func layOut(_ layout: inout ScreenLayout) { layout.fillWithMainPane() }
 
     static func footer(in state: DashboardState) -> FooterKeys {
-        FooterKeys(actions: [.view(.next)] + state.limitedActions + FooterKeys.experiments)
+        FooterKeys(actions: [.view(.next)] + FooterKeys.experiments)
     }
 
     static func action(for key: Key, in state: DashboardState) -> Action? { nil }

@@ -92,7 +92,7 @@ struct HelpOverlay {
                     : group.rawValue,
                 entries: bindings.filter { $0.group == group && !$0.keys.isEmpty }.map {
                     Entry(
-                        label: StyledText($0.label, .key), summary: Self.summary(of: $0),
+                        label: StyledText($0.label, .key), summary: $0.summary,
                         keywords: Self.keywords(for: $0))
                 })
         }
@@ -116,12 +116,6 @@ struct HelpOverlay {
                 entries: entries.filter(isNamed) + entries.filter { !isNamed($0) })
         }.filter { !$0.entries.isEmpty }
         return found.isEmpty ? [Section(heading: "No matches.", entries: [])] : found
-    }
-
-    /// The description, with the views to which the keys are limited.
-    private static func summary(of binding: KeyBinding) -> String {
-        guard let views = binding.views else { return binding.summary }
-        return "\(binding.summary) (\(views.map(\.rawValue).joined(separator: ", ")))"
     }
 
     /// Other names of the action: in the footer, in a configuration file, and as a command.

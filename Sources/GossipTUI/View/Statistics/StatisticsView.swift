@@ -73,7 +73,6 @@ enum StatisticsView: DashboardView {
         if !state.measuresDeliveries || state.mainPane == .tradeOff {
             actions += [.cluster(.cycleBatchInterval), .front(.toggleSearch)]
         }
-        actions += state.limitedActions
         actions += [
             .display(.histogram(nil)), .selection(.slowestValue), .display(.nextLatencyScale),
         ]

@@ -1,0 +1,74 @@
+import Engine
+
+/// The models of `--do` lines, and the words that such lines could have in each release.
+extension LegacyModel {
+    /// Returns the models with which `release` would make the `run` of a line.
+    static func ofLines(by release: ReleaseNumber, in run: PlannedRun) -> [LegacyModel] {
+        all.filter { model in
+            let concernsLines = model.flag != nil || model.isInferredForLines
+            return concernsLines && release <= model.lastRelease && model.affects(run)
+        }
+    }
+}
+
+extension PlannedRun {
+    /// The models that a line for this run might be taken to mean, unless it names its version.
+    var modelsOfUnmarkedLines: [LegacyModel] {
+        LegacyModel.all.filter { $0.isInferredForLines && $0.affects(self) }
+    }
+}
+
+extension ReleaseNumber {
+    /// The words of the vocabulary that stand for features.
+    static let singleMessages = "(single-messages)"
+    static let percentages = "(percentages)"
+    static let anyGraph = "(any-graph)"
+
+    /// The words that each release has added to the lines that it prints. The first row also has
+    /// those of earlier releases.
+    private static let vocabulary: [(release: ReleaseNumber, words: [Substring])] = [
+        (
+            ReleaseNumber(0, 6),
+            """
+            preset node-count topology rate time-limit latency latency-map latency-dist loss \
+            network nemesis nemesis-interval dissemination dissemination-fanout batch-interval \
+            send-empty-batches gossip-mode gossip-interval gossip-fanout gossip-clock gossip-relay \
+            recovery seed value-size round-trip bandwidth link-bandwidth retransmit-mult \
+            graft-after durable tcp rest probes probe-interval probe-timeout suspicion-mult \
+            indirect-checks lifeguard stall \
+            maelstrom-grid blog-fault-tolerant blog-heap blog-heap-batched frontier-3d frontier-3e \
+            low-latency memberlist-lan memberlist-wan memberlist-local \
+            flood infect-and-die direct none plumtree hub memberlist \
+            grid line total tree2 tree3 tree4 ring star heap chords
+            """
+        ),
+        (
+            ReleaseNumber(0, 7),
+            """
+            legacy-memberlist rejoin-interval dead-gossip-time until-converged round-interval \
+            rumor-counter gossip-peers strict-rounds epidemic rumor push-sum \
+            \(singleMessages) \(anyGraph)
+            """
+        ),
+        (
+            ReleaseNumber(0, 8),
+            """
+            legacy-convergence topology-format link-latency protocol value-interval warm-up d \
+            d-low d-high d-out d-lazy heartbeat-interval prune-backoff gossip-factor mcache-len \
+            mcache-gossip idontwant idontwant-threshold validation flood-publish \
+            flood-publish-limit silent-nodes ethereum gossipsub \(percentages)
+            """
+        ),
+        (
+            ReleaseNumber(0, 9),
+            "fanout push-pull-interval retry-interval acked-flood push pull push-pull"
+        ),
+    ].map { ($0, $1.split(separator: " ")) }
+
+    /// Returns true if this release could print `word`. Releases after the last row of the
+    /// vocabulary count as having every word.
+    func has(_ word: String) -> Bool {
+        Self.vocabulary.allSatisfy { $0.release < self }
+            || Self.vocabulary.contains { $0.release <= self && $0.words.contains(word[...]) }
+    }
+}

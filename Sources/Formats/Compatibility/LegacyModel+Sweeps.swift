@@ -1,0 +1,65 @@
+import ArgumentParser
+package import Engine
+
+/// The models of sweeps. A new sweep has none, but one that an earlier release has begun continues
+/// with those of its file.
+extension LegacyModel {
+    /// Returns the models with which `release` may have made the `stored` run, in a sweep that
+    /// today has these `combinations`.
+    package static func candidates(
+        for stored: Scenario, of release: ReleaseNumber, among combinations: [Scenario]
+    ) -> [LegacyModel] {
+        let hasOneProtocol = Set(combinations.map(\.broadcastProtocol.rule.name)).count == 1
+        return all.filter { model in
+            if case .noAntiEntropy = model.effect, hasOneProtocol { return false }
+            // A flawed model is never chosen for its own sake, so any release may continue it.
+            let isPossible = model.flaw != nil || release <= model.lastImplyingRelease
+            return isPossible && model.isSelected(in: PlannedRun(stored))
+        }
+    }
+}
+
+extension [LegacyModel] {
+    /// Returns the run that a sweep with these models plans in place of the `stored` run of
+    /// `release`, and whether the two runs differ.
+    ///
+    /// Some releases set a flag even where it had no effect. Others continued the sweep with their
+    /// own model, because they lacked the flag.
+    package func counterpart(of stored: Scenario, by release: ReleaseNumber) -> (
+        scenario: Scenario, isDifferent: Bool
+    ) {
+        let run = PlannedRun(stored)
+        var scenario = stored
+        var isDifferent = false
+        for model in self where model.flaw != nil {
+            guard let name = model.flag?.setting.name else { continue }
+            if !model.affects(run) {
+                model.undone.apply(to: &scenario)
+            } else if !model.isSelected(in: run), release > model.lastRelease, !release.has(name) {
+                model.apply(to: &scenario)
+                isDifferent = true
+            }
+        }
+        return (scenario, isDifferent)
+    }
+}
+
+extension GivenSettings {
+    /// Returns the first run of the combination that these settings describe in a sweep.
+    ///
+    /// `commands` is the text of `--do`; nil if there is none. Throws a `ValidationError`.
+    package func firstRun(
+        seed: UInt64, doing commands: String?, models: [LegacyModel], skipsInactive: Bool
+    ) throws -> Scenario {
+        var run = try scenario(
+            base: commands == nil ? Scenario() : .opening, skipsInactive: skipsInactive)
+        let keepsDefaultSeed = models.contains {
+            if case .sharesOfDefaultSeed = $0.effect { true } else { false }
+        }
+        if !keepsDefaultSeed { run.seed = seed }
+        if let commands { run = try session(doing: commands, in: run).scripted() }
+
+        let planned = PlannedRun(run)
+        return try run.adopting(models.filter { $0.affects(planned) }).seeded(seed)
+    }
+}

@@ -1,0 +1,177 @@
+package import Engine
+
+/// A way in which earlier releases ran a scenario, and which their files and lines therefore keep.
+///
+/// `all` is the only list of them. A correction that changes runs is one more row there.
+package struct LegacyModel: Sendable, Equatable {
+    /// The difference from today's run.
+    enum Effect {
+        /// The setting, a flag, has this value.
+        case flag(Setting, Bool)
+        /// An endless run begins at the middle node, even if that node is about to crash.
+        case firstBroadcastInTheMiddle
+        /// In a sweep over several protocols, one with its own repair has no anti-entropy.
+        case noAntiEntropy
+        /// In a sweep, the default seed chooses the nodes for a percentage in a command.
+        case sharesOfDefaultSeed
+    }
+
+    /// The part of the simulation that differs, as a noun phrase.
+    package let subject: String
+    var effect: Effect
+    /// The last release that behaved in this way.
+    package let lastRelease: ReleaseNumber
+    /// The last release whose files have the model without saying so.
+    var lastImplyingRelease = ReleaseNumber(0, 10)
+    /// True if later releases mark the `--do` lines that the model would affect. A line without
+    /// such a mark may then be an old one.
+    var isInferredForLines = false
+    /// The settings, besides the flag, that rule the model out if the user gives them.
+    var contradictions: [String] = []
+    /// The mistake of which reports warn, as a clause; nil if the run is as sound as today's.
+    package var flaw: String?
+    /// Returns true if the model changes the run.
+    let affects: @Sendable (PlannedRun) -> Bool
+    /// Returns true if an earlier file implies the model for the run; nil to ask `affects`.
+    var isImplied: (@Sendable (PlannedRun) -> Bool)?
+
+    /// All models, by their last releases.
+    package static let all = [
+        LegacyModel(
+            subject: "the failure detector", effect: .flag(.declared("probes"), false),
+            lastRelease: ReleaseNumber(0, 5), lastImplyingRelease: ReleaseNumber(0, 5),
+            affects: \.hasProbes),
+        LegacyModel(
+            subject: "memberlist", effect: .flag(.legacyMemberlist, true),
+            lastRelease: ReleaseNumber(0, 6), isInferredForLines: true,
+            contradictions: ["rejoin-interval", "dead-gossip-time"],
+            flaw: "values reach nodes that were declared dead", affects: \.hasProbes),
+        LegacyModel(
+            subject: "failed nodes", effect: .flag(.legacyConvergence, true),
+            lastRelease: ReleaseNumber(0, 7), isInferredForLines: true,
+            flaw: "the value may start at a node that is down, and such nodes count in the verdict",
+            affects: { $0.hasFaults && $0.scenario.endsAtConvergence },
+            isImplied: { $0.withoutScript.hasFaults && $0.scenario.endsAtConvergence }),
+        LegacyModel(
+            subject: "the first value", effect: .firstBroadcastInTheMiddle,
+            lastRelease: ReleaseNumber(0, 7), isInferredForLines: true,
+            affects: { $0.start.firstBroadcast != $0.start.broadcastInTheMiddle }),
+        LegacyModel(
+            subject: "protocol files", effect: .flag(.legacyCopying, true),
+            lastRelease: ReleaseNumber(0, 8), lastImplyingRelease: ReleaseNumber(0, 8),
+            flaw: "fields and the arguments of timers are copied after each event",
+            affects: { $0.scenario.protocolFile != nil }),
+        LegacyModel(
+            subject: "restarts", effect: .flag(.legacyRestarts, true),
+            lastRelease: ReleaseNumber(0, 9), isInferredForLines: true,
+            flaw: "a restarted node of the hub protocol stays idle until a message arrives",
+            affects: \.announcesRestarts),
+        LegacyModel(
+            subject: "a hub without anti-entropy", effect: .noAntiEntropy,
+            lastRelease: ReleaseNumber(0, 10),
+            affects: { $0.scenario.broadcastProtocol.traits.ownRepair != nil }),
+        LegacyModel(
+            subject: "the same nodes for a percentage", effect: .sharesOfDefaultSeed,
+            lastRelease: ReleaseNumber(0, 10), affects: { $0.scenario.script != nil }),
+    ]
+
+    package static func == (left: Self, right: Self) -> Bool { left.subject == right.subject }
+
+    /// The flag with its value under this model; nil if the model has none.
+    var flag: (setting: Setting, isSet: Bool)? {
+        if case .flag(let setting, let isSet) = effect { (setting, isSet) } else { nil }
+    }
+
+    /// The option that selects the model, in quotes, or else its `subject`.
+    package var selection: String {
+        guard let (setting, isSet) = flag else { return subject }
+        return "'\(SettingValue.flag(isSet).arguments(of: setting.name).joined())'"
+    }
+
+    /// The subject and the release: `memberlist as in 0.6.0`.
+    package var title: String { "\(subject) as in \(lastRelease)" }
+
+    /// The model with its flag turned round, which leads back to today's run.
+    var undone: LegacyModel {
+        var model = self
+        if let (setting, isSet) = flag { model.effect = .flag(setting, !isSet) }
+        return model
+    }
+
+    /// Returns true if the user's own settings decide about the model.
+    package func isOverruled(by given: GivenSettings) -> Bool {
+        (contradictions + [flag?.setting.name].compactMap(\.self)).contains(where: given.contains)
+    }
+
+    /// Returns true if `run` has what the model gives it.
+    func isSelected(in run: PlannedRun) -> Bool {
+        switch effect {
+        case .flag(let setting, let isSet):
+            run.scenarios.contains { setting.value($0) == .flag(isSet) }
+        case .firstBroadcastInTheMiddle:
+            affects(run) && run.allCommands.first == run.start.broadcastInTheMiddle
+        case .noAntiEntropy: affects(run) && run.scenario.broadcastProtocol.antiEntropy == nil
+        case .sharesOfDefaultSeed: affects(run)
+        }
+    }
+
+    /// Gives the settings of `scenario` the model.
+    func apply(to scenario: inout Scenario) {
+        switch effect {
+        case .flag(let setting, let isSet): setting.given(.flag(isSet))?.apply(&scenario)
+        case .noAntiEntropy: scenario.broadcastProtocol.antiEntropy = nil
+        case .firstBroadcastInTheMiddle, .sharesOfDefaultSeed: break
+        }
+    }
+}
+
+extension [LegacyModel] {
+    /// Returns what `command` means under these models, in a cluster that runs `scenario`.
+    func meaning(of command: LiveCommand, in scenario: Scenario) -> LiveCommand {
+        guard case .change(.broadcastProtocol(let next)) = command else { return command }
+        var stage = scenario
+        stage.broadcastProtocol = next
+        for model in self where model.flag != nil { model.apply(to: &stage) }
+        return .change(.broadcastProtocol(stage.broadcastProtocol))
+    }
+
+    /// Returns the broadcast with which a `--do` line begins under these models; nil for none.
+    func firstBroadcast(of scenario: Scenario) -> LiveCommand? {
+        for case .firstBroadcastInTheMiddle in map(\.effect) {
+            return scenario.broadcastInTheMiddle
+        }
+        return scenario.firstBroadcast
+    }
+}
+
+extension PlannedRun {
+    /// The flawed models that the run uses, of which its report warns.
+    package var legacyModels: [LegacyModel] {
+        LegacyModel.all.filter { $0.flaw != nil && $0.affects(self) && $0.isSelected(in: self) }
+    }
+}
+
+extension Scenario {
+    /// A phrase that names the oldest flawed model that the settings select; nil if there is none.
+    package var legacyPhrase: String? {
+        let run = PlannedRun(self)
+        return LegacyModel.all.first { $0.flaw != nil && $0.isSelected(in: run) }
+            .map { "model of \($0.lastRelease)" }
+    }
+
+    /// The same run without any flawed model; nil if its commands have no text.
+    package var withoutLegacyModels: Scenario? {
+        guard script?.text != "" else { return nil }
+        return try? adopting(PlannedRun(self).legacyModels.map(\.undone))
+    }
+
+    /// Returns the scenario with `models`. They also change its script's commands, unless
+    /// `keepsCommands` is true. Throws a `ValidationError` if the script does not fit.
+    func adopting(_ models: [LegacyModel], keepsCommands: Bool = false) throws -> Scenario {
+        guard !models.isEmpty else { return self }
+        var start = PlannedRun(self).start
+        for model in models { model.apply(to: &start) }
+        guard let script else { return start }
+        return try start.following(script.text, with: keepsCommands ? [] : models)
+    }
+}

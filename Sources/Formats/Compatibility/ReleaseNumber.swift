@@ -1,0 +1,41 @@
+import Engine
+package import JSON
+import Text
+
+/// The version number of a release, such as 0.9.0.
+package struct ReleaseNumber: Comparable, Hashable, Sendable, CustomStringConvertible {
+    private let parts: [Int]
+
+    /// The version of these programs.
+    package static let current = ReleaseNumber(Release.version) ?? ReleaseNumber(.max, 0)
+
+    init(_ major: Int, _ minor: Int) { parts = [major, minor, 0] }
+
+    /// Creates the number from text such as `0.9.0` or `0.9`; nil for any other text.
+    package init?(_ text: some StringProtocol) {
+        let words = String(text).split(separator: ".", omittingEmptySubsequences: false)
+        let numbers = words.compactMap { Int(digits: $0) }
+        guard numbers.count == words.count, (2...3).contains(numbers.count) else { return nil }
+        parts = Array((numbers + [0]).prefix(3))
+    }
+
+    /// Creates the only release that had `engine`; nil if several have it.
+    init?(having engine: EngineVersion) {
+        guard engine.number <= 3 else { return nil }
+        self.init(0, 3 + engine.number)
+    }
+
+    /// Creates the number of the release that wrote `file`. If the file does not say, this is the
+    /// latest release that could have written it.
+    package init(of file: JSONValue) {
+        let named = ReleaseNumber(file.text(at: "version"))
+        let ofEngine = (try? EngineVersion(of: file)).flatMap(ReleaseNumber.init(having:))
+        self = named ?? ofEngine ?? ReleaseNumber(0, 10)
+    }
+
+    package var description: String { parts.map(String.init).joined(separator: ".") }
+
+    package static func < (left: Self, right: Self) -> Bool {
+        left.parts.lexicographicallyPrecedes(right.parts)
+    }
+}

@@ -1,0 +1,112 @@
+import Engine
+
+/// A `--do` line with its options, as a candidate for a line that an earlier release has printed.
+///
+/// Those releases printed one form of each option and command, never a bare name, and always an
+/// end. The order of the options is not compared.
+struct PrintedLine {
+    let line: SessionLine
+    let given: GivenSettings
+    /// The line's session under today's models.
+    let session: Session
+
+    /// The release that has printed the line and would run it differently; nil if there is none.
+    ///
+    /// If several releases print the same line, it counts as a line of the latest.
+    var release: ReleaseNumber? {
+        let affecting = session.planned.modelsOfUnmarkedLines
+        guard !affecting.isEmpty, session.end != nil, hasPrintedValues, hasPrintedCommands else {
+            return nil
+        }
+        return affecting.map(\.lastRelease).first { release in
+            hasStart(of: release, needsEngine: affecting.contains { $0.lastRelease < release })
+                && words(of: release).allSatisfy(release.has)
+        }
+    }
+
+    /// Returns true if the words before the first command are those of `release`.
+    private func hasStart(of release: ReleaseNumber, needsEngine: Bool) -> Bool {
+        guard line.release == nil, line.origin == nil else { return false }
+        let hasLatencyMap = given.contains("latency-map")
+        guard let engine = line.engine else {
+            return !needsEngine && !line.isEndless && !hasLatencyMap
+        }
+
+        // Version 0.7.0 named the engine only where later versions do, too.
+        guard engine.number == 4, release >= ReleaseNumber(0, 8) else { return false }
+        let isFromLaboratory =
+            given.presetName == NamedScenario.maelstromGrid.name && given.contains("seed")
+        return isFromLaboratory || (needsEngine && !hasLatencyMap)
+    }
+
+    /// True if the numbers, durations and faults among the options have their printed forms.
+    private var hasPrintedValues: Bool {
+        let scenario = session.scenario
+        let faults = scenario.faults.flatMap { ["\($0)", scenario.text(of: $0)] }
+        guard hasNames || given.faults.allSatisfy(faults.contains) else { return false }
+
+        return given.values.values.allSatisfy { given in
+            switch Setting.named(given.name)?.value(scenario) {
+            case .integer?, .number?, .duration?: given.text == scenario.text(of: given.name)
+            default: true
+            }
+        }
+    }
+
+    /// True if the times and the commands have their printed forms. The words of a change of
+    /// settings varied between releases, and are left to `words(of:)`.
+    private var hasPrintedCommands: Bool {
+        let skipped = session.scenario.firstBroadcast == nil ? 0 : 1
+        let printed = Array(zip(session.entries, session.lines).dropFirst(skipped))
+        guard printed.count == line.series.count - 1, !line.hasCommas else { return false }
+
+        let instants = printed.map(\.0.moment.instant) + [session.end?.instant].compactMap(\.self)
+        guard line.series.map(\.time?.text) == instants.map({ "@\($0.inSeconds)" }) else {
+            return false
+        }
+        return zip(line.series, printed).allSatisfy { typed, printed in
+            guard printed.0.liveCommand.changesSettings else {
+                return hasNames || typed.command == printed.1
+            }
+            // Commands have always used the names that files use.
+            return !typed.settingWords.contains { Setting.named($0) == nil || $0 == "protocol" }
+        }
+    }
+
+    /// True if the nodes may have names, whose quoting has changed.
+    private var hasNames: Bool { session.scenario.overlay.givenGraph != nil }
+
+    /// Returns the names of the options, presets, protocols and features that the line needs.
+    private func words(of release: ReleaseNumber) -> [String] {
+        let scenarios = session.planned.scenarios
+        var words = given.values.values.map { $0.spelling ?? $0.name }
+        words += ["preset", "dissemination"].compactMap { given.values[$0]?.text }
+        words += scenarios.filter { $0.protocolFile == nil }.map(\.broadcastProtocol.rule.name)
+
+        let skipped = session.scenario.firstBroadcast == nil ? 0 : 1
+        for (typed, entry) in zip(line.series, session.entries.dropFirst(skipped)) {
+            if entry.liveCommand.changesSettings { words += typed.settingWords }
+            if case .message = entry.liveCommand { words.append(ReleaseNumber.singleMessages) }
+        }
+        if session.scenario.faults.contains(where: { $0.share != nil }) {
+            words.append(ReleaseNumber.percentages)
+        }
+        if !release.has(ReleaseNumber.anyGraph) { words += scenarios.map(\.overlay.text) }
+        return words
+    }
+}
+
+extension LiveCommand {
+    /// True if the command changes settings other than the topology.
+    fileprivate var changesSettings: Bool {
+        if case .change(let change) = self { change.overlay == nil } else { false }
+    }
+}
+
+extension TimedText {
+    /// The words of the command that name settings, without `no-`.
+    fileprivate var settingWords: [String] {
+        command.split(separator: " ").map { String($0.trimmingPrefix("no-")) }
+            .filter { Setting(word: $0) != nil }
+    }
+}

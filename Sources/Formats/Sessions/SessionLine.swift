@@ -1,0 +1,197 @@
+import ArgumentParser
+import Engine
+import Text
+
+/// The text of `--do`:
+///
+///     [version=0.9.0] [engine=4] [endless] [origin=n0] COMMAND@TIME … [end@TIME]
+struct SessionLine {
+    /// The word that lifts the time limit of a preset.
+    static let endless = "endless"
+    static let versionPrefix = "version="
+    static let enginePrefix = "engine="
+    static let originPrefix = "origin="
+
+    /// The release whose models the line asks for; nil if it does not say.
+    private(set) var release: ReleaseNumber?
+    /// The engine of the run that the line repeats; nil if it does not say.
+    private(set) var engine: EngineVersion?
+    private(set) var isEndless = false
+    /// The word that names the node of the first broadcast; nil for the usual node.
+    private(set) var origin: String?
+    let series: [TimedText]
+    /// True if a comma follows a time.
+    let hasCommas: Bool
+
+    /// Splits `text`. Throws a `ValidationError` that says what is wrong.
+    init(_ text: String) throws {
+        var words = CommandWord.split(text)[...]
+        while let word = words.first?.text {
+            if word.hasPrefix(Self.versionPrefix), release == nil {
+                release = try Self.release(in: word)
+            } else if word.hasPrefix(Self.enginePrefix), engine == nil {
+                engine = try Self.engine(in: word)
+            } else if word.hasPrefix(Self.originPrefix), origin == nil {
+                origin = word
+            } else if word == Self.endless, !isEndless {
+                isEndless = true
+            } else {
+                break
+            }
+            words.removeFirst()
+        }
+        series = try TimedText.series(words.text)
+        hasCommas = text.contains(/@[\d.]+\s*,/)
+    }
+
+    private static func release(in word: String) throws -> ReleaseNumber {
+        guard let release = ReleaseNumber(word.dropFirst(versionPrefix.count)) else {
+            throw ValidationError(
+                "'\(word)' must have a version number, such as version=\(ReleaseNumber.current)")
+        }
+        return release
+    }
+
+    private static func engine(in word: String) throws -> EngineVersion {
+        guard let number = Int(digits: word.dropFirst(enginePrefix.count)), number > 0 else {
+            throw ValidationError("'\(word)' must have a whole number from 1, such as engine=2")
+        }
+        return EngineVersion(number)
+    }
+
+    /// Returns the session under the models of the release that the line names, unless the `given`
+    /// settings overrule them. Without a name, the models are today's.
+    ///
+    /// If `mayBePrinted` is true, a line that an earlier release could have printed gets the models
+    /// of that release. Throws a `ValidationError`.
+    func session(in scenario: Scenario, given: GivenSettings, mayBePrinted: Bool) throws -> Session
+    {
+        let today = try session(in: scenario, with: [])
+        let named = release ?? engine.flatMap(ReleaseNumber.init(having:))
+        let printed = PrintedLine(line: self, given: given, session: today)
+        guard let release = named ?? (mayBePrinted ? printed.release : nil) else { return today }
+
+        let models = LegacyModel.ofLines(by: release, in: today.planned)
+            .filter { !$0.isOverruled(by: given) }
+        guard !models.isEmpty else { return today }
+        var session = try session(in: scenario, with: models)
+        if named == nil { session.assumedModel = models.first }
+        return session
+    }
+
+    /// Returns the session of `scenario` under `models`. Without an `end`, it is open-ended.
+    ///
+    /// Throws a `ValidationError` that says what is wrong.
+    func session(in scenario: Scenario, with models: [LegacyModel]) throws -> Session {
+        var scenario = scenario
+        if isEndless { scenario.workload.timeLimit = nil }
+        for model in models { model.apply(to: &scenario) }
+        let origin = try originNode(in: scenario)
+
+        var entries = Self.opening(of: scenario, at: origin, with: models)
+        var end: WatchedRun.Moment?
+        var live = scenario
+        var last = Instant.zero
+        for timed in series {
+            let line = timed.command
+            let instant = try Self.instant(of: timed, in: live)
+            guard end == nil else {
+                throw ValidationError("'\(line)' comes after the end: nothing can follow that")
+            }
+            guard instant >= last else {
+                throw ValidationError(
+                    "'\(line)' is at \(instant.inSeconds) s, after a later time: write commands in the order "
+                        + "of their times")
+            }
+            last = instant
+            let moment = WatchedRun.Moment(instant: instant, eventCount: .max)
+            if line == "end" {
+                end = moment
+                continue
+            }
+
+            // Before anything has happened, the run can still begin with other nodes.
+            let isUntouched = entries.dropFirst(scenario.firstBroadcast == nil ? 0 : 1)
+                .allSatisfy(\.liveCommand.changesTopology)
+            let effect = try CommandEffect(of: line, in: live)
+            if instant == .zero, isUntouched, case .edit(let resized) = effect,
+                resized.nodeCount != live.nodeCount
+            {
+                scenario = resized
+                live = resized
+                entries = Self.opening(of: scenario, at: origin, with: models)
+                continue
+            }
+            for typed in try LiveCommand.commands(with: effect, of: line, over: live) {
+                let command = models.meaning(of: typed, in: live)
+                if case .change(let change) = command { change.apply(to: &live) }
+                entries.append(RunHistory.Entry(moment: moment, command: command))
+            }
+        }
+        return Session(scenario: scenario, entries: entries, end: end, engine: engine ?? .current)
+    }
+
+    /// Returns the node that `origin` names; nil if there is no such word.
+    private func originNode(in scenario: Scenario) throws -> NodeID? {
+        guard let origin else { return nil }
+        guard scenario.firstBroadcast != nil else {
+            throw ValidationError(
+                "'\(origin)' needs a run that begins with a value: write 'broadcast n0@0' instead")
+        }
+
+        let name = origin.dropFirst(Self.originPrefix.count)
+        guard name.first == "n", let index = Int(digits: name.dropFirst()),
+            index < scenario.nodeCount
+        else {
+            throw ValidationError(
+                "'\(origin)' must name a node from n0 to n\(scenario.nodeCount - 1), such as origin=n0"
+            )
+        }
+        return NodeID(index)
+    }
+
+    /// Returns the broadcast that starts an endless run at `origin` or, if that is nil, at the
+    /// usual node.
+    private static func opening(
+        of scenario: Scenario, at origin: NodeID?, with models: [LegacyModel]
+    ) -> [RunHistory.Entry] {
+        guard var command = models.firstBroadcast(of: scenario) else { return [] }
+        if let origin, origin.index < scenario.nodeCount { command = .broadcast(at: origin) }
+        return [RunHistory.Entry(moment: .start, command: command)]
+    }
+
+    /// Returns the time of a command. Throws a `ValidationError` if it has none, or a duration.
+    private static func instant(of timed: TimedText, in scenario: Scenario) throws -> Instant {
+        let line = timed.command
+        guard let time = timed.time else {
+            throw ValidationError("'\(line)' has no time: add one in seconds, as in '\(line)@3.2'")
+        }
+        guard let end = time.end else { return .zero + time.start }
+        var advice = "write '\(line)@\((Instant.zero + time.start).inSeconds)'"
+        if case .fault(let command) = try Command(line),
+            case .begin(let fault) = try command.change(NodeResolver(scenario))
+        {
+            var undo = FaultEnd(of: fault)
+            // Nodes that were chosen at random cannot be named.
+            if (try? FaultChange.end(undo).commands(nodeCount: 1)) == nil { undo = undo.everywhere }
+            advice += " and '\(scenario.unambiguous("\(undo)"))@\((Instant.zero + end).inSeconds)'"
+        }
+        throw ValidationError("only '--fault' takes 'for' and 'until': \(advice)")
+    }
+}
+
+extension LiveCommand {
+    fileprivate var changesTopology: Bool {
+        if case .change(let change) = self { change.overlay != nil } else { false }
+    }
+}
+
+extension Instant {
+    /// The seconds since the start, as a line has them: `8.2`.
+    var inSeconds: String {
+        let (seconds, rest) = microseconds.quotientAndRemainder(dividingBy: 1_000_000)
+        var digits = "\(1_000_000 + rest)".dropFirst()
+        while digits.last == "0" { digits.removeLast() }
+        return digits.isEmpty ? "\(seconds)" : "\(seconds).\(digits)"
+    }
+}

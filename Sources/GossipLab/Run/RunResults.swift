@@ -1,0 +1,62 @@
+import Engine
+import Formats
+import Maelstrom
+
+/// The report on one run, with the details that only a single run has.
+struct RunResults {
+    let report: RunReport
+    /// The results of the groups of a latency map; nil if there are none.
+    var groups: GroupReport?
+    /// The results of failure detection; nil if there are none.
+    var membership: MembershipReport?
+
+    init(_ report: RunReport) { self.report = report }
+
+    /// Runs `scenario` until its end, or until Ctrl-C. If `hasDetails` is false, the results are
+    /// only what a sweep keeps.
+    init(running scenario: Scenario, hasDetails: Bool, showing line: ProgressLine) {
+        let experiment = Experiment(scenario)
+        let isWanted = { (progress: RunProgress) in line.update { progress.text } }
+        guard hasDetails else {
+            report = experiment.run(while: isWanted)
+            return
+        }
+
+        (report, groups) = experiment.runByGroups(while: isWanted)
+        if scenario.detectsFailures, !report.isInterrupted {
+            let detection = Experiment(scenario.forDetection(endsEarly: report.isPartial))
+            membership = detection.membership { progress in
+                line.update { "failure detection: \(progress.text)" }
+            }
+        }
+    }
+
+    /// Adds details by running `scenario`, which must be that of the report, again.
+    mutating func addDetails(
+        of scenario: Scenario, groups hasGroups: Bool, membership hasMembership: Bool
+    ) {
+        if hasGroups { groups = Experiment(scenario).runByGroups().groups }
+        if hasMembership {
+            membership = Experiment(scenario.forDetection(endsEarly: report.isPartial)).membership()
+        }
+    }
+
+    /// Returns the results as JSON, with the verdict in `challenge`. With a `session`, which has
+    /// the commands of the run, the dashboard can open them.
+    func json(in challenge: BroadcastChallenge?, as session: Session? = nil) -> JSONValue {
+        let json = report.json(with: groups, membership)
+        return (session?.json(extending: json) ?? json).withVerdict(
+            in: challenge, on: [ChallengeEvidence(report)])
+    }
+}
+
+extension Scenario {
+    /// Returns the scenario in which to follow failure detection. That takes as long as it needs,
+    /// unless the script has ended the run early.
+    func forDetection(endsEarly: Bool) -> Scenario {
+        guard !endsEarly, let script else { return self }
+        var scenario = self
+        scenario.script = Script(script.text, commands: script.commands, end: nil)
+        return scenario
+    }
+}

@@ -1,0 +1,172 @@
+"""A run with commands means the same to every command of gossip-lab."""
+
+import json
+import pathlib
+import random
+import re
+import shlex
+
+import pytest
+
+from laboratory import output, run
+from programs import ROOT
+
+MAP = ROOT / "docs/examples/three-data-centres.map"
+DESIGNS = [
+    "--protocol flood", "--protocol flood --gossip-mode none", "--protocol acked-flood",
+    "--protocol hub --batch-interval 50ms", "--protocol plumtree", "--protocol swim",
+    "--protocol rumor", "--protocol hub --legacy-restarts", "--protocol swim --legacy-memberlist"]
+LOADS = ["", "--rate 0", "--rate 10 --time-limit 2 --recovery 2", "--time-limit 3 --until-converged"]
+COMMANDS = [
+    "kill n0", "kill n3", "kill 30%", "restart", "pause n2", "resume", "cut n0-n2|*", "cut n1 n4",
+    "partition majority", "heal", "heap", "latency 30", "loss 0.2", "broadcast n5", "rate 8",
+    "drop next n6>n2"]
+# The name of each notice, and words that only it has.
+NOTICES = {
+    "early end": r"before (the final reads|convergence)", "old model": r"as in 0\.\d+\.0",
+    "today's": "for today's", "isolation": "'\\*' includes the list", "unused": "had no effect"}
+
+
+def lab(line):
+    return run(*shlex.split(line))
+
+
+def text_of(ended):
+    return " ".join((ended.stdout + ended.stderr).split())
+
+
+def fact(name, ended):
+    return re.search(rf"^{name} +(.*)$", ended.stdout, re.M)[1]
+
+
+def notices(text):
+    return {name for name, pattern in NOTICES.items() if re.search(pattern, text)}
+
+
+def random_options(seed):
+    """Returns the options of a small run with a random `--do` line."""
+    chance = random.Random(seed)
+    load = chance.choice(LOADS)
+    times = sorted(round(chance.uniform(0, 2), 2) for _ in range(chance.randint(1, 4)))
+    line = [f"{chance.choice(COMMANDS)}@{time}s" for time in times]
+    if "--time-limit" not in load or chance.random() < 0.7:
+        line.append(f"end@{chance.choice([2, 2.5, 3.5, 9])}s")
+    return shlex.split(f"{chance.choice(DESIGNS)} {load} --node-count 7 --seed {seed}") + [
+        "--do", " ".join(line)]
+
+
+def stored_results(options):
+    """Returns the digest, the verdict and the messages of the run, as each command stores them."""
+    def document(*words):
+        return json.loads(run(*words, *options).stdout)
+
+    def of_report(report):
+        return report["digest"], report["valid?"], report["net"]["servers"]["msgs-per-second"]
+
+    series = document("run", "--runs", "1", "--format", "json")
+    race = document("race", "grid", "line", "--runs", "1", "--format", "json")
+    is_invalid = bool(race["invalid-seeds"]["a"])
+    return {
+        "run": of_report(document("run", "--format", "json")),
+        "sweep": of_report(document("sweep", "--runs", "1", "--format", "ndjson")),
+        "series": (
+            series["digests"][0], series["valid?"], series["means"]["servers.msgs-per-second"]["mean"]),
+        "race": (
+            race["digests"]["a"][0], race.get("ended-early-seeds", {}).get("a") and "unknown"
+            or not is_invalid, race["figures"]["servers.msgs-per-second"]["a"]["mean"])}
+
+
+def check_agreement(options):
+    """Checks one line with all commands, and returns its verdict with its notices."""
+    results = stored_results(options)
+    assert len(set(results.values())) == 1, (options, results)
+    digest, verdict, _ = results["run"]
+    trace = run("trace", *options)
+    assert json.loads(trace.stdout.splitlines()[-1])["digest"] == digest, options
+
+    single = run("run", *options)
+    series = run("run", "--runs", "1", *options)
+    word = {True: "valid", False: "INVALID", "unknown": "PARTIAL"}[verdict]
+    for ended in (single, series):
+        assert (ended.stdout.split()[0], ended.returncode) == (word, int(word == "INVALID")), options
+    assert fact("digest", lab(fact("repeat", single).removeprefix("gossip-lab"))) == digest, options
+
+    found = notices(text_of(single))
+    others = {
+        "series": text_of(series), "trace": trace.stderr,
+        "sweep": text_of(run("sweep", "--runs", "1", "--format", "text", *options)),
+        "explain": text_of(run("explain", "--slowest", *options))}
+    for name, text in others.items():
+        if "they broadcast none at all" not in text:
+            assert notices(text) == found, (name, options)
+    # The other contender may end in another way, or send the message.
+    race = notices(text_of(run("race", "grid", "line", "--runs", "1", *options)))
+    assert found - {"unused"} <= race <= found | {"early end"}, options
+
+    for words in (["run"], ["run", "--as-sweep"]):
+        stored = run(*words, *options, "--format", "json").stdout
+        assert digest in output("replay", "-", input=stored), options
+    return {word} | found
+
+
+def test_all_commands_agree_on_random_lines():
+    seen = set().union(*(check_agreement(random_options(seed)) for seed in range(1, 61)))
+    assert seen == {"valid", "INVALID", "PARTIAL", *NOTICES}
+
+
+def test_a_kill_is_reported_alike_from_both_options():
+    by_command = lab("run memberlist-lan --do 'kill n3@2'")
+    by_fault = lab("run memberlist-lan --fault 'kill n3 at 2s'")
+    assert "declared dead after" in fact("n3 crashed", by_command)
+    for name in ("n3 crashed", "false deaths", "probes"):
+        assert fact(name, by_command) == fact(name, by_fault)
+
+
+def test_a_run_with_commands_has_its_groups_and_is_replayed_with_them():
+    line = f"run maelstrom-grid --latency-map {MAP} --time-limit 3 --do 'kill n3@2'"
+    assert re.search(r"^groups? ", lab(line).stdout, re.M)
+    stored = lab(f"{line} --format json").stdout
+    assert "groups" in json.loads(stored)
+    assert "as in the file" in output("replay", "-", input=stored)
+
+
+def test_an_early_end_stays_in_the_file_of_a_sweep():
+    line = "sweep --preset maelstrom-grid --topology grid,heap --runs 2 --do end@25 --output a.ndjson"
+    for ended in (lab(line), lab(line), lab("report a.ndjson")):
+        assert "4 of 4 runs ended after 25.000 simulated seconds, before the final" in text_of(ended)
+        assert "lost a value" not in text_of(ended)
+    assert "all as in the file" in output("replay", "a.ndjson")
+    lab(line.replace("ndjson", "csv"))
+    assert pathlib.Path("a.csv").read_text().count(",unknown,") == 4
+
+
+def test_no_value_is_lost_only_because_no_client_has_read_it():
+    assert "no value is lost" in lab("explain --lost maelstrom-grid --do end@25").stdout
+
+
+def test_values_in_flight_do_not_spoil_a_race_but_lost_values_do():
+    assert "heap wins" in fact("verdict", lab("race grid heap --preset maelstrom-grid --do end@2"))
+    lossy = lab("race flood acked-flood --gossip-mode none --do 'cut n3|*@1 heal@3 end@6'")
+    assert "not comparable" in text_of(lossy)
+
+
+@pytest.mark.parametrize("options", [
+    "hub --challenge 3c", "hub --challenge 3c --runs 2", "--challenge 3c --node-count 25 swim",
+    "blog-heap --challenge 3d --do 'kill n3@2'", f"--challenge 3b --node-count 25 --latency-map {MAP}"])
+def test_the_repeat_line_has_the_challenge(options):
+    first = lab(f"run {options}")
+    again = lab(fact("repeat", first).removeprefix("gossip-lab"))
+    assert "challenge 3" in first.stdout and again.stdout == first.stdout
+
+
+def test_a_reopened_report_has_its_challenge():
+    stored = output("run", "acked-flood", "--challenge", "3c", "--format", "json")
+    pathlib.Path("c.json").write_text(stored)
+    assert fact("challenge 3c", run("run", "c.json")) == "passed"
+    assert output("run", "c.json", "--format", "json") == stored
+
+
+def test_a_sweep_judges_each_of_its_challenges():
+    ended = lab("sweep --challenge 3b,3c --protocol flood,hub --runs 3 --format text")
+    assert "flood" in fact("challenge 3b", ended) or "hub" in fact("challenge 3b", ended)
+    assert "hub" in fact("challenge 3c", ended) and "--challenge 3c" in fact("repeat", ended)

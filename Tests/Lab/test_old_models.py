@@ -1,0 +1,97 @@
+"""Typed commands run today's models. Old lines and files keep theirs, and say so."""
+
+import json
+import pathlib
+import re
+import shlex
+import shutil
+
+import pytest
+
+from laboratory import run
+from programs import ROOT
+
+STORED = ROOT / "Tests/PromisesTests/Stored"
+SPLIT_BRAIN = "--rate 1 --time-limit 70 --do 'cut n4|*@1 heal@61 end@200'"
+QUIET_HUB = "frontier-3d --value-interval 10s --time-limit 19"
+
+
+def lab(line):
+    return run(*shlex.split(line))
+
+
+def fact(name, ended):
+    return re.search(rf"^{name} +(.*)$", ended.stdout, re.M)[1]
+
+
+@pytest.mark.parametrize("line, verdict", [
+    (f"memberlist-lan --node-count 5 {SPLIT_BRAIN}", "INVALID"),
+    ("epidemic --do 'kill n3@0 end@60'", "valid"),
+    (f"{QUIET_HUB} --do 'kill n0@12 restart n0@13 end@60'", "valid"),
+    ("hub --rate 0 --do 'origin=n3 kill n0@3 restart n0@4 end@60'", "PARTIAL"),
+    ("--rate 0 --protocol hub --do 'engine=4 kill n0@3 restart n0@4 end@60'", "PARTIAL")])
+def test_a_typed_end_selects_no_old_model(line, verdict):
+    ended = lab(f"run {line}")
+    assert ended.stdout.startswith(verdict) and ended.stderr == ""
+    assert "old model" not in ended.stdout
+    assert ("\nmissing " in ended.stdout) == (verdict == "INVALID")
+
+
+@pytest.mark.parametrize("line, invalid_counts", [
+    (f"--preset memberlist-lan --node-count 5,9 --runs 2 {SPLIT_BRAIN}", ["3"]),
+    ("--preset frontier-3d --node-count 5,7 --value-interval 10s --time-limit 4 --runs 3 "
+     "--do 'kill n0@2 restart n0@3 end@14'", [])])
+def test_a_new_sweep_has_no_old_model(line, invalid_counts):
+    text = lab(f"sweep {line} --format text").stdout
+    assert re.findall(r"^invalid +(\d+)", text, re.M) == invalid_counts
+    assert text.startswith("common") and "old model" not in text and "PARTIAL" not in text
+
+
+@pytest.mark.parametrize("options", [
+    "swim", "--dissemination memberlist", "--protocol hub", "--dissemination hub"])
+def test_the_advice_on_a_missing_end_leads_to_todays_model(options):
+    error = " ".join(lab(f"run {options} --do 'kill n3@2'").stderr.split())
+    after, before = re.search(r"such as (\S+) after the commands(?: with (\S+))?", error).groups("")
+    ended = lab(f"run {options} --do '{before} kill n3@2 {after}'")
+    assert (ended.returncode, ended.stderr) == (0, "") and "old model" not in ended.stdout
+
+
+def test_a_printed_line_names_its_model_and_the_way_to_todays():
+    old = lab(f"run --preset memberlist-lan --node-count 5 {SPLIT_BRAIN}")
+    assert [line.split()[0] for line in old.stdout.splitlines()[:2]] == ["valid", "old"]
+    assert fact("digest", lab(fact("repeat", old)[len("gossip-lab"):])) == fact("digest", old)
+
+    word = re.search(r"version=\S+", old.stderr)[0]
+    marked = lab(f"run --preset memberlist-lan --node-count 5 {SPLIT_BRAIN}".replace("'cut", f"'{word} cut"))
+    today = lab(fact("for today's", old)[len("gossip-lab"):])
+    assert today.returncode == 1 and fact("digest", today) == fact("digest", marked)
+
+
+@pytest.mark.parametrize("version, is_old", [("0.10.0", True), (None, False)])
+def test_only_an_old_file_implies_a_model(version, is_old):
+    report = json.loads(lab(f"run {QUIET_HUB} --format json").stdout)
+    report["scenario"]["fault"] = ["kill n0 at 12s for 1s"]
+    report["version"] = version or report["version"]
+    pathlib.Path("r.json").write_text(json.dumps(report))
+    ended = lab("run r.json")
+    assert (ended.returncode, "restarts as in 0.9.0" in ended.stdout) == (int(is_old), is_old)
+    assert ("restarts as in 0.9.0" in lab("run r.json --format json").stderr) == is_old
+    if is_old:
+        assert lab(fact("for today's", ended)[len("gossip-lab"):]).returncode == 0
+
+
+@pytest.mark.parametrize("name", ["end-memberlist", "end-hub", "end-epidemic", "end-share"])
+def test_a_sweep_of_0_10_0_with_an_end_continues_as_it_began(name):
+    path = STORED / f"0.10.0/sweep-{name}.ndjson"
+    stored = path.read_text().splitlines(keepends=True)
+    command = path.with_suffix(".txt").read_text().removeprefix("gossip-lab")
+    assert "all as in the file" in run("replay", path).stdout
+    shutil.copy(path, "whole.ndjson")
+    # The second line is torn.
+    pathlib.Path("torn.ndjson").write_text(stored[0] + stored[1][:len(stored[1]) // 2])
+
+    for file in ("whole.ndjson", "torn.ndjson"):
+        ended = lab(f"{command} --output {file}")
+        assert ended.returncode == 0 and "earlier model" in ended.stderr, ended.stderr
+        digests = [json.loads(line)["digest"] for line in pathlib.Path(file).read_text().splitlines()]
+        assert digests == [json.loads(line)["digest"] for line in stored]
