@@ -100,6 +100,13 @@ import Text
             try session(options, "end@3s").entries.first?.liveCommand == .broadcast(at: NodeID(13)))
     }
 
+    @Test func `a printed line has the challenge of its run`() throws {
+        var judged = try session("hub --challenge 3c", "heap@1 end@9")
+        judged.challenge = BroadcastChallenge.named("3c")
+        #expect(
+            judged.arguments == ["--challenge", "3c", "--protocol", "hub", "--do", "heap@1 end@9"])
+    }
+
     @Test(arguments: ["version=", "version=new", "version=1", "version=0.9.0.1"])
     func `a wrong version is refused`(word: String) {
         let error = #expect(throws: ValidationError.self) { try session("", "\(word) end@1") }

@@ -103,7 +103,7 @@ import Testing
         #expect(run.scenario.topology == .line)
         #expect(run.scenario.broadcastProtocol.batching.interval == .milliseconds(20))
         if StoredFile.hasSameEvents {
-            #expect(run.shortCommand == words.map(\.shellWord).joined(separator: " "))
+            #expect(run.shortCommand() == words.map(\.shellWord).joined(separator: " "))
         }
     }
 

@@ -135,7 +135,7 @@ def test_a_script_that_starts_the_dashboard_is_in_the_command(dashboard):
     # A running clock stops at a round time.
     assert re.fullmatch(
         r"scripts/run --rest 250ms --gossip-mode none "
-        r"--do '(engine=\d+ )?origin=n0 heap@([\d.]{1,5}) broadcast n0@\2 end@[\d.]{1,5}'",
+        r"--do 'origin=n0 heap@([\d.]{1,5}) broadcast n0@\2 end@[\d.]{1,5}'",
         command)
     # The picture has the command as well, and its characters are in the order of their looks.
     title, *drawn = xml.etree.ElementTree.parse(path).getroot().itertext()
@@ -200,11 +200,11 @@ def test_the_figures_of_both_clusters_of_a_race_are_exported(dashboard):
     assert contenders == ["contender", "grid", "heap"]
 
 
-def test_the_header_names_the_model_of_a_line_without_an_engine():
+def test_the_header_names_the_model_of_a_printed_line():
     def header(commands):
         return subprocess.run(
             [DASHBOARD, "--print", "80x24", "--preset", "memberlist-lan", "--do", commands],
             capture_output=True, text=True, timeout=PATIENCE, check=True).stdout.splitlines()[0]
 
-    assert "model of 0.6.0, not engine=4" in header("cut n4|*@5 end@12")
+    assert "model of 0.6.0" in header("cut n4|*@5 end@12")
     assert "0.6.0" not in header("engine=4 cut n4|*@5 end@12")

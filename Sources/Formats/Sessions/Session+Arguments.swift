@@ -17,7 +17,7 @@ extension Session {
     ///
     /// Throws a `ValidationError` that says what is wrong.
     package static func script(_ text: String, in scenario: Scenario) throws -> Session {
-        let session = try SessionLine(text).session(in: scenario, with: [])
+        let session = try Session(doing: text, in: scenario)
         let entries = session.entries.dropFirst(session.scenario.firstBroadcast == nil ? 0 : 1)
         return Session(scenario: session.scenario, entries: Array(entries), end: session.end)
     }
@@ -26,7 +26,8 @@ extension Session {
     /// express it.
     package var arguments: [String]? {
         let preset = scenario.endlessPresetArguments
-        guard let options = preset ?? scenario.shortestArguments() else { return nil }
+        let judged = challenge.flatMap { scenario.shortestArguments(challenge: $0) }
+        guard let options = preset ?? judged ?? scenario.shortestArguments() else { return nil }
         guard let lines = timedLines, lines.allSatisfy({ !$0.isLongGraph }) else { return nil }
 
         var words = planned.lineStart(hasEnd: end != nil, isEndless: preset != nil) + lines

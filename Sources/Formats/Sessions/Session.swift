@@ -17,8 +17,8 @@ package struct Session: Equatable {
     package let engine: EngineVersion
     /// The oldest model that a line got because it looks printed; nil if there is none.
     var assumedModel: LegacyModel?
-    /// The challenge in which the stored run was judged; nil if there is none.
-    package private(set) var challenge: BroadcastChallenge?
+    /// The challenge in which the run is judged; nil if there is none.
+    package var challenge: BroadcastChallenge?
     /// A warning that the protocol file does not run as it did when the session was saved.
     private var protocolRemark: String?
     /// The version that has saved the session; nil unless that is another version.
@@ -103,7 +103,9 @@ package struct Session: Equatable {
 /// their moments.
 extension Session {
     /// Returns the session as JSON, including the report on its run.
-    package func json(with report: RunReport) -> JSONValue { json(extending: report.json) }
+    package func json(with report: RunReport) -> JSONValue {
+        json(extending: report.json).withVerdict(in: challenge, on: [ChallengeEvidence(report)])
+    }
 
     /// Returns the session as JSON, given that of the report on its run.
     package func json(extending report: JSONValue) -> JSONValue {

@@ -196,9 +196,10 @@ extension RaceReport {
         }
         let valid = series.map { Self.validCell(of: $0.outcomes) }
         let counts = series.map { $0.outcomes.judged.count(where: \.isValid) }
+        let difference = endsEarly ? "-" : "\(counts[0] - counts[1])"
         return [Self.row("", heads + ["A - B", "± 95 %", "A/B"], better: "better")] + rows + [
             Self.row(
-                "valid runs", valid + ["\(counts[0] - counts[1])", "", ""],
+                "valid runs", valid + [difference, "", ""],
                 better: name(complete.count == 1 ? complete[0] : nil))
         ]
     }

@@ -18,13 +18,14 @@ struct LegacyNotice {
         remedy = first?.withoutLegacyModels.map { Fact("for today's", command($0)) }
     }
 
+    /// The warnings and the command.
+    var facts: [Fact] { warnings + [remedy].compactMap(\.self) }
+
     /// Returns the lines for a report. The command stays in one line, so that it can be copied.
     func lines(columns: Int = 80) -> [String] {
         warnings.flatMap { $0.lines(columns: columns) } + [remedy?.line].compactMap(\.self)
     }
 
     /// Prints the notice on standard error, for output that is no report.
-    func announce() {
-        Scenario.announce((warnings + [remedy].compactMap(\.self)).map { "\($0.name): \($0.text)" })
-    }
+    func announce() { Scenario.announce(facts.map { "\($0.name): \($0.text)" }) }
 }

@@ -70,7 +70,7 @@ struct ReplayCommand: ParsableCommand {
                 Fact("scenario", file.scenario.summary),
                 Fact("events", "\(verified.eventCount), all as in the file"),
                 Fact("digest", file.origin.engine.text(ofDigest: verified.digest)),
-            ]
+            ] + LegacyNotice(on: [file.scenario]).facts
         } catch {
             // The same Ctrl-C may have ended the program that writes into the pipe.
             if ProgressLine.isInterrupted { throw ExitCode.interrupted }
@@ -87,13 +87,14 @@ struct ReplayCommand: ParsableCommand {
         guard let (runCount, last) = verified else { throw ExitCode.interrupted }
         let digest = Fact(
             "digest", (file.foreignOrigin?.engine ?? .current).text(ofDigest: last.outcome.digest))
+        let notice = LegacyNotice(on: file.scenariosWithOldModels).facts
         if runCount > 1 {
             return [Fact("runs", "\(runCount), all as in the file")]
-                + (file.foreignOrigin == nil ? [] : [digest])
+                + (file.foreignOrigin == nil ? [] : [digest]) + notice
         }
         return [
             Fact("scenario", last.scenario.summary), Fact("runs", "1, as in the file"), digest,
-        ]
+        ] + notice
     }
 
     private func replay(_ session: Session) -> [Fact] {
@@ -101,7 +102,7 @@ struct ReplayCommand: ParsableCommand {
             Fact("scenario", session.scenario.summary),
             Fact("session", "\(session.entries.count.of("command")), as in the file"),
             Fact("digest", session.digest.map(session.engine.text) ?? "not known"),
-        ]
+        ] + LegacyNotice(on: [try? session.replayed()].compactMap(\.self)).facts
     }
 }
 

@@ -29,6 +29,8 @@ struct RunFile: ~Copyable {
     private let code: [ProtocolFile]
     /// The origin of the first run whose digests cannot be compared; nil if there is none.
     private(set) var foreignOrigin: Origin?
+    /// The scenarios with flawed earlier models so far, one for each set of models.
+    private(set) var scenariosWithOldModels: [Scenario] = []
 
     /// Creates the reports of a file that begins with the line `first`.
     init(
@@ -64,6 +66,7 @@ struct RunFile: ~Copyable {
                 if !origin.engine.hasSameDigests(as: .current) {
                     foreignOrigin = foreignOrigin ?? origin
                 }
+                noteModels(of: entry.scenario)
                 try lines.check(
                     entry.run.text, from: entry.line, is: text, cause: difference?.cause,
                     advice: difference?.advice ?? "write the report again with '\(command)'")
@@ -74,6 +77,12 @@ struct RunFile: ~Copyable {
             if entries.count < Self.batchLength { break }
         }
         return last.map { (count, $0) }
+    }
+
+    private mutating func noteModels(of scenario: Scenario) {
+        let models = PlannedRun(scenario).legacyModels
+        let isKnown = scenariosWithOldModels.contains { PlannedRun($0).legacyModels == models }
+        if !models.isEmpty, !isKnown { scenariosWithOldModels.append(scenario) }
     }
 
     /// Reads the next reports. `flaw` is the error that ended the batch; nil if there was none.

@@ -10,42 +10,48 @@ extension ClusterRun {
     /// The same limit for a command with an inline graph, which saves sending a file.
     private static let maxLengthWithGraph = 3_000
 
-    /// The command that reproduces the run exactly on any machine. Nil if it is too long for a
-    /// message, or if options cannot describe the whole run.
-    var shortCommand: String? {
-        guard let command = longCommand else { return nil }
+    /// Returns the session with the `challenge` in which the dashboard judges it.
+    func session(in challenge: BroadcastChallenge?) -> Session {
+        var session = session
+        session.challenge = challenge
+        return session
+    }
+
+    /// Returns the command that reproduces the run exactly on any machine. Nil if it is too long
+    /// for a message, or if options cannot describe the whole run.
+    func shortCommand(in challenge: BroadcastChallenge? = nil) -> String? {
+        guard let command = longCommand(in: challenge) else { return nil }
         let limit = command.contains("graph:") ? Self.maxLengthWithGraph : Self.maxCommandLength
         return command.count <= limit ? command : nil
     }
 
-    private var longCommand: String? {
+    private func longCommand(in challenge: BroadcastChallenge?) -> String? {
         var whole = history
         whole.seek(to: .distantFuture)
         whole.advance(to: whole.end.instant)
         // After single steps, a run may end while events of the same instant are still pending.
-        return whole.end == history.end ? session.arguments.map(Self.command) : nil
+        return whole.end == history.end ? session(in: challenge).arguments.map(Self.command) : nil
     }
 
     /// Returns the command that reproduces the run. If there is no short command, writes the
     /// session to a file and returns a command that opens it.
-    func command() throws(SystemFailure) -> String {
+    func command(in challenge: BroadcastChallenge? = nil) throws(SystemFailure) -> String {
         if let store { return Self.command(["--replay", store]) }
-        if let shortCommand { return shortCommand }
+        if let command = shortCommand(in: challenge) { return command }
         do {
             let file = scenario.protocolFile.map { ["--protocol", $0.path] } ?? []
-            return Self.command(["--scenario", try savedSession()] + file)
+            return Self.command(["--scenario", try save(session(in: challenge))] + file)
         } catch {
-            guard let longCommand else { throw error }
-            return longCommand
+            guard let command = longCommand(in: challenge) else { throw error }
+            return command
         }
     }
 
-    /// Writes the session to the user's state folder, and returns the file's path.
-    private func savedSession() throws(SystemFailure) -> String {
+    /// Writes `session` to the user's state folder, and returns the file's path.
+    private func save(_ session: Session) throws(SystemFailure) -> String {
         guard let folder = UserFolder.state.path() else {
             throw SystemFailure("there is no folder for the session: HOME is not set")
         }
-        let session = session
         let digest = String(session.digest ?? 0, radix: 36)
         let path = "\(folder)/\(digest).json"
         do {

@@ -159,7 +159,7 @@ extension DashboardModel {
     mutating func share(_ given: String?) {
         if given == nil { clusters.reachRoundTime(of: state) }
         do {
-            let command = try given ?? clusters.first.command()
+            let command = try given ?? clusters.first.command(in: state.preferences.challenge)
             copiedText = command
             showNotice(command, for: Self.longNoticeDuration)
         } catch {
@@ -176,7 +176,8 @@ extension DashboardModel {
         let names = state.mode.behavior.clusterNames
         if !names.isEmpty { table = MetricsTable(clusters.all.map(\.stretches), names: names) }
         let exports = Exports(
-            screen: screen, session: run.session, report: run.report, table: table,
+            screen: screen, session: run.session(in: state.preferences.challenge),
+            report: run.report, table: table,
             curves: CurveTable(clusters.all.map(\.history.live.recordedCurves), names: names),
             contender: names.first, store: run.store, theme: state.shownTheme,
             cast: replayBuffer.cast, ownFiles: exportedFiles)

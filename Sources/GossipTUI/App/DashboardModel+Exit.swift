@@ -51,7 +51,11 @@ extension DashboardModel {
         clusters.reachRoundTime(of: state)
         updateState()
         // A run without user commands is not worth a session file.
-        guard let command = isChanged ? try clusters.first.command() : clusters.first.shortCommand
+        let challenge = state.preferences.challenge
+        guard
+            let command = isChanged
+                ? try clusters.first.command(in: challenge)
+                : clusters.first.shortCommand(in: challenge)
         else { return [] }
         let remark = state.mode.behavior.clusterNames.first.map {
             "# That is \($0) without its \(state.rivals.count == 1 ? "rival" : "rivals")."

@@ -35,7 +35,7 @@ struct ShortCommandTests {
         }
         player.play(to: .zero + .microseconds(15_123_456))
         let run = player.clusters.first
-        let command = try #require(run.shortCommand)
+        let command = try #require(run.shortCommand())
         #expect(command.count <= 300, "\(command)")
         // Some have a value that shows what they did.
         #expect(run.history.entries.count > actions.count + 1)
@@ -72,7 +72,7 @@ struct ShortCommandTests {
         }
         // Without this, the last step may have ended between two events of the same time.
         if random.pick([true, false]) { run.advance(to: run.now) }
-        guard let command = run.shortCommand else {
+        guard let command = run.shortCommand() else {
             let text = try #require(run.session.arguments).joined(separator: " ")
             var later = run
             later.advance(to: run.now)
@@ -85,7 +85,7 @@ struct ShortCommandTests {
     @Test func aSceneOfALessonNeedsAFile() {
         var run = ClusterRun(Intro.wave)
         run.advance(to: .zero + .seconds(7))
-        #expect(run.shortCommand == nil && !run.hasUserCommands)
+        #expect(run.shortCommand() == nil && !run.hasUserCommands)
         run.apply(.heal)
         #expect(run.hasUserCommands)
     }
