@@ -14,6 +14,9 @@ import Testing
         "0 1 -1\n1 0 2 -1\n2 1 -1", "1\n0 2\n1", "[1]\n[0, 2]\n[1]",
         "var g = map[string][]string{\n\"0\": {\"1\"},\n\"1\": {\"0\", \"2\"},\n\"2\": {\"1\"},\n}",
         "g := map[int][]int{0: []int{1}, 1: []int{0, 2}, 2: []int{1}}",
+        #"map[string]interface {}{"0":[]interface {}{"1"}, "1":[]interface {}{"0", "2"}, "#
+            + #""2":[]interface {}{"1"}}"#,
+        "g := map[int]interface{}{0: []interface{}{1}, 1: []any{0, 2}, 2: []int{1}}",
         "graph = {0: [1],\n 1: [0, 2],\n 2: [1]}", "{'0': {'1'}, '1': {'0', '2'}, '2': {'1'}}",
         "{0=[1], 1=[0, 2], 2=[1]}", "map[0:[1] 1:[0 2] 2:[1]]",
         "topology:\n  0: [1]\n  1: [0, 2]\n  2: [1]", "0:\n- 1\n1:\n- 0\n- 2\n2:\n- 1",
@@ -45,6 +48,15 @@ import Testing
         (
             "New York: Boston, San Jose\nBoston: New York\nSan Jose: New York",
             "Boston-New York New York-San Jose"
+        ),
+        (
+            #"map[string][]string{"a":[]string{"b", "c"}, "b":[]string(nil), "c":[]string{}}"#,
+            "a-b a-c"
+        ),
+        (#"map[string]interface {}{"a":[]interface {}{"b"}, "b":interface {}(nil)}"#, "a-b"),
+        (
+            #"map[string]map[string]struct {}{"a":map[string]struct {}{"b":struct {}{}}, "#
+                + #""b":map[string]struct {}{"a":struct {}{}}}"#, "a-b"
         ),
         ("My graph\nnode,neighbors\na,b c\nb,a\nc,a", "a-b a-c"),
         ("neighbors,node\nb c,a\na,b\na,c", "a-b a-c"),

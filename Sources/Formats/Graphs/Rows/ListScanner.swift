@@ -13,6 +13,8 @@ struct ListScanner {
 
     /// The signs that need no spaces around them.
     private static let tightSigns = ["<->", "-->", "->", "=>", "→", "="]
+    /// The types of Go whose braces do not begin a value.
+    private static let goTypesWithBraces = ["interface {}", "interface{}", "struct {}", "struct{}"]
 
     private let bytes: [UInt8]
     private var position = 0
@@ -95,14 +97,24 @@ struct ListScanner {
         }
     }
 
-    /// The offset of the brace after a type such as `map[string][]string`; nil if none begins here.
+    /// The offset of the brace after a type such as `map[string][]string`, or the end of a nil
+    /// value such as `[]string(nil)`; nil if neither begins here.
     private var endOfGoType: Int? {
-        guard peek() == "m" || peek() == "[" else { return nil }
-        let rest = bytes[position...].prefix(GraphBuilder.maximumNameLength)
-        guard rest.starts(with: "map[".utf8) || rest.starts(with: "[]".utf8) else { return nil }
+        guard "m[is".unicodeScalars.contains(peek()) else { return nil }
+        var rest = bytes[position...].prefix(GraphBuilder.maximumNameLength)
+        func prefixLength(among words: [String]) -> Int? {
+            words.first { rest.starts(with: $0.utf8) }?.utf8.count
+        }
+        guard prefixLength(among: ["map[", "[]"] + Self.goTypesWithBraces) != nil else {
+            return nil
+        }
 
-        let end = rest.firstIndex { $0 < 0x20 || ",:{".utf8.contains($0) }
-        return end.flatMap { bytes[$0].ascii == "{" ? $0 : nil }
+        while let next = rest.first, next >= 0x20, !",:".utf8.contains(next) {
+            if next.ascii == "{" { return rest.startIndex }
+            if let length = prefixLength(among: ["(nil)"]) { return rest.startIndex + length }
+            rest = rest.dropFirst(prefixLength(among: Self.goTypesWithBraces) ?? 1)
+        }
+        return nil
     }
 
     /// The offset of the parenthesis that closes this one, if only words are between them.
