@@ -60,6 +60,8 @@ import Workloads
         let counts = lines.indices.filter { lines[$0].contains(":lost-count") }
         #expect(counts.count == 2 && lines[counts[0] - 1].contains(":stable-count"))
         #expect(record.resultsText.contains(/:stable-latencies \{0 \d+,\s+0.5 \d+/))
+        // Scripts read the latencies up to "},".
+        #expect(record.resultsText.contains(/\s1 \d+\},\s+:attempt-count \d+\},/))
         #expect(record.logText.hasSuffix(" :valid? true}\n\n\nEverything looks good! ヽ(‘ー`)ノ"))
         let value: JSONValue = [nil, "unknown", "a\"b", [:]]
         #expect(ResultsEDN(value).text() == #"(nil "unknown" "a\"b" {})"#)

@@ -177,7 +177,7 @@ struct SetChecker: HistoryChecker {
         }
         stable.sort()
         var results: JSONObject = [
-            "attempt-count": JSONValue(numbers.count), "stable-count": JSONValue(stable.count),
+            "stable-count": JSONValue(stable.count),
             "lost-count": JSONValue(lost.count), "lost": .array(lost.map(value)),
             "never-read-count": JSONValue(neverRead.count),
             "never-read": .array(neverRead.map(value)),
@@ -185,6 +185,8 @@ struct SetChecker: HistoryChecker {
         ]
         results.append(stable, as: "stable-latencies")
         results.append(lostLatencies.sorted(), as: "lost-latencies")
+        // As in Maelstrom, a key follows the latencies, because scripts read them up to `},`.
+        results.append("attempt-count", JSONValue(numbers.count))
         var findings = Findings(.valid, reason: "no acknowledged value was lost", results: results)
         let unreadCount = neverRead.count { values[$0]?.known != nil }
         if let first = lost.first {
