@@ -43,6 +43,15 @@ import Workloads
             #expect(
                 record.judgement.cause?.finding
                     == "are too slow: the slowest value took 8 hops of 100 ms")
+            #expect(record.judgement.cause?.advice.hasPrefix("Over a star") == true)
+        }
+    }
+
+    @Test func `A node with at most two hops is advised to shorten its interval`() throws {
+        let plan = try Self.plan(["--challenge", "3d", "--time-limit", "2"])
+        for program in [BroadcastNodes.batches(every: .seconds(1)), BroadcastNodes.star] {
+            let advice = try #require(ScriptedRun(plan, program).record.judgement.cause?.advice)
+            #expect(advice.contains("shorter interval") && !advice.contains("star"))
         }
     }
 

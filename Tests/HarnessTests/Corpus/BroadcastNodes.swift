@@ -101,6 +101,40 @@ enum BroadcastNodes {
         }
     }
 
+    /// Sends the values of its clients to all nodes, once per `interval`. Right as long as no
+    /// message is lost.
+    static func batches(every interval: TimeSpan) -> ScriptedMachine.Program {
+        { node in
+            let values = KnownValues(of: node)
+            var batch: [Int] = []
+            values.onNewValue = { value, source in
+                if !node.others.contains(source) { batch.append(value) }
+            }
+            node.on("batch") { message in
+                for value in message["values"].numbers { values.learn(value, from: message.source) }
+            }
+            node.every(interval) {
+                for other in node.others where !batch.isEmpty {
+                    node.send(["type": "batch", "values": .numbers(batch)], to: other)
+                }
+                batch = []
+            }
+        }
+    }
+
+    /// Wrong: tells all nodes everything it knows, but only when a client broadcasts.
+    static func repairsOnBroadcast(_ node: ScriptedNode) {
+        let values = KnownValues(of: node)
+        node.on("all") { message in
+            for value in message["values"].numbers { values.learn(value, from: message.source) }
+        }
+        values.onNewValue = { _, source in
+            for other in node.others where !node.others.contains(source) {
+                node.send(["type": "all", "values": .numbers(values.all)], to: other)
+            }
+        }
+    }
+
     // MARK: Odd replies
 
     /// Wrong: n1 answers every fifth broadcast after 6 s, when the client has given up and gone.

@@ -70,21 +70,32 @@ extension TestRecord {
         let path = slowestPath.map {
             "the slowest value took \($0.text(withHopsOf: hop, isStarved: isStarved))"
         }
+        // A star needs two hops.
+        let hasManyHops = slowestPath.map { $0.hopCount > 2 }
         if isStarved {
             let wait = "a node waited \(cpuWait.inSeconds.fixed(1)) s in all for a CPU"
             return Mistake(
                 .tooSlow, of: Mistake.allNodes, at: end,
                 "are too slow: \([wait, path].compactMap(\.self).joined(separator: "; "))",
                 advice: "The machine is too busy, with other programs or with the nodes "
-                    + "themselves. Try again when it is idle, or on more cores. "
-                    + "Fewer hops help too: over a star, a value needs 2.")
+                    + "themselves. Try again when it is idle, or on more cores."
+                    + (hasManyHops == true
+                        ? " Fewer hops help too: over a star, a value needs 2." : ""))
         }
         let finding =
             path ?? "values take too many hops of \(hop.spaced), or wait too long for batches"
+        let batches = "A batch adds up to its interval to each hop"
+        let advice =
+            switch hasManyHops {
+            case true?:
+                "Over a star, where one node forwards everything, a value needs 2 hops. \(batches)."
+            case false?: "\(batches), so use a shorter interval."
+            case nil:
+                "\(batches), so try a shorter interval. If values take more than 2 hops, let one "
+                    + "node forward everything."
+            }
         return Mistake(
-            .tooSlow, of: Mistake.allNodes, at: end, "are too slow: \(finding)",
-            advice: "Over a star, where one node forwards everything, a value needs 2 hops. "
-                + "A batch adds up to its interval to each hop.")
+            .tooSlow, of: Mistake.allNodes, at: end, "are too slow: \(finding)", advice: advice)
     }
 }
 
