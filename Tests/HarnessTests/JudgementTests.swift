@@ -118,6 +118,31 @@ import Workloads
             try ScriptedRun(#require(plan.partitioned), BroadcastNodes.flood).outcome.status == 1)
     }
 
+    @Test(arguments: LongTests.sample(UInt64(1)...10, oneIn: 10))
+    func `A node that needs another broadcast to repair fails the added partition`(seed: UInt64)
+        throws
+    {
+        var plan = try Self.plan(["--challenge", "3c"])
+        plan.scenario.seed = seed
+        let first = try ScriptedRun(plan, BroadcastNodes.repairsOnBroadcast).outcome
+        #expect(first.status == 1 || first.lacksPartitions)
+
+        let added = try #require(plan.partitioned)
+        #expect(try ScriptedRun(added, BroadcastNodes.repairsOnBroadcast).outcome.status == 1)
+        for program in [BroadcastNodes.repeats, BroadcastNodes.gossip] {
+            #expect(try ScriptedRun(added, program).outcome.isPassed)
+        }
+    }
+
+    @Test(
+        .enabled(if: LongTests.areWanted),
+        arguments: Challenge.all.filter(\.requiresPartitions).map(\.name))
+    func `Every challenge with partitions has a seed whose partition lasts to the end`(name: String)
+        throws
+    {
+        #expect(try Self.plan(["--challenge", name]).partitioned != nil)
+    }
+
     /// Plays challenge 3d with a flood, on a machine that freezes four times at half time.
     private func frozenRun(
         over topology: String, seconds: Int64 = 20, isSecondAttempt: Bool = false

@@ -9,6 +9,8 @@ package struct Disturbances: Hashable, Sendable {
     /// The longest time for which one cut has left some node without any path to another node.
     /// A cut counts when it ends, or when the clients stop.
     package private(set) var longestSeparation = TimeSpan.zero
+    /// The latest of those separations; nil if there was none.
+    package private(set) var latestSeparation: Range<Instant>?
     private var separatedSince: Instant?
 
     mutating func record(_ event: RunEvent, at instant: Instant) {
@@ -30,5 +32,6 @@ package struct Disturbances: Hashable, Sendable {
     private mutating func endSeparation(at instant: Instant) {
         guard let start = separatedSince.take() else { return }
         longestSeparation = max(longestSeparation, instant - start)
+        latestSeparation = start..<max(start, instant)
     }
 }

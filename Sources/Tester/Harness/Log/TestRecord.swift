@@ -132,12 +132,21 @@ package struct TestRecord: Sendable {
     package var hasCutLinks: Bool { measurements.disturbances.hasCutLinks }
 
     /// True if the run's challenge requires partitions, and no random partition has separated nodes
-    /// for as long as the usual recovery period, within which even slow batches must be sent.
+    /// for long and until the clients stopped.
+    ///
+    /// Long means the usual recovery period, within which even slow batches must be sent. After an
+    /// earlier end, the next request could prompt the repair that a node otherwise lacks.
     package var lacksPartitions: Bool {
         let scenario = plan.scenario
-        let minSeparation = min(Scenario().recovery, (scenario.workload.timeLimit ?? .never) / 2)
         let areRandom = scenario.faults.isEmpty && scenario.nemesis.families.contains(.partition)
-        let isTested = areRandom && measurements.disturbances.longestSeparation >= minSeparation
+        guard areRandom, let limit = scenario.workload.timeLimit,
+            let separation = measurements.disturbances.latestSeparation
+        else { return plan.requiresPartitions }
+
+        let latestStart = limit - min(Scenario().recovery, limit / 2)
+        let isTested =
+            separation.lowerBound.sinceStart <= latestStart
+            && separation.upperBound.sinceStart >= limit
         return plan.requiresPartitions && !isTested
     }
 

@@ -2,8 +2,9 @@ import Engine
 import Workloads
 
 extension TestPlan {
-    /// The number of seeds among which one with a partition is sought.
-    private static let seedCount: UInt64 = 50
+    /// The number of seeds among which one with a partition is sought. At least one in about 50
+    /// has it.
+    private static let seedCount: UInt64 = 1_000
 
     /// The same test without scheduled or random faults.
     package var withoutFaults: TestPlan {
@@ -13,8 +14,8 @@ extension TestPlan {
         return plan
     }
 
-    /// The same test with partitions as its only faults, and a seed with which they separate nodes;
-    /// nil unless `requiresPartitions`.
+    /// The same test with partitions as its only faults, and a seed with which they separate nodes
+    /// until the clients stop; nil unless `requiresPartitions`.
     package var partitioned: TestPlan? {
         guard requiresPartitions else { return nil }
         var plan = withoutFaults
