@@ -59,11 +59,16 @@ extension ChallengeVerdict.Gap {
         case .noPartitions:
             "it needs random partitions that separate nodes for at least "
                 + ChallengeRules.minSeparation.spaced
-        case .busyMachine(let lateness):
-            "the machine was busy or suspended: the tester lost "
-                + "\(lateness.total.inSeconds.fixed(2)) s, which can explain a missed limit"
+        case .busyMachine(let lateness): "\(lateness.text), which can explain a missed limit"
+        case .doubtfulPass(let lateness): "\(lateness.text), which can hide a missed limit"
         case .unmeasured: "no latency was measured"
         case .unfinished: "the run has no result"
         }
+    }
+}
+
+extension Lateness {
+    fileprivate var text: String {
+        "the machine was busy or suspended: the tester lost \(total.inSeconds.fixed(2)) s"
     }
 }

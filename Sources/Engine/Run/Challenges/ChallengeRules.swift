@@ -27,13 +27,21 @@ package struct ChallengeRules: Sendable {
         if let limits, areLimitsMeant {
             // Periodic messages in the recovery period weigh more in a shorter run.
             let isCostComparable = gapsInTime.isEmpty || run.gaps.contains(.unfinished)
-            let excesses = limits.excesses(measuring: run.measure).filter {
-                isCostComparable || $0.metric.isTime
+            let comparable = { (metric: Metric) in
+                isCostComparable || metric.isTime ? run.measure(metric) : nil
             }
+            let excesses = limits.excesses(measuring: comparable)
             let proven = excesses.filter(run.proves)
             failures += proven.map { .excess($0) }
-            if let lateness = run.lateness, proven != excesses {
-                gaps.append(.busyMachine(lateness))
+            if let lateness = run.lateness {
+                let possible = limits.excesses(measuring: { metric in
+                    comparable(metric).map { $0 + lateness.hidden.amount(of: metric) }
+                })
+                if proven != excesses {
+                    gaps.append(.busyMachine(lateness))
+                } else if !possible.isEmpty {
+                    gaps.append(.doubtfulPass(lateness))
+                }
             }
             if limits.bounds.contains(where: { run.measure($0.metric) == nil }) {
                 gaps.append(.unmeasured)

@@ -34,10 +34,17 @@ package enum ChallengeVerdict: Hashable, Sendable {
         case noPartitions
         /// A limit was missed, but the machine was late by enough to explain that.
         case busyMachine(Lateness)
+        /// The limits were kept, but the machine was late by enough to hide a miss.
+        case doubtfulPass(Lateness)
         case unmeasured
         case unfinished
 
-        package var isBusyMachine: Bool { if case .busyMachine = self { true } else { false } }
+        /// True if an idle machine would close the gap.
+        package var isBusyMachine: Bool {
+            if case .busyMachine = self { return true }
+            if case .doubtfulPass = self { return true }
+            return false
+        }
     }
 
     package var failures: [Failure] { if case .notPassed(let all) = self { all } else { [] } }

@@ -1,9 +1,29 @@
 /// The time that a run of real nodes has lost, because its machine was busy or suspended.
 package struct Lateness: Hashable, Sendable {
+    /// The amounts by which the lost time may have lowered the measurements.
+    package struct HiddenAmounts: Hashable, Sendable {
+        package var median = TimeSpan.zero
+        package var maximum = TimeSpan.zero
+        package var messagesPerOperation = 0.0
+
+        package init() {}
+
+        /// Returns the amount for `metric`, in that metric's unit.
+        func amount(of metric: Metric) -> Double {
+            switch metric {
+            case .stable(1): maximum.inMilliseconds
+            case .messagesPerOperation: messagesPerOperation
+            default: median.inMilliseconds
+            }
+        }
+    }
+
     /// The time lost while clients worked.
     package let total: TimeSpan
     /// The most time lost within any period as long as the run's maximum latency.
     package let peak: TimeSpan
+    /// All zero if no limit is meant for the run, or if its log is older than these estimates.
+    package var hidden = HiddenAmounts()
 
     package init(total: TimeSpan, peak: TimeSpan) {
         self.total = total

@@ -177,6 +177,9 @@ extension TestRecord {
             "total-us": JSONValue(lateness.total.microseconds),
             "peak-us": JSONValue(lateness.peak.microseconds),
             "cpu-wait-us": JSONValue(cpuWait.microseconds),
+            "hidden-median-us": JSONValue(lateness.hidden.median.microseconds),
+            "hidden-maximum-us": JSONValue(lateness.hidden.maximum.microseconds),
+            "hidden-msgs-per-op": JSONValue(lateness.hidden.messagesPerOperation),
         ]
     }
 
@@ -198,7 +201,15 @@ extension TestRecord {
             lateness = Lateness(
                 total: .microseconds(Int64(delays[0])), peak: .microseconds(Int64(delays[1])))
         }
-        cpuWait = .microseconds(Int64(line.value(at: "lateness", "cpu-wait-us")?.integer ?? 0))
+        let span = { (key: String) in
+            TimeSpan.microseconds(Int64(line.value(at: "lateness", key)?.integer ?? 0))
+        }
+        cpuWait = span("cpu-wait-us")
+        lateness?.hidden.median = span("hidden-median-us")
+        lateness?.hidden.maximum = span("hidden-maximum-us")
+        if case .number(let amount) = line.value(at: "lateness", "hidden-msgs-per-op") {
+            lateness?.hidden.messagesPerOperation = Double(amount.text) ?? 0
+        }
         let path = ["hops", "wait-us"].compactMap { line.value(at: "slowest-path", $0)?.integer }
         if path.count == 2, path.allSatisfy((0..<1 << 40).contains) {
             slowestPath = DeliveryPath(hopCount: path[0], wait: .microseconds(Int64(path[1])))

@@ -187,11 +187,9 @@ package final class TestRun {
     private func diagnose() -> [ProcessRun.Notification] {
         record.conclude()
         let verdict = record.verdict
-        record.lateness = nodes.delays.lateness(
-            until: record.plan.scenario.workload.timeLimit.map { .zero + $0 } ?? record.end,
-            maxLatency: .milliseconds(Int64(verdict.findings.stableLatencies.last ?? 0)),
-            cpuWait: lateness)
         let diagnosis = nodes.diagnosis(of: verdict.findings, until: record.end)
+        record.lateness = nodes.lateness(
+            diagnosis, traffic: record.measurements.traffic, cpuWait: lateness)
         var news: [ProcessRun.Notification] = []
         if nodes.state == .over || nodes.monitor.isStorm || !provisionalCauses.isEmpty {
             let causes = nodes.causes(

@@ -2,33 +2,86 @@ import Engine
 
 /// The turns of the tester's event loop that took much longer than they meant to wait.
 struct DelayLog {
-    /// The delay that a turn may have on an idle machine.
-    private static let tolerance = TimeSpan.milliseconds(5)
+    private struct Delay {
+        /// The time of the run at which the delay ended.
+        let end: Instant
+        let length: TimeSpan
+        /// The part of `length` that the run's clock has left out, but the nodes' clocks have not.
+        let suspension: TimeSpan
 
-    /// The delays with the times of the run at which they ended, in order.
-    private var delays: [(end: Instant, length: TimeSpan)] = []
-
-    mutating func record(_ delay: TimeSpan, endingAt end: Instant) {
-        if delay > Self.tolerance { delays.append((end, delay - Self.tolerance)) }
+        /// The part of `length` that counts as time of the run.
+        var stall: TimeSpan { max(.zero, length - suspension) }
     }
 
-    /// Returns the lateness of a run whose clients stopped at `end`, and whose slowest value took
-    /// `maxLatency`. `cpuWait` is the longest time that a node is known to have waited for a CPU.
-    func lateness(until end: Instant, maxLatency: TimeSpan, cpuWait: TimeSpan) -> Lateness {
-        var total = TimeSpan.zero
-        var peak = max(.zero, cpuWait - Self.tolerance)
+    /// The delay that a turn may have on an idle machine.
+    private static let tolerance = TimeSpan.milliseconds(5)
+    /// The number of periods that stand for a run. It is prime, to avoid the rhythm of the delays.
+    private static let sampleCount: Int64 = 997
+
+    /// The delays in order.
+    private var delays: [Delay] = []
+
+    mutating func record(_ delay: TimeSpan, suspension: TimeSpan, endingAt end: Instant) {
+        guard delay > Self.tolerance else { return }
+        delays.append(Delay(end: end, length: delay - Self.tolerance, suspension: suspension))
+    }
+
+    /// Returns the log without the delays that began after `end`.
+    func prefix(until end: Instant) -> DelayLog {
+        var log = self
+        log.delays = Array(delays.prefix { $0.end - $0.stall <= end })
+        return log
+    }
+
+    /// Returns the lateness of a run whose slowest value took `maxLatency`. `cpuWait` is the
+    /// longest time that a node is known to have waited for a CPU.
+    func lateness(maxLatency: TimeSpan, cpuWait: TimeSpan) -> Lateness {
+        let peak = max(peak(of: \.length, within: maxLatency), cpuWait - Self.tolerance)
+        return Lateness(total: max(sum(of: \.length), peak), peak: peak)
+    }
+
+    /// The time that the run's clock has left out.
+    var suspension: TimeSpan { sum(of: \.suspension) }
+
+    /// The time that the run's clock has counted, although the tester did not run.
+    var stall: TimeSpan { sum(of: \.stall) }
+
+    /// Returns the most time that was left out of any `period` of the run.
+    func peakSuspension(within period: TimeSpan) -> TimeSpan {
+        peak(of: \.suspension, within: period)
+    }
+
+    /// Returns the lower quartile of the time that was left out of a `period`, among the periods of
+    /// a run of this `duration`.
+    func lowSuspension(within period: TimeSpan, of duration: TimeSpan) -> TimeSpan {
+        let suspended = delays.filter { $0.suspension > .zero }
+        let step = max(.zero, duration - period) / Self.sampleCount
+        let sums = (0..<Self.sampleCount).map { index in
+            let start = Instant.zero + step * index
+            return suspended.lazy.filter { (start...start + period).contains($0.end) }
+                .reduce(TimeSpan.zero) { $0 + $1.suspension }
+        }
+        return sums.sorted()[sums.count / 4]
+    }
+
+    private func sum(of part: (Delay) -> TimeSpan) -> TimeSpan {
+        delays.reduce(.zero) { $0 + part($1) }
+    }
+
+    /// Returns the largest sum of `part` over the delays that ended within one `period`.
+    private func peak(of part: (Delay) -> TimeSpan, within period: TimeSpan) -> TimeSpan {
+        var peak = TimeSpan.zero
         var recent = TimeSpan.zero
         var oldest = 0
 
-        for delay in delays.prefix(while: { $0.end - $0.length <= end }) {
-            total = total + delay.length
-            recent = recent + delay.length
-            while delay.end - delays[oldest].end > maxLatency {
-                recent = recent - delays[oldest].length
+        for delay in delays {
+            recent = recent + part(delay)
+            while delay.end - delays[oldest].end > period {
+                recent = recent - part(delays[oldest])
                 oldest += 1
             }
             peak = max(peak, recent)
         }
-        return Lateness(total: max(total, peak), peak: peak)
+        return peak
     }
 }

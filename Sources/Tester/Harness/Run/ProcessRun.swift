@@ -182,8 +182,11 @@ package final class ProcessRun {
         let elapsed: TimeSpan = time - latestTurn
         latestTurn = time
 
-        skipSuspension(elapsed - max(wait, Self.maxTurnDuration))
-        if state == .running { delays.record(elapsed - wait, endingAt: now) }
+        let suspension = max(.zero, elapsed - max(wait, Self.maxTurnDuration))
+        skipSuspension(suspension)
+        if state == .running {
+            delays.record(elapsed - wait, suspension: suspension, endingAt: now)
+        }
     }
 
     /// Excludes time in which this process was suspended, as after Ctrl-Z or on a busy machine.
