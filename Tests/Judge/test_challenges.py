@@ -63,6 +63,17 @@ def test_a_run_with_faults_is_followed_by_a_run_without():
     assert ended.returncode == 0 and "no faults    a second run" in ended.stdout, ended.stdout
 
 
+@pytest.mark.parametrize("options", [["--format", "json"], ["--format", "ndjson", "--runs", "1"]])
+@pytest.mark.parametrize("node, verdict", [
+    ([], "passed"), (["--dissemination", "flood"], "not passed")])
+def test_the_json_has_the_verdict_of_the_added_run(options, node, verdict):
+    ended = must_pass("3c", ["--seed", "54", *options], node)
+    final = json.loads(ended.stdout)["must-pass"]
+    assert (final["verdict"], final["exit-status"]) == (verdict, ended.returncode)
+    assert [(added["name"], added["verdict"]) for added in final["added-runs"]] == [
+        ("partitions", verdict)]
+
+
 @pytest.mark.alone
 def test_a_run_without_a_challenge_may_be_short():
     ended = run(

@@ -3,17 +3,33 @@ import Engine
 import Files
 import Formats
 import Harness
+import Maelstrom
 
 /// The runs that `--must-pass` adds, because a challenge may need one with partitions and one
 /// without.
 extension TestCommand {
+    /// A run that was added, with its title, such as `partitions`.
+    typealias AddedRun = (title: String, outcome: TestPool.Outcome)
+
+    /// Returns the result of the whole test that began with `round`, and writes its pending report.
+    func completing(_ round: Round) throws -> Round {
+        var addedRuns: [AddedRun] = []
+        let whole = round.status == 0 ? try addRequiredRuns(to: round, &addedRuns) : round
+        if let report = round.pendingReport {
+            try format.write("", report.with("must-pass", whole.json(addedRuns: addedRuns)))
+        }
+        return whole
+    }
+
     /// Returns the result of a valid `round`, after the runs that its challenge still requires.
-    func addingRequiredRuns(to round: Round) throws -> Round {
+    private func addRequiredRuns(to round: Round, _ addedRuns: inout [AddedRun]) throws -> Round {
         var judged = round
         if round.gaps == [.faults], let seed = round.outcomes.first?.seed {
             var plan = try plan.withoutFaults
             plan.scenario.seed = seed
-            judged = try addRun(plan, titled: "no faults") { $0.result?.verdict.text ?? "valid" }
+            judged = try addRun(plan, titled: "no faults", to: &addedRuns) {
+                $0.result?.verdict.text ?? "valid"
+            }
             if judged.status != 0 { return judged }
         }
 
@@ -23,7 +39,7 @@ extension TestCommand {
                     "Error: no partition separates nodes: raise '--time-limit'.")
                 return Round(status: Self.unknownStatus)
             }
-            let added = try addRun(plan, titled: "partitions") { _ in
+            let added = try addRun(plan, titled: "partitions", to: &addedRuns) { _ in
                 judged.gaps.isEmpty ? "passed" : "valid"
             }
             if added.status != 0 { return added }
@@ -39,7 +55,8 @@ extension TestCommand {
     /// Runs `plan`. Unless it fails, it gets one line that ends with `verdict`, and `store/latest`
     /// stays. JSON output remains one document.
     private func addRun(
-        _ plan: TestPlan, titled title: String, verdict: (TestPool.Outcome) -> String
+        _ plan: TestPlan, titled title: String, to addedRuns: inout [AddedRun],
+        verdict: (TestPool.Outcome) -> String
     ) throws -> Round {
         let plan = plan.usingDataSubfolder(title.replacing(" ", with: "-"))
         let line = ProgressLine()
@@ -53,11 +70,10 @@ extension TestCommand {
             return Round(status: 255)
         }
 
-        let reason =
-            outcome.failure == outcome.objection?.failure
-            ? outcome.objection?.kind : outcome.failure
-        let result = reason.map { "not passed: \($0)" } ?? verdict(outcome)
-        let fact = Fact(title, "a second run, with seed \(outcome.seed): \(result)")
+        let ordinal = addedRuns.isEmpty ? "second" : "third"
+        addedRuns.append((title, outcome))
+        let result = outcome.reason.map { "not passed: \($0)" } ?? verdict(outcome)
+        let fact = Fact(title, "a \(ordinal) run, with seed \(outcome.seed): \(result)")
         if format == .text {
             try StandardOutput.writeLine(fact.line)
         } else {
@@ -75,4 +91,43 @@ extension TestCommand {
         }
         return Round(status: outcome.status, failures: [outcome])
     }
+}
+
+extension TestCommand.Round {
+    /// Returns the final verdict under `--must-pass`, with the verdicts on the added runs.
+    func json(addedRuns: [TestCommand.AddedRun]) -> JSONValue {
+        let runs = addedRuns.map { title, outcome -> JSONValue in
+            // A run with partitions need only be valid: no limit is meant for it.
+            let isJudged = outcome.faultFamilies.isEmpty
+            let alone = Self(
+                status: outcome.status, failures: [outcome], outcomes: isJudged ? [outcome] : [])
+            let identity: [(String, JSONValue)] = [
+                ("name", .string(title)), ("seed", JSONValue(outcome.seed)),
+                ("store", .string(outcome.path)),
+            ]
+            return JSONValue(members: identity + alone.verdictMembers)
+        }
+        return JSONValue(members: verdictMembers + [("added-runs", .array(runs))])
+    }
+
+    private var verdictMembers: [(String, JSONValue)] {
+        let exitStatus = status == 0 && !gaps.isEmpty ? TestCommand.unknownStatus : status
+        let verdict: ChallengeVerdict =
+            switch exitStatus {
+            case 0: .passed
+            case 1: .notPassed([])
+            default: .notJudged(gaps)
+            }
+        let kinds = Set(failures.compactMap(\.reason)).sorted()
+        let reasons = kinds.isEmpty ? verdict.reasons : kinds
+        return [
+            ("verdict", .string(verdict.word)), ("reasons", .array(reasons.map { .string($0) })),
+            ("exit-status", JSONValue(Int(exitStatus))),
+        ]
+    }
+}
+
+extension TestPool.Outcome {
+    /// The kind of failure, without the words "not passed"; nil if the run has not failed.
+    fileprivate var reason: String? { failure == objection?.failure ? objection?.kind : failure }
 }

@@ -97,6 +97,8 @@ struct TestCommand: ParsableCommand {
         var failures: [TestPool.Outcome] = []
         /// The runs that decide the challenge, apart from an added run with partitions.
         var outcomes: [TestPool.Outcome] = []
+        /// The JSON report, if it waits for the runs that `--must-pass` adds.
+        var pendingReport: JSONValue?
 
         /// The reasons why the challenge is not judged, even with a run with partitions.
         var gaps: [ChallengeVerdict.Gap] {
@@ -158,7 +160,16 @@ struct TestCommand: ParsableCommand {
     /// Runs the whole test.
     func runRound() throws -> Round {
         let round = isSeries ? try runMany() : try runOnce()
-        return mustPass && round.status == 0 ? try addingRequiredRuns(to: round) : round
+        return mustPass ? try completing(round) : round
+    }
+
+    /// Writes a report, or returns it if the final verdict must be added first.
+    private func writeOrWithhold(
+        _ text: @autoclosure () -> String, _ json: @autoclosure () -> JSONValue
+    ) throws -> JSONValue? {
+        if mustPass && format != .text { return json() }
+        try format.write(text(), json())
+        return nil
     }
 
     /// Runs the test with many seeds.
@@ -184,12 +195,12 @@ struct TestCommand: ParsableCommand {
         let text = TestSeriesText(
             outcomes: outcomes, requestedCount: requested ?? outcomes.count, load: series.load,
             arguments: Array(CommandLine.arguments.dropFirst()), isStressed: series.plan.isStressed)
-        try format.write(text.text, text.json)
+        let pendingReport = try writeOrWithhold(text.text, text.json)
         // No verdict (255) is worse than invalid (1), which is worse than unknown (2).
         let worst = [255, 1, 2].first { status in outcomes.contains { $0.status == status } }
         return Round(
             status: ProgressLine.isInterrupted ? ExitCode.interrupted.rawValue : worst ?? 0,
-            failures: failures, outcomes: outcomes)
+            failures: failures, outcomes: outcomes, pendingReport: pendingReport)
     }
 
     private static let maxRuns = 100_000
@@ -262,22 +273,29 @@ struct TestCommand: ParsableCommand {
             StandardError.writeLine(
                 "The run was stopped at \(end.text), because it can no longer be valid.")
         }
-        try report(on: run)
-        if run.record.isPartial { return .ended(Round(status: ExitCode.interrupted.rawValue)) }
+        let pendingReport = try report(on: run)
+        if run.record.isPartial {
+            return .ended(
+                Round(status: ExitCode.interrupted.rawValue, pendingReport: pendingReport))
+        }
         let outcome = TestPool.Outcome(run, mustPass: mustPass)
         let failures = outcome.status == 0 ? [] : [outcome]
         return .ended(
-            Round(status: outcome.status, failures: failures, outcomes: [outcome]))
+            Round(
+                status: outcome.status, failures: failures, outcomes: [outcome],
+                pendingReport: pendingReport))
     }
 
-    private func report(on run: TestRun) throws {
+    /// Writes the report on a run, or returns it as `writeOrWithhold` does.
+    private func report(on run: TestRun) throws -> JSONValue? {
         if let failure = run.store.failure {
             StandardError.writeLine("Note: the log in '\(run.store.path)' is cut off: \(failure).")
         }
-        try format.write(run.record.text(log: run.store.path), run.record.json)
+        let pending = try writeOrWithhold(run.record.text(log: run.store.path), run.record.json)
         if Self.isMaelstrom && format == .text && run.record.isJudged {
             try StandardOutput.writeData("\n\(run.record.lastLines)")
         }
+        return pending
     }
 
     /// True if the program was started as `maelstrom`, by scripts that expect Maelstrom's last
