@@ -36,9 +36,9 @@ import Testing
     }
 
     @Test(arguments: [
-        ("cut n3 n7 at 2s for 4s", "write 'cut n3 n7@2' and 'heal n3|n7@6'"),
-        ("kill one@2 until 3.5", "write 'kill one@2' and 'restart@3.5'"),
-        ("heap@2 for 1s", "only '--fault' takes 'for' and 'until': write 'heap@2'"),
+        ("cut n3 n7 at 2s for 4s", "write 'cut n3 n7@2s' and 'heal n3|n7@6s'"),
+        ("kill one@2 until 3.5", "write 'kill one@2s' and 'restart@3.5s'"),
+        ("heap@2 for 1s", "only '--fault' takes 'for' and 'until': write 'heap@2s'"),
         ("nodes 9@1", "'node-count' cannot change"), ("kil n3@1", "did you mean 'kill'?"),
         ("heap@soon", "after 'heap', expected a time"), ("link n0@1", "needs two nodes"),
     ])

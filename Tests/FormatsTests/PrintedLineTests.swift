@@ -113,6 +113,11 @@ import Text
         #expect(error?.message.contains("such as version=\(Release.version)") == true)
     }
 
+    @Test func `a version after a command is refused`() {
+        let error = #expect(throws: ValidationError.self) { try session("", "end@1 version=0.9") }
+        #expect(error?.message.contains("before the first command") == true)
+    }
+
     @Test func `releases are ordered by their numbers`() throws {
         #expect(try #require(ReleaseNumber("0.9")) < #require(ReleaseNumber("0.10.0")))
         #expect("\(ReleaseNumber.current)" == Release.version)

@@ -64,7 +64,8 @@ def test_an_explanation_begins_with_the_true_cause(options, cause):
 
 @pytest.mark.parametrize("command", ["run", "explain 1"])
 def test_a_session_ends_at_its_end_and_nothing_is_in_flight(command):
-    assert facts(f"{command} {SPLIT}")["PARTIAL"] == "ended after 6.300 simulated seconds"
+    end = "ended after 6.300 simulated seconds, before the final reads"
+    assert facts(f"{command} {SPLIT}")["PARTIAL"] == end
 
 
 @pytest.mark.parametrize("options", [CUT, f"heap --loss 10% {SHORT}"])

@@ -16,7 +16,8 @@ DESIGNS = [
     "--protocol flood", "--protocol flood --gossip-mode none", "--protocol acked-flood",
     "--protocol hub --batch-interval 50ms", "--protocol plumtree", "--protocol swim",
     "--protocol rumor", "--protocol hub --legacy-restarts", "--protocol swim --legacy-memberlist"]
-LOADS = ["", "--rate 0", "--rate 10 --time-limit 2 --recovery 2", "--time-limit 3 --until-converged"]
+LOADS = [
+    "", "--rate 0", "--rate 10 --time-limit 2 --recovery 2", "--time-limit 3 --until-converged"]
 COMMANDS = [
     "kill n0", "kill n3", "kill 30%", "restart", "pause n2", "resume", "cut n0-n2|*", "cut n1 n4",
     "partition majority", "heal", "heap", "latency 30", "loss 0.2", "broadcast n5", "rate 8",
@@ -66,14 +67,15 @@ def stored_results(options):
     series = document("run", "--runs", "1", "--format", "json")
     race = document("race", "grid", "line", "--runs", "1", "--format", "json")
     is_invalid = bool(race["invalid-seeds"]["a"])
+    ends_early = race.get("ended-early-seeds", {}).get("a")
+    cost = "servers.msgs-per-second"
     return {
         "run": of_report(document("run", "--format", "json")),
         "sweep": of_report(document("sweep", "--runs", "1", "--format", "ndjson")),
-        "series": (
-            series["digests"][0], series["valid?"], series["means"]["servers.msgs-per-second"]["mean"]),
+        "series": (series["digests"][0], series["valid?"], series["means"][cost]["mean"]),
         "race": (
-            race["digests"]["a"][0], race.get("ended-early-seeds", {}).get("a") and "unknown"
-            or not is_invalid, race["figures"]["servers.msgs-per-second"]["a"]["mean"])}
+            race["digests"]["a"][0], "unknown" if ends_early else not is_invalid,
+            race["figures"][cost]["a"]["mean"])}
 
 
 def check_agreement(options):
@@ -88,7 +90,8 @@ def check_agreement(options):
     series = run("run", "--runs", "1", *options)
     word = {True: "valid", False: "INVALID", "unknown": "PARTIAL"}[verdict]
     for ended in (single, series):
-        assert (ended.stdout.split()[0], ended.returncode) == (word, int(word == "INVALID")), options
+        assert ended.stdout.split()[0] == word, options
+        assert ended.returncode == int(word == "INVALID"), options
     assert fact("digest", lab(fact("repeat", single).removeprefix("gossip-lab"))) == digest, options
 
     found = notices(text_of(single))
@@ -131,13 +134,24 @@ def test_a_run_with_commands_has_its_groups_and_is_replayed_with_them():
 
 
 def test_an_early_end_stays_in_the_file_of_a_sweep():
-    line = "sweep --preset maelstrom-grid --topology grid,heap --runs 2 --do end@25 --output a.ndjson"
+    line = "sweep --preset maelstrom-grid --topology grid,heap --runs 2 --do end@25"
+    line += " --output a.ndjson"
     for ended in (lab(line), lab(line), lab("report a.ndjson")):
-        assert "4 of 4 runs ended after 25.000 simulated seconds, before the final" in text_of(ended)
-        assert "lost a value" not in text_of(ended)
+        text = text_of(ended)
+        assert "4 of 4 runs ended after 25.000 simulated seconds, before the final reads" in text
+        assert "lost a value" not in text and "stopped spreading" not in text
     assert "all as in the file" in output("replay", "a.ndjson")
     lab(line.replace("ndjson", "csv"))
     assert pathlib.Path("a.csv").read_text().count(",unknown,") == 4
+
+
+def test_values_that_had_stopped_keep_a_combination_off_the_front():
+    made = lab(
+        "sweep --preset maelstrom-grid --node-count 9 --rate 10 --protocol direct,acked-flood "
+        "--loss 0.3 --runs 2 --do end@25 --output a.ndjson")
+    for ended in (made, lab("report a.ndjson")):
+        assert "in 2, a value had stopped spreading" in text_of(ended)
+        assert fact("cheapest", ended).startswith("acked-flood")
 
 
 def test_no_value_is_lost_only_because_no_client_has_read_it():
@@ -152,7 +166,8 @@ def test_values_in_flight_do_not_spoil_a_race_but_lost_values_do():
 
 @pytest.mark.parametrize("options", [
     "hub --challenge 3c", "hub --challenge 3c --runs 2", "--challenge 3c --node-count 25 swim",
-    "blog-heap --challenge 3d --do 'kill n3@2'", f"--challenge 3b --node-count 25 --latency-map {MAP}"])
+    "blog-heap --challenge 3d --do 'kill n3@2'",
+    f"--challenge 3b --node-count 25 --latency-map {MAP}"])
 def test_the_repeat_line_has_the_challenge(options):
     first = lab(f"run {options}")
     again = lab(fact("repeat", first).removeprefix("gossip-lab"))

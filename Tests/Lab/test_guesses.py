@@ -120,7 +120,7 @@ def test_a_race_of_three_judges_each_pair():
 
 def test_a_session_can_be_traced_explained_and_swept(folder):
     digest = report("", *BURST)["digest"]
-    (folder / "trace").write_text(output("trace", *BURST))
+    (folder / "trace").write_text(run("trace", *BURST).stdout)
     assert digest in output("replay", "trace")
     assert json.loads(output("sweep", *BURST, "--runs", "1"))["digest"] == digest
     assert "n0" in output("explain", "2", *BURST)

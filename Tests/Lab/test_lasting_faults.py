@@ -60,5 +60,5 @@ def test_a_stored_sweep_continues_with_a_hub_that_skips_anti_entropy():
         "--time-limit", "1", "--runs", "3", "--output", "runs.ndjson")
 
     assert ended.returncode == 0 and "10 of 15 runs were in" in ended.stdout, ended.stderr
-    assert "the hub had no anti-entropy" in ended.stderr
+    assert "a hub without anti-entropy" in ended.stderr
     assert pathlib.Path("runs.ndjson").read_text().startswith(stored.read_text())

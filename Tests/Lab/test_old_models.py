@@ -20,6 +20,10 @@ def lab(line):
     return run(*shlex.split(line))
 
 
+def digests(lines):
+    return [json.loads(line)["digest"] for line in lines]
+
+
 def fact(name, ended):
     return re.search(rf"^{name} +(.*)$", ended.stdout, re.M)[1]
 
@@ -56,13 +60,21 @@ def test_the_advice_on_a_missing_end_leads_to_todays_model(options):
     assert (ended.returncode, ended.stderr) == (0, "") and "old model" not in ended.stdout
 
 
+def test_the_advice_on_a_duration_leads_to_todays_model():
+    error = lab("run --protocol hub --do 'kill n0@2 for 1s end@9'").stderr
+    commands = " ".join(re.search(r"write '(.*)' and '(.*)'", error).groups())
+    ended = lab(f"run --protocol hub --do '{commands} end@9'")
+    assert (ended.returncode, ended.stderr) == (0, "")
+
+
 def test_a_printed_line_names_its_model_and_the_way_to_todays():
-    old = lab(f"run --preset memberlist-lan --node-count 5 {SPLIT_BRAIN}")
-    assert [line.split()[0] for line in old.stdout.splitlines()[:2]] == ["valid", "old"]
+    line = f"run --preset memberlist-lan --node-count 5 {SPLIT_BRAIN}"
+    old = lab(line)
+    assert [row.split()[0] for row in old.stdout.splitlines()[:2]] == ["valid", "old"]
     assert fact("digest", lab(fact("repeat", old)[len("gossip-lab"):])) == fact("digest", old)
 
     word = re.search(r"version=\S+", old.stderr)[0]
-    marked = lab(f"run --preset memberlist-lan --node-count 5 {SPLIT_BRAIN}".replace("'cut", f"'{word} cut"))
+    marked = lab(line.replace("'cut", f"'{word} cut"))
     today = lab(fact("for today's", old)[len("gossip-lab"):])
     assert today.returncode == 1 and fact("digest", today) == fact("digest", marked)
 
@@ -93,5 +105,9 @@ def test_a_sweep_of_0_10_0_with_an_end_continues_as_it_began(name):
     for file in ("whole.ndjson", "torn.ndjson"):
         ended = lab(f"{command} --output {file}")
         assert ended.returncode == 0 and "earlier model" in ended.stderr, ended.stderr
-        digests = [json.loads(line)["digest"] for line in pathlib.Path(file).read_text().splitlines()]
-        assert digests == [json.loads(line)["digest"] for line in stored]
+        assert digests(pathlib.Path(file).read_text().splitlines()) == digests(stored)
+
+    # Without a whole line, nothing keeps the sweep from today's models.
+    pathlib.Path("begun.ndjson").write_text(stored[0][:-200])
+    ended = lab(f"{command} --output begun.ndjson")
+    assert (ended.returncode, ended.stderr) == (0, "")

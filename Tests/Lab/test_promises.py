@@ -242,7 +242,7 @@ def test_probes_that_are_asked_for_overrule_engine_2():
 
 def test_only_a_command_that_may_be_of_either_engine_has_a_remark():
     words = ["run", "--preset", "memberlist-lan", "--do"]
-    assert "engine=2" in run(*words, "kill n3@2 end@5").stderr
+    assert "memberlist as in 0.6.0" in run(*words, "kill n3@2 end@5").stderr
     for engine in (2, 3, 4):
         output(*words, f"engine={engine} kill n3@2 end@5")
     output(*words, "kill n3@2 end@5", "--rejoin-interval", "30s")
@@ -290,12 +290,13 @@ def test_a_stored_hub_still_sleeps_after_its_restart(name):
     assert "as in the file" in output("replay", HUB / name)
 
 
-def test_a_line_with_an_end_keeps_its_restarts_unless_it_says_otherwise():
-    words = ["frontier-3d", *HUB_OPTIONS, "--do", "kill n0@2 restart n0@3 end@14"]
+def test_a_printed_line_keeps_its_restarts_unless_it_says_otherwise():
+    typed = ["frontier-3d", *HUB_OPTIONS, "--do", "kill n0@2 restart n0@3 end@14"]
+    words = ["--preset", *typed]
     assert report(*words)["digest"] == json.loads((HUB / "session.json").read_text())["digest"]
-    assert "--no-legacy-restarts" in run("run", *words).stderr
+    assert "restarts as in 0.9.0" in run("run", *words).stderr
 
-    for new in [*words, "--no-legacy-restarts"], ["hub", *HUB_OPTIONS, *HUB_KILL]:
+    for new in typed, [*words, "--no-legacy-restarts"], ["hub", *HUB_OPTIONS, *HUB_KILL]:
         stored = output("run", *new, "--format", "json")
         assert json.loads(stored)["valid?"] is True
         assert "as in the file" in output("replay", "-", input=stored)
@@ -308,4 +309,5 @@ def test_a_sweep_with_restarts_continues_as_it_began():
         "--output", "sweep.ndjson")
     assert "--legacy-restarts" in ended.stderr
     scenarios = [without(line["scenario"], "seed") for line in lines_of("sweep.ndjson")]
-    assert scenarios[:2] == scenarios[2:]
+    # A new line states the model that an old one implies.
+    assert [scenarios[0], scenarios[1] | {"legacy-restarts": True}] == scenarios[2:]

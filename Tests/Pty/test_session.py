@@ -135,7 +135,7 @@ def test_a_script_that_starts_the_dashboard_is_in_the_command(dashboard):
     # A running clock stops at a round time.
     assert re.fullmatch(
         r"scripts/run --rest 250ms --gossip-mode none "
-        r"--do 'origin=n0 heap@([\d.]{1,5}) broadcast n0@\2 end@[\d.]{1,5}'",
+        r"--do 'origin=n0 heap@([\d.]{1,5}) broadcast n0@\1 end@[\d.]{1,5}'",
         command)
     # The picture has the command as well, and its characters are in the order of their looks.
     title, *drawn = xml.etree.ElementTree.parse(path).getroot().itertext()

@@ -132,7 +132,7 @@ public struct RaceReport: Sendable {
         }
         // After an early end, a side may lack only the values that are still under way.
         let side: Side = a < b ? .a : .b
-        return heats.allSatisfy { $0[side].mayStillComplete } ? nil : side
+        return heats.allSatisfy { $0[side].endsEarly && !$0[side].hasFailed } ? nil : side
     }
 
     /// Returns the side that is significantly better in `metric`. A side that reaches fewer nodes

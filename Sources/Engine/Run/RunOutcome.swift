@@ -9,6 +9,8 @@ public struct RunOutcome: Hashable, Sendable {
     public let isValid: Bool
     /// The report's `endsEarly`.
     package var endsEarly = false
+    /// True if the run ended early, and a missing value had already stopped spreading.
+    package var hasStoppedValues = false
     /// `values[i]` is the value of `Metric.stored[i]`; nil if there was nothing to measure, or if
     /// the run comes from a file without it.
     let values: [Double?]
@@ -25,9 +27,6 @@ public struct RunOutcome: Hashable, Sendable {
     package private(set) var neededForcedHealing = false
     /// The report's `hasOnlyFinalReads`. Files do not store this.
     package private(set) var hasOnlyFinalReads = false
-    /// True if the run ended early, and its missing values were all still under way. Files do not
-    /// store this.
-    private(set) var mayStillComplete = false
     /// The commands for single messages that were never sent. Files do not store them.
     package private(set) var unusedCommands: [MessageCommand] = []
 
@@ -45,7 +44,7 @@ public struct RunOutcome: Hashable, Sendable {
             seed: report.scenario.seed, digest: report.digest,
             isValid: report.isValid || report.endsEarly, measuring: { $0.value(in: report) })
         endsEarly = report.endsEarly
-        mayStillComplete = endsEarly && !report.missingValues.contains(where: \.state.hasStopped)
+        hasStoppedValues = endsEarly && report.stoppedCount > 0
         unusedCommands = report.scriptResult.unusedCommands
         protocolMetrics = report.protocolMetrics
         kinds = report.traffic.byKind
@@ -53,6 +52,9 @@ public struct RunOutcome: Hashable, Sendable {
         neededForcedHealing = report.forcedHealing != nil
         hasOnlyFinalReads = report.hasOnlyFinalReads
     }
+
+    /// True if the run is invalid, or had already failed to spread a value when it ended early.
+    package var hasFailed: Bool { !isValid || hasStoppedValues }
 
     /// Returns the value of `quantity`; nil if it is neither stored nor among the `readings`.
     package func value(of quantity: Quantity) -> Double? {

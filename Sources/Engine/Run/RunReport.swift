@@ -45,6 +45,11 @@ public struct RunReport: Sendable {
             && workload.staleCount == 0
     }
 
+    /// The number of missing values that no node spreads any more.
+    package var stoppedCount: Int {
+        missingValues.filter(\.state.hasStopped).reduce(0) { $0 + $1.count }
+    }
+
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues { protocolReport.metrics }
 

@@ -13,15 +13,18 @@ public struct SweepReport: Sendable {
             self.scenario = scenario.seeded(self.outcomes.first?.seed ?? scenario.seed)
         }
 
-        /// True if there are runs and all of them are valid.
+        /// True if there are runs and none of them is invalid.
         public var isValid: Bool { !outcomes.isEmpty && outcomes.allSatisfy(\.isValid) }
+
+        /// True if there are runs and none has failed, not even before an early end.
+        private var isSound: Bool { !outcomes.isEmpty && !outcomes.contains(where: \.hasFailed) }
 
         /// The number of runs that measured both statistics of the Pareto front.
         public var measuredCount: Int { outcomes.count(where: \.isMeasured) }
 
-        /// True if all runs are valid and measured both statistics of the Pareto front. Only such
-        /// combinations can be compared.
-        public var isComparable: Bool { isValid && measuredCount == outcomes.count }
+        /// True if no run has failed, and all have measured both statistics of the Pareto front.
+        /// Only such combinations can be compared.
+        public var isComparable: Bool { isSound && measuredCount == outcomes.count }
 
         /// Returns the mean of `quantity` over the runs in which it is known and finite.
         package func mean(of quantity: Quantity) -> MeanEstimate {
@@ -33,9 +36,9 @@ public struct SweepReport: Sendable {
             outcomes.count { value(of: axes.x, in: $0) != nil && value(of: axes.y, in: $0) != nil }
         }
 
-        /// True if all runs are valid, and have the quantities of both `axes`.
+        /// True if no run has failed, and all have the quantities of both `axes`.
         package func isComparable(by axes: Axes) -> Bool {
-            isValid && measuredCount(by: axes) == outcomes.count
+            isSound && measuredCount(by: axes) == outcomes.count
         }
 
         private func value(of quantity: Quantity, in outcome: RunOutcome) -> Double? {

@@ -16,7 +16,10 @@ extension RunReport {
             "valid?": isPartial ? "unknown" : .bool(isValid),
         ]
         return .report(by: Origin.current.members, results, isPartial: isPartial)
-            .with(Self.earlyEndKey, endsEarly ? .bool(true) : .none)
+            .with(
+                Self.earlyEndKey,
+                endsEarly ? .some(["stopped-count": JSONValue(stoppedCount)]) : .none
+            )
             .with(protocolReport.name, protocolReport.json)
     }
 

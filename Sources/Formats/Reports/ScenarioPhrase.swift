@@ -1,6 +1,8 @@
 /// A few words about one part of a scenario. Code selects phrases by their topic.
 package struct ScenarioPhrase: Hashable, Sendable {
     package enum Topic: Hashable, Sendable {
+        /// The flawed model of an earlier release.
+        case legacyModel
         case topology
         case dissemination
         case antiEntropy

@@ -2,8 +2,8 @@ import Engine
 
 /// A `--do` line with its options, as a candidate for a line that an earlier release has printed.
 ///
-/// Those releases printed one form of each option and command, never a bare name, and always an
-/// end. The order of the options is not compared.
+/// The lines that those releases composed have one form of each option and command, and no bare
+/// name. A line that a report merely echoed counts as typed. The order of options is not compared.
 struct PrintedLine {
     let line: SessionLine
     let given: GivenSettings

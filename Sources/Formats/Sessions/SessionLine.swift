@@ -163,18 +163,22 @@ struct SessionLine {
     /// Returns the time of a command. Throws a `ValidationError` if it has none, or a duration.
     private static func instant(of timed: TimedText, in scenario: Scenario) throws -> Instant {
         let line = timed.command
+        if let word = line.split(separator: " ").first, word.hasPrefix(versionPrefix) {
+            throw ValidationError("'\(word)' must stand once, before the first command")
+        }
+        // No release has printed a time with its unit, so this advice never leads to an old model.
         guard let time = timed.time else {
-            throw ValidationError("'\(line)' has no time: add one in seconds, as in '\(line)@3.2'")
+            throw ValidationError("'\(line)' has no time: add one, as in '\(line)@3.2s'")
         }
         guard let end = time.end else { return .zero + time.start }
-        var advice = "write '\(line)@\((Instant.zero + time.start).inSeconds)'"
+        var advice = "write '\(line)@\((Instant.zero + time.start).inSeconds)s'"
         if case .fault(let command) = try Command(line),
             case .begin(let fault) = try command.change(NodeResolver(scenario))
         {
             var undo = FaultEnd(of: fault)
             // Nodes that were chosen at random cannot be named.
             if (try? FaultChange.end(undo).commands(nodeCount: 1)) == nil { undo = undo.everywhere }
-            advice += " and '\(scenario.unambiguous("\(undo)"))@\((Instant.zero + end).inSeconds)'"
+            advice += " and '\(scenario.unambiguous("\(undo)"))@\((Instant.zero + end).inSeconds)s'"
         }
         throw ValidationError("only '--fault' takes 'for' and 'until': \(advice)")
     }

@@ -92,7 +92,7 @@ extension RaceReport {
         for (letter, (contender, outcomes)) in zip("ABCD", contenders(ofPairs: pairs)) {
             let scenario = contender.scenario
             let preset = NamedScenario.named(contender.name) == nil ? nil : contender.name
-            if let failure = outcomes.first(where: { !$0.isValid }) {
+            if let failure = outcomes.first(where: \.hasFailed) {
                 let run = scenario.seeded(failure.seed)
                 explanations.append(Fact("explain \(letter)", explaining: run, preset: preset))
             }

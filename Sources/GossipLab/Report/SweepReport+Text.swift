@@ -63,6 +63,9 @@ extension SweepReport {
             )
         }
         if let earlyEnds = Fact(earlyEndsIn: series) { facts.append(earlyEnds) }
+        if runs.contains(where: \.hasStoppedValues), !endsAtConvergence {
+            facts.append(Fact("", "combinations with such a value are not on the front"))
+        }
         if endsAtConvergence {
             return facts + [Fact(downNodesOf: runs), unconvergedFact].compactMap(\.self)
         }
@@ -92,10 +95,10 @@ extension SweepReport {
         return facts
     }
 
-    /// The command that explains the first invalid run; empty if all are valid.
+    /// The command that explains the first run that has failed; empty if there is none.
     private var explanationLines: [String] {
-        guard let failed = combinations.first(where: { !$0.isValid }),
-            let outcome = failed.outcomes.first(where: { !$0.isValid })
+        guard let failed = combinations.first(where: { $0.outcomes.contains(where: \.hasFailed) }),
+            let outcome = failed.outcomes.first(where: \.hasFailed)
         else { return [] }
         let preset = chosenPresets[failed.scenario.seeded(0)]
         let fact = Fact(explaining: failed.scenario.seeded(outcome.seed), preset: preset)

@@ -156,6 +156,11 @@ struct RunLine {
         var outcome = RunOutcome(
             seed: seed, digest: digest, isValid: isValid, measuring: { $0.value(inReport: json) })
         outcome.endsEarly = endsEarly
+        // Without that count, any missing value may have stopped.
+        let stopped =
+            json.value(at: RunReport.earlyEndKey, "stopped-count")
+            ?? json.value(at: "propagation", "incomplete-count")
+        outcome.hasStoppedValues = endsEarly && (stopped?.integer ?? 0) > 0
         return outcome
     }
 }

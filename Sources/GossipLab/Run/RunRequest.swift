@@ -83,7 +83,7 @@ struct RunRequest {
         return Fact(
             "defaults",
             "--do begins with those of the dashboard, \(list.joined(separator: " and ")); for "
-                + "those of 'run', add " + "--preset maelstrom-grid".unbroken)
+                + "those of 'run', add the name maelstrom-grid")
     }
 
     // MARK: Commands

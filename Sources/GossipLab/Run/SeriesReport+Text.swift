@@ -118,9 +118,9 @@ extension SeriesReport {
         ].compactMap(\.self)
     }
 
-    /// Returns the commands for the first invalid run; none if all are valid.
+    /// Returns the commands for the first run that has failed; none if there is no such run.
     private func commandsForFailure(of request: RunRequest) -> [Fact] {
-        guard let seed = invalidSeeds.first else { return [] }
+        guard let seed = outcomes.first(where: \.hasFailed)?.seed else { return [] }
         let run = scenario.seeded(seed)
         return [
             Fact("look at one", request.command(for: run)),

@@ -122,7 +122,9 @@ final class SweepFile: Sendable {
         }
         if let unfinished {
             // A sweep that was killed may have written only the start of its next line.
-            guard use == .appending, let next, RunLine.isStart(unfinished.text, ofRunOf: next)
+            let isStart = { (run: Scenario) in RunLine.isStart(unfinished.text, ofRunOf: run) }
+            guard use == .appending, let next,
+                isStart(next) || plan.earlierForms(of: next).contains(where: isStart)
             else {
                 throw InvalidLine(number: lines.number, flaw: .cutOff)
             }

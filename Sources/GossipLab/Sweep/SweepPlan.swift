@@ -89,15 +89,30 @@ struct SweepPlan {
     /// arguments allow none that makes a difference.
     func continuing(_ stored: Scenario, of release: ReleaseNumber) -> SweepPlan? {
         var plan = self
-        for model in LegacyModel.candidates(for: stored, of: release, among: combinations)
-        where !models.contains(model) && !model.isOverruled(by: given) {
-            let older = try? SweepPlan(
-                arguments: arguments, seedCount: seedCount, commands: commands,
-                models: plan.models + [model])
-            if let older, older.combinations != plan.combinations { plan = older }
+        for model in LegacyModel.candidates(for: stored, of: release, among: combinations) {
+            plan = plan.adding(model) ?? plan
         }
-        plan.deviatingVersion = deviatingVersion
         return plan.models == models ? nil : plan
+    }
+
+    /// Returns the runs that earlier releases may have planned in place of `run`.
+    func earlierForms(of run: Scenario) -> [Scenario] {
+        var plans = [self]
+        for model in LegacyModel.affecting(run) { plans += plans.compactMap { $0.adding(model) } }
+        guard let index = combinations.firstIndex(of: run.seeded(seeds[0])) else { return [] }
+        return plans.dropFirst().compactMap { $0.combinations.dropFirst(index).first }
+            .map { $0.seeded(run.seed) }
+    }
+
+    /// Returns the plan with one more model; nil if the arguments rule that out, or if it makes no
+    /// difference.
+    private func adding(_ model: LegacyModel) -> SweepPlan? {
+        guard !models.contains(model), !model.isOverruled(by: given) else { return nil }
+        var older = try? SweepPlan(
+            arguments: arguments, seedCount: seedCount, commands: commands, models: models + [model]
+        )
+        older?.deviatingVersion = deviatingVersion
+        return older?.combinations == combinations ? nil : older
     }
 
     /// All runs: every combination with the first seed, then every combination with the second, and

@@ -27,12 +27,14 @@ extension Fact {
         let outcomes = series.flatMap(\.outcomes)
         let count = outcomes.count(where: \.endsEarly)
         let hasOneEnd = early.allSatisfy { $0.scenario.script?.end == end }
+        let stoppedCount = outcomes.count(where: \.hasStoppedValues)
         self.init(
             "PARTIAL",
             "\(count) of \(outcomes.count.grouped("run")) "
                 + first.earlyEndText(after: hasOneEnd ? end.sinceStart : nil)
-                + ": missing values may still have been on their way, so such a run is neither "
-                + "valid nor invalid")
+                + ": such a run is neither valid nor invalid"
+                + (stoppedCount > 0
+                    ? ", but in \(stoppedCount), a value had stopped spreading" : ""))
     }
 }
 

@@ -73,7 +73,8 @@ struct Header {
     /// Returns ever shorter selections that name the batches and, if there is room, the load, on
     /// which their gain depends.
     private func batchSelections(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
-        let essentials = phrases.filter { [.topology, .dissemination, .load].contains($0.topic) }
+        let topics: [ScenarioPhrase.Topic] = [.legacyModel, .topology, .dissemination, .load]
+        let essentials = phrases.filter { topics.contains($0.topic) }
         let spreading = state.snapshot.scenario.broadcastProtocol
         guard let interval = spreading.batching.interval else { return [essentials] }
 
@@ -108,7 +109,7 @@ struct Header {
         {
             phrases[index].text = "\(network.latencyPhrase) per link"
         }
-        return (scenario.legacyPhrase.map { [ScenarioPhrase(.other, $0)] } ?? []) + phrases
+        return (scenario.legacyPhrase.map { [ScenarioPhrase(.legacyModel, $0)] } ?? []) + phrases
     }
 
     /// Returns the phrases with an explanation of flooding; nil unless the cluster is as simple as
