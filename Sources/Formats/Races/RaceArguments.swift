@@ -72,9 +72,13 @@ struct RaceArguments {
     {
         let names = contenders.map { "'\($0)'" }.joined(separator: ", ")
         let count =
-            contenders.count < 2
-            ? "a race needs two contenders, and there is \(names.isEmpty ? "none" : "only \(names)")"
-            : "a race takes at most \(Contenders.maxCount) contenders, and there are \(contenders.count): \(names)"
+            switch contenders.count {
+            case 0: "a race needs two contenders, and there is none"
+            case 1: "a race needs two contenders, and there is only \(names)"
+            case let count:
+                "a race takes at most \(Contenders.maxCount) contenders, and there are \(count): "
+                    + names
+            }
         return ValidationError(
             "\(count). Each is one word or in quotes, as in: "
                 + "\(program) grid '--topology tree4 --batch-interval 50ms'. "

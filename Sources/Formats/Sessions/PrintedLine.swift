@@ -56,21 +56,27 @@ struct PrintedLine {
     /// True if the times and the commands have their printed forms. The words of a change of
     /// settings varied between releases, and are left to `words(of:)`.
     private var hasPrintedCommands: Bool {
-        let skipped = session.scenario.firstBroadcast == nil ? 0 : 1
-        let printed = Array(zip(session.entries, session.lines).dropFirst(skipped))
-        guard printed.count == line.series.count - 1, !line.hasCommas else { return false }
+        let commands = commands
+        guard commands.count == line.series.count - 1, !line.hasCommas else { return false }
 
-        let instants = printed.map(\.0.moment.instant) + [session.end?.instant].compactMap(\.self)
-        guard line.series.map(\.time?.text) == instants.map({ "@\($0.inSeconds)" }) else {
+        let moments = commands.map(\.entry.moment) + [session.end].compactMap(\.self)
+        guard line.series.map(\.time?.text) == moments.map({ "@\($0.instant.inSeconds)" }) else {
             return false
         }
-        return zip(line.series, printed).allSatisfy { typed, printed in
-            guard printed.0.liveCommand.changesSettings else {
-                return hasNames || typed.command == printed.1
+        return zip(line.series, commands).allSatisfy { typed, command in
+            guard command.entry.liveCommand.changesSettings else {
+                return hasNames || typed.command == command.text
             }
             // Commands have always used the names that files use.
             return !typed.settingWords.contains { Setting.named($0) == nil || $0 == "protocol" }
         }
+    }
+
+    /// The session's commands with their printed texts, without the first broadcast of an endless
+    /// run, which a line leaves out.
+    private var commands: [(entry: RunHistory.Entry, text: String)] {
+        let skippedCount = session.scenario.firstBroadcast == nil ? 0 : 1
+        return zip(session.entries, session.lines).dropFirst(skippedCount).map { ($0, $1) }
     }
 
     /// True if the nodes may have names, whose quoting has changed.
@@ -83,8 +89,7 @@ struct PrintedLine {
         words += ["preset", "dissemination"].compactMap { given.values[$0]?.text }
         words += scenarios.filter { $0.protocolFile == nil }.map(\.broadcastProtocol.rule.name)
 
-        let skipped = session.scenario.firstBroadcast == nil ? 0 : 1
-        for (typed, entry) in zip(line.series, session.entries.dropFirst(skipped)) {
+        for (typed, entry) in zip(line.series, commands.map(\.entry)) {
             if entry.liveCommand.changesSettings { words += typed.settingWords }
             if case .message = entry.liveCommand { words.append(ReleaseNumber.singleMessages) }
         }

@@ -46,11 +46,7 @@ struct RaceCommand: ParsableCommand {
     @Option(runs: "The number of runs of each contender, with seeds from --seed on. (default: 20)")
     var seeds: Int?
 
-    @Option(
-        name: .customLong("do"),
-        help: ArgumentHelp(
-            "Commands with their times for every run, as for 'gossip-lab run'.",
-            valueName: "commands"))
+    @Option(name: .customLong("do"), help: .commandsForEveryRun)
     var commands: String?
 
     @Argument(

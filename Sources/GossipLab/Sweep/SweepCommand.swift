@@ -45,11 +45,7 @@ struct SweepCommand: ParsableCommand {
 
     var goals: [Goal] { axes.goals }
 
-    @Option(
-        name: .customLong("do"),
-        help: ArgumentHelp(
-            "Commands with their times for every run, as for 'gossip-lab run'.",
-            valueName: "commands"))
+    @Option(name: .customLong("do"), help: .commandsForEveryRun)
     var commands: String?
 
     @Option(

@@ -55,3 +55,12 @@ extension Option where Value == Int? {
             transform: { try OptionText.wholeNumber($0, in: range) })
     }
 }
+
+extension ArgumentHelp {
+    /// The help for `--do` in a command that compares several scenarios.
+    static var commandsForEveryRun: ArgumentHelp {
+        ArgumentHelp(
+            "Commands with their times for every run, as for 'gossip-lab run'.",
+            valueName: "commands")
+    }
+}
