@@ -36,7 +36,9 @@ extension SweepCommand: DocumentedCommand {
                 "gossip-lab sweep --protocol push-pull --fanout 1..4 --goal 'p99 <= 1s'",
                 "gossip-lab sweep --loss 0,1%,5% --runs 3 --format csv",
             ],
-            options: ["runs", "goal", "format", "output", "svg", "x-axis", "y-axis", "list-jobs"],
+            options: [
+                "runs", "goal", "format", "output", "svg", "x-axis", "y-axis", "shard", "list-jobs",
+            ],
             takesScenario: true)
     }
 }
@@ -56,6 +58,7 @@ extension ReportCommand: DocumentedCommand {
     static var shortHelp: ShortHelp {
         ShortHelp([
             "gossip-lab report runs.ndjson --goal 'p99 <= 1s'",
+            "gossip-lab report shard-*.ndjson --format csv",
             "gossip-lab report store/latest",
         ])
     }

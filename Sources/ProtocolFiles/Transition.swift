@@ -1,4 +1,5 @@
 import Engine
+import Text
 
 /// An event that takes a node from one state to the next.
 ///
@@ -13,13 +14,8 @@ struct Transition {
     init(_ event: NodeEvent, at node: NodeContext, from version: UInt64) {
         self.event = node.frame(of: event)
         before = version
-        let start = version == 0 ? Self.hash(node.restoring(in: 0), after: node.runSeed) : version
-        after = Self.hash(self.event.bytes, after: start)
-    }
-
-    /// Continues a hash by FNV-1a.
-    private static func hash(_ bytes: [UInt8], after start: UInt64) -> UInt64 {
-        bytes.reduce(start) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
+        let start = version == 0 ? node.restoring(in: 0).stableHash(after: node.runSeed) : version
+        after = self.event.bytes.stableHash(after: start)
     }
 }
 

@@ -10,13 +10,8 @@ extension Array where Element == RunOutcome {
     ) -> [RunOutcome]? {
         let results = [Int](indices).concurrentMap(chunkSize: 1) { index -> RunOutcome? in
             var outcome = self[index]
-            let lacking = quantities.flatMap(\.operands).flatMap { [$0, outcome.judged($0)] }.filter
-            { outcome.value(of: $0) == nil }
-            guard !lacking.isEmpty else { return outcome }
-            guard let readings = Experiment(scenarios[index]).readings(of: lacking, while: isWanted)
-            else { return nil }
-            outcome.readings.merge(readings) { known, _ in known }
-            return outcome
+            return outcome.measure(quantities, in: scenarios[index], while: isWanted)
+                ? outcome : nil
         }
         return results.contains(nil) ? nil : results.compactMap(\.self)
     }

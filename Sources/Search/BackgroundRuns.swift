@@ -25,9 +25,8 @@ package final class BackgroundRuns: Sendable {
         DispatchQueue.global(qos: .utility).submit(group: work) { [state] in
             RunPool(scenarios: scenarios).run { _ in
                 state.entries.withLock(\.shouldContinue)
-            } onReport: { _, report in
-                let outcome = RunOutcome(report)
-                state.entries.withLock { $0.finished.append(outcome) }
+            } onResults: { _, results in
+                state.entries.withLock { $0.finished.append(results.outcome) }
             }
         }
     }

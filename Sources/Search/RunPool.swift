@@ -15,12 +15,15 @@ package struct RunPool: Sendable {
         package var elapsed = Duration.zero
     }
 
+    /// The results of a finished run.
+    package typealias Results = (report: RunReport, outcome: RunOutcome)
+
     /// The state that the threads share.
     private struct SharedState<Failure: Error> {
         var nextStart = 0
         var nextToReport = 0
         /// The reorder buffer: reports that wait for an earlier run to finish.
-        var waiting: [Int: RunReport] = [:]
+        var waiting: [Int: Results] = [:]
         var progress = Progress()
         var failure: Failure?
 
@@ -31,16 +34,17 @@ package struct RunPool: Sendable {
             return nextStart - 1
         }
 
+        /// Ends the run at `index`. `results` is nil if it was stopped.
         mutating func finish(
-            _ report: RunReport, at index: Int, onReport: (Int, RunReport) throws(Failure) -> Void
+            _ results: Results?, at index: Int, onResults: (Int, Results) throws(Failure) -> Void
         ) {
             progress.shares[index] = nil
-            guard !report.isInterrupted else { return }
+            guard let results else { return }
             progress.finishedCount += 1
-            waiting[index] = report
-            while failure == nil, let report = waiting.removeValue(forKey: nextToReport) {
+            waiting[index] = results
+            while failure == nil, let results = waiting.removeValue(forKey: nextToReport) {
                 do throws(Failure) {
-                    try onReport(nextToReport, report)
+                    try onResults(nextToReport, results)
                     nextToReport += 1
                 } catch {
                     failure = error
@@ -52,23 +56,26 @@ package struct RunPool: Sendable {
     /// The scenarios to run; each must have a time limit.
     private let scenarios: [Scenario]
     private let workerCount: Int?
+    private let quantities: [Quantity]
 
     /// Creates a pool with at most `workerCount` runs at a time, which never exceeds the number of
-    /// cores; nil for one run per core.
-    package init(scenarios: [Scenario], workerCount: Int? = nil) {
-        (self.scenarios, self.workerCount) = (scenarios, workerCount)
+    /// cores; nil for one run per core. The outcomes have the values of `quantities`.
+    package init(scenarios: [Scenario], workerCount: Int? = nil, quantities: [Quantity] = []) {
+        self.scenarios = scenarios
+        self.workerCount = workerCount
+        self.quantities = quantities
     }
 
-    /// Runs all scenarios, or stops early when `shouldContinue` returns false or `onReport` throws.
+    /// Runs all scenarios, until `shouldContinue` returns false or `onResults` throws.
     ///
     /// `shouldContinue` is called on several threads. Once it has returned false, it must keep
-    /// returning false. `onReport` is called for each finished run, with its index among the
+    /// returning false. `onResults` is called for each finished run, with its index among the
     /// scenarios: in ascending order, without gaps, one call at a time, on any thread. It must not
     /// ask for the progress. If the pool stops early, finished runs that come after an unfinished
     /// one are dropped.
     package func run<Failure: Error>(
         while shouldContinue: @escaping @Sendable (_ progress: () -> Progress) -> Bool,
-        onReport: @escaping @Sendable (_ index: Int, _ report: RunReport) throws(Failure) -> Void
+        onResults: @escaping @Sendable (_ index: Int, _ results: Results) throws(Failure) -> Void
     ) throws(Failure) {
         let state = Mutex(SharedState<Failure>())
         let start = ContinuousClock.now
@@ -87,7 +94,11 @@ package struct RunPool: Sendable {
                     state.withLock { $0.progress.shares[index] = progress.share }
                     return isActive()
                 }
-                state.withLock { $0.finish(report, at: index, onReport: onReport) }
+                let outcome =
+                    report.isInterrupted
+                    ? nil : RunOutcome(report, measuring: quantities, while: isActive)
+                let results = outcome.map { Results(report, $0) }
+                state.withLock { $0.finish(results, at: index, onResults: onResults) }
             }
         }
         if let failure = state.withLock(\.failure) { throw failure }
@@ -99,9 +110,7 @@ package struct RunPool: Sendable {
         while shouldContinue: @escaping @Sendable (_ progress: () -> Progress) -> Bool
     ) -> [RunOutcome] {
         let outcomes = Mutex<[RunOutcome]>([])
-        run(while: shouldContinue) { _, report in
-            let outcome = RunOutcome(report)
-            outcomes.withLock { $0.append(outcome) }
+        run(while: shouldContinue) { _, results in outcomes.withLock { $0.append(results.outcome) }
         }
         return outcomes.withLock(\.self)
     }

@@ -31,8 +31,9 @@ def shell(folder):
     programs = folder / "bin"
 
     def shell(command, **settings):
-        programs.mkdir()
-        (programs / "gossip-lab").symlink_to(LABORATORY)
+        if not programs.exists():
+            programs.mkdir()
+            (programs / "gossip-lab").symlink_to(LABORATORY)
         # GNU parallel keeps files in the home.
         environment = {"PATH": f"{programs}:{os.environ['PATH']}", "HOME": str(folder)}
         return subprocess.run(

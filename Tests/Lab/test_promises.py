@@ -268,7 +268,9 @@ def test_a_command_of_engine_3_has_the_legacy_memberlist(options, commands, dige
 def test_a_sweep_from_before_probes_is_continued_without_them(cut):
     old = (STORED / "0.5.0/sweep-unfinished.ndjson").read_text()
     pathlib.Path("old.ndjson").write_text(old)
-    jobs = output(*OLD_SWEEP, "--output", "old.ndjson", "--list-jobs").splitlines()
+    listed = run(*OLD_SWEEP, "--output", "old.ndjson", "--list-jobs")
+    assert listed.returncode == 0 and "--no-probes" in listed.stderr
+    jobs = listed.stdout.splitlines()
     assert len(jobs) == 3 and all("--no-probes" in job for job in jobs)
     refusal(*OLD_SWEEP, "--probes", "--output", "old.ndjson", says=["line 1"])
     pathlib.Path("old.ndjson").write_text(old[:len(old) - cut])

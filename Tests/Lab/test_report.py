@@ -7,7 +7,7 @@ import xml.etree.ElementTree
 
 import pytest
 
-from laboratory import output, refusal
+from laboratory import output, refusal, run
 
 # The challenge's cluster, for which charts show the reference curve and the limits.
 SWEEP = ["sweep", "--topology", "heap,tree4", "--batch-interval", "0ms,100ms", "--seeds", "3"]
@@ -84,21 +84,21 @@ def test_what_gnu_parallel_prints_is_reported_on_at_the_end_of_a_pipe(summary, s
 
 
 def test_the_table_has_the_means_of_the_lines(summary, lines):
-    runs = [json.loads(line) for line in lines]
+    stored = [json.loads(line) for line in lines]
     for topology in ("heap", "tree4"):
         for interval in ("0ms", "100ms"):
             combination = {"topology": topology, "batch-interval": interval}
-            chosen = [run for run in runs if combination.items() <= run["scenario"].items()]
+            chosen = [line for line in stored if combination.items() <= line["scenario"].items()]
             assert len(chosen) == 3
-            messages = sum(run["net"]["servers"]["msgs-per-op"] for run in chosen) / 3
-            slowest = sum(run["workload"]["stable-latencies"]["1"] for run in chosen) / 3
+            messages = sum(line["net"]["servers"]["msgs-per-op"] for line in chosen) / 3
+            slowest = sum(line["workload"]["stable-latencies"]["1"] for line in chosen) / 3
             row = re.search(rf"^[* ] {topology} +{interval} +(\S+).*$", summary, re.MULTILINE)
             assert float(row[1]) == pytest.approx(messages, abs=0.0051)
             assert f" {slowest:.0f} ± " in row[0]
 
 
 def test_a_report_says_when_the_seeds_of_combinations_differ(lines):
-    write("runs.ndjson", lines[:4] + [line for line in lines[4:] if "heap" in line])
+    write("runs.ndjson", lines[:4] + [line for line in lines[4:] if '"topology":"heap"' in line])
     differing = " ".join(output("report", "runs.ndjson").split())
     assert "1 to 3 for each, from 42 to 44; they differ, so not all are compared" in differing
     write("runs.ndjson", lines[:4] + lines[8:])
@@ -108,8 +108,8 @@ def test_a_report_says_when_the_seeds_of_combinations_differ(lines):
 
 
 def test_combinations_with_different_tasks_are_compared_with_a_caution():
-    run = ["run", "--time-limit", "2", "--format", "ndjson", "--latency"]
-    write("runs.ndjson", [output(*run, "10"), output(*run, "100")])
+    words = ["run", "--time-limit", "2", "--format", "ndjson", "--latency"]
+    write("runs.ndjson", [output(*words, "10"), output(*words, "100")])
     report = output("report", "runs.ndjson")
     assert "caution      the conditions differ in latency" in report
 
@@ -124,13 +124,32 @@ def test_runs_that_differ_in_the_same_scenario_are_refused(lines):
 
 def test_a_line_that_cannot_be_read_is_named_with_what_helps(lines):
     for text, parts in (
-        ("".join(lines)[:-40], [f"line {len(lines)}", "cut off", "sed -i.bak '$d' runs.ndjson"]),
-        (lines[0] + "nonsense\n", ["line 2", "not JSON", "sed -i.bak '2d' runs.ndjson"]),
+        (lines[0][:-40], ["line 1", "cut off"]),
+        (lines[0] + '{"name":1}\n', ["line 2", "'version'", "sed -i.bak '2d' runs.ndjson"]),
+        (lines[0].replace('"seeds":"42..44"', '"seeds":"44..42"'), ["line 1", "'sweep'"]),
         (re.sub(r'"msgs-per-op":[0-9.]+', '"msgs-per-op":1e300', lines[0]),
          ["line 1", "net.servers.msgs-per-op"]),
     ):
         write("runs.ndjson", text)
         refusal("report", "runs.ndjson", says=parts)
+
+
+def test_torn_lines_and_other_text_are_skipped_and_named(lines):
+    for text, number, missing in (
+        ("".join(lines)[:-40], 12, "1 of 12 runs is"), (lines[0] + "nonsense\n", 2, "11 of 12 runs"),
+    ):
+        write("runs.ndjson", text)
+        report = output("report", "runs.ndjson")
+        assert report.startswith(f"PARTIAL      {missing}")
+        assert f"caution      line {number} of runs.ndjson is not a whole run" in report
+
+
+def test_other_text_beside_all_runs_is_only_a_notice(summary, lines):
+    write("log", ["module loaded\n", *lines[:3], lines[3][:200], *lines[3:], "CANCELLED"])
+    ended = run("report", "log")
+    assert (ended.returncode, ended.stdout) == (0, summary)
+    assert ended.stderr == (
+        "gossip-lab: 3 lines are not whole runs, and were skipped; the first is line 1 of log\n")
 
 
 def test_what_comes_in_at_a_pipe_has_no_line_to_delete():
@@ -139,10 +158,10 @@ def test_what_comes_in_at_a_pipe_has_no_line_to_delete():
 
 
 def test_a_file_of_another_kind_is_called_what_it_is():
-    run = ("--node-count", "3", "--time-limit", "1")
+    small = ("--node-count", "3", "--time-limit", "1")
     for path, text, parts in (
-        ("trace.ndjson", output("trace", *run), ["begins a trace", "give lines of runs"]),
-        ("run.json", output("run", *run, "--format", "json"), ["several lines", "--format ndjson"]),
+        ("trace.ndjson", output("trace", *small), ["begins a trace", "give lines of runs"]),
+        ("run.json", output("run", *small, "--format", "json"), ["several lines", "--format ndjson"]),
         ("notes.txt", "nonsense\n", ["line 1", "name a file of lines"]),
         ("runs.csv", "version\n", ["runs.csv", "--output FILE.ndjson"]),
         ("empty", "", ["is empty"]),

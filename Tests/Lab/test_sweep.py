@@ -38,9 +38,11 @@ def test_the_lines_are_what_single_runs_print_in_the_order_of_the_plan():
             "--seed", str(seed), *COMMON).stdout
         for seed in (42, 43, 44) for topology in ("grid", "heap") for interval in ("0ms", "100ms"))
     assert expected.count("\n") == 12
-    assert sweep(*SMALL) == expected
+    lines = sweep(*SMALL)
+    assert re.sub(r',"sweep":.*', "}", lines) == expected
+    assert [json.loads(line)["sweep"]["run"] for line in lines.splitlines()] == [*range(1, 13)]
     sweep(*SMALL, "--output", "runs.ndjson")
-    assert read("runs.ndjson") == expected
+    assert read("runs.ndjson") == lines
 
 
 def test_any_number_of_workers_gives_the_same_bytes():
@@ -70,7 +72,7 @@ def test_the_table_has_the_same_figures_as_the_lines():
 
 
 def test_a_sweep_with_runs_that_are_not_valid_ends_well():
-    assert '"valid?":false}' in sweep("--time-limit", "1", "--loss", "1", "--seeds", "2")
+    assert '"valid?":false,"sweep"' in sweep("--time-limit", "1", "--loss", "1", "--seeds", "2")
 
 
 def test_the_lines_that_gnu_parallel_makes_are_those_of_the_sweep(shell):
@@ -78,9 +80,7 @@ def test_the_lines_that_gnu_parallel_makes_are_those_of_the_sweep(shell):
     assert jobs.count("\n") == 12
     assert contents() == {}
     made = shell("parallel --keep-order --jobs 4", input=jobs)
-    assert made.stdout == sweep(*SMALL)
-    # GNU parallel returns the number of failed commands, which are the invalid runs.
-    assert made.returncode == made.stdout.count('"valid?":false}\n')
+    assert (made.returncode, made.stdout) == (0, sweep(*SMALL))
 
 
 def test_a_sweep_goes_on_from_the_lines_of_another_machine():

@@ -117,27 +117,27 @@ import Testing
     }
 
     private static func report(_ path: String) throws -> RunCollection {
-        var collection = RunCollection()
-        try collection.read(fileAt: path)
-        return collection
+        try RunCollection(reading: [path])
     }
 
     @Test func aSweepIsReportedOnWhateverItsEngine() throws {
         let collection = try Self.report(StoredFile.path("0.4.0/sweep.ndjson"))
-        let text = SweepReport(of: collection.runs).text(columns: 100)
-        #expect(collection.runs.count == 8 && collection.caution == nil)
+        let text = collection.report.text(columns: 100)
+        #expect(collection.keys.count == 8 && collection.caution == nil)
         #expect(text.contains("tree4") && text.contains("2 for each, from 42 to 43"))
         let other = try StoredFile.withOtherEngine("0.4.0/sweep.ndjson", Self.report)
-        #expect(SweepReport(of: other.runs).text(columns: 100) == text)
+        #expect(other.report.text(columns: 100) == text)
         // The same runs of two engines count once.
-        var both = other
-        try both.read(fileAt: StoredFile.path("0.4.0/sweep.ndjson"))
-        #expect(both.repeatedCount == 8 && both.runs.count == 8)
+        let stored = try StoredFile.path("0.4.0/sweep.ndjson")
+        let both = try StoredFile.withOtherEngine("0.4.0/sweep.ndjson") {
+            try RunCollection(reading: [$0, stored])
+        }
+        #expect(both.repeatedCount == 8 && both.keys.count == 8)
         #expect(both.caution?.contains("engines 1 and 1000") ?? false)
         let changed = try StoredFile.text("0.4.0/sweep.ndjson").replacing(
             "\"1\":777}", with: "\"1\":778}")
         let failure = #expect(throws: InputFailure.self) {
-            try StoredFile.withFile(changed) { try both.read(fileAt: $0) }
+            try StoredFile.withFile(changed) { try RunCollection(reading: [stored, $0]) }
         }
         #expect(failure?.description.contains("line 1: it is the same run as line 1 of") ?? false)
     }
@@ -146,7 +146,7 @@ import Testing
     private static func `continue`(_ text: String) throws -> (indices: [Int], text: String) {
         try StoredFile.withFile(text) { path in
             let file = try SweepFile(path: path, plan: plan(), for: .appending)
-            return (file.outcomes.keys.sorted(), try String(contentsOfFile: path, encoding: .utf8))
+            return (file.runs.keys.sorted(), try String(contentsOfFile: path, encoding: .utf8))
         }
     }
 
@@ -178,8 +178,8 @@ import Testing
 
     @Test func aSweepOfMemberlistIsReported() throws {
         let collection = try Self.report(StoredFile.path("0.5.0/sweep.ndjson"))
-        let text = SweepReport(of: collection.runs).text(columns: 100)
-        #expect(collection.runs.count == 8 && collection.caution == nil)
+        let text = collection.report.text(columns: 100)
+        #expect(collection.keys.count == 8 && collection.caution == nil)
         #expect(text.contains("memberlist") && text.contains("2 for each, from 42 to 43"))
     }
 

@@ -18,7 +18,8 @@ import Testing
         let indices = Mutex<[Int]>([])
         RunPool(scenarios: Self.scenarios, workerCount: workerCount).run { progress in
             progress().finishedCount < finishedCount
-        } onReport: { index, report in
+        } onResults: { index, results in
+            let report = results.report
             #expect(report.scenario == Self.scenarios[index])
             #expect(!report.isPartial)
             indices.withLock { $0.append(index) }
@@ -44,7 +45,7 @@ import Testing
         let indices = Mutex<[Int]>([])
         RunPool(scenarios: scenarios).run { progress in
             progress().finishedCount < 9
-        } onReport: { index, _ in
+        } onResults: { index, _ in
             indices.withLock { $0.append(index) }
         }
         let handedOver = indices.withLock(\.self)
@@ -54,7 +55,7 @@ import Testing
     @Test func nothingToRunIsNothingHandedOver() {
         RunPool(scenarios: []).run { _ in
             true
-        } onReport: { _, _ in
+        } onResults: { _, _ in
             Issue.record("there was no run")
         }
     }

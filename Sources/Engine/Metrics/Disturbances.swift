@@ -13,6 +13,15 @@ package struct Disturbances: Hashable, Sendable {
     package private(set) var latestSeparation: Range<Instant>?
     private var separatedSince: Instant?
 
+    /// Creates the facts that a stored run keeps, by which challenges are judged.
+    package init(
+        hasChanges: Bool = false, hasFaults: Bool = false, longestSeparation: TimeSpan = .zero
+    ) {
+        self.hasChanges = hasChanges
+        self.hasFaults = hasFaults
+        self.longestSeparation = longestSeparation
+    }
+
     mutating func record(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .changed: hasChanges = true

@@ -14,15 +14,16 @@ public struct RunOutcome: Hashable, Sendable {
     /// `values[i]` is the value of `Metric.stored[i]`; nil if there was nothing to measure, or if
     /// the run comes from a file without it.
     let values: [Double?]
-    /// The quantities that were measured for goals, beyond the stored metrics.
-    package var readings = Readings()
+    /// The quantities that were measured for goals, beyond the stored metrics, by their keys. A
+    /// value is nil if there was nothing to measure.
+    package var readings: [String: Double?] = [:]
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues = [:]
     /// The traffic by kind of message.
     package var kinds: [KindCounts.Entry] = []
 
-    /// The changes and faults of the run; nil if the outcome does not come from a simulation.
-    private(set) var disturbances: Disturbances?
+    /// The changes and faults of the run; nil if it comes from a file without them.
+    package var disturbances: Disturbances?
     /// True if the report had a `forcedHealing`. Files do not store this.
     package private(set) var neededForcedHealing = false
     /// The report's `hasOnlyFinalReads`. Files do not store this.
@@ -58,7 +59,10 @@ public struct RunOutcome: Hashable, Sendable {
 
     /// Returns the value of `quantity`; nil if it is neither stored nor among the `readings`.
     package func value(of quantity: Quantity) -> Double? {
-        quantity.value { readings[$0] ?? ($0.instant == nil ? $0.metric.value(in: self) : nil) }
+        quantity.value { operand in
+            if !readings.isEmpty, let reading = readings[operand.key] { return reading }
+            return operand.instant == nil ? operand.metric.value(in: self) : nil
+        }
     }
 
     /// True if the run has messages per operation and stable latencies, which the challenges

@@ -77,6 +77,8 @@ public struct SweepReport: Sendable {
     package var chosenChallenges: [Scenario: BroadcastChallenge] = [:]
     /// The presets that were named for the combinations, by their scenarios with seed 0.
     package var chosenPresets: [Scenario: String] = [:]
+    /// True if some runs of the sweep are known to be missing.
+    package var isPartial = false
 
     /// Creates the report on `combinations`.
     public init(_ combinations: [Combination]) {

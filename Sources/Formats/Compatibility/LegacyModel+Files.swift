@@ -45,19 +45,4 @@ extension Scenario {
         let models = LegacyModel.implied(by: file, for: PlannedRun(self, commands: commands))
         return try adopting(models, keepsCommands: true)
     }
-
-    /// The forms in which releases have stored the scenario: `json`, and that without any of the
-    /// flags, which they may have implied.
-    package var storedForms: [JSONValue] {
-        guard case .object(let object) = json else { return [] }
-        var forms = [object]
-        for name in LegacyModel.all.compactMap(\.flag?.setting.name) where object[name] != nil {
-            forms += forms.map { form in
-                var shorter = form
-                shorter[name] = .none
-                return shorter
-            }
-        }
-        return forms.map(JSONValue.object)
-    }
 }

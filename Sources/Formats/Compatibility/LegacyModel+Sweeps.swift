@@ -4,11 +4,6 @@ package import Engine
 /// The models of sweeps. A new sweep has none, but one that an earlier release has begun continues
 /// with those of its file.
 extension LegacyModel {
-    /// Returns the models that would change the run of `scenario`.
-    package static func affecting(_ scenario: Scenario) -> [LegacyModel] {
-        all.filter { $0.affects(PlannedRun(scenario)) }
-    }
-
     /// Returns the models with which `release` may have made the `stored` run, in a sweep that
     /// today has these `combinations`.
     package static func candidates(

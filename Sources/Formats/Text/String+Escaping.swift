@@ -2,7 +2,7 @@
 extension String {
     /// Returns the text with percent-encoding for everything but letters, digits, `_`, `.` and the
     /// characters in `kept`.
-    func percentEncoded(keeping kept: String = "") -> String {
+    package func percentEncoded(keeping kept: String = "") -> String {
         unicodeScalars.map { scalar in
             let isPlain =
                 scalar.isASCII
@@ -70,7 +70,7 @@ extension String.UnicodeScalarView {
 
 extension StringProtocol {
     /// The text without percent-encoding. A `%` that no two hexadecimal digits follow stays.
-    var percentDecoded: String {
+    package var percentDecoded: String {
         var (bytes, rest) = ([UInt8](), Array(utf8)[...])
         let digit = { (byte: UInt8) in Character(Unicode.Scalar(byte)).hexDigitValue }
         while let byte = rest.popFirst() {

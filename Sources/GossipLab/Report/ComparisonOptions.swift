@@ -7,27 +7,32 @@ struct ComparisonOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "The metric or numeric option along the chart, such as bytes.", valueName: "metric"),
-        transform: { try Quantity(parsing: $0) })
-    var xAxis: Quantity?
+        transform: Self.axis)
+    var xAxis: String?
 
     @Option(
         help: ArgumentHelp(
             "The metric up the chart, such as delivery-p95.", valueName: "metric"),
-        transform: { try Quantity(parsing: $0) })
-    var yAxis: Quantity?
+        transform: Self.axis)
+    var yAxis: String?
 
     @Option(
         name: .customLong("goal"), parsing: .unconditionalSingleValue,
         help: ArgumentHelp(
             "A condition on a metric, such as 'p99 <= 1s'. May be repeated.", valueName: "goal"),
-        transform: GoalText.parse)
-    var goalLists: [[Goal]] = []
+        transform: Self.goal)
+    var goals: [String] = []
 
-    var goals: [Goal] { goalLists.flatMap(\.self) }
+    var text: ComparisonText { ComparisonText(goals: goals, xAxis: xAxis, yAxis: yAxis) }
 
-    /// The quantities that runs must have for the chosen axes. Settings need no run.
-    var operands: [Quantity] {
-        [xAxis, yAxis].compactMap(\.self).flatMap(\.operands)
-            .filter { $0.metric.subject != .settings }
+    /// Returns `text`, after checking it.
+    private static func axis(_ text: String) throws -> String {
+        _ = try Quantity(parsing: text)
+        return text
+    }
+
+    private static func goal(_ text: String) throws -> String {
+        _ = try GoalText.parse(text)
+        return text
     }
 }

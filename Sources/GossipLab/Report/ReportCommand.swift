@@ -4,6 +4,7 @@ import Files
 import Formats
 import Harness
 import Maelstrom
+import Text
 
 /// `gossip-lab report`: compares finished runs from files, as a sweep does with its own.
 struct ReportCommand: ParsableCommand {
@@ -14,14 +15,24 @@ struct ReportCommand: ParsableCommand {
             Reads lines of 'gossip-lab sweep --output FILE.ndjson' and 'gossip-lab run --format \
             ndjson', from any number of files and machines, and prints what the sweep would have: \
             a table of means with 95 % confidence intervals, a chart of cost \
-            and latency, and the best combinations. Duplicate runs count once.
+            and latency, and the best combinations. The lines of a sweep have its challenge, goals \
+            and axes; the options below replace them.
+
+            If a sweep lacks runs, the report begins with PARTIAL, and with the command that makes \
+            them. Duplicate runs count once. Torn lines and other text are skipped and counted.
 
             The folder of a run of 'gossip-lab test', such as store/latest, gives that run's \
             results.
 
-            Exit status: 0 after the report, whether or not the runs are valid; 2 when an option \
+            Exit status: 0 after the report, even if runs are invalid or missing; 2 when an option \
             or a file is wrong; 70 when the program failed.
             """)
+
+    /// An output format of the report.
+    enum Format: String, CaseIterable, ExpressibleByArgument {
+        case text
+        case csv
+    }
 
     @Argument(
         help: ArgumentHelp("NDJSON files of runs; - is standard input.", valueName: "file"))
@@ -29,6 +40,9 @@ struct ReportCommand: ParsableCommand {
 
     @Option(help: ArgumentHelp("Draw the chart into this file.", valueName: "file"))
     var svg: String?
+
+    @Option(help: "The output: the summary, or each run as a row of CSV.")
+    var format = Format.text
 
     @OptionGroup var axes: ComparisonOptions
 
@@ -43,35 +57,88 @@ struct ReportCommand: ParsableCommand {
 
     func run() throws {
         if let texts = try textsOfTests {
+            guard format == .text else {
+                throw InputFailure("'--format csv' is for simulated runs: leave it out for a test.")
+            }
             return try StandardOutput.writeLine(texts.joined(separator: "\n\n"))
         }
         if let svg { try SweepReport.checkChart(at: svg) }
-        var collection = RunCollection()
-        for file in files { try collection.read(fileAt: file) }
-        if collection.runs.isEmpty {
-            let names = files.map { "'\($0)'" }.joined(separator: ", ")
-            throw InputFailure(
-                "\(names) \(files.count == 1 ? "has no runs: it is" : "have no runs: they are") "
-                    + "empty.")
+        let collection = try RunCollection(reading: files)
+        try checkHasRuns(collection)
+
+        let sweeps = collection.sweeps()
+        let missing = MissingRuns(in: collection, of: sweeps)
+        let comparison = try comparison(of: sweeps)
+        let cautions = try cautions(on: comparison.operands, in: collection)
+        let head = missing.lines(columns: SweepReport.columns) + cautions
+        var report = collection.report.choosingAxes(x: comparison.xAxis, y: comparison.yAxis)
+        report.isPartial = missing.verdict != nil
+
+        Scenario.announce([missing.harmlessNotice].compactMap(\.self))
+        switch format {
+        case .text:
+            let text = report.text(columns: SweepReport.columns, goals: comparison.goals)
+            // In a terminal, the first lines have scrolled away by now.
+            let tail = notes(on: collection) + [missing.verdict?.line].compactMap(\.self)
+            let lines = (head.isEmpty ? [] : head + [""]) + [text] + tail
+            try StandardOutput.writeLine(lines.joined(separator: "\n"))
+        case .csv:
+            try collection.printTable(with: comparison.operands)
+            for line in head + notes(on: collection) { StandardError.writeLine(line) }
         }
-        let runs = collection.runs
-        for quantity in axes.operands + axes.goals.quantities.flatMap(\.operands)
-        where runs.allSatisfy({ $0.outcome.value(of: quantity) == nil }) {
-            throw InputFailure(
-                "no stored run has '\(quantity.text)': give this axis or goal to 'gossip-lab sweep', which "
-                    + "measures it.")
-        }
-        let report = SweepReport(of: runs).choosingAxes(x: axes.xAxis, y: axes.yAxis)
-        try StandardOutput.writeLine(report.text(columns: SweepReport.columns, goals: axes.goals))
-        if collection.repeatedCount > 0 {
-            let count = collection.repeatedCount
-            try StandardOutput.writeLine(
-                count == 1
-                    ? "1 line repeats a run and is not counted"
-                    : "\(count) lines repeat a run and are not counted")
-        }
-        if let caution = collection.caution { try StandardOutput.writeLine(caution) }
         if let svg { try report.drawChart(at: svg) }
+    }
+
+    private func checkHasRuns(_ collection: RunCollection) throws {
+        guard collection.keys.isEmpty else { return }
+        for source in collection.sources {
+            if let line = source.skipped.first { throw line.failure(in: source.path) }
+        }
+        let names = files.map { "'\($0)'" }.listed(atMost: 20, separator: ", ")
+        throw InputFailure(
+            "\(names) \(files.count == 1 ? "has no runs: it is" : "have no runs: they are") empty.")
+    }
+
+    /// Returns the goals and axes that the user has given, or else those on which `sweeps` agree.
+    private func comparison(of sweeps: [StoredSweep]) throws -> Comparison {
+        let stored = Set(sweeps.map(\.outline.comparison))
+        let common = stored.count == 1 ? stored.first : nil
+        do {
+            return try Comparison(parsing: axes.text.completed(by: common ?? ComparisonText()))
+        } catch {
+            throw InputFailure(
+                "a goal or an axis of the stored sweep is wrong, so give another: \(error)")
+        }
+    }
+
+    /// Returns the warnings about quantities that only some runs were measured for. Throws an
+    /// `InputFailure` about one that no run has.
+    private func cautions(on quantities: [Quantity], in collection: RunCollection) throws
+        -> [String]
+    {
+        try quantities.flatMap { quantity -> [String] in
+            let count = collection.outcomes.count { !$0.hasMeasured(quantity) }
+            guard count < collection.keys.count else {
+                throw InputFailure(
+                    "no stored run has '\(quantity.text)': give this axis or goal to "
+                        + "'gossip-lab sweep', which measures it.")
+            }
+            let wasAsked = collection.outcomes.contains { $0.readings.keys.contains(quantity.key) }
+            guard count > 0, wasAsked else { return [] }
+            let text =
+                "\(count.grouped("run was", plural: "runs were")) stored without "
+                + "'\(quantity.text)', which only 'gossip-lab sweep' can measure"
+            return Fact("caution", text).lines(columns: SweepReport.columns)
+        }
+    }
+
+    private func notes(on collection: RunCollection) -> [String] {
+        let count = collection.repeatedCount
+        let repetition =
+            count == 1
+            ? "1 line repeats a run and is not counted"
+            : "\(count) lines repeat a run and are not counted"
+        return [count > 0 ? repetition : nil, collection.caution].compactMap(\.self)
     }
 }
 
@@ -93,75 +160,5 @@ extension ReportCommand {
             }
             return texts.isEmpty ? nil : texts
         }
-    }
-}
-
-/// The runs in any number of files, each counted once.
-struct RunCollection {
-    private struct Finding {
-        let outcome: RunOutcome
-        let engine: EngineVersion
-        /// The line with the run.
-        let location: String
-    }
-
-    private var findings: [Scenario: Finding] = [:]
-    /// The engines of the runs.
-    private var engines: Set<EngineVersion> = []
-    private let scenarios = ScenarioReader()
-    /// The number of lines that repeated the run of an earlier line.
-    private(set) var repeatedCount = 0
-
-    /// The runs, in no particular order.
-    var runs: [(scenario: Scenario, outcome: RunOutcome)] {
-        findings.map { ($0.key, $0.value.outcome) }
-    }
-
-    /// A warning if the runs come from engines that produce different events; otherwise nil.
-    var caution: String? {
-        guard let first = engines.first, !engines.allSatisfy(first.hasSameEvents) else {
-            return nil
-        }
-        let numbers = engines.map(\.number).sorted().map(String.init).joined(separator: " and ")
-        return "caution: the runs are from engines \(numbers), which may differ in details"
-    }
-
-    /// Adds the runs in the file at `path`; `-` is standard input.
-    ///
-    /// Throws an `InputFailure` if the file cannot be read, or about the first wrong line.
-    mutating func read(fileAt path: String) throws {
-        do {
-            var lines =
-                try LineFile(path: path, for: .reading)
-            let unfinished = try lines.readRuns(with: scenarios) {
-                run, number throws(InvalidLine.Flaw) in
-                try add(run, from: "line \(number) of \(path)")
-            }
-            if unfinished != nil { throw InvalidLine(number: lines.number, flaw: .cutOff) }
-        } catch let line as InvalidLine {
-            throw line.failure(in: path)
-        } catch let failure as SystemFailure {
-            throw InputFailure("'\(path)' cannot be read: \(failure).")
-        }
-    }
-
-    private mutating func add(_ run: RunLine, from location: String) throws(InvalidLine.Flaw) {
-        engines.insert(run.origin.engine)
-        guard let previous = findings[run.scenario] else {
-            findings[run.scenario] = Finding(
-                outcome: run.outcome, engine: run.origin.engine, location: location)
-            return
-        }
-        let engine = run.origin.engine
-        // Engines may compute digests in different ways.
-        let isSame =
-            previous.engine.hasSameDigests(as: engine)
-            ? previous.outcome.isSame(as: run.outcome)
-            : previous.outcome.hasSameMetrics(as: run.outcome)
-        guard isSame else {
-            throw previous.engine.hasSameEvents(as: engine)
-                ? .conflicting(by: previous.location) : .changed(since: previous.location)
-        }
-        repeatedCount += 1
     }
 }

@@ -20,9 +20,10 @@ struct SweepNames {
     private let presets: [Scenario: String]
     /// True if the sweep shows how a cluster behaves as it grows.
     let showsGrowth: Bool
+    private let isPartial: Bool
 
-    /// The names under which the version of a protocol file and a script count as options.
-    fileprivate static let (version, commands) = ("protocol-hash", "--do")
+    /// The name under which a script counts as an option.
+    fileprivate static let commands = "--do"
 
     init(_ report: SweepReport) {
         let fileSettings = report.combinations.map(\.scenario).fileSettingNames
@@ -56,6 +57,7 @@ struct SweepNames {
             numeric.filter { candidates.contains(names[$0]) }
             .max { values[$0].count < values[$1].count }.map { names[$0] }
         showsGrowth = lineOption == "node-count" && report.chosenAxes == nil
+        isPartial = report.isPartial
         common = Self.common(of: report, without: Set(differing.map { names[$0] }))
     }
 
@@ -201,7 +203,8 @@ struct SweepNames {
         ]
         let words = common.map { name, value in units[name].map { value + $0 } ?? "\(name) \(value)"
         }
-        let lines = words.joined(separator: ", ").wrapped(to: 110, apart: ", ")
+        let text = (isPartial ? "PARTIAL: " : "") + words.joined(separator: ", ")
+        let lines = text.wrapped(to: 110, apart: ", ")
         return (lines.first ?? "") + (lines.count > 1 ? ", …" : "")
     }
 
@@ -317,8 +320,8 @@ extension Scenario {
 
     fileprivate func value(of name: String) -> SettingValue? {
         if let setting = Setting.named(name) { return setting.value(self) }
-        if name == SweepNames.version {
-            return protocolFile.map { .text(String($0.hash.prefix(8))) }
+        if let file = inputFiles.first(where: { $0.column == name }) {
+            return .text(String(file.hash().prefix(8)))
         }
         if name == SweepNames.commands { return script.map { .text($0.text) } }
         return protocolFile?.settings.first { $0.optionName == name }
@@ -335,14 +338,9 @@ extension Sequence<Scenario> {
     /// The names of the settings that were given to any protocol file, and of whatever else tells
     /// runs apart.
     fileprivate var fileSettingNames: [String] {
-        Set(flatMap { $0.protocolFile?.settings.map(\.optionName) ?? [] }).sorted()
-            + (changedFiles.isEmpty ? [] : [SweepNames.version])
-            + (contains { $0.script != nil } ? [SweepNames.commands] : [])
-    }
-
-    /// The protocol files of which there are several versions, with their numbers.
-    var changedFiles: [(path: String, versionCount: Int)] {
-        compactMap(\.protocolFile).grouped(by: \.path).map { ($0, Set($1.map(\.hash)).count) }
-            .filter { $0.1 > 1 }
+        let settings = Set(flatMap { $0.protocolFile?.settings.map(\.optionName) ?? [] })
+        let versions = Set(changedFiles.map(\.file.column))
+        let commands: [String] = contains { $0.script != nil } ? [SweepNames.commands] : []
+        return settings.sorted() + versions.sorted() + commands
     }
 }

@@ -59,7 +59,8 @@ extension SweepReport {
         facts += combinations.map(\.scenario).changedFiles.map {
             Fact(
                 "caution",
-                "the runs have \($0.versionCount) versions of \($0.path), which the column protocol-hash keeps apart"
+                "the runs have \($0.versionCount) versions of \($0.file.name), which the column "
+                    + "\($0.file.column) keeps apart"
             )
         }
         if let earlyEnds = Fact(earlyEndsIn: series) { facts.append(earlyEnds) }

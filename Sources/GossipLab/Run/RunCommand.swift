@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import Files
 import Formats
 import Maelstrom
 import ProtocolFiles
@@ -42,6 +43,13 @@ struct RunCommand: ParsableCommand {
     @Flag(help: "Report only what a sweep keeps: nothing on groups or failure detection.")
     var asSweep = false
 
+    @Option(
+        help: ArgumentHelp(
+            "Print the line of one run of a sweep. 'gossip-lab sweep --list-jobs' writes this option.",
+            valueName: "job"),
+        transform: SweepJob.init(word:))
+    var job: SweepJob?
+
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
 
@@ -52,7 +60,7 @@ struct RunCommand: ParsableCommand {
     private var request = RunRequest()
 
     private enum CodingKeys: CodingKey {
-        case format, seeds, workload, asSweep, repetition, options
+        case format, seeds, workload, asSweep, job, repetition, options
     }
 
     mutating func validate() throws {
@@ -61,14 +69,31 @@ struct RunCommand: ParsableCommand {
                 "only broadcast is simulated: for real nodes, use 'gossip-lab test -w \(workload) --bin FILE'."
             )
         }
-        request = try RunRequest(repetition, options, isExact: seeds == nil && !asSweep)
+        if job != nil, seeds != nil || format != .ndjson {
+            throw ValidationError(
+                "'--job' prints the line of one run: give '--format ndjson', and no '--runs'.")
+        }
+        let isExact = seeds == nil && !asSweep && job == nil
+        request = try RunRequest(repetition, options, isExact: isExact)
         if let seeds { _ = try request.scenario.seed.seeds(seeds) }
     }
 
     func run() throws {
+        if let job { return try runJob(job) }
         request.announce()
         if format != .text { LegacyNotice(on: [request.scenario]).announce() }
         if let seeds { try runSeries(of: seeds) } else { try runOnce(request) }
+    }
+
+    /// Prints the line of `job`, and succeeds even if the run is invalid. The notices have come
+    /// with the list of jobs.
+    private func runJob(_ job: SweepJob) throws {
+        let line = ProgressLine()
+        let report = RunResults(running: request.scenario, hasDetails: false, showing: line).report
+        let json = try job.line(measuring: report) { line.update { "measuring the metrics" } }
+        line.clear()
+        guard !report.isInterrupted, let json else { throw ExitCode.interrupted }
+        try StandardOutput.writeJSON(json.description)
     }
 
     private func runOnce(_ request: RunRequest) throws {

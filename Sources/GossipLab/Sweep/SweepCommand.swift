@@ -34,7 +34,7 @@ struct SweepCommand: ParsableCommand {
     var output: String?
 
     @Option(
-        "The number of runs at a time, at most one per core. (default: one per core)",
+        "The number of runs at a time, at most one per core. (default: all cores, or those that Slurm grants)",
         in: 1...1_024)
     var parallel: Int?
 
@@ -42,8 +42,6 @@ struct SweepCommand: ParsableCommand {
     var svg: String?
 
     @OptionGroup var axes: ComparisonOptions
-
-    var goals: [Goal] { axes.goals }
 
     @Option(name: .customLong("do"), help: .commandsForEveryRun)
     var commands: String?
@@ -54,6 +52,20 @@ struct SweepCommand: ParsableCommand {
             --output if stdout is not a terminal, else text)
             """)
     var format: Format?
+
+    @Option(
+        parsing: .unconditional,
+        help: ArgumentHelp(
+            "Make only the Ith of N similar parts of the sweep. 'gossip-lab report' joins them.",
+            valueName: "I/N"),
+        transform: Shard.init(parsing:))
+    var shard: Shard?
+
+    @Option(
+        parsing: .upToNextOption,
+        help: ArgumentHelp("Take the runs in these files as made.", valueName: "file"),
+        completion: .file())
+    var skip: [String] = []
 
     @Flag(help: "Print a command for each run that is not in --output yet, instead of running it.")
     var listJobs = false
@@ -69,55 +81,50 @@ struct SweepCommand: ParsableCommand {
     private var plan: SweepPlan?
 
     private enum CodingKeys: String, CodingKey {
-        case seeds, output, parallel, svg, axes, commands, format, listJobs, arguments
+        case seeds, output, parallel, svg, axes, commands, format, shard, skip, listJobs, arguments
     }
 
     mutating func validate() throws {
-        let outputFormat = try output.map(SweepFile.Format.init(ofFileAt:))
-        if listJobs {
-            if let output, outputFormat == .csv {
-                throw ValidationError(
-                    "'--list-jobs' prints commands whose lines belong in an .ndjson file, not "
-                        + "in '\(output)'.")
-            }
-            let others = [
-                ("svg", svg != nil), ("parallel", parallel != nil), ("format", format != nil),
-                ("x-axis", axes.xAxis != nil), ("y-axis", axes.yAxis != nil),
-            ]
-            if let other = others.first(where: { $0.1 }) {
-                throw ValidationError("'--list-jobs' runs nothing: leave '--\(other.0)' out.")
-            }
-        }
-        if let output, let format, format != .text {
-            throw ValidationError(
-                "'--format \(format)' prints the lines that '--output \(output)' keeps: leave one out."
-            )
-        }
+        try checkOutputs()
         let plan = try SweepPlan(arguments: arguments, seedCount: seeds, commands: commands)
         try checkFilesDiffer(
             outputs: ["--output": output, "--svg": svg],
             inputs: Set(plan.combinations.compactMap(\.network.latencyMap?.name)).sorted())
+        try checkFilesDiffer(outputs: ["--svg": svg], inputs: skip)
         self.plan = plan
+    }
+
+    /// Throws a `ValidationError` if the options ask for outputs that exclude each other.
+    private func checkOutputs() throws {
+        let isTableFile = try output.map(SweepFile.Format.init(ofFileAt:)) == .csv
+        let parts = [("list-jobs", listJobs), ("shard", shard != nil), ("skip", !skip.isEmpty)]
+        if let part = parts.first(where: \.1), let output, isTableFile {
+            throw ValidationError(
+                "the runs of '--\(part.0)' belong in an .ndjson file, not in '\(output)': "
+                    + "'gossip-lab report --format csv' makes a table of such files.")
+        }
+        let others = [
+            ("svg", svg != nil), ("parallel", parallel != nil), ("format", format != nil),
+        ]
+        if listJobs, let other = others.first(where: \.1) {
+            throw ValidationError("'--list-jobs' runs nothing: leave '--\(other.0)' out.")
+        }
+        if shard != nil, svg != nil || format ?? .ndjson != .ndjson {
+            throw ValidationError(
+                "'--shard' makes only some of the runs: give '--\(svg == nil ? "format" : "svg")' "
+                    + "to 'gossip-lab report', with the files of all shards.")
+        }
+        if let output, let format, format == .ndjson || (format == .csv && isTableFile) {
+            throw ValidationError(
+                "'--format \(format)' prints the lines that '--output \(output)' keeps: leave one out."
+            )
+        }
     }
 
     func run() throws {
         guard let plan else { throw ExitCode.internalError }
         Scenario.announce(plan.warnings)
-        try listJobs ? list(plan) : sweep(plan)
-    }
-
-    /// Prints a command for each run of `plan` that is not in the output file yet.
-    private func list(_ plan: SweepPlan) throws {
-        var file: SweepFile?
-        if let output, LineFile.exists(at: output) {
-            file = try SweepFile(path: output, plan: plan, for: .reading)
-        }
-        for (index, run) in (file?.plan ?? plan).runs.enumerated()
-        where file?.outcomes[index] == nil {
-            let hasMore = run.detectsFailures || run.network.latencyMap != nil || run.script != nil
-            try StandardOutput.writeData(
-                run.command(beside: ["--format", "ndjson"] + (hasMore ? ["--as-sweep"] : [])))
-        }
+        try sweep(plan)
     }
 }
 
@@ -150,12 +157,13 @@ extension SweepCommand {
         With --output, runs are appended to the file in order, one per line. Ctrl-C ends the sweep \
         and prints a summary so far; a second Ctrl-C exits at once.
 
-        An .ndjson file has what 'gossip-lab run --format ndjson' prints, scenario and results. \
-        The same command continues it where it ended. A file with runs of another sweep or engine \
-        is refused. In a .csv file, an empty cell is an option that does not apply to the run, or \
-        a metric that could not be measured. A .csv file cannot be resumed.
+        An .ndjson file has what 'gossip-lab run --format ndjson' prints, and the place of each \
+        run in its sweep. The same command continues it where it ended. A file with runs of \
+        another sweep or engine is refused. In a .csv file, an empty cell is an option that does \
+        not apply to the run, or a metric that could not be measured. A .csv file cannot be resumed.
 
-        --list-jobs is for many machines: the lines that its commands print are those of the file.
+        --shard and --list-jobs are for many machines. 'gossip-lab report' reads their lines, and \
+        prints what the whole sweep would have, or says which runs are missing.
 
         More examples:
 
@@ -167,6 +175,8 @@ extension SweepCommand {
               --topology line,grid3d,imperfect-grid,complete --svg rounds.svg
           gossip-lab sweep --preset ethereum --d 4..12 --idontwant \\
               --no-idontwant --value-size 2kB,128kB,512kB --svg duplicates.svg
+          gossip-lab sweep --topology grid,heap --runs 5000 \\
+              --shard 3/20 --output shard-3.ndjson
           gossip-lab sweep --topology grid,heap --list-jobs \\
               | parallel --keep-order > runs.ndjson
 

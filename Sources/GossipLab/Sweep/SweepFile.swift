@@ -39,35 +39,43 @@ final class SweepFile: Sendable {
     /// The sweep that the file belongs to. If an earlier version started the file, the plan has
     /// the models of that version.
     let plan: SweepPlan
-    /// The outcomes that were in the file when it was opened, by the index of their runs in the
-    /// plan.
-    let outcomes: [Int: RunOutcome]
+    /// The runs that were in the file when it was opened, by their indices in the plan.
+    let runs: [Int: StoredRun]
+    /// The notice on the lines that are not runs; nil if there are none.
+    let notice: String?
 
-    private let recordedMetrics: [Metric]
     private let lines: Mutex<LineFile>
     private let watch = Mutex(Watch())
 
     /// Opens the file at `path` and reads its runs of `plan`. If `use` is `appending`, a missing
     /// file is created.
     ///
-    /// Throws if the file cannot be used or contains anything else; its content is then unchanged.
+    /// Throws if the file cannot be used, or has other runs or only other text; its content is then
+    /// unchanged.
     init(path: String, plan: SweepPlan, for use: LineFile.Use) throws {
         format = try Format(ofFileAt: path)
-        recordedMetrics = plan.recordedMetrics
         var plan = plan
         do {
             var lines = try LineFile(path: path, for: use)
             switch format {
             case .ndjson:
-                outcomes = try Self.outcomes(of: &plan, in: &lines, for: use)
+                let found = try Self.runs(of: &plan, in: &lines)
+                runs = found.runs
+                notice = found.skipped.first.map {
+                    SkippedLines.notice(count: found.skipped.count, first: $0, in: path)
+                }
+                // A sweep that was killed may have written only the start of its next line.
+                if use == .appending, let line = found.skipped.unfinished {
+                    try lines.remove(unfinished: line)
+                }
             case .csv:
                 guard try lines.next() == nil, lines.number == 0 else {
                     throw InputFailure(
                         "'--output \(path)' exists, and a sweep only continues .ndjson files: "
                             + "delete it, or name another file.")
                 }
-                try lines.append(RunRow.header(with: plan.recordedMetrics))
-                outcomes = [:]
+                runs = [:]
+                notice = nil
             }
             self.plan = plan
             self.lines = Mutex(lines)
@@ -78,14 +86,14 @@ final class SweepFile: Sendable {
         }
     }
 
-    private static func outcomes(
-        of plan: inout SweepPlan, in lines: inout LineFile, for use: LineFile.Use
-    ) throws -> [Int: RunOutcome] {
+    private static func runs(
+        of plan: inout SweepPlan, in lines: inout LineFile
+    ) throws -> (runs: [Int: StoredRun], skipped: SkippedLines) {
         var combinations = plan.combinationIndices
         let seeds = Dictionary(uniqueKeysWithValues: zip(plan.seeds, 0...))
-        var found: [Int: (outcome: RunOutcome, line: Int)] = [:]
+        var found: [Int: StoredRun] = [:]
         var foreignOrigin: (origin: Origin, line: Int)?
-        let unfinished = try lines.readRuns(
+        let skipped = try lines.readRuns(
             with: ScenarioReader(knowing: plan.combinations)
         ) { run, number throws(InvalidLine.Flaw) in
             let stored = run.scenario.seeded(plan.seeds[0]).asStored
@@ -102,35 +110,25 @@ final class SweepFile: Sendable {
             if combination == nil {
                 let planned = plan.models.counterpart(of: stored, by: release)
                 combination = combinations[planned.scenario]
+                plan.hasEarlierForms = true
                 if planned.isDifferent { plan.deviatingVersion = run.origin.version }
             }
 
             guard let seed = seeds[run.scenario.seed], let combination
             else { throw .otherSweep(option: plan.unknownOption(of: run.scenario)) }
             let index = seed * plan.combinations.count + combination
-            if let other = found[index] { throw .repeated(line: other.line) }
-            found[index] = (run.outcome, number)
+            let new = StoredRun(run, line: number)
+            if try found[index]?.merge(new) == nil { found[index] = new }
             if !run.origin.engine.hasSameEvents(as: .current) {
                 foreignOrigin = foreignOrigin ?? (run.origin, number)
             }
         }
-        let runs = plan.runs
-        let next = runs.indices.first { found[$0] == nil }.map { runs[$0] }
+        if found.isEmpty, let first = skipped.first { throw first }
         // With nothing to add, the engine does not matter.
-        if let foreignOrigin, next != nil {
+        if let foreignOrigin, found.count < plan.runCount {
             throw InvalidLine(number: foreignOrigin.line, flaw: .otherEngine(foreignOrigin.origin))
         }
-        if let unfinished {
-            // A sweep that was killed may have written only the start of its next line.
-            let isStart = { (run: Scenario) in RunLine.isStart(unfinished.text, ofRunOf: run) }
-            guard use == .appending, let next,
-                isStart(next) || plan.earlierForms(of: next).contains(where: isStart)
-            else {
-                throw InvalidLine(number: lines.number, flaw: .cutOff)
-            }
-            try lines.remove(unfinished: unfinished)
-        }
-        return found.mapValues(\.outcome)
+        return (found, skipped)
     }
 
     /// True unless another program has moved, deleted, replaced or changed the file. Checks at most
@@ -149,11 +147,8 @@ final class SweepFile: Sendable {
         }
     }
 
-    /// Appends a finished run as a line; if it throws, the file is unchanged.
-    func append(_ report: RunReport) throws(SystemFailure) {
-        let line =
-            format == .ndjson
-            ? RunLine(report).text : RunRow.text(of: report, with: recordedMetrics)
+    /// Appends `line`; if it throws, the file is unchanged.
+    func append(_ line: String) throws(SystemFailure) {
         try lines.withLock { lines throws(SystemFailure) in try lines.append(line) }
     }
 
@@ -166,7 +161,7 @@ final class SweepFile: Sendable {
 
 extension Scenario {
     /// The scenario as it is stored: probe settings are omitted if there are no probes.
-    fileprivate var asStored: Scenario {
+    var asStored: Scenario {
         var scenario = self
         if !detectsFailures { scenario.membership = MembershipSettings() }
         return scenario
@@ -174,19 +169,12 @@ extension Scenario {
 }
 
 extension SweepPlan {
-    /// The statistics of the numbers that the code of the protocol files records.
-    var recordedMetrics: [Metric] {
-        Set(combinations.flatMap { $0.protocolFile?.declarations?.records ?? [] }).sorted().flatMap(
-            ProtocolMetric.statistics
-        ).map(Metric.of)
-    }
-
     /// The index of each combination, by its stored scenario.
     fileprivate var combinationIndices: [Scenario: Int] {
         Dictionary(zip(combinations.map(\.asStored), 0...)) { first, _ in first }
     }
 
-    /// Returns `results`, whose keys are indices of `runs`, with the indices of another plan.
+    /// Returns `results`, whose keys are indices of runs, with the indices of another plan.
     fileprivate func renumbering<Result>(_ results: [Int: Result], for other: SweepPlan)
         -> [Int: Result]
     {
@@ -214,58 +202,5 @@ extension SweepPlan {
             !combinations.contains(where: { $0.protocolFile?.hash == file.hash })
         else { return nil }
         return "--protocol \(file.path), in another version"
-    }
-}
-
-/// Runs as rows of a CSV file (RFC 4180, but with plain line feeds); a row is always one line.
-enum RunRow {
-    /// Returns the names of the columns. `recorded` are the metrics of protocol files.
-    static func header(with recorded: [Metric] = []) -> String {
-        (columns + withRecorded(Scenario().columns.newest.map(\.name), recorded.map(\.name))).csvRow
-    }
-
-    private static let columns: [String] =
-        ["version"] + Scenario().columns.first.map(\.name)
-        + ["latency-map-text", "digest", "valid"] + Metric.columns.map(\.key) + ["engine"]
-        + withRounds(Scenario().columns.later.map(\.name), laterMetrics.map(\.key))
-        + Metric.deliveryColumns.map(\.key)
-
-    private static let laterMetrics: [Metric] = [.reachedShare, .rounds]
-
-    /// Inserts the cells for the reach and the rounds after the options of version 0.6.0, so that
-    /// later options do not move them.
-    private static func withRounds(_ options: [String], _ cells: [String]) -> [String] {
-        Array(options.prefix(19)) + cells + Array(options.dropFirst(19))
-    }
-
-    /// The number of the newest options that version 0.9.0 had.
-    private static let countBeforeRecorded = Scenario().columns.newest.prefix {
-        $0.name != "batch-clock"
-    }.count
-
-    /// Inserts the cells for recorded metrics after the options of version 0.9.0, for the same
-    /// reason.
-    private static func withRecorded(_ options: [String], _ cells: [String]) -> [String] {
-        var row = options
-        row.insert(contentsOf: cells, at: countBeforeRecorded)
-        return row
-    }
-
-    /// Returns the row of a run. A cell is empty if the option is inactive for the run, or if
-    /// there was nothing to measure.
-    static func text(of report: RunReport, with recorded: [Metric] = []) -> String {
-        let scenario = report.scenario
-        let cell = { (metric: Metric) in metric.value(in: report)?.plain ?? "" }
-        let options = scenario.columns
-        let later = withRounds(options.later.map(\.value.text), laterMetrics.map(cell))
-        let cells: [[String]] = [
-            [Release.version], options.first.map(\.value.text),
-            [scenario.network.latencyMap.map { "\($0)" } ?? ""],
-            [report.digest.digestText, report.endsEarly ? "unknown" : "\(report.isValid)"],
-            Metric.columns.map(cell),
-            ["\(EngineVersion.current.number)"], later, Metric.deliveryColumns.map(cell),
-            withRecorded(options.newest.map(\.value.text), recorded.map(cell)),
-        ]
-        return Array(cells.joined()).csvRow
     }
 }

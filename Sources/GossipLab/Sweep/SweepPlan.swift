@@ -5,7 +5,6 @@ import Search
 
 /// The runs of a sweep: every combination of the values of its options, each with every seed.
 struct SweepPlan {
-    private static let maxRuns = 1_000_000
     /// The default number of seeds if a large cluster gets values at an interval. Each such run
     /// averages thousands of deliveries.
     private static let fewSeedCount = 3
@@ -19,8 +18,10 @@ struct SweepPlan {
     let models: [LegacyModel]
     /// The version that has continued the file without those models; nil if none has.
     var deviatingVersion: String?
+    /// True if the file has runs in a form that only stands for one of the `combinations`.
+    var hasEarlierForms = false
     /// The settings among all the choices.
-    private let given: GivenSettings
+    let given: GivenSettings
     private let arguments: [String]
     private let seedCount: Int?
     /// The text of `--do`; nil if there is none.
@@ -47,10 +48,10 @@ struct SweepPlan {
         var seeds = try Self.seeds(from: seedAxis, count: seedCount)
         // The product of long lists may not fit into an integer.
         let runCount = axes.reduce(Double(seeds.count)) { $0 * Double($1.choices.count) }
-        guard runCount <= Double(Self.maxRuns) else {
+        guard runCount <= Double(SweepOutline.maxRunCount) else {
             throw ValidationError(
                 "these are \(Int(min(runCount, 1e15))) runs, and a sweep has at most "
-                    + "\(Self.maxRuns): shorten a list, or take fewer '--runs'.")
+                    + "\(SweepOutline.maxRunCount): shorten a list, or take fewer '--runs'.")
         }
         // Each value is parsed once: that is slow, and there are many more combinations than
         // values.
@@ -95,15 +96,6 @@ struct SweepPlan {
         return plan.models == models ? nil : plan
     }
 
-    /// Returns the runs that earlier releases may have planned in place of `run`.
-    func earlierForms(of run: Scenario) -> [Scenario] {
-        var plans = [self]
-        for model in LegacyModel.affecting(run) { plans += plans.compactMap { $0.adding(model) } }
-        guard let index = combinations.firstIndex(of: run.seeded(seeds[0])) else { return [] }
-        return plans.dropFirst().compactMap { $0.combinations.dropFirst(index).first }
-            .map { $0.seeded(run.seed) }
-    }
-
     /// Returns the plan with one more model; nil if the arguments rule that out, or if it makes no
     /// difference.
     private func adding(_ model: LegacyModel) -> SweepPlan? {
@@ -112,13 +104,40 @@ struct SweepPlan {
             arguments: arguments, seedCount: seedCount, commands: commands, models: models + [model]
         )
         older?.deviatingVersion = deviatingVersion
+        older?.hasEarlierForms = hasEarlierForms
         return older?.combinations == combinations ? nil : older
     }
 
-    /// All runs: every combination with the first seed, then every combination with the second, and
-    /// so on. If the sweep ends early, it has about as many runs of each combination.
-    var runs: [Scenario] {
-        seeds.flatMap { seed in combinations.map { $0.seeded(seed) } }
+    var runCount: Int { combinations.count * seeds.count }
+
+    /// The run at `index`. Every combination runs with the first seed, then every combination with
+    /// the second, and so on. If the sweep ends early, it has about as many runs of each.
+    subscript(index: Int) -> Scenario {
+        combinations[index % combinations.count].seeded(seeds[index / combinations.count])
+    }
+
+    /// Returns the indices of the runs of `shard`, ascending; all if it is nil.
+    func indices(in shard: Shard?) -> [Int] {
+        shard?.indices(of: combinations, seedCount: seeds.count) ?? Array(0..<runCount)
+    }
+
+    /// Returns the function that gives the job of the run at an index.
+    func jobs(comparing comparison: ComparisonText, in shard: Shard?) -> @Sendable (Int) -> SweepJob
+    {
+        let options = [("--runs", seedCount.map(String.init)), ("--do", commands)]
+        let outline = SweepOutline(
+            id: SweepOutline.id(of: combinations),
+            // A report cannot tell which runs such a file lacks.
+            combinationCount: hasEarlierForms ? 0 : combinations.count, seeds: SeedList(seeds),
+            arguments: arguments
+                + options.flatMap { name, value in value.map { [name, $0] } ?? [] },
+            comparison: comparison)
+        return { index in
+            let combination = self[index].seeded(0)
+            return SweepJob(
+                outline: outline, number: index + 1, preset: presets[combination],
+                challenge: challenges[combination], shard: shard)
+        }
     }
 
     private static func seeds(from axis: SweepAxis?, count: Int?) throws -> [UInt64] {

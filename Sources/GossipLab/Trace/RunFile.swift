@@ -135,12 +135,15 @@ struct RunFile: ~Copyable {
             let progress = progress()
             return shouldContinue(
                 countBefore + progress.finishedCount, progress.shares.values.max() ?? 0)
-        } onReport: { index, report in
+        } onResults: { index, new in
             let run = entries[index].run
+            let report = new.report
             var results = RunResults(report)
             results.addDetails(
                 of: report.scenario, groups: run.hasGroups, membership: run.hasMembership)
-            let json = run.origin.form(of: results.json(in: run.challenge), like: run.text)
+            let ofSweep = try? run.job?.line(measuring: report) { true }
+            let whole = ofSweep ?? results.json(in: run.challenge)
+            let json = run.origin.form(of: whole, like: run.text)
             let text = entries[index].isPretty ? json.prettyDescription : json.description
             texts.withLock { $0.append(text) }
         }

@@ -1,5 +1,6 @@
 import CTerminalGuard
 import Drawing
+import Files
 import Platform
 
 /// The terminal of the program: screen, keyboard and signals.

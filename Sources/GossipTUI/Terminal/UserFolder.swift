@@ -1,3 +1,5 @@
+import Files
+
 /// A per-user folder of the dashboard, following the XDG Base Directory Specification.
 enum UserFolder {
     case configuration

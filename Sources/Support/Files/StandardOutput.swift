@@ -64,11 +64,7 @@ private func terminalColumns(of descriptor: Int32) -> Int? {
 /// The character encoding of the user's terminal, according to the locale.
 package enum CharacterEncoding {
     /// True if the terminal can show all of Unicode.
-    package static var isUTF8: Bool {
-        isUTF8 { name in
-            unsafe getenv(name).map { unsafe String(cString: $0) }
-        }
-    }
+    package static var isUTF8: Bool { isUTF8(in: Environment.value) }
 
     /// Returns true if the environment asks for UTF-8. `value` returns the value of a variable; the
     /// first one that is set and not empty decides.

@@ -32,7 +32,7 @@ struct EpidemicReportTests {
 
     @Test func aStoredRunKeepsItsRoundsAndItsReach() throws {
         let report = Experiment(try scenario("--preset epidemic")).run()
-        let outcome = try RunLine(parsing: RunLine(report).text).outcome
+        let outcome = try RunLine(parsing: report.line).outcome
         let rounds = Metric.rounds.value(in: outcome)
         #expect(rounds != nil && rounds == report.epidemic.rounds)
         #expect(try GoalText.parse("reached-share >= 100%")[0].limitRatio(in: [outcome]) <= 1)

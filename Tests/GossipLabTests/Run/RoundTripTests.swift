@@ -48,7 +48,7 @@ import Testing
 
     @Test func storedRunsHaveTheSameLatenciesAgain() throws {
         let scenario = try Self.scenario("--round-trip")
-        let read = try RunLine(parsing: RunLine(Experiment(scenario).run()).text)
+        let read = try RunLine(parsing: Experiment(scenario).run().line)
         #expect(read.scenario == scenario && Self.means(in: read.scenario) == Self.means)
         let session = try Session(["version": "0.5.0", "scenario": scenario.json])
         #expect(session.scenario == scenario)

@@ -29,12 +29,12 @@ import Testing
     ])
     func aLineSaysWhatTheReportSaid(arguments: String) throws {
         let report = Experiment(try Self.scenario("\(Self.short) \(arguments)")).run()
-        let line = RunLine(report)
-        #expect(!line.text.contains("\n"))
-        let read = try RunLine(parsing: line.text)
+        let line = report.line
+        #expect(!line.contains("\n"))
+        let read = try RunLine(parsing: line)
         #expect(read.scenario == report.scenario)
         #expect(read.outcome == RunOutcome(report))
-        #expect(read.text == line.text)
+        #expect(read.text == line)
     }
 
     @Test func aLatencyMapIsInTheLine() throws {
@@ -42,7 +42,7 @@ import Testing
         try options.useLatencyMap(
             "us n1-n2\neu n0,n3\nus us 3\neu us 80\nus eu 90\neu eu 1", called: "no/such file.map")
         let scenario = try options.scenario()
-        let read = try RunLine(parsing: RunLine(Experiment(scenario).run()).text)
+        let read = try RunLine(parsing: Experiment(scenario).run().line)
         #expect(read.scenario == scenario)
     }
 
@@ -59,7 +59,7 @@ import Testing
     }
 
     @Test func anEditedLineSaysWhatIsWrong() throws {
-        let line = RunLine(Experiment(try Self.scenario(Self.short)).run()).text
+        let line = Experiment(try Self.scenario(Self.short)).run().line
         let edits: [(of: String, to: String, reason: String)] = [
             ("\"node-count\":5", "\"node-count\":0", "whole number from 1"),
             ("\"topology\":\"grid\"", "\"topology\":\"telepathy\"", "it must be one of"),
@@ -80,12 +80,16 @@ import Testing
         }
     }
 
-    @Test func aLineBeginsWithItsScenarioAlone() throws {
-        let runs = try SweepPlan.example(seedCount: 2).runs
-        for run in runs {
-            let line = RunLine(Experiment(run).run()).text
-            #expect(runs.filter { RunLine.isStart(line, ofRunOf: $0) } == [run])
+    @Test func aTornLineCostsOnlyItsOwnRun() throws {
+        let lines = try SweepPlan.example(seedCount: 1).runs.map { Experiment($0).run().line }
+        for length in [1, 5, 12, 13, 400, lines[0].count - 1] {
+            let torn = lines[0].prefix(length)
+            #expect(RunLine.isStart(Array(torn.utf8)))
+            let found = RunLine.all(in: torn + lines[1], with: ScenarioReader())
+            #expect(found.runs.map(\.text) == [lines[1]] && found.failure != nil, "\(length)")
         }
+        let joined = RunLine.all(in: lines[0] + lines[1], with: ScenarioReader())
+        #expect(joined.runs.map(\.text) == Array(lines[..<2]) && joined.failure == nil)
     }
 
     // MARK: Scenarios

@@ -11,14 +11,8 @@ struct GrowthTests {
     private static func report(_ arguments: [String]) throws -> SweepReport {
         let plan = try SweepPlan(arguments: ["--time-limit", "2"] + arguments, seedCount: 2)
         var sweep = Sweep(runs: plan.runs)
-        try sweep.runMissing { _ in
-            true
-        } keep: { _ in
-        }
-        return SweepReport(
-            of: zip(sweep.runs, sweep.outcomes).compactMap { run, outcome in
-                outcome.map { (run, $0) }
-            })
+        try sweep.runMissing(while: { _ in true }, keep: { _, _ in })
+        return sweep.report
     }
 
     @Test func `a sweep over node counts shows how a cluster grows`() throws {

@@ -35,7 +35,12 @@ import Testing
             (["--list-jobs", "--svg", "a.svg"], ["--list-jobs", "--svg"]),
             (["--list-jobs", "--parallel", "2"], ["--list-jobs", "--parallel"]),
             (["--list-jobs", "--format", "text"], ["--list-jobs", "--format"]),
-            (["--list-jobs", "--x-axis", "bytes"], ["--list-jobs", "--x-axis"]),
+            (["--shard", "0/20"], ["--shard", "from 1/20 to 20/20"]),
+            (["--shard", "21/20"], ["--shard", "from 1/20 to 20/20"]),
+            (["--shard", "/20"], ["--shard", "I/N"]), (["--shard", "1/0"], ["--shard", "I/N"]),
+            (["--shard", "1/2", "--svg", "a.svg"], ["--svg", "gossip-lab report"]),
+            (["--shard", "1/2", "--format", "csv"], ["--format", "gossip-lab report"]),
+            (["--shard", "1/2", "--output", "a.csv"], ["--shard", ".ndjson"]),
             (["--y-axis", "delivery-maen"], ["--y-axis", "no metric", "'delivery-mean'"]),
             (
                 ["--preset", "ethereum", "--d", "4..12", "--d-low", "6"],
@@ -58,7 +63,7 @@ import Testing
         let text = lines.joined(separator: "\n")
         let examples = text.replacing("\\\n", with: "").replacing("\\\\n", with: "")
             .split(separator: "\n").filter { $0.hasPrefix("gossip-lab sweep") }
-        #expect(examples.count == 5)
+        #expect(examples.count == 6)
         for example in examples {
             let command = example.split(separator: " | ")[0]
             // Text in quotes is a single word.

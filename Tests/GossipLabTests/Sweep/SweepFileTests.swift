@@ -14,7 +14,7 @@ import Testing
     }
 
     private static func lines(_ reports: some Sequence<RunReport>) -> String {
-        reports.map { RunLine($0).text + "\n" }.joined()
+        reports.map { $0.line + "\n" }.joined()
     }
 
     /// Opens a file that contains `text` as the output of `plan`. Returns the outcomes found in it,
@@ -24,7 +24,8 @@ import Testing
     ) throws -> (outcomes: [Int: RunOutcome], text: String) {
         let file = try TemporaryFile(text, ending: ".ndjson")
         defer { file.remove() }
-        let outcomes = try SweepFile(path: file.path, plan: plan, for: use).outcomes
+        let outcomes = try SweepFile(path: file.path, plan: plan, for: use).runs.mapValues(
+            \.outcome)
         return (outcomes, try String(contentsOfFile: file.path, encoding: .utf8))
     }
 
@@ -48,23 +49,40 @@ import Testing
 
     @Test func theFirstWrongLineAmongManyIsNamed() throws {
         let plan = try SweepPlan.empty(count: 330)
-        let lines = Self.reports(on: plan).map { RunLine($0).text }
+        let lines = Self.reports(on: plan).map(\.line)
         let whole = try Self.open(lines.joined(separator: "\n") + "\n", for: plan)
         #expect(whole.outcomes.count == 330)
-        for index in [0, 150, 329] {
+        for index in [0, 150, 328] {
             var wrong = lines
             wrong[index] = "nonsense"
             wrong[329] = "nonsense"
-            let words = try Self.failure(wrong.joined(separator: "\n") + "\n", for: plan)
-            #expect(words.contains("', line \(index + 1): it is not JSON"))
+            let file = try TemporaryFile(wrong.joined(separator: "\n") + "\n", ending: ".ndjson")
+            defer { file.remove() }
+            let opened = try SweepFile(path: file.path, plan: plan, for: .appending)
+            #expect(opened.runs.count == 328)
+            #expect(
+                opened.notice
+                    == "2 lines are not whole runs, and were skipped; the first is line "
+                    + "\(index + 1) of \(file.path)")
         }
     }
 
-    @Test func aRunThatIsThereTwiceIsNamedWithItsFirstLine() throws {
+    @Test func aFileWithOnlyOtherTextIsRefused() throws {
+        let plan = try SweepPlan.example(seedCount: 1)
+        for text in ["notes", "notes\n{\"version\""] {
+            #expect(try Self.failure(text, for: plan).contains("line 1: it is not JSON"))
+        }
+    }
+
+    @Test func aRunThatIsThereTwiceCountsOnceUnlessItsResultsDiffer() throws {
         let plan = try SweepPlan.example(seedCount: 1)
         let reports = Self.reports(on: plan)
-        let words = try Self.failure(Self.lines(reports[..<3] + [reports[1]]), for: plan)
-        #expect(words.contains("', line 4: it is the same run as line 2: delete line 4, for "))
+        let text = Self.lines(reports[..<3] + [reports[1]])
+        #expect(try Self.open(text, for: plan).outcomes.count == 3)
+
+        let edited = reports[1].line.replacing(reports[1].digest.digestText, with: "1")
+        let words = try Self.failure(text + edited, for: plan)
+        #expect(words.contains("', line 5: it is the same run as line 2, with another result"))
     }
 
     @Test func aRunOfAnotherSweepIsRefusedWithTheOptionThatIsOfNoRunHere() throws {
@@ -84,20 +102,17 @@ import Testing
         }
     }
 
-    @Test func theStartOfTheNextLineIsRemovedAndAnythingElseIsRefused() throws {
+    @Test func theStartOfARunIsRemovedAndAnythingElseIsKept() throws {
         let plan = try SweepPlan.example(seedCount: 1)
         let reports = Self.reports(on: plan)
         let text = Self.lines([reports[0], reports[2]])
-        let next = RunLine(reports[1]).text
-        for rest in ["{", String(next.prefix(500))] {
+        let next = reports[1].line
+        for rest in ["{", String(next.prefix(500)), String(reports[3].line.prefix(500))] {
             #expect(try Self.open(text + rest, for: plan).text == text)
         }
-        for rest in ["notes", String(RunLine(reports[3]).text.prefix(500))] {
-            #expect(try Self.failure(text + rest, for: plan).contains("line 3: it is cut off"))
-        }
-        #expect(throws: InputFailure.self) {
-            try Self.open(text + next.dropLast(), for: plan, use: .reading)
-        }
+        #expect(try Self.open(text + "notes", for: plan).text == text + "notes")
+        let read = try Self.open(text + next.dropLast(), for: plan, use: .reading)
+        #expect(read.outcomes.count == 2 && read.text == text + next.dropLast())
     }
 
     @Test func aWholeRunCountsWithoutItsLineBreak() throws {
@@ -111,7 +126,7 @@ import Testing
         }
         let file = try TemporaryFile(text, ending: ".ndjson")
         defer { file.remove() }
-        try SweepFile(path: file.path, plan: plan, for: .appending).append(reports[2])
+        try SweepFile(path: file.path, plan: plan, for: .appending).append(reports[2].line)
         #expect(
             try String(contentsOfFile: file.path, encoding: .utf8) == Self.lines(reports[..<3]))
     }
@@ -121,13 +136,9 @@ import Testing
             InvalidLine(number: line, flaw: flaw).failure(in: path, option: "--output ").description
         }
         #expect(
-            text(.cutOff, line: 7, of: "my runs.ndjson")
-                == "'--output my runs.ndjson', line 7: it is cut off, without a line break at its "
-                + "end: delete line 7, for instance with sed -i.bak '$d' 'my runs.ndjson'.")
-        #expect(
-            text(.repeated(line: 3), line: 9, of: "a.ndjson")
-                == "'--output a.ndjson', line 9: it is the same run as line 3: delete line 9, for "
-                + "instance with sed -i.bak '9d' a.ndjson.")
+            text(.unusable(.partial), line: 7, of: "my runs.ndjson")
+                == "'--output my runs.ndjson', line 7: its run was ended early: delete line 7, for "
+                + "instance with sed -i.bak '7d' 'my runs.ndjson'.")
         #expect(
             text(.otherSweep(option: nil), line: 1, of: "a.ndjson").contains("name another file"))
     }
@@ -139,12 +150,12 @@ import Testing
         let reports = Self.reports(on: plan)
         let file = try TemporaryFile("", ending: ".csv")
         defer { file.remove() }
+        let rows = ([RunTable().header] + reports.map(\.row)).map { $0 + "\n" }
         do {
             let table = try SweepFile(path: file.path, plan: plan, for: .appending)
-            #expect(table.outcomes.isEmpty)
-            for report in reports { try table.append(report) }
+            #expect(table.runs.isEmpty)
+            for row in rows { try table.append(String(row.dropLast())) }
         }
-        let rows = ([RunRow.header()] + reports.map { RunRow.text(of: $0) }).map { $0 + "\n" }
         #expect(try String(contentsOfFile: file.path, encoding: .utf8) == rows.joined())
         let failure = try #require(throws: InputFailure.self) {
             try SweepFile(path: file.path, plan: plan, for: .appending)
@@ -159,12 +170,12 @@ import Testing
             "--fault", "cut n0|n1 at 1s", "--fault", "kill n2,n4 at 2s",
         ]).scenario()
         let report = Experiment(scenario).run()
-        let cells = RunRow.text(of: report).split(separator: ",", omittingEmptySubsequences: false)
+        let cells = report.row.split(separator: ",", omittingEmptySubsequences: false)
         let start =
             "\(Release.version),25,heap,100,3,100,,constant,0.25,maelstrom,\"kill,pause\",10,"
             + "\"cut n0|n1 at 1s; kill n2,n4 at 2s\",flood,,0ms,false,none,,,,,10s,42,,"
             + "\(report.digest.digestText),false,"
-        #expect(RunRow.text(of: report).hasPrefix(start))
+        #expect(report.row.hasPrefix(start))
         let outcome = RunOutcome(report)
         let metrics = cells.dropLast(60).suffix(RunFigure.all.count + 1).map { Double($0) }
         #expect(metrics.dropLast() == RunFigure.all.map { outcome[$0] })
@@ -195,16 +206,20 @@ import Testing
             idontwant,idontwant-threshold,validation,flood-publish,flood-publish-limit,\
             silent-nodes,retry-interval,batch-clock,legacy-restarts,legacy-copying
             """
-        #expect(RunRow.header() == header)
+        #expect(RunTable().header == header)
     }
 
     @Test func quotesAndLineBreaksStayWithinTheirCell() throws {
         var options = try ScenarioOptions.parse(reading: ["--time-limit", "1"])
         try options.useLatencyMap(
             "eu n0-n11\nus n12-n24\neu eu 1\nus us 2\neu us 80\n", called: "a \"b\", c.map")
-        let row = RunRow.text(of: Experiment(try options.scenario()).run())
+        let row = Experiment(try options.scenario()).run().row
         #expect(row.contains(",\"a \"\"b\"\", c.map\","))
         #expect(row.contains(",\"eu n0-n11; us n12-n24; eu eu 1; eu us 80; us eu 80; us us 2\","))
         #expect(!row.contains("\n"))
     }
+}
+
+extension RunReport {
+    fileprivate var row: String { RunTable().row(of: scenario, RunOutcome(self)) }
 }

@@ -12,8 +12,8 @@ struct SweepGoalTests {
         let plan = try SweepPlan(arguments: options.shellWords(), seedCount: 2)
         let goals = try GoalText.parse(text)
         var sweep = Sweep(runs: plan.runs)
-        try sweep.runMissing(while: { _ in true }, keep: { _ in })
-        try #require(sweep.measure(goals.quantities, while: { true }) == true)
+        sweep.quantities = goals.quantities
+        try sweep.runMissing(while: { _ in true }, keep: { _, _ in })
         return plan.combinations.map { combination in
             let outcomes = zip(sweep.runs, sweep.outcomes)
                 .filter { $0.0.overlay == combination.overlay }.compactMap(\.1)

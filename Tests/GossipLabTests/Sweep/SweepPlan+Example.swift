@@ -1,8 +1,18 @@
 import Engine
+import Formats
+import JSON
 
 @testable import GossipLab
 
+extension RunReport {
+    /// The line that `gossip-lab run --format ndjson` prints.
+    var line: String { json.description }
+}
+
 extension SweepPlan {
+    /// All runs, in order.
+    var runs: [Scenario] { indices(in: nil).map { self[$0] } }
+
     /// Returns a plan for two topologies and two intervals with `seedCount` seeds. Its runs are
     /// short.
     static func example(seedCount: Int) throws -> SweepPlan {

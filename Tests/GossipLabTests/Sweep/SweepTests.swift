@@ -11,8 +11,8 @@ import Testing
 
         var scenarios: [Scenario] { reports.withLock(\.self) }
 
-        @Sendable func keep(_ report: RunReport) {
-            reports.withLock { $0.append(report.scenario) }
+        @Sendable func keep(_ index: Int, _ results: RunPool.Results) {
+            reports.withLock { $0.append(results.report.scenario) }
         }
     }
 
@@ -22,7 +22,8 @@ import Testing
     func runsAreKeptInThePlansOrder(workerCount: Int) throws {
         let runs = try SweepPlan.example(seedCount: 5).runs
         let kept = Kept()
-        var sweep = Sweep(runs: runs, workerCount: workerCount)
+        var sweep = Sweep(runs: runs)
+        sweep.workerCount = workerCount
         try sweep.runMissing(while: { _ in true }, keep: kept.keep)
         #expect(kept.scenarios == runs)
         #expect(sweep.outcomes == runs.map { RunOutcome(Experiment($0).run()) })
@@ -36,7 +37,7 @@ import Testing
                 (index, RunOutcome(seed: 0, digest: UInt64(index), isValid: false) { _ in nil })
             })
         let kept = Kept()
-        var sweep = Sweep(runs: runs, outcomes: marks)
+        var sweep = Sweep(runs: runs) { marks[$0] }
         #expect(sweep.completedCount == 3)
         try sweep.runMissing(while: { _ in true }, keep: kept.keep)
         #expect(kept.scenarios == [0, 2, 3, 5, 6].map { runs[$0] })
@@ -53,9 +54,9 @@ import Testing
         #expect(throws: Full.self) {
             try sweep.runMissing { _ in
                 true
-            } keep: { report in
-                if report.scenario == runs[3] { throw Full() }
-                kept.keep(report)
+            } keep: { index, results in
+                if index == 3 { throw Full() }
+                kept.keep(index, results)
             }
         }
         #expect(kept.scenarios == Array(runs[..<3]))
@@ -70,9 +71,9 @@ import Testing
         #expect(throws: Full.self) {
             try sweep.runMissing { _ in
                 true
-            } keep: { report in
-                if report.scenario == runs[0] { throw Full() }
-                kept.keep(report)
+            } keep: { index, results in
+                if index == 0 { throw Full() }
+                kept.keep(index, results)
             }
         }
         #expect(kept.scenarios.isEmpty)

@@ -44,9 +44,9 @@ import Testing
 
     @Test(arguments: LongTests.areWanted ? [1, 2, 256, 257] : [1, 257])
     func reportsOnALineEachAreVerified(count: Int) throws {
-        let line = RunLine(Self.report(seed: 3)).text + "\n"
+        let line = Self.report(seed: 3).line + "\n"
         let last = Self.report(seed: 4)
-        let text = String(repeating: line, count: count - 1) + RunLine(last).text + "\n"
+        let text = String(repeating: line, count: count - 1) + last.line + "\n"
         let verified = try Self.verify(text)
         #expect(verified?.runCount == count)
         #expect(verified?.last.scenario == last.scenario)
@@ -54,7 +54,7 @@ import Testing
     }
 
     @Test func theFirstReportThatIsWrongIsNamed() throws {
-        let lines = (1...4).map { RunLine(Self.report(seed: $0)).text + "\n" }
+        let lines = (1...4).map { Self.report(seed: $0).line + "\n" }
         var edited = lines
         edited[3] = "x\n"
         #expect(try Self.failure(edited.joined()).contains(", line 4: it is not JSON"))
@@ -78,7 +78,7 @@ import Testing
     }
 
     @Test func whatIsNoWholeRunOfThisProgramIsRefused() throws {
-        let line = RunLine(Self.report(seed: 3)).text + "\n"
+        let line = Self.report(seed: 3).line + "\n"
         for (text, reason) in [
             ("{\n", "cut off"), ("version,node-count\n", "not JSON"),
             ("[]\n", "not a run of gossip-lab"),
@@ -91,7 +91,7 @@ import Testing
     }
 
     @Test func whatIsNotWantedAnyMoreIsNotVerified() throws {
-        let line = RunLine(Self.report(seed: 3)).text + "\n"
+        let line = Self.report(seed: 3).line + "\n"
         #expect(try Self.verify(line) { _, _ in false } == nil)
     }
 }

@@ -96,7 +96,11 @@ package struct Metric: Hashable, Sendable {
     package func value(in outcome: RunOutcome) -> Double? {
         guard self != .residue else { return Self.reachedShare.value(in: outcome).map { 1 - $0 } }
         guard !path.isEmpty else { return outcome.protocolMetrics[name] }
-        return Self.stored.firstIndex(of: self).flatMap { outcome.values[$0] }
+        return Self.storedIndices[name].flatMap { outcome.values[$0] }
+    }
+
+    private static let storedIndices: [String: Int] = stored.enumerated().reduce(into: [:]) {
+        $0[$1.element.name] = $1.offset
     }
 }
 

@@ -7,7 +7,7 @@ import Text
 
 /// A finished run as one line of text: the object that `gossip-lab run --format ndjson` prints.
 ///
-/// It contains everything needed to repeat the run.
+/// It contains everything needed to repeat the run. A sweep adds a `SweepJob`.
 struct RunLine {
     /// A reason why this program cannot use a line.
     enum Failure: Error, Equatable, CustomStringConvertible {
@@ -23,6 +23,11 @@ struct RunLine {
         /// The line is the report of `run --runs`, with this number of runs.
         case series(count: Int)
         case scenario(String)
+
+        /// True if the line by itself is not JSON.
+        var isSyntactic: Bool {
+            if case .notJSON = self { true } else { self == .pretty }
+        }
 
         var description: String {
             switch self {
@@ -49,29 +54,34 @@ struct RunLine {
     let hasMembership: Bool
     /// The challenge whose verdict the line has; nil if there is none.
     private(set) var challenge: BroadcastChallenge?
-
-    /// Creates the line for a finished run.
-    init(_ report: RunReport) {
-        text = report.json.description
-        origin = .current
-        scenario = report.scenario
-        outcome = RunOutcome(report)
-        (hasGroups, hasMembership) = (false, false)
-    }
+    /// The place of the run in its sweep; nil for a single run, and before version 0.11.0.
+    private(set) var job: SweepJob?
 
     /// The starts of a stored run with and without an engine, with `%` for each number.
     static let starts = [#""engine":%,"#, ""].map { #"{"version":"%",\#($0)"scenario":{"# }
 
-    /// Returns true if `text` is the start of the line for a run of `scenario`, by any version. It
-    /// may end anywhere.
-    static func isStart(_ text: String, ofRunOf scenario: Scenario) -> Bool {
-        let name = "\"scenario\":"
-        let bytes = Array(text.utf8)
-        guard starts.contains(where: { FileKind(start: $0).isStart(bytes, isUnfinished: true) })
-        else { return false }
-        guard let index = text.firstRange(of: name)?.lowerBound else { return true }
-        return scenario.storedForms.contains {
-            zip(text[index...].utf8, "\(name)\($0),".utf8).allSatisfy(==)
+    /// Returns true if `bytes` are the start of a line of any version. They may end anywhere.
+    static func isStart(_ bytes: [UInt8]) -> Bool {
+        starts.contains { FileKind(start: $0).isStart(bytes, isUnfinished: true) }
+    }
+
+    /// Returns the runs in a line of a file, and the reason why it has anything else.
+    ///
+    /// After a torn line, `cat` and `>>` put the next run into the same line.
+    static func all(in text: String, with scenarios: ScenarioReader)
+        -> (runs: [RunLine], failure: Failure?)
+    {
+        do {
+            return ([try RunLine(parsing: text, with: scenarios)], nil)
+        } catch {
+            guard error.isSyntactic else { return ([], error) }
+            let start = #"{"version":""#
+            let parts = text.split(separator: start, omittingEmptySubsequences: false)
+            let runs = parts.dropFirst().compactMap {
+                try? RunLine(parsing: start + $0, with: scenarios)
+            }
+            let hasOnlyRuns = parts[0].isEmpty && runs.count == parts.count - 1
+            return (runs, hasOnlyRuns ? nil : error)
         }
     }
 
@@ -118,6 +128,11 @@ struct RunLine {
         hasGroups = json.value(at: "groups") != nil
         hasMembership = json.value(at: "membership") != nil
         challenge = json.challenge
+        if let member = json.value(at: SweepJob.key) {
+            guard let job = SweepJob(member) else { throw .missing(SweepJob.key) }
+            self.job = job
+            outcome.addResults(ofJob: member)
+        }
         self.text = text
     }
 
@@ -131,12 +146,7 @@ struct RunLine {
                 let metric =
                     rule.metrics.first { $0.name == member.key }
                     ?? ProtocolMetric(ofFile: member.key)
-                guard case .number(let number) = member.value else {
-                    return metric.map { ($0, nil) }
-                }
-                return metric.map {
-                    ($0, Double(number.text).flatMap { abs($0) < 1e150 ? $0 : nil })
-                }
+                return metric.map { ($0, member.value.reading) }
             })
     }
 

@@ -1,15 +1,16 @@
 import Platform
 
-enum Environment {
+/// The environment variables of this process.
+package enum Environment {
     /// The value of a variable; nil if it is not set, or empty.
-    static func value(of name: String) -> String? {
+    package static func value(of name: String) -> String? {
         guard let value = unsafe getenv(name) else { return nil }
         let text = unsafe String(cString: value)
         return text.isEmpty ? nil : text
     }
 
     /// Sets a variable for this process; nil removes it.
-    static func set(_ name: String, to value: String?) {
+    package static func set(_ name: String, to value: String?) {
         if let value {
             unsafe setenv(name, value, 1)
         } else {

@@ -1,7 +1,6 @@
 import Engine
 import Files
 import Formats
-import Search
 
 /// A line in a file of runs that a sweep or a report cannot use.
 struct InvalidLine: Error, Equatable {
@@ -10,8 +9,6 @@ struct InvalidLine: Error, Equatable {
         /// The run belongs to another sweep. `option` is a setting that no run of this sweep has,
         /// such as `--topology ring`; nil if only the combination is unknown.
         case otherSweep(option: String?)
-        /// The same run is in an earlier line.
-        case repeated(line: Int)
         /// The same run has a different result elsewhere, such as in `line 7 of a.ndjson`.
         case conflicting(by: String)
         /// The same run has a different result elsewhere because another engine made it.
@@ -37,7 +34,6 @@ struct InvalidLine: Error, Equatable {
         case .unusable(let failure): "\(failure)"
         case .otherSweep(let option):
             "it is a run of another sweep" + (option.map { ", with \($0)" } ?? "")
-        case .repeated(let other): "it is the same run as line \(other)"
         case .conflicting(let other): "it is the same run as \(other), with another result"
         case .changed(let other):
             "it is the same run as \(other), with the result of another engine"
@@ -66,57 +62,13 @@ struct InvalidLine: Error, Equatable {
                 + "\(path.shellWord)' shows the runs so far"
         case .otherSweep, .unusable(.scenario):
             "repeat the command that wrote the file, or name another file"
-        case .unusable where number == 1:
-            // If the first line is wrong, the whole file is probably of another kind.
+        case .unusable(let failure) where number == 1 || failure.isSyntactic:
+            // If no line is a run, or the first is other JSON, the file is of another kind.
             "name a file of lines that a sweep or 'gossip-lab run --format ndjson' wrote"
         case .cutOff:
-            "delete line \(number), for instance with sed -i.bak '$d' \(path.shellWord)"
-        case .repeated, .unusable:
+            "make the run again"
+        case .unusable:
             "delete line \(number), for instance with sed -i.bak '\(number)d' \(path.shellWord)"
         }
-    }
-}
-
-extension LineFile {
-    /// Parses all lines as runs, on all cores, and passes each run with its line number to `take`,
-    /// in order.
-    ///
-    /// Returns the last line if it is truncated. A line that only lacks its line break still counts
-    /// as a run. Throws an `InvalidLine` about the first other line that is not a run or for which
-    /// `take` throws, and a `SystemFailure` if the file cannot be read.
-    mutating func readRuns(
-        with scenarios: ScenarioReader,
-        _ take: (_ run: RunLine, _ number: Int) throws(InvalidLine.Flaw) -> Void
-    ) throws -> LineReader.Line? {
-        while case let lines = try nextLines(), !lines.isEmpty {
-            let runs = lines.concurrentMap(chunkSize: 100) { line, _ in
-                Result { () throws(RunLine.Failure) in
-                    try RunLine(parsing: line.text, with: scenarios)
-                }
-            }
-            for ((line, number), run) in zip(lines, runs) {
-                if line.end == .endOfFile, case .failure = run { return line }
-                do throws(InvalidLine.Flaw) {
-                    try take(run.mapError(InvalidLine.Flaw.unusable).get(), number)
-                } catch {
-                    throw InvalidLine(number: number, flaw: error)
-                }
-            }
-        }
-        return nil
-    }
-
-    /// Returns the next lines with their numbers; none at the end. The first batches are short, so
-    /// that input of another kind is refused at once.
-    private mutating func nextLines() throws -> [(line: LineReader.Line, number: Int)] {
-        var lines: [(LineReader.Line, Int)] = []
-        var byteCount = 0
-        let maxLines = min(number + 1, 2_000)
-        while lines.count < maxLines, byteCount < 4 << 20, let line = try next() {
-            byteCount += line.bytes.count
-            // Skip blank lines, which an editor may have added.
-            if !line.text.allSatisfy(\.isWhitespace) { lines.append((line, number)) }
-        }
-        return lines
     }
 }

@@ -1,0 +1,120 @@
+import Engine
+import Formats
+import Maelstrom
+import Text
+
+/// The facts about a sweep that each of its stored runs repeats.
+struct SweepOutline: Hashable {
+    /// A hash of the sweep's combinations.
+    let id: String
+    /// The number of combinations; 0 if it is not known.
+    let combinationCount: Int
+    let seeds: SeedList
+    /// The options that describe the runs.
+    let arguments: [String]
+    let comparison: ComparisonText
+
+    /// A text that is equal for sweeps with the same runs.
+    var name: String { "\(id) \(seeds)" }
+
+    var runCount: Int { combinationCount * seeds.count }
+
+    /// The words of the shell command for the sweep.
+    var command: [String] { ["gossip-lab", "sweep"] + arguments + comparison.arguments }
+
+    /// Returns the `id` of a sweep with these `combinations`, in any order and with any seeds.
+    static func id(of combinations: [Scenario]) -> String {
+        let hashes = combinations.map { $0.seeded(0).json.description.shortHash }
+        return hashes.sorted().joined().shortHash
+    }
+}
+
+extension SweepOutline {
+    /// The largest number of runs in a sweep.
+    static let maxRunCount = 1_000_000
+
+    /// The members of a JSON object.
+    var members: [(String, JSONValue?)] {
+        let list = { (texts: [String]) in JSONValue.array(texts.map(JSONValue.string)) }
+        return [
+            ("id", .string(id)), ("combinations", JSONValue(combinationCount)),
+            ("seeds", .string("\(seeds)")), ("arguments", list(arguments)),
+            ("goals", comparison.goals.isEmpty ? .none : .some(list(comparison.goals))),
+            ("x-axis", comparison.xAxis.map(JSONValue.string)),
+            ("y-axis", comparison.yAxis.map(JSONValue.string)),
+        ]
+    }
+
+    /// Creates the outline from an object with its `members`; nil if one is missing or wrong.
+    init?(_ json: JSONValue) {
+        guard let id = json.string(at: "id"), let count = json.value(at: "combinations")?.integer,
+            let seeds = json.string(at: "seeds").flatMap(SeedList.init(parsing:)),
+            (0...Self.maxRunCount / seeds.count).contains(count),
+            let arguments = json.strings(at: "arguments"), let goals = json.strings(at: "goals")
+        else { return nil }
+        let comparison = ComparisonText(
+            goals: goals, xAxis: json.string(at: "x-axis"), yAxis: json.string(at: "y-axis"))
+        self.init(
+            id: id, combinationCount: count, seeds: seeds, arguments: arguments,
+            comparison: comparison)
+    }
+}
+
+/// The seeds of a sweep, which are written as ranges: `1,5,42..61`.
+struct SeedList: Hashable, CustomStringConvertible {
+    /// The ranges, ascending and without overlaps. There is at least one.
+    private var ranges: [ClosedRange<UInt64>] = []
+
+    /// Creates the list of `seeds`, which must differ and cannot be empty.
+    init(_ seeds: [UInt64]) {
+        for seed in seeds.sorted() {
+            if let last = ranges.last, last.upperBound == seed - 1 {
+                ranges[ranges.count - 1] = last.lowerBound...seed
+            } else {
+                ranges.append(seed...seed)
+            }
+        }
+    }
+
+    /// Parses a `description`; nil if `text` is none.
+    init?(parsing text: String) {
+        for part in text.split(separator: ",", omittingEmptySubsequences: false) {
+            let ends = part.split(separator: ".")
+            guard let first = ends.first.flatMap({ UInt64($0) }),
+                let last = ends.last.flatMap({ UInt64($0) }), first <= last,
+                last - first < SweepOutline.maxRunCount,
+                ranges.last.map({ $0.upperBound < first }) ?? true
+            else { return nil }
+            ranges.append(first...last)
+        }
+    }
+
+    var count: Int { ranges.reduce(0) { $0 + $1.count } }
+
+    func contains(_ seed: UInt64) -> Bool { ranges.contains { $0.contains(seed) } }
+
+    var description: String {
+        ranges.map { $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)..\($0.upperBound)" }
+            .joined(separator: ",")
+    }
+}
+
+extension String {
+    /// A hash of the text, as sixteen hexadecimal digits.
+    var shortHash: String { Array(utf8).stableHash().digestText }
+}
+
+extension JSONValue {
+    /// Returns the string in the member `key`; nil if there is none.
+    func string(at key: String) -> String? {
+        if case .string(let text)? = value(at: key) { text } else { nil }
+    }
+
+    /// Returns the strings in the member `key`: none if it is missing, and nil if it is no list of
+    /// strings.
+    fileprivate func strings(at key: String) -> [String]? {
+        guard case .array(let elements) = value(at: key) ?? [] else { return nil }
+        let texts = elements.compactMap { if case .string(let text) = $0 { text } else { nil } }
+        return texts.count == elements.count ? texts : nil
+    }
+}

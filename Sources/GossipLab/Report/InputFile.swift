@@ -1,0 +1,48 @@
+import Engine
+import Formats
+
+/// A file from which a scenario was made. Stored runs may have several versions under one name.
+struct InputFile {
+    /// The option that names the file, without `--`.
+    let option: String
+    let name: String
+    /// A value that is equal only for the same version.
+    let contents: AnyHashable
+    /// Returns a hash of the contents that is the same on every machine. That may be slow.
+    let hash: () -> String
+
+    /// The name of the column that tells the versions apart.
+    var column: String { "\(option)-hash" }
+}
+
+extension Scenario {
+    /// The files with the scenario's protocol, topology and latencies.
+    var inputFiles: [InputFile] {
+        let code = protocolFile.map { file in
+            InputFile(option: "protocol", name: file.path, contents: file.hash) { file.hash }
+        }
+        let topology = overlay.givenGraph.map { graph, name in
+            InputFile(option: "topology", name: name, contents: graph) {
+                overlay.base.text.shortHash
+            }
+        }
+        let map = network.latencyMap.map { map in
+            InputFile(option: "latency-map", name: map.name, contents: map) { "\(map)".shortHash }
+        }
+        let links = network.linkLatencies.map { latencies in
+            let name = "\(text(of: "link-latency")) in \(overlay.name)"
+            return InputFile(option: "link-latency", name: name, contents: latencies) {
+                latencies.text.shortHash
+            }
+        }
+        return [code, topology, map, links].compactMap(\.self)
+    }
+}
+
+extension Sequence<Scenario> {
+    /// The files of which there are several versions, with their numbers.
+    var changedFiles: [(file: InputFile, versionCount: Int)] {
+        flatMap(\.inputFiles).grouped { "\($0.option) \($0.name)" }
+            .map { ($1[0], Set($1.map(\.contents)).count) }.filter { $0.1 > 1 }
+    }
+}

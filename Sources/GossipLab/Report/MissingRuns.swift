@@ -1,0 +1,122 @@
+import Files
+import Formats
+import Text
+
+/// The notices of a report on runs that its files lack, or may lack.
+struct MissingRuns {
+    /// The largest number of files that a command names one by one, if a pattern would do.
+    private static let maxListedFiles = 4
+
+    private let sources: [RunCollection.Source]
+    /// The sweeps that lack runs.
+    private let partial: [StoredSweep]
+    /// True if the files are known to have all that was run.
+    private let isComplete: Bool
+    /// True if one sweep would accept every run.
+    private let hasOneSweep: Bool
+
+    /// Creates the notices on `collection`, whose `sweeps` are known.
+    init(in collection: RunCollection, of sweeps: [StoredSweep]) {
+        sources = collection.sources
+        partial = sweeps.filter { $0.missingCount > 0 }
+        let knownCount = sweeps.reduce(0) { $0 + $1.outline.runCount }
+        isComplete = partial.isEmpty && knownCount >= collection.keys.count
+        hasOneSweep = sweeps.count == 1 && sweeps[0].storedCount == collection.keys.count
+    }
+
+    /// The verdict on all files; nil if no run is known to be missing.
+    var verdict: Fact? {
+        guard !partial.isEmpty else { return nil }
+        let missingCount = partial.reduce(0) { $0 + $1.missingCount }
+        let runCount = partial.reduce(0) { $0 + $1.outline.runCount }
+        return Fact(
+            "PARTIAL",
+            "\(missingCount.grouped) of \(runCount.grouped("run")) "
+                + "\(missingCount == 1 ? "is" : "are") missing"
+                + (partial.count > 1 ? " from \(partial.count) sweeps" : "")
+                + ", so the results may change")
+    }
+
+    /// The notice on skipped lines that have cost no run; nil if there are none.
+    var harmlessNotice: String? { isComplete ? skippedText : nil }
+
+    /// Returns the first lines of the report; none if nothing is missing. Only commands are wider
+    /// than `columns`.
+    func lines(columns: Int) -> [String] {
+        guard !isComplete else { return [] }
+        let empty = sources.filter { $0.combinations.isEmpty }.map(\.path)
+        let facts = [
+            verdict, empty.isEmpty ? nil : Fact("no runs in", empty.listed(atMost: 20)),
+            skippedText.map { Fact("caution", $0) },
+        ]
+        return facts.flatMap { $0?.lines(columns: columns) ?? [] }
+            + partial.flatMap { advice(for: $0, columns: columns) }
+    }
+
+    private var skippedText: String? {
+        guard let source = sources.first(where: { $0.skipped.count > 0 }),
+            let first = source.skipped.first
+        else { return nil }
+        let count = sources.reduce(0) { $0 + $1.skipped.count }
+        return SkippedLines.notice(count: count, first: first, in: source.path)
+    }
+
+    // MARK: Advice
+
+    private var paths: [String] { sources.map(\.path) }
+
+    /// Returns the lines that say how to make the missing runs of `sweep`.
+    private func advice(for sweep: StoredSweep, columns: Int) -> [String] {
+        let shards = sweep.incompleteShards
+        let isPiped = paths.contains {
+            $0 == "-" || $0.hasPrefix("/dev/") || $0.hasPrefix("/proc/")
+        }
+        if hasOneSweep, shards.isEmpty, paths.count == 1, paths[0].hasSuffix(".ndjson") {
+            let command = sweep.outline.command + ["--output", paths[0]]
+            return [Fact("to finish", command.shellCommand).line]
+        }
+
+        let suffix = partial.count > 1 ? "-\(sweep.outline.name.shortHash.prefix(6))" : ""
+        let output = (isPiped ? "" : stem) + "missing\(suffix).ndjson"
+        let command =
+            (sweep.outline.command + ["--output", output, "--skip"]).shellCommand + " "
+            + (isPiped ? "-" : pattern ?? paths.shellCommand)
+        let next =
+            (isPiped ? "pipe the same lines into that command, and " : "")
+            + "then report on \(output) as well"
+        let facts = shards.first.map { [Fact("shards", text(of: shards, among: $0.count))] } ?? []
+        return facts.flatMap { $0.lines(columns: columns) } + [Fact("to finish", command).line]
+            + Fact("", next).lines(columns: columns)
+    }
+
+    /// Returns the numbers of `shards` as Slurm's `--array` takes them, and what to do.
+    private func text(of shards: [Shard], among count: Int) -> String {
+        let numbers = "\(SeedList(shards.map { UInt64($0.number) }))".replacing("..", with: "-")
+        let (verb, pronoun) = shards.count == 1 ? ("is", "it") : ("are", "them")
+        return
+            "\(numbers) of \(count) \(verb) incomplete: run \(pronoun) again, or use this command"
+    }
+
+    /// The start that all paths share, up to its last `/`, `-` or `_`. A file with this start
+    /// probably matches the pattern that the user has typed.
+    private var stem: String {
+        let common = paths.reduce(paths[0]) { String(zip($0, $1).prefix(while: ==).map(\.0)) }
+        return common.lastIndex(where: "/-_".contains).map { String(common[...$0]) } ?? ""
+    }
+
+    /// A pattern for the shell that matches exactly the files; nil if there is none, or if they
+    /// are few.
+    private var pattern: String? {
+        guard paths.count > Self.maxListedFiles else { return nil }
+        let (stem, given) = (stem, Set(paths))
+        let folder = stem.lastIndex(of: "/").map { String(stem[...$0]) } ?? ""
+        let ending = paths[0].lastIndex(of: ".").map { String(paths[0][$0...]) } ?? ""
+        let names = Folder.entries(of: folder.isEmpty ? "." : folder).map(\.name)
+        let visible = names.filter { !$0.hasPrefix(".") }.map { folder + $0 }
+        let matching = [ending, ""].first { ending in
+            Set(visible.filter { $0.hasPrefix(stem) && $0.hasSuffix(ending) }) == given
+        }
+        return matching.map { [stem, $0].map { $0.isEmpty ? "" : $0.shellWord } }?
+            .joined(separator: "*")
+    }
+}

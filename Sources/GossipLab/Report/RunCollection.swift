@@ -1,0 +1,145 @@
+import Engine
+import Files
+import Formats
+
+/// The runs in any number of files, each counted once.
+struct RunCollection {
+    /// The identity of a run.
+    struct Key: Hashable {
+        /// The index of the run's scenario among the `combinations`.
+        let combination: Int
+        let seed: UInt64
+    }
+
+    /// A file that has been read.
+    struct Source {
+        let path: String
+        /// The indices of the combinations of which it has runs.
+        var combinations: Set<Int> = []
+        var skipped = SkippedLines()
+    }
+
+    /// The scenarios of the runs, with seed 0.
+    private(set) var combinations: [Scenario] = []
+    /// The runs, in the order of their first lines.
+    private(set) var keys: [Key] = []
+    private(set) var sources: [Source] = []
+    /// The sweeps that lines have named, in the order of their first lines.
+    private(set) var namedSweeps: [StoredSweep] = []
+    /// The number of lines that repeated the run of an earlier line.
+    private(set) var repeatedCount = 0
+
+    private var results: [Key: StoredRun] = [:]
+    private var combinationIndices: [Scenario: Int] = [:]
+    private var sweepIndices: [String: Int] = [:]
+    /// The presets and the challenges that were named, by the indices of their combinations.
+    private var presets: [Int: String] = [:]
+    private var challenges: [Int: BroadcastChallenge] = [:]
+    private var engines: Set<EngineVersion> = []
+    private let scenarios = ScenarioReader()
+
+    /// Reads the files at `paths`; `-` is standard input.
+    ///
+    /// Throws an `InputFailure` if a file cannot be read, or about the first wrong line.
+    init(reading paths: [String]) throws {
+        for path in paths {
+            do {
+                try read(fileAt: path)
+            } catch let line as InvalidLine {
+                throw line.failure(in: path)
+            } catch let failure as SystemFailure {
+                throw InputFailure("'\(path)' cannot be read: \(failure).")
+            }
+        }
+    }
+
+    private mutating func read(fileAt path: String) throws {
+        var lines = try LineFile(path: path, for: .reading)
+        sources.append(Source(path: path))
+        var skipped = try lines.readRuns(with: scenarios) { run, number throws(InvalidLine.Flaw) in
+            try add(run, as: StoredRun(run, line: number, of: path))
+        }
+        skipped.addUnfinished(number: lines.number)
+        sources[sources.count - 1].skipped = skipped
+    }
+
+    /// Adds a run of the last of the `sources`.
+    private mutating func add(_ run: RunLine, as stored: StoredRun) throws(InvalidLine.Flaw) {
+        let key = Key(combination: index(of: run.scenario.seeded(0)), seed: run.scenario.seed)
+        if try results[key]?.merge(stored) == nil {
+            results[key] = stored
+            keys.append(key)
+        } else {
+            repeatedCount += 1
+        }
+        engines.insert(run.origin.engine)
+        sources[sources.count - 1].combinations.insert(key.combination)
+        if let challenge = run.challenge { challenges[key.combination] = challenge }
+
+        guard let job = run.job else { return }
+        if let preset = job.preset { presets[key.combination] = preset }
+        let name = job.outline.name
+        let sweep = sweepIndices[name] ?? namedSweeps.count
+        if sweep == namedSweeps.count {
+            sweepIndices[name] = sweep
+            namedSweeps.append(StoredSweep(job.outline))
+        }
+        namedSweeps[sweep].add(job, for: key, from: sources.count - 1)
+    }
+
+    private mutating func index(of combination: Scenario) -> Int {
+        if let index = combinationIndices[combination] { return index }
+        combinationIndices[combination] = combinations.count
+        combinations.append(combination)
+        return combinations.count - 1
+    }
+
+    // MARK: Results
+
+    /// The stored run of `scenario`; nil if there is none.
+    subscript(scenario: Scenario) -> StoredRun? {
+        combinationIndices[scenario.seeded(0)].flatMap {
+            results[Key(combination: $0, seed: scenario.seed)]
+        }
+    }
+
+    /// The outcomes of all runs, in no particular order.
+    var outcomes: some Sequence<RunOutcome> { results.values.lazy.map(\.outcome) }
+
+    /// The report on all runs, with the presets and the challenges of their sweeps.
+    var report: SweepReport {
+        var report = SweepReport(
+            of: results.lazy.map { (combinations[$0.combination], $1.outcome) })
+        for (index, preset) in presets { report.chosenPresets[combinations[index]] = preset }
+        for (index, challenge) in challenges {
+            report.chosenChallenges[combinations[index]] = challenge
+        }
+        return report
+    }
+
+    /// Prints the runs as CSV, with columns for `quantities`. The runs of a single sweep have its
+    /// order.
+    func printTable(with quantities: [Quantity]) throws {
+        let names = Array(outcomes).protocolMetrics.filter { $0.unit == .real }.map(\.name)
+        let records = names.filter { $0.hasSuffix(".mean") }.map { String($0.prefix { $0 != "." }) }
+        let table = RunTable(records: records, quantities: quantities)
+
+        var rows = keys.map { (key: $0, number: results[$0]?.number ?? 0) }
+        if Set(namedSweeps.map(\.outline.id)).count == 1 { rows.sort { $0.number < $1.number } }
+        try StandardOutput.writeData(table.header)
+        for (key, _) in rows {
+            guard let run = results[key] else { continue }
+            let scenario = combinations[key.combination].seeded(key.seed)
+            try StandardOutput.writeData(table.row(of: scenario, run.outcome, by: run.origin))
+        }
+    }
+
+    /// A warning if the runs come from engines that produce different events; otherwise nil.
+    var caution: String? {
+        guard let first = engines.first, !engines.allSatisfy(first.hasSameEvents) else {
+            return nil
+        }
+        let numbers = engines.map(\.number).sorted().map(String.init).joined(separator: " and ")
+        return "caution: the runs are from engines \(numbers), which may differ in details"
+    }
+}

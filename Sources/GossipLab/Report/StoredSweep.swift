@@ -1,0 +1,83 @@
+import Engine
+
+/// A sweep that stored lines have named, and those of its runs that are there.
+///
+/// A run counts wherever its line comes from: a sweep may have continued the file of a smaller
+/// sweep, or of a version whose lines name none.
+struct StoredSweep {
+    /// The outline in the last line, which has the latest goals.
+    private(set) var outline: SweepOutline
+    /// The runs whose lines name the sweep, with the shards that made them.
+    private var ownRuns: [RunCollection.Key: Shard?] = [:]
+    /// The indices of the files with those lines.
+    private var sources: Set<Int> = []
+    /// The indices of the combinations that are known to belong to the sweep.
+    private var combinations: Set<Int> = []
+    /// The number of its runs in the collection; 0 before `countRuns`.
+    private(set) var storedCount = 0
+
+    init(_ outline: SweepOutline) { self.outline = outline }
+
+    /// Adds a line of the file with the index `source`.
+    mutating func add(_ job: SweepJob, for run: RunCollection.Key, from source: Int) {
+        outline = job.outline
+        ownRuns.updateValue(job.shard, forKey: run)
+        sources.insert(source)
+        combinations.insert(run.combination)
+    }
+
+    var missingCount: Int { max(0, outline.runCount - storedCount) }
+
+    /// The shards that lack runs; empty unless they explain all that are missing.
+    var incompleteShards: [Shard] {
+        let counts = Dictionary(ownRuns.values.map { ($0, 1) }, uniquingKeysWith: +)
+        let isAccountedFor = ownRuns.count == storedCount && counts[nil] == nil
+        guard isAccountedFor, Set(counts.keys.map { $0?.count }).count == 1,
+            case let shard?? = counts.keys.first
+        else { return [] }
+        return shard.siblings.filter {
+            counts[$0] ?? 0 < $0.places(among: outline.runCount).count
+        }
+    }
+
+    private func includes(_ run: RunCollection.Key) -> Bool {
+        combinations.contains(run.combination) && outline.seeds.contains(run.seed)
+    }
+
+    fileprivate mutating func countRuns(in collection: RunCollection) {
+        // The id shows whether the other combinations of its files, or of all files, are its own.
+        if combinations.count < outline.combinationCount {
+            let ofOwnFiles = sources.flatMap { collection.sources[$0].combinations }
+            let candidates = [Set(ofOwnFiles), Set(collection.combinations.indices)]
+            let whole = candidates.first { indices in
+                indices.count == outline.combinationCount
+                    && SweepOutline.id(of: indices.map { collection.combinations[$0] })
+                        == outline.id
+            }
+            combinations = whole ?? combinations
+        }
+        storedCount = collection.keys.count(where: includes)
+    }
+
+    /// Returns true if the sweep has taken over the runs of `other`, and not made them all again.
+    fileprivate func continues(_ other: StoredSweep) -> Bool {
+        other.ownRuns.keys.allSatisfy(includes)
+            && !other.ownRuns.keys.allSatisfy(ownRuns.keys.contains)
+    }
+}
+
+extension RunCollection {
+    /// Returns the sweeps that the runs belong to, without those that another has continued.
+    func sweeps() -> [StoredSweep] {
+        var sweeps = namedSweeps
+        for index in sweeps.indices { sweeps[index].countRuns(in: self) }
+
+        // If two sweeps could have continued each other, the more complete one stays.
+        var kept = Array(sweeps.indices)
+        for index in kept.sorted(by: { sweeps[$0].missingCount > sweeps[$1].missingCount })
+        where kept.contains(where: { sweeps[$0].continues(sweeps[index]) }) {
+            kept.removeAll { $0 == index }
+        }
+        return kept.map { sweeps[$0] }
+    }
+}

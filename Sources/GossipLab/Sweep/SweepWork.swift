@@ -1,0 +1,88 @@
+import Engine
+import Files
+import Formats
+
+/// The runs that one command is responsible for: a whole sweep or a shard of it.
+struct SweepWork {
+    /// The plan, with the models that its file was begun with.
+    let plan: SweepPlan
+    /// The file of `--output`; nil if there is none.
+    let file: SweepFile?
+    var sweep: Sweep
+    /// Returns the job of the run with an index in `sweep`.
+    let job: @Sendable (Int) -> SweepJob
+    /// `origins[i]` is the program that has made, or will make, run i of `sweep`.
+    private let origins: [Origin]
+
+    /// Opens the files that `command` names, and finds their runs of `plan`.
+    init(_ command: SweepCommand, plan: SweepPlan) throws {
+        let use: LineFile.Use = command.listJobs ? .reading : .appending
+        let path = command.output.flatMap {
+            use == .appending || LineFile.exists(at: $0) ? $0 : nil
+        }
+        // A pattern for the other files may match the output, too.
+        let output = path.map(FileIdentity.init(path:))
+        let others = try RunCollection(
+            reading: command.skip.filter { FileIdentity(path: $0) != output })
+        let file = try path.map { try SweepFile(path: $0, plan: plan, for: use) }
+        let plan = file?.plan ?? plan
+
+        let indices = plan.indices(in: command.shard)
+        let runs = indices.map { plan[$0] }
+        let stored = zip(indices, runs).map { index, run -> StoredRun? in
+            if let own = file?.runs[index] { return own }
+            guard !others.keys.isEmpty, let other = others[run.asStored] else { return nil }
+            return other.origin.engine.hasSameEvents(as: .current) ? other : nil
+        }
+        sweep = Sweep(runs: runs) { stored[$0]?.outcome }
+        origins = stored.map { $0?.origin ?? .current }
+        let jobs = plan.jobs(comparing: command.axes.text, in: command.shard)
+        job = { jobs(indices[$0]) }
+        self.plan = plan
+        self.file = file
+    }
+
+    /// Prints the warnings about the file at `path`, and about the missing runs.
+    func announce(output path: String?) {
+        Scenario.announce([file?.notice, path.flatMap(remarkOnModels)].compactMap(\.self))
+        Scenario.announceCost(of: sweep.missing.lazy.map { sweep.runs[$0] })
+    }
+
+    /// Returns a warning if the file at `path` makes the sweep continue with earlier models.
+    private func remarkOnModels(in path: String) -> String? {
+        guard !plan.models.isEmpty else { return nil }
+        let selections = plan.models.map(\.selection).joined(separator: " and ")
+        let mixture = plan.deviatingVersion.map {
+            "; its runs from \($0) lack that, and only 'report' keeps them apart"
+        }
+        return
+            "'\(path)' was begun with an earlier model, so the sweep continues with \(selections)"
+            + "\(mixture ?? ""); for today's, name another file"
+    }
+
+    /// Prints a shell command for each missing run.
+    func listJobs() throws {
+        for index in sweep.missing {
+            let command = sweep.runs[index].command(beside: ["--format", "ndjson"])
+            try StandardOutput.writeData("\(command) --job \(job(index).word.shellWord)")
+        }
+    }
+
+    /// The table for the runs.
+    var table: RunTable {
+        RunTable(
+            records: plan.combinations.flatMap { $0.protocolFile?.declarations?.records ?? [] },
+            quantities: sweep.quantities)
+    }
+
+    /// Prints the complete runs as CSV.
+    func printTable() throws {
+        let table = table
+        try StandardOutput.writeData(table.header)
+        for (index, outcome) in sweep.outcomes.enumerated() {
+            guard let outcome else { continue }
+            try StandardOutput.writeData(
+                table.row(of: sweep.runs[index], outcome, by: origins[index]))
+        }
+    }
+}
