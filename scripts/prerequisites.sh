@@ -85,6 +85,8 @@ install_command() {
     packages=$(missing_packages "$1")
     if [[ $packages ]]; then
         command="$1 install $packages"
+        # Otherwise, dnf installs nothing if its repositories lack one package, such as ShellCheck.
+        [[ $1 != dnf ]] || command+=" --setopt=strict=0"
         if [[ $1 != brew ]] && ! is_root; then
             if has sudo; then command="sudo $command"; else command="su -c '$command'"; fi
         fi

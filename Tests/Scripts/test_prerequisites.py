@@ -42,7 +42,7 @@ def test_swift_git_and_ncurses_suffice_for_the_swift_tests(machine):
         "linting of shell files", "smoke tests and random input"]
     assert said.splitlines()[-3:] == [
         "  su -c 'apt-get install python3 shellcheck python3-venv'",
-        "  su -c 'dnf install python3 ShellCheck python3.12'",
+        "  su -c 'dnf install python3 ShellCheck python3.12 --setopt=strict=0'",
         "  brew install python3 shellcheck"]
     assert machine.calls("clang -fsyntax-only")
 
@@ -62,7 +62,7 @@ def test_one_target_runs_without_python_and_in_full_with_python_3_9(machine):
 
 
 @pytest.mark.parametrize("python, manager, command", [
-    ({"minor": 9}, "dnf", "dnf install python3.12'"),
+    ({"minor": 9}, "dnf", "dnf install python3.12 --setopt=strict=0'"),
     ({"has_venv": False}, "apt-get", "apt-get install python3-venv'"),
     ({"pip": "false"}, "dnf", ".build/python/bin/pip install -r scripts/requirements.txt"),
 ], ids=["Python 3.9", "no venv", "no index"])
