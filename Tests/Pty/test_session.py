@@ -19,7 +19,9 @@ ESCAPE, ENTER = "\x1b", "\r"
 def played(start_in_terminal):
     def played(path):
         """Returns the lines of a recording, which asciinema must be able to play."""
-        player = start_in_terminal("asciinema", "cat", path, environment={"LANG": "C.UTF-8"})
+        # Since asciinema 3, `cat` needs two files.
+        player = start_in_terminal(
+            "asciinema", "play", "--speed", "1000", path, environment={"LANG": "C.UTF-8"})
         player.wait_for("GossipTUI")
         assert player.wait_for_end() == 0
         return [json.loads(line) for line in read(path).splitlines()]
