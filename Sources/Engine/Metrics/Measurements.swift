@@ -50,6 +50,8 @@ public struct Measurements: Sendable {
     package func statistics(at now: Instant) -> RunFigures {
         var statistics = statistics(of: periods.current, openFrom: firstOpenValue, at: now)
         statistics.traffic = traffic.since(periods.endedTraffic)
+        statistics.earlierMessageCount = periods.endedTraffic.serverSendCount
+        statistics.earlierOperationCount = periods.endedTraffic.operationCount
         statistics.sentPerQuarterSecond = sendRate.wholeQuarters(at: now)
         return statistics
     }

@@ -6,6 +6,9 @@ public struct RunFigures: Hashable, Sendable {
     /// The counts of messages and operations since then, without messages that only disseminate
     /// older values.
     public var traffic = TrafficCounts()
+    /// The numbers of messages between nodes and of operations that `traffic` leaves out.
+    var earlierMessageCount = 0
+    var earlierOperationCount = 0
     /// The times from accepting a value until every live node held it for the first time, for each
     /// value accepted since then that has got that far.
     public var propagation = LatencyHistogram()
@@ -37,6 +40,14 @@ public struct RunFigures: Hashable, Sendable {
     /// The messages sent in each full quarter of a second during the last 30 s of the run, newest
     /// last.
     public var sentPerQuarterSecond: [Int] = []
+
+    /// The numbers of messages between nodes and of operations since the start of the run.
+    package var totals: (messageCount: Int, operationCount: Int) {
+        (
+            earlierMessageCount + traffic.serverSendCount,
+            earlierOperationCount + traffic.operationCount
+        )
+    }
 
     /// Creates statistics; by default nothing is measured.
     public init(

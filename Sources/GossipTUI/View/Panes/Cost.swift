@@ -31,6 +31,15 @@ struct Cost {
         repair = isKnown && !run.runsProtocolFile ? traffic.repairsPerOperation ?? 0 : 0
     }
 
+    /// Creates the cost since the start of a run, despite any changes, as lessons measure it. It
+    /// has no `parts`.
+    init?(ofWhole run: ClusterSnapshot) {
+        guard Cost(run) != nil else { return nil }
+        let totals = run.statistics.totals
+        total = Double(totals.messageCount) / Double(totals.operationCount)
+        repair = 0
+    }
+
     /// The total: `27.8`, `1,944`.
     var text: String { number(total) }
 
