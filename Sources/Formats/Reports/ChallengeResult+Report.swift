@@ -7,9 +7,17 @@ extension ChallengeResult {
         verdict == .passed && limits?.needsSecondRun == true ? "without partitions" : nil
     }
 
+    /// The runs that have the same word as the verdict on all runs.
+    private var agreeingVerdicts: [ChallengeVerdict] {
+        let word = verdict.word
+        return verdicts.filter { $0.word == word }
+    }
+
+    private var reasons: [String] { verdict.reasons(in: agreeingVerdicts) }
+
     /// The verdict with its proviso or its reasons.
     package var statement: String {
-        var text = [verdict.text, proviso].compactMap(\.self).joined(separator: " ")
+        var text = [verdict.text(with: reasons), proviso].compactMap(\.self).joined(separator: " ")
         // Some protocols choose a longer recovery period, unless a challenge is named.
         for case .recovery in verdict.gaps {
             text += " (try --challenge \(name), without --recovery)"
@@ -23,10 +31,7 @@ extension ChallengeResult {
         let verdict = verdict
         var text = statement
 
-        let count = verdicts.count {
-            $0.failures.isEmpty == verdict.failures.isEmpty
-                && $0.gaps.isEmpty == verdict.gaps.isEmpty
-        }
+        let count = agreeingVerdicts.count
         if verdict == .passed, count < verdicts.count {
             text += "; in the rest, no lasting partition separated nodes"
         }
@@ -39,7 +44,7 @@ extension ChallengeResult {
     package var json: JSONValue {
         [
             "name": .string(name), "verdict": .string(verdict.word),
-            "reasons": .array(verdict.reasons.map { .string($0) }),
+            "reasons": .array(reasons.map { .string($0) }),
             "proviso": proviso.map { .string($0) } ?? .null,
             "run-count": JSONValue(verdicts.count), "passed-count": JSONValue(passedCount),
         ]

@@ -12,30 +12,67 @@ extension ChallengeVerdict {
     }
 
     /// The reasons as clauses, the most important first; empty if the run has passed.
-    package var reasons: [String] {
+    package var reasons: [String] { reasons(in: [self]) }
+
+    /// Returns the reasons of `runs`, which all have the same word as this verdict, one of them.
+    ///
+    /// A missed limit has the range of the runs that missed it. A reason that only some runs have
+    /// says how many they are.
+    func reasons(in runs: [ChallengeVerdict]) -> [String] {
+        let clause = { (text: String, count: Int) in
+            count < runs.count ? "\(text) (in \(count.grouped("run")))" : text
+        }
+        var kinds: [[Failure]] = []
+        for failure in runs.flatMap(\.failures) {
+            if let index = kinds.firstIndex(where: { $0[0].isSameKind(as: failure) }) {
+                kinds[index].append(failure)
+            } else {
+                kinds.append([failure])
+            }
+        }
+
         // Most other gaps are the reason why nothing was measured.
-        let stated = gaps.enumerated().filter { $0 == 0 || $1 != .unmeasured }
-        return failures.map(\.text) + stated.map(\.element.text)
+        let stated = gaps.enumerated().filter { $0 == 0 || $1 != .unmeasured }.map(\.element.text)
+        return kinds.map { clause(Failure.text(of: $0), $0.count) }
+            + stated.map { text in clause(text, runs.count { $0.gaps.contains { $0.text == text } })
+            }
     }
 
     /// The verdict with its reasons.
-    package var text: String {
+    package var text: String { text(with: reasons) }
+
+    func text(with reasons: [String]) -> String {
         self == .passed ? word : "\(word): \(reasons.joined(separator: "; "))"
     }
 }
 
 extension ChallengeVerdict.Failure {
-    fileprivate var text: String {
-        switch self {
+    private var excess: ChallengeLimits.Excess? {
+        if case .excess(let excess) = self { excess } else { nil }
+    }
+
+    /// Returns true if both failures differ at most in a measured value.
+    fileprivate func isSameKind(as other: Self) -> Bool {
+        self == other || (excess != nil && excess?.metric == other.excess?.metric)
+    }
+
+    /// Returns the clause for one or more `failures` of the same kind.
+    fileprivate static func text(of failures: [Self]) -> String {
+        switch failures[0] {
         case .invalid: return "the run is not valid"
         case .defect: return "the nodes have a defect"
         case .missingValues: return "values are missing"
         case .excess(let excess):
+            let values = failures.compactMap(\.excess?.value)
+            let digits = excess.metric.isTime ? 0 : 2
+            let low = values.reduce(excess.value, min).fixed(digits)
+            let high = values.reduce(excess.value, max).fixed(digits)
+            let range = low == high ? low : "\(low) to \(high)"
             let value =
                 switch excess.metric {
-                case .messagesPerOperation: "\(excess.value.fixed(2)) msgs/op"
-                case .stable(1): "max \(excess.value.fixed(0)) ms"
-                default: "median \(excess.value.fixed(0)) ms"
+                case .messagesPerOperation: "\(range) msgs/op"
+                case .stable(1): "max \(range) ms"
+                default: "median \(range) ms"
                 }
             return "\(value), limit \(excess.limit.fixed(0))"
         }
