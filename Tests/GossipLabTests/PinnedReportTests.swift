@@ -107,6 +107,8 @@ import Testing
         if case .object(var propagation) = report["propagation"] {
             (propagation["reached-share"], propagation["rounds"]) = (.none, .none)
             propagation["delivered-share"] = .none
+            propagation["until-90-percent-of-nodes"] = .none
+            propagation["until-95-percent-of-nodes"] = .none
             (propagation["delivery-latencies"], propagation["duplicates-per-node"]) = (.none, .none)
             report["propagation"] = .object(propagation)
         }

@@ -143,7 +143,10 @@ public struct Measurements: Sendable {
     mutating func record(_ spread: RelayCounts, of value: ValueID, at instant: Instant) {
         traffic.count(spread, of: value, size: valueSize)
         periods.attribute(to: value) { [valueSize] in $0.count(spread, of: value, size: valueSize) }
-        if spread.sentCount > 0 { sendRate.record(spread.sentCount, at: instant) }
+        if spread.sentCount > 0 {
+            sendRate.record(spread.sentCount, at: instant)
+            ledger.countSent(spread.sentCount, towards: value, at: instant)
+        }
         guard spread.usefulCount > 0 else { return }
         if crashCount == 0 {
             let latency = deliveries.latency(of: value, at: instant)
@@ -179,6 +182,7 @@ public struct Measurements: Sendable {
         at instant: Instant
     ) {
         sendRate.record(at: instant)
+        ledger.countSent(1, towards: content.chargedValue, at: instant)
         let bytes = content.byteCount(from: source, to: destination, valueSize: valueSize)
         count(content) { $0.countSent(content, bytes: bytes) }
     }

@@ -13,6 +13,17 @@ public struct SpreadLedger: Sendable {
         var latency: TimeSpan?
         /// The time until 99 % of the live nodes held the value; nil before.
         var nearlyCompleteAfter: TimeSpan?
+        var ninety = Coverage.Progress()
+        var ninetyFive = Coverage.Progress()
+
+        /// Records the shares of the live nodes that the holders have reached.
+        mutating func reach(_ thresholds: Thresholds, at instant: Instant) {
+            if holderCount >= thresholds.ninety { ninety.reach(at: instant) }
+            if holderCount >= thresholds.ninetyFive { ninetyFive.reach(at: instant) }
+            if holderCount >= thresholds.nearlyAll, nearlyCompleteAfter == nil {
+                nearlyCompleteAfter = instant - acceptedAt
+            }
+        }
 
         mutating func complete(at instant: Instant) -> TimeSpan? {
             guard latency == nil else { return nil }
@@ -21,14 +32,26 @@ public struct SpreadLedger: Sendable {
         }
     }
 
+    /// The numbers of nodes that are 90, 95 and 99 % of the live nodes, rounded up.
+    private struct Thresholds: Sendable {
+        let ninety: Int
+        let ninetyFive: Int
+        let nearlyAll: Int
+
+        init(liveCount: Int) {
+            ninety = Coverage.Level.ninety.nodeCount(of: liveCount)
+            ninetyFive = Coverage.Level.ninetyFive.nodeCount(of: liveCount)
+            nearlyAll = liveCount - liveCount / 100
+        }
+    }
+
     let nodeCount: Int
     /// False if the owner tracks the holders, so that counts are enough.
     private let keepsHolders: Bool
     private(set) var liveCount: Int {
-        didSet { nearlyAllCount = Self.nearlyAll(of: liveCount) }
+        didSet { thresholds = Thresholds(liveCount: liveCount) }
     }
-    /// 99 % of the live nodes, rounded up.
-    private var nearlyAllCount: Int
+    private var thresholds: Thresholds
     private var entries = ValueTable<Entry>()
     /// The number of the first value that a live node may lack; every live node holds all earlier
     /// ones.
@@ -40,10 +63,8 @@ public struct SpreadLedger: Sendable {
         self.nodeCount = nodeCount
         self.keepsHolders = keepsHolders
         liveCount = nodeCount
-        nearlyAllCount = Self.nearlyAll(of: nodeCount)
+        thresholds = Thresholds(liveCount: nodeCount)
     }
-
-    private static func nearlyAll(of count: Int) -> Int { count - count / 100 }
 
     /// Records that `node` learned `value`, which it did not hold. Returns the value's latency if
     /// every live node now holds it for the first time.
@@ -62,7 +83,7 @@ public struct SpreadLedger: Sendable {
             return entry.holderCount
         }
         if isFirst { acceptedCount += 1 }
-        return holderCount >= nearlyAllCount ? advance(value, to: holderCount, instant) : nil
+        return holderCount >= thresholds.ninety ? advance(value, to: holderCount, instant) : nil
     }
 
     /// Records that `count` more nodes learned `value`, which some node had accepted. Returns the
@@ -73,18 +94,25 @@ public struct SpreadLedger: Sendable {
             entry.holderCount += count
             return entry.holderCount
         }
-        return holderCount >= nearlyAllCount ? advance(value, to: holderCount, instant) : nil
+        return holderCount >= thresholds.ninety ? advance(value, to: holderCount, instant) : nil
     }
 
-    /// Records that at least 99 % of the live nodes hold `value`.
+    /// Records `count` messages that count towards `value`, or else towards the newest value.
+    @inline(__always)
+    mutating func countSent(_ count: Int, towards value: ValueID?, at instant: Instant) {
+        let index = value?.index ?? entries.count - 1
+        guard index >= 0, index < entries.count else { return }
+        entries.update(index) { entry in
+            entry.ninety.countSent(count, at: instant)
+            entry.ninetyFive.countSent(count, at: instant)
+        }
+    }
+
+    /// Records that at least 90 % of the live nodes hold `value`.
     private mutating func advance(
         _ value: ValueID, to holderCount: Int, _ instant: Instant
     ) -> TimeSpan? {
-        entries.update(value.index) { entry in
-            if entry.nearlyCompleteAfter == nil {
-                entry.nearlyCompleteAfter = instant - entry.acceptedAt
-            }
-        }
+        entries.update(value.index) { [thresholds] in $0.reach(thresholds, at: instant) }
         return holderCount == liveCount ? complete(value, at: instant) : nil
     }
 
@@ -106,7 +134,7 @@ public struct SpreadLedger: Sendable {
         _ nodes: NodeSet, at instant: Instant, _ holdings: Holdings? = nil
     ) -> [(value: ValueID, latency: TimeSpan)] {
         liveCount -= nodes.count
-        let nearlyAllCount = nearlyAllCount
+        let thresholds = thresholds
         return entries.indices.compactMap { index in
             entries.update(index) { entry in
                 for node in nodes
@@ -116,10 +144,8 @@ public struct SpreadLedger: Sendable {
                     entry.holders.remove(node)
                     entry.holderCount -= 1
                 }
-                guard entry.holderCount >= nearlyAllCount && entry.holderCount > 0 else {
-                    return nil
-                }
-                entry.nearlyCompleteAfter = entry.nearlyCompleteAfter ?? instant - entry.acceptedAt
+                guard entry.holderCount > 0 else { return nil }
+                entry.reach(thresholds, at: instant)
                 guard entry.holderCount == liveCount else { return nil }
                 return entry.complete(at: instant).map { (ValueID(index), $0) }
             }
@@ -223,15 +249,25 @@ extension SpreadLedger {
     }
 
     /// Returns the mean number of rounds that a value took to reach every live node; nil if none
-    /// has. Synchronous rounds are counted whole; otherwise it is the latency in intervals.
-    func meanRounds(of interval: TimeSpan, areSynchronous: Bool) -> Double? {
+    /// has.
+    func meanRounds(on clock: RoundClock) -> Double? {
         let counts = entries.indices.compactMap { index -> Double? in
             let start = entries[index].acceptedAt
-            guard let latency = entries[index].latency else { return nil }
-            guard areSynchronous else { return latency.inSeconds / interval.inSeconds }
-            return Double((start + latency).round(of: interval) - start.round(of: interval))
+            return entries[index].latency.map { clock.rounds(from: start, to: start + $0) }
         }
         return counts.isEmpty ? nil : counts.reduce(0, +) / Double(counts.count)
+    }
+
+    /// Returns the coverage of the accepted values at each level. O(values).
+    func coverages(on clock: RoundClock?) -> (ninety: Coverage, ninetyFive: Coverage) {
+        var ninety = Coverage(.ninety, clock: clock)
+        var ninetyFive = Coverage(.ninetyFive, clock: clock)
+        for index in entries.indices {
+            guard case let entry = entries[index], entry.origin != nil else { continue }
+            ninety.add(entry.ninety, since: entry.acceptedAt)
+            ninetyFive.add(entry.ninetyFive, since: entry.acceptedAt)
+        }
+        return (ninety, ninetyFive)
     }
 
     /// The number of values that every node holds, including nodes that do not run.

@@ -44,8 +44,7 @@ struct CostLog: Sendable {
     /// Counts a message that was sent.
     @inline(__always)
     mutating func countSent(_ content: Message.Content) {
-        let first = content.kind == .dissemination ? content.firstValue : nil
-        update(first) { $0.sentCount += 1 }
+        update(content.chargedValue) { $0.sentCount += 1 }
         switch content.payload {
         case .one(let value): update(value) { $0.copyCount += 1 }
         case .batch(let values), .difference(let values, _):
@@ -136,10 +135,12 @@ struct CostLog: Sendable {
 }
 
 extension Message.Content {
-    /// The first value carried; nil if there is none.
+    /// The value towards whose cost the message counts: the first that it disseminates. Nil for any
+    /// other message, which counts towards the newest value.
     @inline(__always)
-    fileprivate var firstValue: ValueID? {
-        switch payload {
+    var chargedValue: ValueID? {
+        guard kind == .dissemination else { return nil }
+        return switch payload {
         case .one(let value): value
         case .batch(let values), .difference(let values, _): values.first
         case .all, .digest: nil

@@ -33,6 +33,8 @@ public struct ValueJourney: Sendable {
     public private(set) var outages: OutageLog
 
     package private(set) var faults = FaultLog()
+    /// The informed nodes and the messages over time; nil until a node has accepted the value.
+    package private(set) var curve: SpreadCurve?
     /// The state at the end; unknown unless the run was simulated for the journey.
     package var state = ValueState.unknown
     /// The course of the scenario's script; nil unless the run was simulated for the journey.
@@ -57,6 +59,8 @@ public struct ValueJourney: Sendable {
     private var clogs = ClogLog()
     /// The number of messages sent, with or without the value.
     private var sentCount = 0
+    /// The newest value that a node has accepted.
+    private var newestValue = ValueID(0)
     /// The scenario with its changes so far; nil if it is not known.
     private var scenario: Scenario?
     private var uplinks: UplinkReplay?
@@ -106,6 +110,7 @@ public struct ValueJourney: Sendable {
         case .duplicated(let message):
             if message.content.carries(value) { duplicate(Carrier(message)) }
         case .learned(let node, let learned, let source):
+            newestValue = max(newestValue, learned)
             if learned == value { learn(at: node, from: source) }
         case .invoked(let operation): invoke(operation)
         case .completed(let operation): complete(operation)
@@ -116,7 +121,10 @@ public struct ValueJourney: Sendable {
         case .nodes(let nodes, .paused):
             outages.begin(nodes, .paused, at: now, keepsPast: broadcast != nil)
         case .nodes(let nodes, let change):
-            if change == .restarted { liveCount += nodes.count }
+            if change == .restarted {
+                liveCount += nodes.count
+                extendCurve()
+            }
             outages.end(nodes, at: now, keepsPast: broadcast != nil)
         case .entered(let phase): self.phase = phase
         case .changed(let change): apply(change)
@@ -140,6 +148,7 @@ public struct ValueJourney: Sendable {
 
     private mutating func send(_ message: Message) {
         sentCount += 1
+        if message.content.chargedValue ?? newestValue == value { curve?.countSent(at: now) }
         hasSentValues = hasSentValues || message.content.valueCount > 0
         guard message.content.carries(value) else {
             _ = uplinks?.send(message, isCopy: false)
@@ -230,6 +239,11 @@ public struct ValueJourney: Sendable {
         if carrier != nil { carriers.usefulCount += 1 }
         checker.learn(Self.onlyValue, at: node)
         holderCount += 1
+        if curve == nil {
+            let clock = scenario.flatMap { RoundClock($0.broadcastProtocol) }
+            curve = SpreadCurve(start: now, clock: clock)
+        }
+        extendCurve()
         if holderCount == liveCount { complete(by: learnings.count - 1, crashOf: NodeSet()) }
     }
 
@@ -242,7 +256,12 @@ public struct ValueJourney: Sendable {
             if let index = nodes[node.index].learning { learnings[index].forgottenAt = now }
             holderCount -= 1
         }
+        extendCurve()
         if holderCount == liveCount && holderCount > 0 { complete(by: nil, crashOf: crashed) }
+    }
+
+    private mutating func extendCurve() {
+        curve?.record(informedCount: holderCount, liveCount: liveCount, at: now)
     }
 
     private mutating func complete(by learning: Int?, crashOf crashed: NodeSet) {

@@ -92,7 +92,7 @@ public struct NetworkModel: Hashable, Sendable {
     private var tripCount: Int { opensConnections ? 3 : 1 }
 
     /// The latency of every message; nil if it is random or differs from link to link.
-    var constantLatency: TimeSpan? {
+    package var constantLatency: TimeSpan? {
         hasEqualLinks ? latency.constant.map { $0 * Int64(tripCount) } : nil
     }
 }

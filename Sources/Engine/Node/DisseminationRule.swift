@@ -45,6 +45,9 @@ package struct DisseminationRule: Hashable, Sendable {
     /// True if values go to all neighbours but their sender.
     package var floods: Bool { receivers == .neighbors }
 
+    /// True if the origin sends a value to all nodes, so that none forwards it.
+    package var sendsToAll: Bool { receivers == .all }
+
     /// True if nodes forward new values, and send no other messages except for anti-entropy.
     package var repairsOnlyByGossip: Bool { receivers != .nobody }
 

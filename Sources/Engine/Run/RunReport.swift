@@ -71,6 +71,7 @@ public struct RunReport: Sendable {
     let missingCount: Int
     /// The cost of the values that have spread; nil unless the run is watched.
     var valueCost: ValueCost?
+    private let coverages: (ninety: Coverage, ninetyFive: Coverage)
 
     /// The spread of a run's values, taken from its trace.
     public struct Propagation: Sendable {
@@ -138,8 +139,8 @@ public struct RunReport: Sendable {
         missedDeliveryCount =
             propagation.incomplete.isEmpty ? 0 : max(0, dueCount - deliveries.count)
         let spreading = scenario.broadcastProtocol
-        let areSynchronous =
-            spreading.rule.roundInterval != nil || spreading.antiEntropy?.clock == .synchronous
+        let clock = RoundClock(spreading)
+        coverages = ledger.coverages(on: clock)
         if !scenario.workload.hasLegacyConvergence {
             epidemic.downCount = ledger.nodeCount - ledger.liveCount
         }
@@ -147,8 +148,14 @@ public struct RunReport: Sendable {
             epidemic.excludedCount = epidemic.downCount
         }
         epidemic.reachedShare = ledger.reachedShare(of: ledger.nodeCount - epidemic.excludedCount)
-        epidemic.rounds = spreading.roundInterval.flatMap {
-            ledger.meanRounds(of: $0, areSynchronous: areSynchronous)
+        epidemic.rounds = clock.flatMap(ledger.meanRounds)
+    }
+
+    /// Returns the time, the rounds and the messages until the values reached `level`.
+    package func coverage(_ level: Coverage.Level) -> Coverage {
+        switch level {
+        case .ninety: coverages.ninety
+        case .ninetyFive: coverages.ninetyFive
         }
     }
 

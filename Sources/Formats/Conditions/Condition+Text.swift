@@ -134,7 +134,8 @@ extension Condition {
             quantity = try Quantity(plain: name, scenes: scenes)
         }
         let (unit, isPlain) = (quantity.metric.unit, quantity.operands == [quantity])
-        if let number = unit.value(in: right) {
+        let isNever = right == "never" && quantity.metric.canBeNever
+        if let number = isNever ? .infinity : unit.value(in: right) {
             self.init(quantity, relation, .number(number), line: line)
             return
         }

@@ -60,10 +60,16 @@ extension Metric {
         return names.reduce([]) { $0.last == $1 ? $0 : $0 + [$1] }.joined(separator: ", ")
     }
 
+    /// True if an infinite value means that something never happens.
+    var canBeNever: Bool { isTime || Self.coverageColumns.contains(self) }
+
+    /// The word for an infinite value.
+    package var infinityText: String { canBeNever ? "never" : "infinite" }
+
     /// Returns `value` with its unit: `800 ms`, `18 %`, `1,240`.
     package func text(of value: Double?) -> String {
         guard let value else { return "–" }
-        guard value.isFinite else { return unit == .milliseconds ? "never" : "infinite" }
+        guard value.isFinite else { return infinityText }
         switch unit {
         case .count where value == value.rounded() && value < 1e12: return value.whole
         case .count, .number, .bytes: return Self.rounded(value, digits: abs(value) < 1 ? 3 : 1)
@@ -97,6 +103,7 @@ extension Metric {
 
     /// Returns a mean over runs for a table, in the unit of `heading`.
     package func cell(_ value: Double) -> String {
+        guard value != .infinity else { return infinityText }
         guard unit != .real, abs(value) < 1e14 else { return value.significant() }
         let isWhole = isTime || unit == .bytes || unit == .count
         return (value * scale).fixed(isWhole ? 0 : 2)

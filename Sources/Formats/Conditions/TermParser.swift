@@ -143,16 +143,21 @@ struct TermParser {
         while let next = rest.first {
             if let reference = rest.reference(toOneOf: scenes) {
                 rest = rest[reference.endIndex...]
-            } else if !Self.isOperator(next)
-                || next == "-" && rest.dropFirst().first?.isLetter == true
-                    && start[..<rest.startIndex].last != " "
-            {
+            } else if !Self.isOperator(next) || hasHyphen(inName: start[..<rest.startIndex]) {
                 rest.removeFirst()
             } else {
                 break
             }
         }
         return start[..<rest.startIndex]
+    }
+
+    /// Returns true if the next character is a hyphen that continues `name`, and no minus sign.
+    private func hasHyphen(inName name: Substring) -> Bool {
+        guard rest.first == "-", name.last != " " else { return false }
+        if rest.dropFirst().first?.isLetter == true { return true }
+        // `time-to-90` is one name, but `nodes-1` is a difference.
+        return Metric.find("\(name)-\(rest.dropFirst().prefix(while: \.isNumber))") != nil
     }
 }
 

@@ -25,7 +25,7 @@ extension RunReport {
 
     private var propagationJSON: JSONValue {
         let hasRounds = scenario.broadcastProtocol.roundInterval != nil
-        return propagation.json.with("reached-share", JSONValue(epidemic.reachedShare))
+        let json = propagation.json.with("reached-share", JSONValue(epidemic.reachedShare))
             .with("rounds", hasRounds ? .some(JSONValue(epidemic.rounds)) : .none)
             .with("ending", epidemic.ending.map { .string($0.rawValue) })
             .with(
@@ -34,6 +34,18 @@ extension RunReport {
             .with("delivered-share", JSONValue(deliveredShare))
             .with("delivery-latencies", deliveriesJSON)
             .with("duplicates-per-node", JSONValue(Metric.duplicatesPerNode.value(in: self)))
+        return Coverage.Level.allCases.reduce(json) {
+            $0.with(Metric.time(to: $1).path[1], coverageJSON($1))
+        }
+    }
+
+    /// Returns the metrics of `level`. Null means never, so unmeasured metrics are left out.
+    private func coverageJSON(_ level: Coverage.Level) -> JSONValue {
+        let count: JSONValue = ["reached-count": JSONValue(coverage(level).reachedCount)]
+        return Metric.coverage(level).reduce(count) { json, metric in
+            let value = metric.value(in: self).map { $0.isFinite ? JSONValue($0) : JSONValue.null }
+            return json.with(metric.path[2], value)
+        }
     }
 
     private var deliveriesJSON: JSONValue {
@@ -171,7 +183,7 @@ extension Metric {
             if path.starts(with: Self.kindsPath), case .object? = report.value(at: Self.kindsPath) {
                 return 0
             }
-            // The time until all nodes have a value is null if they never do.
+            // The time or the cost until nodes have a value is null if they never do.
             let isWait = path.count > 1 && path[1].hasPrefix("until-")
             return isWait && isNull(inReport: report) ? .infinity : nil
         }

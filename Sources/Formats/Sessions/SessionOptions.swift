@@ -69,7 +69,8 @@ package struct SessionOptions: ParsableArguments {
         }
         if let approximated = session.approximated { return approximated }
         let python =
-            session.scenario.protocolFile == nil ? "" : ", or made with another version of Python"
+            session.scenario.protocolFile == nil
+            ? "" : ", or made with another version of Python or another math library"
         throw ValidationError(
             "'--scenario \(scenario ?? "")' was edited\(python): "
                 + "its commands do not lead to its digest. Use the file as it was exported.")

@@ -10,6 +10,10 @@ import Workloads
 
 /// `gossip-lab explain`: explains how one value of a run spread.
 struct ExplainCommand: ParsableCommand {
+    enum Format: String, CaseIterable, ExpressibleByArgument {
+        case text, csv
+    }
+
     static let configuration = CommandConfiguration(
         commandName: "explain",
         abstract: "Run one scenario and explain how one of its values spread.",
@@ -20,6 +24,9 @@ struct ExplainCommand: ParsableCommand {
             it and why, and the reads that determine Maelstrom's stable latency. The run is the \
             same as 'gossip-lab run' with these options, whose report lists lost and missing \
             values. For example: gossip-lab explain 17 --preset maelstrom-grid
+
+            Where gossip runs in rounds, a table has the informed nodes and the messages after \
+            each round: gossip-lab explain 0 --preset epidemic --format csv
 
             With a bandwidth limit or a validation time, each hop of the path is split into \
             validation, queue (behind the sender's earlier messages), upload and flight: \
@@ -54,6 +61,9 @@ struct ExplainCommand: ParsableCommand {
             "Read the run from this trace; - is standard input.", valueName: "file"))
     var trace: String?
 
+    @Option(help: "The output: an explanation, or the informed nodes and the messages as csv.")
+    var format = Format.text
+
     @OptionGroup(title: "Scenario")
     var options: ScenarioOptions
 
@@ -64,7 +74,7 @@ struct ExplainCommand: ParsableCommand {
     private var request = RunRequest()
 
     private enum CodingKeys: CodingKey {
-        case first, notable, trace, options, repetition
+        case first, notable, trace, format, options, repetition
     }
 
     mutating func validate() throws {
@@ -130,9 +140,8 @@ struct ExplainCommand: ParsableCommand {
         guard let notable else { return try answer(on: number ?? ValueID(0), in: trace, line) }
         let value = try notable.value(inFileAt: trace, showing: line)
         try Self.checkSearch()
-        return try value.map { try answer(on: $0, in: trace, line) } ?? (
-            notable.absence.line, false
-        )
+        return try value.map { try answer(on: $0, in: trace, line) }
+            ?? answer(noting: notable.absence.line)
     }
 
     private func simulatedAnswer(showing line: ProgressLine) throws -> Answer {
@@ -148,7 +157,7 @@ struct ExplainCommand: ParsableCommand {
             guard let found = notable.value(in: report) else {
                 line.clear()
                 request.announceResult(report.scriptResult, digest: report.digest)
-                return (notable.absenceText(in: report), false)
+                return answer(noting: notable.absenceText(in: report))
             }
             value = found
         }
@@ -162,7 +171,7 @@ struct ExplainCommand: ParsableCommand {
         if isValueAssumed, journey.state == .complete, journey.valueCount > 1 {
             explanation.remarks = Self.remarks(onOthersIn: experiment.run(while: isWanted))
         }
-        return try Self.answer(explanation)
+        return try answer(explanation)
     }
 
     /// Returns a remark for users who chose no value, if value 0 does not show what went wrong.
@@ -202,7 +211,7 @@ struct ExplainCommand: ParsableCommand {
             line.endsProgramOnInterrupt()
             return log.record.plan.workload.hasKeys
                 ? (try life(ofKey: value, in: log, showing: line), false)
-                : try Self.answer(explanation(of: value, in: log, showing: line))
+                : try answer(explanation(of: value, in: log, showing: line))
         }
         var file = try TraceFile(first, followedBy: lines)
         var journey = ValueJourney(of: value, in: file.scenario)
@@ -230,18 +239,28 @@ struct ExplainCommand: ParsableCommand {
         var explanation = Explanation(
             scenario: file.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted)
         explanation.remarks = remarks(onMissing: measurements?.ledger.firstMissingValue)
-        return try Self.answer(explanation)
+        return try answer(explanation)
     }
 
-    private static func answer(_ explanation: Explanation) throws -> Answer {
+    private func answer(_ explanation: Explanation) throws -> Answer {
         guard !explanation.isUnknownValue else { throw InputFailure(explanation.unknownValueText) }
-        return (explanation.text, explanation.isPartial)
+        return (format == .csv ? explanation.csv : explanation.text, explanation.isPartial)
+    }
+
+    /// Returns the answer if the run has no such value. A table then has no rows.
+    private func answer(noting absence: String) -> Answer {
+        guard format == .csv else { return (absence, false) }
+        StandardError.writeLine(absence)
+        return (SpreadCurve.csvHeader, false)
     }
 
     /// Returns the history of a key in a test of real nodes.
     private func life(
         ofKey value: ValueID, in log: consuming TestLog, showing line: ProgressLine
     ) throws -> String {
+        guard format == .text else {
+            throw InputFailure("the history of a key is no table: leave out '--format csv'.")
+        }
         try log.read(showing: line)
         guard let life = log.record.keyHistory(ofKey: "\(value.index)") else {
             throw InputFailure("no client has used key \(value): give another one.")

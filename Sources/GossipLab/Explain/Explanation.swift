@@ -45,9 +45,15 @@ struct Explanation {
         let lines = { (facts: [Fact]) in facts.flatMap { $0.naming(names).lines() } }
         let parts: [[String]] = [
             lines(headFacts), title == nil ? LegacyNotice(on: [scenario]).lines() : [],
-            lines(detailFacts), Fact("scenario", title ?? scenario.summary).lines(),
+            lines(detailFacts), journey.curve?.lines ?? [],
+            Fact("scenario", title ?? scenario.summary).lines(),
         ]
         return parts.joined().joined(separator: "\n")
+    }
+
+    /// The informed nodes and the messages over time; only the header if no node has the value.
+    var csv: String {
+        ([SpreadCurve.csvHeader] + (journey.curve?.csvRows ?? [])).joined(separator: "\n")
     }
 
     /// The answer, and the early end that qualifies it.

@@ -43,7 +43,9 @@ extension RaceReport {
         lines += first.a.scenario.commandsFact?.lines() ?? []
         lines += Fact("seeds", first.seedsText.replacing("both", with: "all")).lines()
         lines += [
-            "", SeriesReport.row("", names.allSatisfy { $0.count <= 11 } ? names : Array(letters)),
+            "",
+            SeriesReport.row(
+                first.meansText ?? "", names.allSatisfy { $0.count <= 11 } ? names : Array(letters)),
         ]
         for metric in pairs.flatMap(\.metrics).grouped(by: \.name).map(\.elements[0]) {
             lines.append(
@@ -154,6 +156,9 @@ extension RaceReport {
 
     // MARK: Table
 
+    /// The words that say that the numbers are means; nil for a single seed.
+    var meansText: String? { heats.count > 1 ? "mean of \(heats.count.grouped("run"))" : nil }
+
     /// The metrics of the table.
     private var metrics: [Metric] {
         let recorded = heats.flatMap { [$0.a, $0.b] }.protocolMetrics.filter { $0.unit == .real }
@@ -197,11 +202,13 @@ extension RaceReport {
         let valid = series.map { Self.validCell(of: $0.outcomes) }
         let counts = series.map { $0.outcomes.judged.count(where: \.isValid) }
         let difference = endsEarly ? "-" : "\(counts[0] - counts[1])"
-        return [Self.row("", heads + ["A - B", "± 95 %", "A/B"], better: "better")] + rows + [
-            Self.row(
-                "valid runs", valid + [difference, "", ""],
-                better: name(complete.count == 1 ? complete[0] : nil))
-        ]
+        return [Self.row(meansText ?? "", heads + ["A - B", "± 95 %", "A/B"], better: "better")]
+            + rows
+            + [
+                Self.row(
+                    "valid runs", valid + [difference, "", ""],
+                    better: name(complete.count == 1 ? complete[0] : nil))
+            ]
     }
 
     private static func row(_ title: String, _ cells: [String], better: String) -> String {

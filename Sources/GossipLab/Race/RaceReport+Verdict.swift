@@ -36,8 +36,8 @@ extension RaceReport {
         if !areValid || endsEarly, let side = lessReaching {
             let reach = comparison(by: .reachedShare)
             let shares = [side, side.other].map { (100 * (reach[$0].mean ?? 0)).fixed(1) }
-            return (areValid ? "a" : "\(validityText) A")
-                + " value reaches \(shares[0]) % of the nodes with "
+            return (areValid ? "on" : "\(validityText) On")
+                + " average, a value reaches \(shares[0]) % of the nodes with "
                 + "\(self[side].name), and \(shares[1]) % with \(self[side.other].name), so their "
                 + "costs and latencies are not comparable.\(repairText)"
         }
@@ -55,7 +55,8 @@ extension RaceReport {
                     ? "no run of both has a latency to compare"
                     : "no significant difference in \(speedName)"
             ))
-        let text = (metrics.map { "\($0)." } ?? sameText) + repairText
+        let remark = meansText.map { " (\($0))" } ?? ""
+        let text = (metrics.map { "\($0)\(remark)." } ?? sameText) + repairText
         return areValid ? text : "\(validityText) Otherwise, \(text)"
     }
 

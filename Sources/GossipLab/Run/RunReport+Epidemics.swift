@@ -17,7 +17,38 @@ extension RunReport {
             let residue = share < 1 ? ", residue \((1 - share).percentText)" : ""
             facts.append(Fact("reached", "\(share.percentText) of the \(nodeNoun)s\(residue)"))
         }
-        return facts + protocolFacts
+        return facts + coverageFacts + protocolFacts
+    }
+
+    /// The time, the rounds and the messages until most nodes had a value; empty unless the run has
+    /// a single value, or gossip runs in rounds.
+    private var coverageFacts: [Fact] {
+        let coverages = Coverage.Level.allCases.map(coverage)
+        let count = coverages[0].valueCount
+        let hasRounds = scenario.broadcastProtocol.roundInterval != nil
+        guard count == 1 || (count > 1 && hasRounds) else { return [] }
+        return coverages.map { Fact("to \($0.level.rawValue) %", text(of: $0)) }
+    }
+
+    private func text(of coverage: Coverage) -> String {
+        let values = coverage.valueCount.grouped("value")
+        let isMean = coverage.valueCount > 1
+        guard coverage.reachedCount == coverage.valueCount else {
+            let word = isPartial ? "not so far" : "never"
+            let missedCount = coverage.valueCount - coverage.reachedCount
+            return isMean ? "\(word) for \(missedCount.grouped) of \(values)" : word
+        }
+
+        let amount = { (number: Double, noun: String) in
+            Int(exactly: number).map { $0.of(noun) } ?? "\(number.fixed(1)) \(noun)s"
+        }
+        let parts = [
+            coverage.milliseconds.map { "\($0.fixed(0)) ms" },
+            coverage.rounds.map { amount($0, "round") },
+            coverage.messages.map { amount($0, "message") },
+        ]
+        return parts.compactMap(\.self).joined(separator: ", ")
+            + (isMean ? ", mean of \(values)" : "")
     }
 
     /// The word for a node in the results: `live node` if they leave out some that are down.

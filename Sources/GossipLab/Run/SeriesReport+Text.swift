@@ -49,63 +49,51 @@ extension SeriesReport {
         return parts.joined().joined(separator: "\n")
     }
 
-    /// The means of the main figures, under the labels that a single run has.
-    private var figures: [Fact] {
-        guard scenario.hasClients else { return [] }
-        let mean = { (metric: Metric) in outcomes.mean(of: metric).mean.map(metric.cell) }
-        func quantiles(_ metric: (Double) -> Metric) -> String? {
-            let texts = Quantiles<Int>.shares.compactMap { share in
-                mean(metric(share)).map { "\(share.percentileLabel) \($0)" }
-            }
-            return texts.isEmpty ? nil : texts.joined(separator: "  ") + " ms"
+    /// The rows of the table.
+    private var tableMetrics: [Metric] {
+        let rounds: [Metric] = hasRounds ? [.rounds] : []
+        guard scenario.hasClients else { return [.messages, .messagesPerSecond, .bytes] + rounds }
+
+        var omitted = hasReads && !hasOnlyFinalReads ? [] : Quantiles<Int>.shares.map(Metric.stable)
+        // All quantiles of a single value are equal.
+        if hasOneValue { omitted += Quantiles<Int>.shares.dropLast().map(Metric.latency) }
+        var metrics = Metric.columns.filter { !omitted.contains($0) }
+        metrics += [.deliveryMean, .delivery(0.95), .duplicatesPerNode]
+        metrics += rounds
+        if hasRounds || outcomes.mean(of: .reachedShare).mean ?? 1 < 1 {
+            metrics.append(.reachedShare)
         }
-
-        let costs = [
-            scenario.endsAtConvergence ? nil : mean(.messagesPerOperation).map { "\($0) msgs/op" },
-            mean(.messagesPerBroadcast).map { "\($0) per broadcast" },
-        ].compactMap(\.self)
-        let stable = hasOnlyFinalReads ? RunReport.unmeasuredStableText : quantiles(Metric.stable)
-        let meaning = "until all nodes have a value: the latency in the table".unbroken
-        return [
-            costs.isEmpty ? nil : Fact("messages", costs.joined(separator: ", ")),
-            hasReads ? stable.map { Fact("stable", $0) } : nil,
-            quantiles(Metric.latency).map { Fact("propagation", "\($0) \(meaning)") },
-        ].compactMap(\.self)
+        return metrics + coverageMetrics
     }
 
-    /// False if clients only send single values.
-    private var hasReads: Bool {
-        scenario.workload.valueInterval == nil && !scenario.endsAtConvergence
-    }
-
-    private var hasOnlyFinalReads: Bool {
-        !outcomes.isEmpty && outcomes.allSatisfy(\.hasOnlyFinalReads)
+    /// The metrics of coverage; none unless gossip runs in rounds, or a single value spreads.
+    private var coverageMetrics: [Metric] {
+        guard hasRounds || hasOneValue else { return [] }
+        return Metric.coverageColumns.filter { !values(of: $0).isEmpty }
     }
 
     private var tableLines: [String] {
-        let unmeasured =
-            hasReads && !hasOnlyFinalReads ? [] : Quantiles<Int>.shares.map(Metric.stable)
-        var metrics = Metric.columns.filter { !unmeasured.contains($0) }
-        metrics += [.deliveryMean, .delivery(0.95), .duplicatesPerNode]
-        if hasRounds { metrics.append(.rounds) }
-        if hasRounds || outcomes.mean(of: .reachedShare).mean ?? 1 < 1 {
-            metrics += [.reachedShare]
-        }
-        if !scenario.hasClients {
-            metrics = [.messages, .messagesPerSecond, .bytes] + (hasRounds ? [.rounds] : [])
-        }
-        let rows: [String] = (metrics + outcomes.protocolMetrics).map { metric in
-            let estimate = outcomes.mean(of: metric)
-            guard metric.unit == .real else {
-                return Self.row(metric.shortHeading, estimate, times: metric.scale)
-            }
-            let numbers = [
-                estimate.mean, estimate.interval?.lowerBound, estimate.interval?.upperBound,
-            ]
-            return Self.row(metric.name, numbers.map { $0.map(metric.cell) ?? "-" })
-        }
+        let rows = (tableMetrics + outcomes.protocolMetrics).map(row(of:))
         return [Self.row("", ["mean", "95 % from", "to"])] + rows
             + [Self.row("valid runs, %", validShare, times: 100)]
+    }
+
+    /// Returns the row with the mean of `metric`. It counts the runs if only some have a number.
+    private func row(of metric: Metric) -> String {
+        let values = values(of: metric)
+        if case let count = values.count(where: \.isInfinite), count > 0 {
+            let cells = [metric.infinityText, "-", "-"]
+            return Self.row(metric.shortHeading, cells) + "  in \(count.grouped("run"))"
+        }
+
+        let estimate = MeanEstimate(of: values)
+        let isOfSome = !values.isEmpty && values.count < outcomes.count
+        let remark = isOfSome ? "  of \(values.count.grouped("run"))" : ""
+        guard metric.unit == .real else {
+            return Self.row(metric.shortHeading, estimate, times: metric.scale) + remark
+        }
+        let numbers = [estimate.mean, estimate.interval?.lowerBound, estimate.interval?.upperBound]
+        return Self.row(metric.name, numbers.map { $0.map(metric.cell) ?? "-" }) + remark
     }
 
     private func details(of request: RunRequest) -> [Fact] {
@@ -128,7 +116,7 @@ extension SeriesReport {
         ].compactMap(\.self)
     }
 
-    private var hasRounds: Bool { scenario.broadcastProtocol.roundInterval != nil }
+    var hasRounds: Bool { scenario.broadcastProtocol.roundInterval != nil }
 
     private var seedsText: String {
         guard let last = outcomes.last?.seed else { return "no run finished" }
@@ -174,18 +162,28 @@ extension SeriesReport {
         let own = outcomes.protocolMetrics.filter { $0.unit == .real }.map {
             ($0.name, outcomes.mean(of: $0).json)
         }
+        let coverage = coverageMetrics.map { ($0.key, coverageJSON(of: $0)) }
         let earlySeeds = outcomes.filter(\.endsEarly).map { JSONValue($0.seed) }
         let endsEarly = !earlySeeds.isEmpty
         let results: JSONObject = [
             "scenario": scenario.json,
             "seeds": ["first": JSONValue(scenario.seed), "count": JSONValue(outcomes.count)],
             "digests": .array(outcomes.map { .string($0.digest.digestText) }),
-            "means": JSONValue(members: means + [("valid-share", validShare.json)] + own),
+            "means": JSONValue(
+                members: means + [("valid-share", validShare.json)] + own + coverage),
             "invalid-seeds": .array(invalidSeeds.map { JSONValue($0) }),
             "valid?": (isPartial || endsEarly) && isValid ? "unknown" : .bool(isValid),
         ]
         return .report(by: Origin.current.members, results, isPartial: isPartial)
             .with("ended-early-seeds", endsEarly ? .array(earlySeeds) : .none)
+    }
+
+    /// Returns the mean of `metric`, which is null if it is "never" in any run.
+    private func coverageJSON(of metric: Metric) -> JSONValue {
+        let values = values(of: metric)
+        let neverCount = values.count(where: \.isInfinite)
+        let estimate = neverCount > 0 ? MeanEstimate(of: []) : MeanEstimate(of: values)
+        return estimate.json.with("never-count", JSONValue(neverCount))
     }
 }
 

@@ -12,6 +12,18 @@ extension Fact {
         self.init("caution", limit)
     }
 
+    /// Creates the caution that batches arrive just as the receivers' timers tick in one of
+    /// `scenarios`; nil if they do in none.
+    init?(arrivalsAtTicksIn scenarios: [Scenario]) {
+        guard let (latency, interval) = scenarios.lazy.compactMap(\.timesOfArrivalsAtTicks).first
+        else { return nil }
+        self.init(
+            "caution",
+            "the latency of \(latency.spaced.unbroken) is a multiple of the batch interval of "
+                + "\(interval.spaced.unbroken), so batches arrive just as the timers tick: real "
+                + "nodes may wait up to an interval longer at each hop")
+    }
+
     /// Creates the caution that values arrived only after the run had ended its faults; nil if none
     /// did.
     init?(forcedHealingIn report: RunReport) {
@@ -58,6 +70,20 @@ extension Fact {
         }
         guard let caution = cautions.first else { return nil }
         self = caution
+    }
+}
+
+extension Scenario {
+    /// The latency and the batch interval, if a fraction of a millisecond decides whether a node
+    /// forwards a value with this tick or with the next; otherwise nil.
+    fileprivate var timesOfArrivalsAtTicks: (latency: TimeSpan, interval: TimeSpan)? {
+        let spreading = broadcastProtocol
+        let forwards = !spreading.rule.sendsToAll && nodeCount > 2
+        guard forwards, spreading.batchClock == .synchronous, spreading.batching != .eager,
+            let interval = spreading.batchTick, let latency = network.constantLatency,
+            latency > .zero, latency.microseconds.isMultiple(of: interval.microseconds)
+        else { return nil }
+        return (latency, interval)
     }
 }
 

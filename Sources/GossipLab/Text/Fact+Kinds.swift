@@ -19,15 +19,15 @@ extension Fact {
             return (name, mean(entries.map(\.messageCount)), mean(entries.map(\.byteCount)))
         }
         let rank = { (kind: Kind) in kind.name == KindCounts.push ? "" : kind.name }
-        self.init(name, kinds: kinds.sorted { rank($0) < rank($1) })
+        self.init(name, kinds: kinds.sorted { rank($0) < rank($1) }, runCount: outcomes.count)
     }
 
-    private init?(_ name: String, kinds: [Kind]) {
+    private init?(_ name: String, kinds: [Kind], runCount: Int = 1) {
         guard !kinds.isEmpty else { return nil }
         let texts = kinds.map { kind in
             let count = kind.messages < 0.5 ? "<1" : kind.messages.whole
             return "\(kind.name) \(count) (\(kind.bytes.byteText))".unbroken
         }
-        self.init(name, texts.joined(separator: ", "))
+        self.init(name, texts.joined(separator: ", ") + Self.meanRemark(runCount: runCount))
     }
 }

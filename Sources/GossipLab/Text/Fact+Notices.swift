@@ -14,7 +14,10 @@ extension Fact {
         on series: [RunSeries], columns: Int = 80, command: (Scenario) -> String = \.command
     ) -> [String] {
         let scenarios = series.map(\.scenario)
-        let cautions = [Fact(endOfFaultsIn: series), Fact(limitOfModelIn: scenarios)]
+        let cautions = [
+            Fact(endOfFaultsIn: series), Fact(limitOfModelIn: scenarios),
+            Fact(arrivalsAtTicksIn: scenarios),
+        ]
         return LegacyNotice(on: scenarios, command: command).lines(columns: columns)
             + cautions.flatMap { $0?.lines(columns: columns) ?? [] }
     }

@@ -17,6 +17,11 @@ struct Fact {
         self.text = text
     }
 
+    /// Returns the end of a text whose numbers are means, with a leading space; empty for one run.
+    static func meanRemark(runCount: Int) -> String {
+        runCount > 1 ? " " + "(mean of \(runCount.grouped("run")))".unbroken : ""
+    }
+
     /// Returns the fact with `names` in place of `n0`, `n1` ….
     func naming(_ names: NodeNames) -> Fact { Fact(names.naming(name), names.naming(text)) }
 

@@ -9,8 +9,9 @@ extension Origin {
     /// Returns `new` reshaped to the members of `stored`, a JSON object of this origin. The result
     /// equals `stored` if the runs agree in everything that can be compared.
     func form(of new: JSONValue, like stored: String) -> JSONValue {
-        // Builds that name the same version have written reports without deliveries.
-        let isComplete = self == .current && stored.contains(#""duplicates-per-node":"#)
+        // Builds that name the same version have written reports without these members.
+        let laterKeys = ["duplicates-per-node", "until-95-percent-of-nodes"]
+        let isComplete = self == .current && laterKeys.allSatisfy { stored.contains("\"\($0)\":") }
         guard !isComplete, let stored = try? JSONValue(parsing: Array(stored.utf8)[...]) else {
             return new
         }
@@ -38,19 +39,21 @@ extension Origin {
         return ["version", "engine", "do", "digest", "events"]
     }
 
-    /// Like `difference`, but a protocol file may also depend on its Python.
+    /// Like `difference`, but a protocol file may also depend on its Python and math library.
     func difference(in scenario: Scenario) -> (cause: String, advice: String)? {
         guard scenario.protocolFile != nil, difference == nil else { return difference }
         guard self == .current else {
             return (
                 "version \(version) may have run this protocol file differently, or the run "
-                    + "depends on the version of Python or cannot be repeated",
+                    + "depends on the version of Python or on the system's math library, or cannot "
+                    + "be repeated",
                 "store the run again, or replay it with gossip-lab \(version) and its Python"
             )
         }
         return (
-            "it was edited, or the protocol depends on the version of Python or on the order of a set",
-            "replay it with gossip-lab \(version) and the Python that made it"
+            "it was edited, or the protocol depends on the version of Python, on the order of a "
+                + "set or on the system's math library",
+            "replay it with gossip-lab \(version), and the Python and the system that made it"
         )
     }
 

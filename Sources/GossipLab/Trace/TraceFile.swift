@@ -102,7 +102,11 @@ struct TraceFile: ~Copyable {
                     "replay it with Python \(python); sorted() and math.fsum() avoid both"
                 )
             } else if origin == .current {
-                difference = nil
+                difference = (
+                    "it was edited, or the protocol depends on the system's math library: the last "
+                        + "bit of gauss(), log() or exp() differs between systems and processors",
+                    "replay it on the machine that made it; round() such numbers in the protocol"
+                )
             }
         }
         var run = TracedRun(loaded)

@@ -26,21 +26,25 @@ import Testing
         Case(
             messages: fewer, latencies: faster,
             verdict:
-                "heap wins: it needs 36 % fewer msgs/op and is faster, by 240 ms in max latency."),
+                "heap wins: it needs 36 % fewer msgs/op and is faster, by 240 ms in max latency "
+                + "(mean of 3 runs)."),
         Case(
             messages: fewer,
             verdict:
-                "heap wins: it needs 36 % fewer msgs/op; no significant difference in max latency."),
+                "heap wins: it needs 36 % fewer msgs/op; no significant difference in max latency "
+                + "(mean of 3 runs)."),
         Case(
             messages: fewer, latencies: [[], []],
-            verdict: "heap needs 36 % fewer msgs/op; no run of both has a latency to compare."),
+            verdict: "heap needs 36 % fewer msgs/op; no run of both has a latency to compare "
+                + "(mean of 3 runs)."),
         Case(
             latencies: faster,
             verdict: "heap wins: it is faster, by 240 ms in max latency; no significant "
-                + "difference in msgs/op."),
+                + "difference in msgs/op (mean of 3 runs)."),
         Case(
             messages: fewer, latencies: slower,
-            verdict: "heap needs 36 % fewer msgs/op, but grid is faster, by 240 ms in max latency."),
+            verdict: "heap needs 36 % fewer msgs/op, but grid is faster, by 240 ms in max latency "
+                + "(mean of 3 runs)."),
         Case(
             verdict: "no significant difference at 95 %, in msgs/op or in max latency: "
                 + "more '--runs' may show one."),
@@ -54,12 +58,12 @@ import Testing
             messages: fewer, latencies: slower, invalidCounts: [0, 2],
             verdict: "grid wins: in 2 of 3 runs of heap values are lost or missing at some node in "
                 + "the end. Otherwise, heap needs 36 % fewer msgs/op, but grid is faster, by 240 "
-                + "ms in max latency."),
+                + "ms in max latency (mean of 3 runs)."),
         Case(
             messages: fewer, invalidCounts: [1, 3],
             verdict: "both leave values missing, grid in 1 of 3 runs and heap in 3. "
                 + "Otherwise, heap needs 36 % fewer msgs/op; "
-                + "no significant difference in max latency."
+                + "no significant difference in max latency (mean of 3 runs)."
         ),
         Case(
             messages: [[], []], latencies: [[], []],
@@ -146,7 +150,10 @@ import Testing
         let example = Case(messages: Self.fewer, verdict: "")
         let text = Self.report(example, names: ["maelstrom-grid", "a heap with a long name"]).text
         let rows = text.split(separator: "\n").map { $0.split(separator: " ").map(String.init) }
-        #expect(rows.contains(["A", "B", "A", "-", "B", "±", "95", "%", "A/B", "better"]))
+        #expect(
+            rows.contains {
+                $0.joined(separator: " ") == "mean of 3 runs A B A - B ± 95 % A/B better"
+            })
         #expect(rows.contains { $0.first == "msgs/op" && $0.last == "B" })
         #expect(text.contains("a heap with a long name wins"))
     }

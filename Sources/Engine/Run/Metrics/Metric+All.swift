@@ -3,8 +3,8 @@ extension Metric {
     /// All metrics, in the order of the guide.
     package static let all: [Metric] =
         [
-            ofTime, ofDeliveries, ofTraffic, ofKinds, ofReach, ofProtocols, ofDetector, ofGraph,
-            ofMoves,
+            ofTime, coverageColumns, ofDeliveries, ofTraffic, ofKinds, ofReach, ofProtocols,
+            ofDetector, ofGraph, ofMoves,
         ].flatMap { (metrics: [Metric]) in metrics }
 
     /// The metrics that a sweep keeps of each run: those of its JSON report.

@@ -12,6 +12,7 @@ extension Metric {
         let shares = Quantiles<Int>.shares.dropFirst()
         let quantiles: [(Double) -> Metric] = [Self.untilAll, Self.untilNearlyAll]
         return Self.ofReach.contains(self) || Self.withMisses[self] != nil
+            || Self.coverageColumns.contains(self)
             || quantiles.contains { shares.map($0).contains(self) }
     }
 

@@ -1,0 +1,40 @@
+/// The rows about the time, the rounds and the messages until most nodes have a value.
+extension Metric {
+    /// The rows of all levels, which stored runs have since version 0.11.0. Their order is part of
+    /// the formats.
+    package static let coverageColumns: [Metric] = Coverage.Level.allCases.flatMap(coverage)
+
+    /// Returns the time, the rounds and the messages until `level`.
+    package static func coverage(_ level: Coverage.Level) -> [Metric] {
+        [time(to: level), rounds(to: level), messages(to: level)]
+    }
+
+    package static func time(to level: Coverage.Level) -> Metric {
+        row("time", .milliseconds, to: level) { $0.milliseconds }
+    }
+
+    package static func rounds(to level: Coverage.Level) -> Metric {
+        row("rounds", .number, to: level) { $0.rounds }
+    }
+
+    package static func messages(to level: Coverage.Level) -> Metric {
+        row("messages", .count, to: level) { $0.messages }
+    }
+
+    private static func row(
+        _ noun: String, _ unit: MetricUnit, to level: Coverage.Level,
+        _ value: @escaping @Sendable (Coverage) -> Double?
+    ) -> Metric {
+        let percent = level.rawValue
+        return Metric(
+            "\(noun)-to-\(percent)", unit, "\(noun) to \(percent) % coverage",
+            path: ["propagation", "until-\(percent)-percent-of-nodes", noun], coverageDefinition,
+            .report { value($0.coverage(level)) })
+    }
+
+    private static let coverageDefinition =
+        "The time, the rounds and the messages until 90 or 95 % of the live nodes have a value, "
+        + "with the messages that are sent at that instant. Rounds need gossip in rounds. With "
+        + "several values, each is the mean over the values, and a message counts towards one "
+        + "value, as in `msgs/value`. `never` if any value has not got that far."
+}
