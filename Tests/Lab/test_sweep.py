@@ -71,6 +71,17 @@ def test_the_table_has_the_same_figures_as_the_lines():
             assert float(row[name]) == figure
 
 
+def test_a_share_that_is_never_reached_is_called_so_in_goals_axes_and_tables():
+    options = ["--loss", "0,1", "--time-limit", "1", "--runs", "2"]
+    text = sweep(*options, "--goal", "messages-to-95 < 100", "--y-axis", "time-to-90",
+                 "--format", "text")
+    assert re.search(r"^  1 .* never .* never ", text, re.MULTILINE)
+    rows = list(csv.DictReader(sweep(*options, "--format", "csv").splitlines()))
+    times = [float(row["propagation.until-90-percent-of-nodes.time"]) for row in rows]
+    assert [value < 1000 for value in times] == [True, False, True, False]
+    assert times[1] == float("inf")
+
+
 def test_a_sweep_with_runs_that_are_not_valid_ends_well():
     assert '"valid?":false,"sweep"' in sweep("--time-limit", "1", "--loss", "1", "--seeds", "2")
 

@@ -15,8 +15,11 @@ struct RunTable {
     /// `records`, and for `quantities`.
     init(records: [String] = [], quantities: [Quantity] = []) {
         recorded = Set(records).sorted().flatMap(ProtocolMetric.statistics).map(Metric.of)
-        let usual = [Metric.columns, Self.laterMetrics, Metric.deliveryColumns, recorded].joined()
-        var keys = Set(usual.map(\.name))
+        let usual = [
+            Metric.columns, Self.laterMetrics, Metric.deliveryColumns, recorded,
+            Metric.coverageColumns,
+        ]
+        var keys = Set(usual.joined().map(\.name))
         asked = quantities.filter { $0.metric.subject != .settings && keys.insert($0.key).inserted }
     }
 
@@ -27,7 +30,8 @@ struct RunTable {
         let names: [[String]] = [
             ["version"], options.first.map(\.name), ["latency-map-text", "digest", "valid"],
             Metric.columns.map(\.key), ["engine"], later, Metric.deliveryColumns.map(\.key),
-            Self.withRecorded(options.newest.map(\.name), recorded.map(\.name)), asked.map(\.key),
+            Self.withRecorded(options.newest.map(\.name), recorded.map(\.name)),
+            Metric.coverageColumns.map(\.key), asked.map(\.key),
         ]
         return Array(names.joined()).csvRow
     }
@@ -45,7 +49,7 @@ struct RunTable {
             Metric.columns.map(cell),
             ["\(origin.engine.number)"], later, Metric.deliveryColumns.map(cell),
             Self.withRecorded(options.newest.map(\.value.text), recorded.map(cell)),
-            asked.map { outcome.value(of: $0)?.plain ?? "" },
+            Metric.coverageColumns.map(cell), asked.map { outcome.value(of: $0)?.plain ?? "" },
         ]
         return Array(cells.joined()).csvRow
     }

@@ -114,7 +114,7 @@ extension Quantity {
     /// Returns the typical value over several runs as a cell of a table.
     func text(of estimate: MeanEstimate) -> String {
         guard estimate.count > 0 else { return "-" }
-        guard let mean = estimate.mean else { return metric.isTime ? "never" : "infinite" }
+        guard let mean = estimate.mean else { return metric.infinityText }
         return metric.unit == .count && mean != mean.rounded() ? mean.fixed(2) : metric.cell(mean)
     }
 }

@@ -117,7 +117,11 @@ struct SweepTable {
         } else if report.combinations.contains(where: {
             (1..<max(1, $0.outcomes.count)).contains($0.measuredCount(by: axes))
         }) {
-            notes.append("(1) mean over this many runs: the others had nothing to measure")
+            let isInfinite = report.combinations.contains {
+                $0.isInfinite(axes.x) || $0.isInfinite(axes.y)
+            }
+            let reason = isInfinite ? "never got that far" : "had nothing to measure"
+            notes.append("(1) mean over this many runs: the others \(reason)")
         }
         let results = report.combinations.flatMap { combination in
             report.challenges.filter { report.enters(combination, in: $0) }.map(combination.result)
@@ -316,6 +320,7 @@ struct SweepTable {
             ? (quantity.text + ",", metric.isTime ? "ms" : "%") : Self.head(quantity.text)
         var column = Column(head, of: rows, isOptional: isOptional) { combination in
             let estimate = combination.mean(of: quantity)
+            if estimate.count == 0, combination.isInfinite(quantity) { return metric.infinityText }
             guard metric.unit != .bytes else { return estimate.mean?.byteText ?? "-" }
             return text(estimate, of: combination, metric.cell)
         }
@@ -358,5 +363,12 @@ struct SweepTable {
             return index < names.shown.count
                 ? cell.padded(to: column.width) : cell.rightAligned(to: column.width)
         }.joined(separator: "  ")
+    }
+}
+
+extension SweepReport.Combination {
+    /// Returns true if `quantity` is infinite, or "never", in some run.
+    fileprivate func isInfinite(_ quantity: Quantity) -> Bool {
+        outcomes.contains { $0.value(of: quantity) == .infinity }
     }
 }

@@ -177,9 +177,9 @@ import Testing
             + "\(report.digest.digestText),false,"
         #expect(report.row.hasPrefix(start))
         let outcome = RunOutcome(report)
-        let metrics = cells.dropLast(60).suffix(RunFigure.all.count + 1).map { Double($0) }
+        let metrics = cells.dropLast(66).suffix(RunFigure.all.count + 1).map { Double($0) }
         #expect(metrics.dropLast() == RunFigure.all.map { outcome[$0] })
-        let deliveries = cells.dropLast(22).suffix(7).map { Double($0) }
+        let deliveries = cells.dropLast(28).suffix(7).map { Double($0) }
         #expect(deliveries == Metric.deliveryColumns.map { $0.value(in: report) })
         #expect(metrics.last == Double(EngineVersion.current.number))
         let header = """
@@ -204,7 +204,13 @@ import Testing
             propagation.duplicates-per-node,value-interval,warm-up,d,d-low,d-high,d-out,\
             heartbeat-interval,prune-backoff,d-lazy,gossip-factor,mcache-len,mcache-gossip,\
             idontwant,idontwant-threshold,validation,flood-publish,flood-publish-limit,\
-            silent-nodes,retry-interval,batch-clock,legacy-restarts,legacy-copying
+            silent-nodes,retry-interval,batch-clock,legacy-restarts,legacy-copying,\
+            propagation.until-90-percent-of-nodes.time,\
+            propagation.until-90-percent-of-nodes.rounds,\
+            propagation.until-90-percent-of-nodes.messages,\
+            propagation.until-95-percent-of-nodes.time,\
+            propagation.until-95-percent-of-nodes.rounds,\
+            propagation.until-95-percent-of-nodes.messages
             """
         #expect(RunTable().header == header)
     }
