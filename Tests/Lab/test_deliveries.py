@@ -24,7 +24,8 @@ def test_a_report_draws_the_same_chart_as_the_sweep():
 def test_only_a_sweep_measures_an_axis_that_reports_lack():
     summary = output(*SWEEP, "--x-axis", "redundant")
     assert "redundant" in summary and "unmeasured" not in summary
-    refusal("report", "runs.ndjson", "--x-axis", "redundant", says=["'gossip-lab sweep'"])
+    assert output("report", "runs.ndjson") == summary
+    refusal("report", "runs.ndjson", "--x-axis", "missing", says=["'gossip-lab sweep'"])
 
 
 def test_runs_without_deliveries_are_replayed_reported_and_continued():

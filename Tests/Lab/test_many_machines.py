@@ -97,7 +97,27 @@ def test_a_goal_of_the_report_replaces_the_stored_goals():
 def test_runs_without_the_reading_of_a_later_goal_are_counted():
     write("a.ndjson", lines_of(*SWEEP)[:5])
     output(*SWEEP, "--goal", "missing = 0", "--output", "a.ndjson")
-    assert output("report", "a.ndjson").startswith("caution      5 runs were stored without")
+    ended = run("report", "a.ndjson")
+    assert ended.stdout.startswith("caution      5 runs were stored without 'missing'")
+    assert len(re.findall(r"^[* ] \w+ .* - +\?$", ended.stdout, re.MULTILINE)) == 3
+    assert ended.stdout.endswith("not judged   3 combinations have runs without these metrics\n")
+    assert "different goals or axes" in ended.stderr
+
+
+def test_runs_from_before_a_metric_do_not_miss_its_goal():
+    old = re.sub(r',"until-90-percent-of-nodes".*', '},"valid?":true}', lines_of(*SWEEP)[0])
+    write("a.ndjson", old)
+    output(*SWEEP, "--goal", "time-to-90 <= 1s", "--output", "a.ndjson")
+    report = output("report", "a.ndjson")
+    assert report.startswith("caution      1 run was stored without 'time-to-90'")
+    assert re.search(r"^[* ] grid .* \?$", report, re.MULTILINE)
+
+
+def test_a_shard_says_that_its_runs_keep_their_goals():
+    words = [*SWEEP, "--shard", "1/2", "--output", "a.ndjson", "--goal"]
+    for _ in range(2):
+        output(*words, "p99 <= 5s")
+    assert "give yours to 'gossip-lab report'" in run(*words, "p99 <= 100ms").stderr
 
 
 @pytest.mark.parametrize(("option", "name", "texts"), [
@@ -173,6 +193,30 @@ def test_another_sweep_does_not_hide_missing_runs():
     write("a", lines_of(*SWEEP)[0::3])
     write("b", output("sweep", "--topology", "grid,ring,star", "--runs", "4", *SHORT))
     assert output("report", "a", "b").startswith("PARTIAL      8 of 12 runs are missing")
+
+
+def test_the_advice_ends_although_another_sweep_has_some_of_the_runs(shell):
+    write("part-a", lines_of(*SWEEP)[0::3])
+    write("part-missing.ndjson", output("sweep", "heap,tree4,star", "--runs", "4", *SHORT))
+    assert shell(advice(shell("gossip-lab report part-*").stdout)).returncode == 0
+    report = shell("gossip-lab report part-*").stdout
+    assert "PARTIAL" not in report and report.endswith("2 lines repeat a run and are not counted\n")
+
+
+def test_a_sweep_whose_graph_has_changed_gets_no_command_that_cannot_finish_it():
+    words = ["sweep", "--topology", "net.edges", "--time-limit", "1", "--runs", "2"]
+    write("net.edges", "a b\nb c\n")
+    write("old", lines_of(*words)[0])
+    write("net.edges", "a b\nb c\na c\n")
+    write("new", output(*words))
+    report = " ".join(output("report", "old", "new").split())
+    assert "an input file or the program has changed" in report and "to finish" not in report
+
+
+def test_a_file_is_reported_on_while_its_shard_is_running(start):
+    process = start("sweep", *MANY_RUNS, "--shard", "1/2", "--output", "a.ndjson")
+    wait_for_lines(3, process, "a.ndjson")
+    assert "\nshards       1-2 of 2 are incomplete" in output("report", "a.ndjson")
 
 
 def test_lines_that_name_no_sweep_are_reported_with_their_empty_and_torn_files():

@@ -185,6 +185,9 @@ extension JSONValue {
 /// Scenarios that differ only in their seeds are parsed once, because that dominates the time per
 /// line.
 final class ScenarioReader: Sendable {
+    /// The number of scenarios from which no more are kept. Each takes a few kilobytes.
+    private static let capacity = 10_000
+
     /// The parsed scenarios, with seed 0, by the text of their JSON objects.
     private let known: Mutex<[String: Scenario]>
 
@@ -207,7 +210,7 @@ final class ScenarioReader: Sendable {
         let key = JSONValue.object(object).description
         if let scenario = known.withLock({ $0[key] }) { return scenario.seeded(seed) }
         let scenario = try Scenario(json)
-        known.withLock { $0[key] = scenario }
+        known.withLock { if $0.count < Self.capacity { $0[key] = scenario } }
         return scenario
     }
 }

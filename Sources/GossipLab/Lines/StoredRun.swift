@@ -7,6 +7,8 @@ struct StoredRun {
     let origin: Origin
     /// The number of the run in its sweep; nil if it is not known.
     let number: Int?
+    /// The goals and axes of its sweep; nil if they are not known.
+    let comparison: ComparisonText?
     private let line: Int
     private let path: String?
 
@@ -15,6 +17,7 @@ struct StoredRun {
         outcome = run.outcome
         origin = run.origin
         number = run.job?.number
+        comparison = run.job?.outline.comparison
         self.line = line
         self.path = path
     }

@@ -9,7 +9,7 @@ struct SweepOutline: Hashable {
     let id: String
     /// The number of combinations; 0 if it is not known.
     let combinationCount: Int
-    let seeds: SeedList
+    let seeds: RangeList
     /// The options that describe the runs.
     let arguments: [String]
     let comparison: ComparisonText
@@ -48,7 +48,7 @@ extension SweepOutline {
     /// Creates the outline from an object with its `members`; nil if one is missing or wrong.
     init?(_ json: JSONValue) {
         guard let id = json.string(at: "id"), let count = json.value(at: "combinations")?.integer,
-            let seeds = json.string(at: "seeds").flatMap(SeedList.init(parsing:)),
+            let seeds = json.string(at: "seeds").flatMap(RangeList.init(parsing:)),
             (0...Self.maxRunCount / seeds.count).contains(count),
             let arguments = json.strings(at: "arguments"), let goals = json.strings(at: "goals")
         else { return nil }
@@ -57,45 +57,6 @@ extension SweepOutline {
         self.init(
             id: id, combinationCount: count, seeds: seeds, arguments: arguments,
             comparison: comparison)
-    }
-}
-
-/// The seeds of a sweep, which are written as ranges: `1,5,42..61`.
-struct SeedList: Hashable, CustomStringConvertible {
-    /// The ranges, ascending and without overlaps. There is at least one.
-    private var ranges: [ClosedRange<UInt64>] = []
-
-    /// Creates the list of `seeds`, which must differ and cannot be empty.
-    init(_ seeds: [UInt64]) {
-        for seed in seeds.sorted() {
-            if let last = ranges.last, last.upperBound == seed - 1 {
-                ranges[ranges.count - 1] = last.lowerBound...seed
-            } else {
-                ranges.append(seed...seed)
-            }
-        }
-    }
-
-    /// Parses a `description`; nil if `text` is none.
-    init?(parsing text: String) {
-        for part in text.split(separator: ",", omittingEmptySubsequences: false) {
-            let ends = part.split(separator: ".")
-            guard let first = ends.first.flatMap({ UInt64($0) }),
-                let last = ends.last.flatMap({ UInt64($0) }), first <= last,
-                last - first < SweepOutline.maxRunCount,
-                ranges.last.map({ $0.upperBound < first }) ?? true
-            else { return nil }
-            ranges.append(first...last)
-        }
-    }
-
-    var count: Int { ranges.reduce(0) { $0 + $1.count } }
-
-    func contains(_ seed: UInt64) -> Bool { ranges.contains { $0.contains(seed) } }
-
-    var description: String {
-        ranges.map { $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)..\($0.upperBound)" }
-            .joined(separator: ",")
     }
 }
 

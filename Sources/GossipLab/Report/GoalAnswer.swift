@@ -15,6 +15,12 @@ struct GoalAnswer {
         !combination.outcomes.isEmpty && limitRatio(combination) <= 1
     }
 
+    /// Returns true if a valid run was stored without a quantity of the goals.
+    func isUnknown(for combination: SweepReport.Combination) -> Bool {
+        let operands = quantities.flatMap(\.operands)
+        return combination.outcomes.contains { $0.isValid && !operands.allSatisfy($0.hasMeasured) }
+    }
+
     private func limitRatio(_ combination: SweepReport.Combination) -> Double {
         goals.reduce(0) { max($0, $1.limitRatio(in: combination.outcomes)) }
     }
@@ -22,6 +28,12 @@ struct GoalAnswer {
     /// The goals and, for each task, the cheapest combination that meets them or the one that comes
     /// nearest; or else the largest cluster.
     var facts: [Fact] {
+        if case let count = report.combinations.count(where: isUnknown), count > 0,
+            names.showsGrowth || !report.combinations.contains(where: isMet)
+        {
+            let subject = count.grouped("combination has", plural: "combinations have")
+            return goals.facts + [Fact("not judged", "\(subject) runs without these metrics")]
+        }
         // The smallest cluster is always the cheapest, so report the sizes instead.
         if names.showsGrowth { return goals.facts + sizes }
         var tasks = names.tasks(of: report)

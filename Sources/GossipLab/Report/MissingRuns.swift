@@ -10,6 +10,8 @@ struct MissingRuns {
     private let sources: [RunCollection.Source]
     /// The sweeps that lack runs.
     private let partial: [StoredSweep]
+    /// The outlines of all sweeps.
+    private let outlines: [SweepOutline]
     /// True if the files are known to have all that was run.
     private let isComplete: Bool
     /// True if one sweep would accept every run.
@@ -19,6 +21,7 @@ struct MissingRuns {
     init(in collection: RunCollection, of sweeps: [StoredSweep]) {
         sources = collection.sources
         partial = sweeps.filter { $0.missingCount > 0 }
+        outlines = sweeps.map(\.outline)
         let knownCount = sweeps.reduce(0) { $0 + $1.outline.runCount }
         isComplete = partial.isEmpty && knownCount >= collection.keys.count
         hasOneSweep = sweeps.count == 1 && sweeps[0].storedCount == collection.keys.count
@@ -63,23 +66,45 @@ struct MissingRuns {
 
     // MARK: Advice
 
-    private var paths: [String] { sources.map(\.path) }
+    /// The paths of the files, in a form that is no option.
+    private var paths: [String] {
+        sources.map { $0.path.hasPrefix("-") && $0.path != "-" ? "./\($0.path)" : $0.path }
+    }
+
+    /// True if some lines cannot be read again.
+    private var isPiped: Bool {
+        paths.contains {
+            $0 == "-" || ["/dev/stdin", "/dev/fd/", "/proc/"].contains(where: $0.hasPrefix)
+        }
+    }
+
+    /// Returns the file for the missing runs of `sweep`, which has no runs of another sweep.
+    private func output(for sweep: StoredSweep) -> String {
+        let start = (isPiped ? "" : stem) + "missing"
+        let usual = "\(start).ndjson"
+        let isOwn = paths.firstIndex(of: usual).map(sweep.sources.contains) == true
+        let isFree = partial.count == 1 && (isOwn || !LineFile.exists(at: usual))
+        return isFree ? usual : "\(start)-\(sweep.outline.name.shortHash.prefix(6)).ndjson"
+    }
 
     /// Returns the lines that say how to make the missing runs of `sweep`.
     private func advice(for sweep: StoredSweep, columns: Int) -> [String] {
         let shards = sweep.incompleteShards
-        let isPiped = paths.contains {
-            $0 == "-" || $0.hasPrefix("/dev/") || $0.hasPrefix("/proc/")
+        let outline = sweep.outline
+        if outlines.contains(where: { $0.arguments == outline.arguments && $0.id != outline.id }) {
+            let text =
+                "the same command has made different runs, so an input file or the program has "
+                + "changed: restore it, or leave out the lines with the id \(outline.id)"
+            return Fact("caution", text).lines(columns: columns)
         }
         if hasOneSweep, shards.isEmpty, paths.count == 1, paths[0].hasSuffix(".ndjson") {
-            let command = sweep.outline.command + ["--output", paths[0]]
+            let command = outline.command + ["--output", paths[0]]
             return [Fact("to finish", command.shellCommand).line]
         }
 
-        let suffix = partial.count > 1 ? "-\(sweep.outline.name.shortHash.prefix(6))" : ""
-        let output = (isPiped ? "" : stem) + "missing\(suffix).ndjson"
+        let output = output(for: sweep)
         let command =
-            (sweep.outline.command + ["--output", output, "--skip"]).shellCommand + " "
+            (outline.command + ["--output", output, "--skip"]).shellCommand + " "
             + (isPiped ? "-" : pattern ?? paths.shellCommand)
         let next =
             (isPiped ? "pipe the same lines into that command, and " : "")
@@ -91,7 +116,7 @@ struct MissingRuns {
 
     /// Returns the numbers of `shards` as Slurm's `--array` takes them, and what to do.
     private func text(of shards: [Shard], among count: Int) -> String {
-        let numbers = "\(SeedList(shards.map { UInt64($0.number) }))".replacing("..", with: "-")
+        let numbers = "\(RangeList(shards.map { UInt64($0.number) }))".replacing("..", with: "-")
         let (verb, pronoun) = shards.count == 1 ? ("is", "it") : ("are", "them")
         return
             "\(numbers) of \(count) \(verb) incomplete: run \(pronoun) again, or use this command"
@@ -108,7 +133,8 @@ struct MissingRuns {
     /// are few.
     private var pattern: String? {
         guard paths.count > Self.maxListedFiles else { return nil }
-        let (stem, given) = (stem, Set(paths))
+        let stem = stem
+        let given = Set(paths)
         let folder = stem.lastIndex(of: "/").map { String(stem[...$0]) } ?? ""
         let ending = paths[0].lastIndex(of: ".").map { String(paths[0][$0...]) } ?? ""
         let names = Folder.entries(of: folder.isEmpty ? "." : folder).map(\.name)

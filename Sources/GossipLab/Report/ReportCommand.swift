@@ -100,9 +100,18 @@ struct ReportCommand: ParsableCommand {
     }
 
     /// Returns the goals and axes that the user has given, or else those on which `sweeps` agree.
+    /// Prints a notice if the lines disagree.
     private func comparison(of sweeps: [StoredSweep]) throws -> Comparison {
-        let stored = Set(sweeps.map(\.outline.comparison))
-        let common = stored.count == 1 ? stored.first : nil
+        let latest = Set(sweeps.map(\.outline.comparison))
+        let common = latest.count == 1 ? latest.first : nil
+        if axes.text.arguments.isEmpty, common == nil || sweeps.contains(where: \.hasOtherGoals),
+            !sweeps.isEmpty
+        {
+            Scenario.announce([
+                "the runs were stored with different goals or axes, so the report has "
+                    + "\(common == nil ? "none" : "those of the last line"): give it yours"
+            ])
+        }
         do {
             return try Comparison(parsing: axes.text.completed(by: common ?? ComparisonText()))
         } catch {
@@ -116,19 +125,18 @@ struct ReportCommand: ParsableCommand {
     private func cautions(on quantities: [Quantity], in collection: RunCollection) throws
         -> [String]
     {
-        try quantities.flatMap { quantity -> [String] in
-            let count = collection.outcomes.count { !$0.hasMeasured(quantity) }
-            guard count < collection.keys.count else {
-                throw InputFailure(
-                    "no stored run has '\(quantity.text)': give this axis or goal to "
-                        + "'gossip-lab sweep', which measures it.")
+        let advice =
+            "give this axis or goal to 'gossip-lab sweep', which measures it, and with a new "
+            + "'--output' also stores it"
+        var seen: Set<String> = []
+        return try quantities.filter { seen.insert($0.key).inserted }.flatMap { quantity in
+            guard collection.outcomes.contains(where: { $0.hasMeasured(quantity) }) else {
+                throw InputFailure("no stored run has '\(quantity.text)': \(advice).")
             }
-            let wasAsked = collection.outcomes.contains { $0.readings.keys.contains(quantity.key) }
-            guard count > 0, wasAsked else { return [] }
-            let text =
-                "\(count.grouped("run was", plural: "runs were")) stored without "
-                + "'\(quantity.text)', which only 'gossip-lab sweep' can measure"
-            return Fact("caution", text).lines(columns: SweepReport.columns)
+            let count = collection.outcomes.count { !$0.hasMeasured($0.judged(quantity)) }
+            let subject = count.grouped("run was", plural: "runs were")
+            let fact = Fact("caution", "\(subject) stored without '\(quantity.text)': \(advice)")
+            return count > 0 ? fact.lines(columns: SweepReport.columns) : []
         }
     }
 

@@ -54,7 +54,7 @@ struct RunCollection {
     }
 
     private mutating func read(fileAt path: String) throws {
-        var lines = try LineFile(path: path, for: .reading)
+        var lines = try LineFile(path: path, for: .observing)
         sources.append(Source(path: path))
         var skipped = try lines.readRuns(with: scenarios) { run, number throws(InvalidLine.Flaw) in
             try add(run, as: StoredRun(run, line: number, of: path))
@@ -103,13 +103,21 @@ struct RunCollection {
         }
     }
 
+    /// Returns the combinations that have a line of the sweep with `outline`.
+    func combinations(namedBy outline: SweepOutline) -> Set<Scenario> {
+        let indices = sweepIndices[outline.name].map { namedSweeps[$0].combinations } ?? []
+        return Set(indices.map { combinations[$0] })
+    }
+
     /// The outcomes of all runs, in no particular order.
     var outcomes: some Sequence<RunOutcome> { results.values.lazy.map(\.outcome) }
 
     /// The report on all runs, with the presets and the challenges of their sweeps.
     var report: SweepReport {
+        var outcomes: [[RunOutcome]] = combinations.map { _ in [] }
+        for (key, run) in results { outcomes[key.combination].append(run.outcome) }
         var report = SweepReport(
-            of: results.lazy.map { (combinations[$0.combination], $1.outcome) })
+            sorting: zip(combinations, outcomes).map(SweepReport.Combination.init))
         for (index, preset) in presets { report.chosenPresets[combinations[index]] = preset }
         for (index, challenge) in challenges {
             report.chosenChallenges[combinations[index]] = challenge

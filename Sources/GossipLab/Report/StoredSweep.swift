@@ -7,12 +7,14 @@ import Engine
 struct StoredSweep {
     /// The outline in the last line, which has the latest goals.
     private(set) var outline: SweepOutline
+    /// True if an earlier line has other goals or axes.
+    private(set) var hasOtherGoals = false
     /// The runs whose lines name the sweep, with the shards that made them.
     private var ownRuns: [RunCollection.Key: Shard?] = [:]
     /// The indices of the files with those lines.
-    private var sources: Set<Int> = []
+    private(set) var sources: Set<Int> = []
     /// The indices of the combinations that are known to belong to the sweep.
-    private var combinations: Set<Int> = []
+    private(set) var combinations: Set<Int> = []
     /// The number of its runs in the collection; 0 before `countRuns`.
     private(set) var storedCount = 0
 
@@ -20,6 +22,7 @@ struct StoredSweep {
 
     /// Adds a line of the file with the index `source`.
     mutating func add(_ job: SweepJob, for run: RunCollection.Key, from source: Int) {
+        hasOtherGoals = hasOtherGoals || job.outline.comparison != outline.comparison
         outline = job.outline
         ownRuns.updateValue(job.shard, forKey: run)
         sources.insert(source)

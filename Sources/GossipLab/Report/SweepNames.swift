@@ -26,21 +26,19 @@ struct SweepNames {
     fileprivate static let commands = "--do"
 
     init(_ report: SweepReport) {
-        let fileSettings = report.combinations.map(\.scenario).fileSettingNames
-        let lists = report.combinations.map { $0.scenario.optionsWithoutSeed(and: fileSettings) }
-        let names = (lists.first ?? []).map(\.name)
-        let values = names.indices.map { index in Set(lists.map { $0[index].value }) }
-        let differing = names.indices.filter { values[$0].count > 1 }
+        let options = report.combinations.lazy.map(\.scenario).optionColumns
+        let names = options.names
+        let values = options.columns.map(Set.init)
+        let differing = options.differing
         // An option does not count as varied just because it is inactive in some combinations.
         let essential = differing.filter { values[$0].subtracting([.absent]).count > 1 }
-        let keys = Set(lists.map { list in essential.map { list[$0].value } })
-        let indices = (keys.count == lists.count ? essential : differing).filter { index in
+        let areEnough = options.distinctCount(of: essential) == report.combinations.count
+        let indices = (areEnough ? essential : differing).filter { index in
             // Nor does an option that only follows its leader.
             guard let name = Setting.named(names[index])?.leader,
                 let leader = names.firstIndex(of: name)
             else { return true }
-            return Set(lists.map { [$0[leader].value, $0[index].value] }).count
-                > values[leader].count
+            return options.distinctCount(of: [leader, index]) > options.distinctCount(of: [leader])
         }
         varied = indices.map { names[$0] }
         presets = Self.presets(in: report, variedCount: indices.count)
@@ -265,30 +263,25 @@ struct SweepNames {
 }
 
 extension SweepReport {
-    /// Creates the report on `runs`, in any order; the combinations are sorted by their options,
-    /// numbers by size.
+    /// Creates the report on `runs`, in any order.
     init(of runs: some Sequence<(scenario: Scenario, outcome: RunOutcome)>) {
         var outcomes: [Scenario: [RunOutcome]] = [:]
         for run in runs {
             outcomes[run.scenario.seeded(0), default: []].append(run.outcome)
         }
-        let fileSettings = outcomes.keys.fileSettingNames
-        let combinations = outcomes.map { scenario, outcomes in
-            (
-                values: scenario.optionsWithoutSeed(and: fileSettings).map(\.value),
-                combination: Combination(scenario: scenario, outcomes: outcomes)
-            )
+        self.init(sorting: outcomes.map { Combination(scenario: $0, outcomes: $1) })
+    }
+
+    /// Creates the report on `combinations`, which it sorts by their options, numbers by size.
+    init(sorting combinations: [Combination]) {
+        let columns = combinations.lazy.map(\.scenario).optionColumns.columns.filter { !$0.isEmpty }
+        let order = combinations.indices.sorted { left, right in
+            if let column = columns.first(where: { $0[left] != $0[right] }) {
+                return column[left].comesBefore(column[right])
+            }
+            return left < right
         }
-        self.init(
-            combinations.sorted { left, right in
-                let first = zip(left.values, right.values).first { $0 != $1 }
-                if let first { return first.0.comesBefore(first.1) }
-                // Only the contents of their latency maps differ.
-                let maps = [left, right].map {
-                    $0.combination.scenario.network.latencyMap.map { "\($0)" } ?? ""
-                }
-                return maps[0] < maps[1]
-            }.map(\.combination))
+        self.init(order.map { combinations[$0] })
     }
 
     /// True if all combinations are variants of the preset `epidemic`, whose kinds of gossip are
@@ -335,6 +328,12 @@ extension ProtocolFile.Setting {
 }
 
 extension Sequence<Scenario> {
+    /// The options by which the scenarios are named and sorted.
+    fileprivate var optionColumns: OptionColumns {
+        let fileSettings = fileSettingNames
+        return OptionColumns(lazy.map { $0.optionsWithoutSeed(and: fileSettings) })
+    }
+
     /// The names of the settings that were given to any protocol file, and of whatever else tells
     /// runs apart.
     fileprivate var fileSettingNames: [String] {

@@ -189,7 +189,10 @@ struct SweepTable {
         }
         if !goals.goals.isEmpty {
             columns.append(
-                Column(("meets", "goals"), of: rows) { goals.isMet(by: $0) ? "yes" : "no" })
+                Column(("meets", "goals"), of: rows) {
+                    if goals.isUnknown(for: $0) { return "?" }
+                    return goals.isMet(by: $0) ? "yes" : "no"
+                })
         }
         if !rows.allSatisfy(\.isValid) {
             columns.append(

@@ -59,7 +59,8 @@ extension SweepCommand {
     }
 
     private func makeRuns(of work: inout SweepWork) throws {
-        let (file, job) = (work.file, work.job)
+        let file = work.file
+        let job = work.job
         let isCSV = file.map { $0.format == .csv } ?? (printsRuns && format == .csv)
         let table = isCSV ? work.table : nil
         let write = { @Sendable (line: String) throws in
@@ -68,7 +69,8 @@ extension SweepCommand {
         }
         if let table { try write(table.header) }
 
-        let (count, countBefore) = (work.sweep.runs.count, work.sweep.completedCount)
+        let count = work.sweep.runs.count
+        let countBefore = work.sweep.completedCount
         let keepsRuns = printsRuns || file != nil
         let line = ProgressLine(isVisible: !(printsRuns && StandardOutput.isTerminal))
         defer { line.clear() }
@@ -139,7 +141,8 @@ extension SweepCommand {
 
     /// Returns the lines that say which runs there are.
     private func notes(on sweep: Sweep, countBefore: Int) -> [String] {
-        let (count, completedCount) = (sweep.runs.count, sweep.completedCount)
+        let count = sweep.runs.count
+        let completedCount = sweep.completedCount
         var notes: [String] = []
         if let shard, let output, completedCount == count {
             notes.append("shard \(shard) is complete, with \(count.of("run")) in \(output)")

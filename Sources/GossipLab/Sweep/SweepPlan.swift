@@ -128,7 +128,7 @@ struct SweepPlan {
         let outline = SweepOutline(
             id: SweepOutline.id(of: combinations),
             // A report cannot tell which runs such a file lacks.
-            combinationCount: hasEarlierForms ? 0 : combinations.count, seeds: SeedList(seeds),
+            combinationCount: hasEarlierForms ? 0 : combinations.count, seeds: RangeList(seeds),
             arguments: arguments
                 + options.flatMap { name, value in value.map { [name, $0] } ?? [] },
             comparison: comparison)

@@ -13,6 +13,8 @@ struct SweepWork {
     let job: @Sendable (Int) -> SweepJob
     /// `origins[i]` is the program that has made, or will make, run i of `sweep`.
     private let origins: [Origin]
+    /// True if `report` will give the answer, and some runs were stored with other goals or axes.
+    private let hasOtherGoals: Bool
 
     /// Opens the files that `command` names, and finds their runs of `plan`.
     init(_ command: SweepCommand, plan: SweepPlan) throws {
@@ -29,14 +31,22 @@ struct SweepWork {
 
         let indices = plan.indices(in: command.shard)
         let runs = indices.map { plan[$0] }
+        let jobs = plan.jobs(comparing: command.axes.text, in: command.shard)
+        let named = others.combinations(namedBy: jobs(0).outline)
         let stored = zip(indices, runs).map { index, run -> StoredRun? in
             if let own = file?.runs[index] { return own }
-            guard !others.keys.isEmpty, let other = others[run.asStored] else { return nil }
-            return other.origin.engine.hasSameEvents(as: .current) ? other : nil
+            guard !others.keys.isEmpty, let other = others[run.asStored],
+                other.origin.engine.hasSameEvents(as: .current)
+            else { return nil }
+            // A report needs one line of this sweep to know that a combination belongs to it.
+            let isFirst = index < plan.combinations.count
+            return isFirst && !named.contains(run.asStored.seeded(0)) ? nil : other
         }
         sweep = Sweep(runs: runs) { stored[$0]?.outcome }
         origins = stored.map { $0?.origin ?? .current }
-        let jobs = plan.jobs(comparing: command.axes.text, in: command.shard)
+        let isPart = command.shard != nil || command.listJobs
+        let comparisons = stored.lazy.compactMap(\.self).map { $0.comparison ?? ComparisonText() }
+        hasOtherGoals = isPart && comparisons.contains { $0 != command.axes.text }
         job = { jobs(indices[$0]) }
         self.plan = plan
         self.file = file
@@ -45,6 +55,11 @@ struct SweepWork {
     /// Prints the warnings about the file at `path`, and about the missing runs.
     func announce(output path: String?) {
         Scenario.announce([file?.notice, path.flatMap(remarkOnModels)].compactMap(\.self))
+        if hasOtherGoals {
+            Scenario.announce([
+                "the stored runs keep their own goals and axes: give yours to 'gossip-lab report'"
+            ])
+        }
         Scenario.announceCost(of: sweep.missing.lazy.map { sweep.runs[$0] })
     }
 

@@ -2,12 +2,14 @@ import SystemPackage
 
 /// A file of whole lines, to which only one program at a time can append.
 ///
-/// The file has an advisory lock until the value goes out of scope.
+/// Unless it is only observed, the file has an advisory lock until the value goes out of scope.
 package struct LineFile: ~Copyable, Sendable {
     /// A purpose for which a file is opened.
     package enum Use: Sendable {
         /// Reads the lines. Other programs can read them as well, but cannot append.
         case reading
+        /// Reads the lines without a lock, even while another program appends.
+        case observing
         /// Reads the lines and appends others. No other program can use the file. A missing file is
         /// created.
         case appending
@@ -21,7 +23,7 @@ package struct LineFile: ~Copyable, Sendable {
     /// Opens the file at `path`; `-` is standard input. Throws if that is impossible or another
     /// program is using it.
     package init(path: String, for use: Use) throws(SystemFailure) {
-        guard path != "-" else {
+        guard path != "-", use != .observing else {
             reader = try LineReader(path: path)
             return
         }

@@ -49,7 +49,7 @@ struct ShardTests {
 
     @Test func `a job is one word without quotes, whatever its sweep has`() throws {
         let outline = SweepOutline(
-            id: "0123", combinationCount: 3, seeds: SeedList([.max, 9, 0, 7, 8]),
+            id: "0123", combinationCount: 3, seeds: RangeList([.max, 9, 0, 7, 8]),
             arguments: ["--fault", "kill 'a+b' at 1s; x=%20:\n", "", "--set=a=1,2"],
             comparison: ComparisonText(goals: ["max <= 2 * median"], yAxis: "bytes + 1"))
         let job = SweepJob(
