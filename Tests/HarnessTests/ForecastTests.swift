@@ -10,7 +10,7 @@ import Workloads
 /// scenario.
 ///
 /// Both use the same network, clients and faults, so their statistics differ only by the nodes.
-@Suite(.enabled(if: LongTests.areWanted))
+@Suite(.longTier)
 struct ForecastTests {
     /// Expects that a run has as many messages for each operation as foretold.
     private func checkForecast(

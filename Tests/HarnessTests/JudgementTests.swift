@@ -135,7 +135,7 @@ import Workloads
     }
 
     @Test(
-        .enabled(if: LongTests.areWanted),
+        .longTier,
         arguments: Challenge.all.filter(\.requiresPartitions).map(\.name))
     func `Every challenge with partitions has a seed whose partition lasts to the end`(name: String)
         throws

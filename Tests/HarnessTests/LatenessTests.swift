@@ -64,7 +64,7 @@ import Testing
         #expect(reader.record.judgement.ownResult?.verdict == .passed)
     }
 
-    @Test(.enabled(if: LongTests.areWanted), arguments: stutters, [("3d", 650), ("3e", 2_400)])
+    @Test(.longTier, arguments: stutters, [("3d", 650), ("3e", 2_400)])
     func `Slow batches do not pass the second attempt either`(
         stutter: Stutter, design: (challenge: String, milliseconds: Int64)
     ) throws {
@@ -73,7 +73,7 @@ import Testing
         #expect(!run.outcome.isPassed && run.rerun == nil, run.comment)
     }
 
-    @Test(.enabled(if: LongTests.areWanted))
+    @Test(.longTier)
     func `A costly timer does not pass because it misses ticks`() throws {
         // Stalls this short count as time of the run. The heartbeats alone need 25 msgs/op.
         let stutter = Stutter(runningMilliseconds: 80, stoppedMilliseconds: 150, stopsNodes: true)
@@ -89,7 +89,7 @@ import Testing
         #expect(run.outcome.gaps == [.doubtfulPass(lateness)], run.comment)
     }
 
-    @Test(.enabled(if: LongTests.areWanted))
+    @Test(.longTier)
     func `Short batches pass on a stalling machine`() throws {
         let run = try run(
             "3e", under: Self.usual, BroadcastNodes.batches(every: .milliseconds(200)))
@@ -98,7 +98,7 @@ import Testing
 
     /// The second machine stalls for half of the run, and twice the flood's messages are too many.
     @Test(
-        .enabled(if: LongTests.areWanted),
+        .longTier,
         arguments: [usual, Stutter(runningMilliseconds: 200, stoppedMilliseconds: 300)])
     func `A flood hides neither messages nor the time of its hops`(stutter: Stutter) throws {
         let run = try run("3e", under: stutter, topology: "tree4", BroadcastNodes.flood)
@@ -107,7 +107,7 @@ import Testing
 
     /// The node takes 100 ms. All but 200 ms of a stop are a suspension.
     @Test(
-        .enabled(if: LongTests.areWanted),
+        .longTier,
         arguments: [(700, false, true), (800, false, false), (800, true, true)])
     func `A fast node needs a second attempt only if one suspension exceeds its margin`(
         stopped: Int64, isSecondAttempt: Bool, passes: Bool

@@ -6,7 +6,7 @@ import Testing
 @testable import Harness
 
 /// Real programs, each of which does one thing. Nothing here waits for time to pass.
-@Suite(.enabled(if: LongTests.areWanted)) struct LocalMachineTests {
+@Suite(.longTier) struct LocalMachineTests {
     private let machine: LocalMachine
 
     init() throws { machine = try LocalMachine(programCount: 1, name: "test-\(UUID())") }

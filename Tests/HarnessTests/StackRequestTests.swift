@@ -7,7 +7,7 @@ import Testing
 
 /// Real programs that are asked where they are stuck. Only Linux can tell.
 @Suite(
-    .enabled(if: LongTests.areWanted),
+    .longTier,
     .enabled(if: FileManager.default.fileExists(atPath: "/proc/thread-self/children")))
 final class StackRequestTests {
     private let folder = NSTemporaryDirectory() + "stacks-\(UUID())"

@@ -3,7 +3,7 @@ import Testing
 
 /// Threads that are stalled around their writes.
 @Suite(
-    .enabled(if: LongTests.areWanted),
+    .longTier,
     .enabled(if: TimedProgram.hasVirtualTime, TimedProgram.obstacle))
 struct StallTests {
     /// About 250 of the writes are reported, and a third of those may be stalled for up to 0.2 s.

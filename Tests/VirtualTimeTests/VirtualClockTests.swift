@@ -4,7 +4,7 @@ import Testing
 /// Programs that sleep for minutes, and must see them pass. On a busy machine, a wait may last a
 /// little longer.
 @Suite(
-    .enabled(if: LongTests.areWanted),
+    .longTier,
     .enabled(if: TimedProgram.hasVirtualTime, TimedProgram.obstacle))
 struct VirtualClockTests {
     /// The calls that each part of the program `waits` makes, with the seconds that they take.

@@ -4,7 +4,7 @@ import Testing
 
 /// The spread of a value that only a formerly isolated node holds at the heal: the share of runs in
 /// which all nodes hold it 10 s later.
-@Suite(.enabled(if: LongTests.areWanted))
+@Suite(.longTier)
 struct AfterHealAcceptanceTests {
     struct Case: Sendable, CustomTestStringConvertible {
         let mode: AntiEntropy.Mode

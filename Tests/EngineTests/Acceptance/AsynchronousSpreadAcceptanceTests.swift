@@ -4,7 +4,7 @@ import Testing
 
 /// Spread over the complete graph of 25 nodes at random times, compared with exact expectations
 /// within 4 standard errors.
-@Suite(.enabled(if: LongTests.areWanted))
+@Suite(.longTier)
 struct AsynchronousSpreadAcceptanceTests {
     private static let nodeCount = 25
 

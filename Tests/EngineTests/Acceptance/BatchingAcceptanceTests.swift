@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// The number of messages with batches, and the time that values wait for a batch.
-@Suite(.enabled(if: LongTests.areWanted))
+@Suite(.longTier)
 struct BatchingAcceptanceTests {
     /// Returns the numbers of dissemination and repair messages in the first 30 s, which end before
     /// the final reads.

@@ -5,7 +5,7 @@ import Testing
 
 /// Determinism of runs, also from checkpoints and in steps of any length, and partitions that no
 /// message crosses.
-@Suite(.enabled(if: LongTests.areWanted))
+@Suite(.longTier)
 struct DeterminismAcceptanceTests {
     /// Returns a scenario with random latencies, losses, partitions and exchanges.
     private func eventful(

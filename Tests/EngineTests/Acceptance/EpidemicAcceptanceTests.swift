@@ -4,7 +4,7 @@ import Testing
 
 /// The preset `epidemic` against an independent model of synchronous rounds, and against table 1 of
 /// Demers et al., within four standard errors of the difference and the tables' rounding.
-@Suite(.enabled(if: LongTests.areWanted))
+@Suite(.longTier)
 struct EpidemicAcceptanceTests {
     /// A row of the model's table: means of 200 runs, and of 20 for push-sum.
     struct Row: Sendable, CustomTestStringConvertible {

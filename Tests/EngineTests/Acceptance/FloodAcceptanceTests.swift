@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// The number of messages and of hops in a flood over 25 nodes, compared with exact numbers.
-@Suite(.enabled(if: LongTests.areWanted))
+@Suite(.longTier)
 struct FloodAcceptanceTests {
     /// Messages per broadcast: 2E - (n - 1) for n nodes and E links.
     static let costs: [(Topology, Int)] = [

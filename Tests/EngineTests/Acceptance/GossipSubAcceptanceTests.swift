@@ -5,7 +5,7 @@ import Testing
 
 /// GossipSub against two references: go-libp2p-pubsub 0.13.1 in virtual time, and nwaku under
 /// Shadow. docs/reference/measurements.md describes both.
-@Suite(.enabled(if: LongTests.areWanted))
+@Suite(.longTier)
 struct GossipSubAcceptanceTests {
     private static let seeds: [UInt64] = LongTests.areWanted ? [42, 1, 2] : [42]
 

@@ -6,7 +6,7 @@ import Testing
 /// seeds if GOSSIP_LONG_TESTS is set, and over 3 otherwise.
 ///
 /// Each row is one recorded run of 20 s. Its latencies are stable latencies in milliseconds.
-@Suite(.enabled(if: LongTests.areWanted))
+@Suite(.longTier)
 struct MaelstromAcceptanceTests {
     struct Row: Sendable, CustomTestStringConvertible {
         let name: String

@@ -4,7 +4,7 @@ import Testing
 
 /// The number of synchronous rounds that push needs on the complete graph, and the number of nodes
 /// that infect-and-die reaches, within 4 standard errors.
-@Suite(.enabled(if: LongTests.areWanted))
+@Suite(.longTier)
 struct RoundsAcceptanceTests {
     /// A cluster, the number of its runs in short and in long tests, and the expected mean number
     /// of rounds.

@@ -28,7 +28,7 @@ struct ClusterSnapshotTests {
         return ValueSet(message.content.values).subtracting(held).count
     }
 
-    @Test(arguments: NetworkModel.Delivery.allCases)
+    @Test(.needsOptimizedEngine, arguments: NetworkModel.Delivery.allCases)
     func aMessageIsUsefulIfItsReceiverWouldLearnSomethingFromIt(delivery: NetworkModel.Delivery) {
         var counts: [InFlightMessage.Role: Int] = [:]
         inFaultyClusters(delivery) { cluster, snapshot, moment in
@@ -45,7 +45,7 @@ struct ClusterSnapshotTests {
         #expect(counts.count == 3 && counts.values.allSatisfy { $0 > 20 }, "\(counts)")
     }
 
-    @Test(arguments: NetworkModel.Delivery.allCases)
+    @Test(.needsOptimizedEngine, arguments: NetworkModel.Delivery.allCases)
     func aNodeIsOutdatedIfItLacksAStrandedValue(delivery: NetworkModel.Delivery) {
         var counts: [Int: Int] = [:]
         inFaultyClusters(delivery) { cluster, snapshot, moment in
@@ -84,6 +84,7 @@ struct ClusterSnapshotTests {
     }
 
     @Test(
+        .needsOptimizedEngine,
         arguments: [
             BroadcastProtocol(.flood), .pushSum(),
             BroadcastProtocol(.flood, batching: .every(.seconds(2), sendsEmpty: false)),

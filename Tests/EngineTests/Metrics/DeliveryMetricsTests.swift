@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Engine
@@ -17,7 +18,7 @@ struct DeliveryMetricsTests {
         return scenario
     }
 
-    @Test(arguments: DisseminationRule.all, [false, true])
+    @Test(.needsOptimizedEngine, arguments: DisseminationRule.all, [false, true])
     func `a report agrees with its trace`(rule: DisseminationRule, crashes: Bool) {
         let scenario = Self.scenario(rule, crashes: crashes)
         var (starts, latencies): ([ValueID: Instant], [Double]) = ([:], [])

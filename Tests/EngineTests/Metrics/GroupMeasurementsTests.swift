@@ -71,7 +71,7 @@ import Testing
     }
 
     /// Compares random runs with crashes and cuts with a count over their traces.
-    @Test(arguments: UInt64(1)..<(LongTests.areWanted ? 7 : 3))
+    @Test(.needsOptimizedEngine, arguments: UInt64(1)..<(LongTests.areWanted ? 7 : 3))
     func theStatisticsMatchTheTrace(seed: UInt64) throws {
         var scenario = Scenario()
         scenario.seed = seed

@@ -82,7 +82,8 @@ struct PayloadTests {
         #expect(digest.sentBytes == 20 * request.utf8.count)
     }
 
-    @Test func digestsCostOverHalfOfWhatPushPullDoes() throws {
+    @Test(.needsOptimizedEngine)
+    func digestsCostOverHalfOfWhatPushPullDoes() throws {
         func bytesPerOperation(_ mode: AntiEntropy.Mode) throws -> Double {
             var scenario = Preset.maelstromGrid.scenario
             scenario.broadcastProtocol.antiEntropy = AntiEntropy(

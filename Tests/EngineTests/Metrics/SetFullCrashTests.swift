@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Engine
@@ -5,7 +6,8 @@ import Testing
 /// The checker, compared with a simple one that stores every read in full, on random histories with
 /// crashes.
 struct SetFullCrashTests {
-    @Test func agreesWithAPlainCheckerOnRandomHistoriesWithCrashes() {
+    @Test(.needsOptimizedEngine)
+    func agreesWithAPlainCheckerOnRandomHistoriesWithCrashes() {
         var lostCount = 0
         var staleCount = 0
         var neverReadCount = 0

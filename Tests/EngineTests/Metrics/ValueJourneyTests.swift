@@ -55,7 +55,9 @@ struct ValueJourneyTests {
         return simulator.sink
     }
 
-    @Test(arguments: [nil] + AntiEntropy.Mode.allCases, NetworkModel.Delivery.allCases)
+    @Test(
+        .needsOptimizedEngine, arguments: [nil] + AntiEntropy.Mode.allCases,
+        NetworkModel.Delivery.allCases)
     func agreesWithTheCheckerTheLedgerAndTheTraffic(
         mode: AntiEntropy.Mode?, delivery: NetworkModel.Delivery
     ) {
@@ -129,7 +131,7 @@ struct ValueJourneyTests {
         #expect(traffic.duplicateCount > 0)
     }
 
-    @Test(arguments: [(Topology.tree4, 24), (.line, 24), (.grid, 56)])
+    @Test(.needsOptimizedEngine, arguments: [(Topology.tree4, 24), (.line, 24), (.grid, 56)])
     func aFloodCostsWhatItsLinksSay(topology: Topology, messageCount: Int) {
         var scenario = Scenario()
         scenario.topology = topology
@@ -143,7 +145,7 @@ struct ValueJourneyTests {
         }
     }
 
-    @Test(arguments: [Topology.grid, .heap, .tree3, .ring])
+    @Test(.needsOptimizedEngine, arguments: [Topology.grid, .heap, .tree3, .ring])
     func hopsAreDistancesWhereAllLatenciesAreEqual(topology: Topology) {
         var scenario = Scenario()
         scenario.topology = topology
@@ -259,7 +261,8 @@ struct ValueJourneyTests {
         #expect(pauses.map(\.start.microseconds) == [200_000])
     }
 
-    @Test func aRequestInAQueueIsBehindTheMessageThatTheQueueWasWaitingFor() {
+    @Test(.needsOptimizedEngine)
+    func aRequestInAQueueIsBehindTheMessageThatTheQueueWasWaitingFor() {
         var scenario = Scenario()
         scenario.workload.timeLimit = .seconds(2)
         var waitingCount = 0

@@ -5,7 +5,7 @@ import Testing
 
 /// The data for a person who watches, from plain numbers and from events.
 struct WatchLogTests {
-    @Test(arguments: NetworkModel.Delivery.allCases)
+    @Test(.needsOptimizedEngine, arguments: NetworkModel.Delivery.allCases)
     func aWatchedRunShowsTheEventsOfItsTrace(delivery: NetworkModel.Delivery) {
         let scenario = Scenario.faulty(nodeCount: 9, delivery, seed: 5)
         var traced = Simulator(scenario, sink: RecordedTrace())

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Engine
@@ -60,7 +61,8 @@ struct BlockedLinksTests {
         return sides
     }
 
-    @Test func cutsTogetherBlockWhatAnyOfThemBlocksAndTheSidesAreWhoStillReachesWhom() {
+    @Test(.needsOptimizedEngine)
+    func cutsTogetherBlockWhatAnyOfThemBlocksAndTheSidesAreWhoStillReachesWhom() {
         var random = RandomStream(seed: 12, purpose: .faults)
         var splitCount = 0
         for trial in 0..<3_000 {

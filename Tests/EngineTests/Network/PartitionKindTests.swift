@@ -64,7 +64,8 @@ struct PartitionKindTests {
         return Graph.diameter(heardBy) != nil
     }
 
-    @Test func aRingOfThousandsIsDrawnInAMoment() {
+    @Test(.needsOptimizedEngine)
+    func aRingOfThousandsIsDrawnInAMoment() {
         let links = links(.majoritiesRing, 2_000, seed: 1)
         let heard = (0..<2_000).count { !links.contains(from: NodeID($0), to: NodeID(7)) }
         #expect(heard >= 1_001)

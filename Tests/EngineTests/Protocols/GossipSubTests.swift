@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Engine
@@ -87,7 +88,7 @@ struct GossipSubTests {
         #expect(isSymmetric(meshes(run)))
     }
 
-    @Test(arguments: UInt64(1)...4)
+    @Test(.needsOptimizedEngine, arguments: UInt64(1)...4)
     func `the meshes of two sides join again after a partition`(seed: UInt64) {
         var run = cluster(seed: seed)
         let side = NodeSet(Self.nodes.prefix(20))
@@ -122,7 +123,7 @@ struct GossipSubTests {
     }
 
     /// Each fault outlasts a hop, so that no message sent before a crash arrives after the restart.
-    @Test(arguments: UInt64(1)...16)
+    @Test(.needsOptimizedEngine, arguments: UInt64(1)...16)
     func `the mesh is symmetric after many short faults`(seed: UInt64) {
         var run = cluster(seed: seed)
         var random = RandomStream(state: seed)

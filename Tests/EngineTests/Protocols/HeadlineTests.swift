@@ -72,7 +72,8 @@ struct HeadlineTests {
         #expect(scenario.nominalTime(.milliseconds(605)) == .milliseconds(605))
     }
 
-    @Test func theCostOfAValueEndsAsThatOfTheReport() throws {
+    @Test(.needsOptimizedEngine)
+    func theCostOfAValueEndsAsThatOfTheReport() throws {
         var scenario = NamedScenario.blogHeapBatched.scenario
         scenario.workload.timeLimit = .seconds(4)
         var run = WatchedRun(scenario)

@@ -47,7 +47,7 @@ struct HubAntiEntropyTests {
         #expect(cluster.simulation.holdings.values(at: NodeID(3)).count == 1_000)
     }
 
-    @Test(arguments: [false, true])
+    @Test(.needsOptimizedEngine, arguments: [false, true])
     func `Idle traffic does not grow with the number of values`(hasDeadNode: Bool) {
         func idleBytes(valueCount: Int) -> Double {
             var cluster = cluster()
@@ -58,7 +58,8 @@ struct HubAntiEntropyTests {
         #expect(idleBytes(valueCount: 8_000) < 1.05 * idleBytes(valueCount: 400))
     }
 
-    @Test func `Idle traffic is bounded under any lasting faults`() {
+    @Test(.needsOptimizedEngine)
+    func `Idle traffic is bounded under any lasting faults`() {
         for seed in 0..<(LongTests.areWanted ? 300 : 10) {
             var run = LivenessRun(
                 of: NamedScenario.defaultNode.scenario, faults: LivenessRun.FaultKind.allCases,
@@ -69,7 +70,8 @@ struct HubAntiEntropyTests {
         }
     }
 
-    @Test func `A large value is not pushed to a dead node again and again`() {
+    @Test(.needsOptimizedEngine)
+    func `A large value is not pushed to a dead node again and again`() {
         var scenario = cluster().simulation.scenario
         scenario.workload.valueSize = 1_000_000
         var cluster = SimulatedCluster(scenario, isMeasured: true)
@@ -79,7 +81,7 @@ struct HubAntiEntropyTests {
         #expect(cluster.idleTraffic(from: 60, to: 600).bytes < 1_000)
     }
 
-    @Test(arguments: [10, 1_000_000])
+    @Test(.needsOptimizedEngine, arguments: [10, 1_000_000])
     func `A node that could only send catches up once it can receive`(valueSize: Int) {
         var scenario = cluster().simulation.scenario
         scenario.workload.valueSize = valueSize
@@ -96,7 +98,8 @@ struct HubAntiEntropyTests {
         #expect(cluster.simulation.holdings.values(at: NodeID(3)).count == 5_000)
     }
 
-    @Test func `Over a one-way link, a new value does not wait behind the history`() {
+    @Test(.needsOptimizedEngine)
+    func `Over a one-way link, a new value does not wait behind the history`() {
         var cluster = cluster()
         for _ in 0..<20_000 { cluster.apply(.broadcast(at: NodeID(2))) }
         cluster.run(until: .zero + .seconds(20))
@@ -108,7 +111,7 @@ struct HubAntiEntropyTests {
         #expect(cluster.simulation.holdings.values(at: NodeID(3)).count == 20_001)
     }
 
-    @Test(arguments: [2.0, 10, 100])
+    @Test(.needsOptimizedEngine, arguments: [2.0, 10, 100])
     func `Without faults, exchanges cause no failover`(rate: Double) {
         for seed in 0..<(LongTests.areWanted ? 40 : 2) {
             var scenario = NamedScenario.defaultNode.scenario.seeded(UInt64(seed))
@@ -121,7 +124,8 @@ struct HubAntiEntropyTests {
         }
     }
 
-    @Test func `The default node stays within its budget in challenge 3d`() throws {
+    @Test(.needsOptimizedEngine)
+    func `The default node stays within its budget in challenge 3d`() throws {
         let challenge = try #require(BroadcastChallenge.named("3d"))
         for seed in 0..<(LongTests.areWanted ? 20 : 2) {
             let report = Experiment(NamedScenario.defaultNode.scenario.seeded(UInt64(seed))).run()

@@ -32,7 +32,7 @@ struct HubRestartTests {
         ],
     ]
 
-    @Test(arguments: 0..<5, preludes)
+    @Test(.needsOptimizedEngine, arguments: 0..<5, preludes)
     func `Any node catches up after a kill at any moment`(node: Int, prelude: [ScheduledFault]) {
         for start: Int64 in [0, 700, 2_000, 4_321, 6_000, 7_500, 7_900, 7_950, 7_999] {
             let kill = ScheduledFault(.kill(.nodes(.some(node))), start, min(8_000, start + 1_000))
@@ -40,7 +40,8 @@ struct HubRestartTests {
         }
     }
 
-    @Test func `Nodes with few requests agree after random kills and partitions`() {
+    @Test(.needsOptimizedEngine)
+    func `Nodes with few requests agree after random kills and partitions`() {
         for seed in 0..<(LongTests.areWanted ? 2_000 : 100) {
             var scenario = Self.scenario(seed: seed, [])
             scenario.workload.rate = 2

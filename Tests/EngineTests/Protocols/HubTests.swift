@@ -20,7 +20,7 @@ struct HubTests {
 
     /// With an interval of T and a latency of L, a value waits at its node and at the hub for T
     /// together, since reports arrive just before the next batch.
-    @Test(arguments: [350, 500, 1_400] as [Int64])
+    @Test(.needsOptimizedEngine, arguments: [350, 500, 1_400] as [Int64])
     func `a value reaches all within two latencies and one interval`(interval: Int64) {
         let report = Experiment(Self.scenario(every: interval)).run()
         #expect(report.isValid)
@@ -36,7 +36,7 @@ struct HubTests {
         [.partition], [.pause], [.loss], [.duplicate], [.clog], [.kill], Nemesis.Family.allCases,
     ]
 
-    @Test(arguments: ["frontier-3d", "frontier-3e", "low-latency"], faults)
+    @Test(.needsOptimizedEngine, arguments: ["frontier-3d", "frontier-3e", "low-latency"], faults)
     func `no value is lost ten seconds after the faults end`(
         preset: String, families: [Nemesis.Family]
     ) throws {
@@ -59,7 +59,7 @@ struct HubTests {
     ]
 
     /// A second of a run with few messages has about 110.
-    @Test(arguments: blows)
+    @Test(.needsOptimizedEngine, arguments: blows)
     func `no fault is followed by a storm of messages`(fault: Fault) {
         for seed in 1...(LongTests.areWanted ? 10 : 2) {
             var scenario = Self.scenario(every: 350) { $0.seed = UInt64(seed) }
@@ -73,7 +73,7 @@ struct HubTests {
     }
 
     /// A report without an effect, and the time until the next node is heard.
-    @Test(arguments: [350, 1_400] as [Int64])
+    @Test(.needsOptimizedEngine, arguments: [350, 1_400] as [Int64])
     func `another node takes the hub's place while clients write`(interval: Int64) {
         for seed in 1...10 {
             let scenario = Self.scenario(every: interval) {
@@ -86,7 +86,7 @@ struct HubTests {
         }
     }
 
-    @Test(arguments: [0, 1, 4_000] as [Int64])
+    @Test(.needsOptimizedEngine, arguments: [0, 1, 4_000] as [Int64])
     func `any interval works, with losses too`(interval: Int64) {
         let scenario = Self.scenario(every: interval) {
             $0.network.loss = 0.01
@@ -122,7 +122,7 @@ struct HubTests {
         return cluster.report.propagation.incomplete.count
     }
 
-    @Test(arguments: [4_050, 4_200] as [Int64])
+    @Test(.needsOptimizedEngine, arguments: [4_050, 4_200] as [Int64])
     func `a change of the protocol loses nothing`(milliseconds: Int64) {
         let hub = Self.scenario(every: 350)
         for other in [BroadcastProtocol(), Self.scenario(every: 500).broadcastProtocol] {
@@ -130,7 +130,8 @@ struct HubTests {
         }
     }
 
-    @Test func `the hub brings back what a flood has lost before`() {
+    @Test(.needsOptimizedEngine)
+    func `the hub brings back what a flood has lost before`() {
         let flood = Self.scenario(every: 350) {
             $0.broadcastProtocol = BroadcastProtocol()
             $0.faults = [ScheduledFault(.partition(.majority), 3_000, 5_000)]

@@ -53,8 +53,6 @@ struct LivenessTests {
 
     private static var claims: [Claim] {
         var claims = [
-            Claim(preset: "default-node"), Claim(preset: "blog-fault-tolerant"),
-            Claim(preset: "blog-heap"), Claim(preset: "blog-heap-batched"),
             Claim(preset: "low-latency").over(.twoWay),
             Claim("acked-flood", .ackedFlood()).over(.ofTopology, except: .restart),
             Claim("memberlist without probes", .memberlist(probes: false)).over(.twoWay),
@@ -71,24 +69,33 @@ struct LivenessTests {
         return claims
     }
 
-    @Test(arguments: claims)
+    @Test(arguments: ["default-node", "blog-fault-tolerant", "blog-heap", "blog-heap-batched"])
+    func `The default node and the article's nodes agree under any lasting faults`(preset: String) {
+        #expect(Self.seeds.compactMap(Claim(preset: preset).failure) == [])
+    }
+
+    @Test(.needsOptimizedEngine, arguments: claims)
     func `Connected survivors agree without new writes and without healing`(claim: Claim) {
         #expect(Self.seeds.compactMap(claim.failure) == [])
     }
 
-    @Test(arguments: [
-        Claim("the hub alone", .hub(batching: batches)).over(.twoWay),
-        Claim(preset: "frontier-3d").over(.twoWay), Claim(preset: "low-latency"),
-        claim(.flood, .pull), claim(.flood, .pushPullDigest), Claim("acked-flood", .ackedFlood()),
-        Claim("plumtree", .plumtree()).over(.ofTopology, except: .oneWayCut, .restart),
-        Claim("gossipsub", .gossipSub()).over(.ofTopology, except: .oneWayCut, .restart),
-        Claim("memberlist", .memberlist()).over(.twoWay),
-    ])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [
+            Claim("the hub alone", .hub(batching: batches)).over(.twoWay),
+            Claim(preset: "frontier-3d").over(.twoWay), Claim(preset: "low-latency"),
+            claim(.flood, .pull), claim(.flood, .pushPullDigest),
+            Claim("acked-flood", .ackedFlood()),
+            Claim("plumtree", .plumtree()).over(.ofTopology, except: .oneWayCut, .restart),
+            Claim("gossipsub", .gossipSub()).over(.ofTopology, except: .oneWayCut, .restart),
+            Claim("memberlist", .memberlist()).over(.twoWay),
+        ])
     func `The limits in the manual are real`(claim: Claim) {
         #expect((0..<300).contains { claim.failure(withSeed: $0) != nil })
     }
 
-    @Test func `The default node is no slower to agree than the article's`() {
+    @Test(.needsOptimizedEngine)
+    func `The default node is no slower to agree than the article's`() {
         let ours = times(of: NamedScenario.defaultNode.scenario, runCount: 60)
         let article = times(of: NamedScenario.blogHeapBatched.scenario, runCount: 60)
 
@@ -98,7 +105,7 @@ struct LivenessTests {
     }
 
     @Test(
-        .enabled(if: LongTests.areWanted),
+        .longTier,
         arguments: [
             (Claim(preset: "default-node"), 993, 1_000, 14),
             (Claim(preset: "blog-heap-batched"), 954, 1_000, 172),

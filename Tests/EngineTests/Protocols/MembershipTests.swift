@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 /// Nodes that find out who is alive, compared with HashiCorp's memberlist at commit 1b4c746 and its
@@ -23,7 +24,9 @@ struct MembershipTests {
     }
 
     /// The medians of the library over 400 crashes of 8 nodes and 200 of 32.
-    @Test(arguments: [(8, 1.64, 5.66, 5.68, 5.78), (32, 1.66, 7.68, 7.81, 7.97)])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [(8, 1.64, 5.66, 5.68, 5.78), (32, 1.66, 7.68, 7.81, 7.97)])
     func aCrashIsNoticedAsFastAsInTheLibrary(
         nodeCount: Int, suspected: Double, declared: Double, half: Double, all: Double
     ) throws {
@@ -54,7 +57,7 @@ struct MembershipTests {
     }
 
     /// In the library, 0 of 40 nodes that were paused for 5 s, and 60 of 60 that were for 12 s.
-    @Test(arguments: [(5, 0...1), (12, 10...10)])
+    @Test(.needsOptimizedEngine, arguments: [(5, 0...1), (12, 10...10)])
     func aPausedNodeIsDeclaredDeadAfterSomeSeconds(length: Int, count: ClosedRange<Int>) throws {
         var scenario = try Self.scenario()
         scenario.faults = [Self.pause(1, from: .seconds(10), for: .seconds(Int64(length)))]
@@ -67,7 +70,8 @@ struct MembershipTests {
 
     /// Nodes that stall again and again accuse healthy ones. In the library, that made 142 false
     /// deaths in a run without Lifeguard, and none with it.
-    @Test func lifeguardPreventsFalsePositives() throws {
+    @Test(.needsOptimizedEngine)
+    func lifeguardPreventsFalsePositives() throws {
         var scenario = try Self.scenario()
         scenario.membership.suspicionMultiplier = 5
         scenario.membership.timersRunWhilePaused = true
@@ -98,7 +102,8 @@ struct MembershipTests {
     }
 
     /// In 20 of 20 trials with the library, two halves that were apart for 30 s stayed apart.
-    @Test func halvesDeclareEachOtherDeadPermanently() throws {
+    @Test(.needsOptimizedEngine)
+    func halvesDeclareEachOtherDeadPermanently() throws {
         var scenario = try Self.scenario()
         let half = NodeSet((0..<16).map(NodeID.init))
         let links = LinkGroup(
@@ -111,7 +116,8 @@ struct MembershipTests {
 
     /// In the library, a node of eight that was cut off for 30 s came back in 30 of 30 trials, and
     /// after 90 s in none. Halves came back after 12 s in 20 of 20 trials.
-    @Test func theForgottenNeverComeBack() throws {
+    @Test(.needsOptimizedEngine)
+    func theForgottenNeverComeBack() throws {
         var scenario = try Self.scenario(nodeCount: 8)
         for (count, seconds, comesBack) in [(1, 30, true), (1, 90, false), (4, 12, true)] {
             let nodes = NodeSet((0..<count).map(NodeID.init))

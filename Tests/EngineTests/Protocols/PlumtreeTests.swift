@@ -76,7 +76,8 @@ struct PlumtreeTests {
         #expect(later.arrivedCount == liveCount - 1)
     }
 
-    @Test func `the values of all nodes arrive under a load, with hardly any redundant`() {
+    @Test(.needsOptimizedEngine)
+    func `the values of all nodes arrive under a load, with hardly any redundant`() {
         var scenario = Scenario()
         scenario.broadcastProtocol.dissemination = .none
         scenario.broadcastProtocol.rule = .plumtree(graftTimeout: .seconds(1))

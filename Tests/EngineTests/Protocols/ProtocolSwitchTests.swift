@@ -28,7 +28,7 @@ struct ProtocolSwitchTests {
         return SimulatedCluster(scenario, isMeasured: true, isObserved: true)
     }
 
-    @Test(arguments: protocols.indices, protocols.indices)
+    @Test(.needsOptimizedEngine, arguments: protocols.indices, protocols.indices)
     func `A run goes on after a switch with messages in flight`(from: Int, to: Int) {
         for seed: UInt64 in 0..<(LongTests.areWanted ? 8 : 1) {
             var random = RandomStream(seed: seed, purpose: .workload, index: 100 * from + to)
@@ -47,7 +47,7 @@ struct ProtocolSwitchTests {
     }
 
     /// A protocol file or another program may use a built-in verb with any numbers.
-    @Test(arguments: protocols.indices)
+    @Test(.needsOptimizedEngine, arguments: protocols.indices)
     func `A node survives known verbs with foreign numbers`(index: Int) {
         let verbs =
             "push graft prune report batch answer hello tell compare news ping ack ask refuse list share feedback PRUNE IWANT"

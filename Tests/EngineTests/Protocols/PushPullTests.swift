@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Engine
@@ -20,7 +21,7 @@ struct PushPullTests {
         Experiment(scenario).membership().falsePositives.contains { $0.duration == nil }
     }
 
-    @Test(arguments: AntiEntropy.Mode.allCases)
+    @Test(.needsOptimizedEngine, arguments: AntiEntropy.Mode.allCases)
     func `values do not cross between nodes that hold each other dead`(
         mode: AntiEntropy.Mode
     ) throws {
@@ -49,7 +50,7 @@ struct PushPullTests {
         #expect(Experiment(scenario).run().digest == digest)
     }
 
-    @Test(arguments: [false, true])
+    @Test(.needsOptimizedEngine, arguments: [false, true])
     func `the loss of all packets stops TCP, too`(opensConnections: Bool) throws {
         var scenario = try Self.scenario { .loss($0, share: 1) }
         scenario.network.opensConnections = opensConnections
@@ -76,7 +77,7 @@ struct PushPullTests {
         #expect(verbs.count == 2 * count)
     }
 
-    @Test(arguments: [2, 120])
+    @Test(.needsOptimizedEngine, arguments: [2, 120])
     func `the dead get gossip for 30 s, whatever the push/pull interval`(seconds: Int64) throws {
         var scenario = try Self.scenario()
         scenario.workload.rate = 5

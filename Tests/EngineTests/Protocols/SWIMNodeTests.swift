@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Engine
@@ -30,7 +31,8 @@ struct SWIMNodeTests {
     }
 
     /// With a long interval of gossip, the library takes 3.3 s and, without probes, 58 s.
-    @Test func `values travel with probes`() throws {
+    @Test(.needsOptimizedEngine)
+    func `values travel with probes`() throws {
         var scenario = try Self.quiet()
         scenario.broadcastProtocol.batching = .every(.seconds(10), sendsEmpty: false)
         scenario.broadcastProtocol.rule.fanout = 1

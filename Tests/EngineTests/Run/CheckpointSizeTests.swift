@@ -1,10 +1,11 @@
+import TestSupport
 import Testing
 
 @testable import Engine
 
 /// Checkpoints stay within their bound only if their size includes everything that grows.
 @Suite struct CheckpointSizeTests {
-    @Test(arguments: ["memberlist-lan", "frontier-3d", "low-latency"])
+    @Test(.needsOptimizedEngine, arguments: ["memberlist-lan", "frontier-3d", "low-latency"])
     func theStateOfTheProtocolCounts(preset: String) throws {
         var scenario = try #require(NamedScenario.named(preset))
         (scenario.nodeCount, scenario.workload.rate) = (40, 20)

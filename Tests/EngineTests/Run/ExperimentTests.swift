@@ -3,7 +3,8 @@ import TestSupport
 import Testing
 
 struct ExperimentTests {
-    @Test func theGridOfTheChallengeCostsFiftySixMessagesPerBroadcast() throws {
+    @Test(.needsOptimizedEngine)
+    func theGridOfTheChallengeCostsFiftySixMessagesPerBroadcast() throws {
         let report = Experiment(Preset.maelstromGrid.scenario).run()
         #expect(report.traffic.messagesPerBroadcast == 56)
         // Eight hops of 99 ms or slightly more.
@@ -15,7 +16,7 @@ struct ExperimentTests {
         #expect(report.isValid)
     }
 
-    @Test(arguments: Preset.allCases)
+    @Test(.needsOptimizedEngine, arguments: Preset.allCases)
     func everyPresetSpreadsEverything(preset: Preset) {
         let report = Experiment(preset.scenario).run()
         #expect(report.isValid)
@@ -30,7 +31,8 @@ struct ExperimentTests {
         #expect(!report.isValid)
     }
 
-    @Test func stableLatencyNeverExceedsTheTruth() throws {
+    @Test(.needsOptimizedEngine)
+    func stableLatencyNeverExceedsTheTruth() throws {
         for preset in Preset.allCases {
             let report = Experiment(preset.scenario).run()
             let stable = try #require(report.workload.stableLatencies.last)
@@ -57,7 +59,8 @@ struct ExperimentTests {
         #expect(progress.last?.eventCount == simulator.eventCount)
     }
 
-    @Test func aRunThatIsNotWantedAnyMoreReportsWhatItHas() throws {
+    @Test(.needsOptimizedEngine)
+    func aRunThatIsNotWantedAnyMoreReportsWhatItHas() throws {
         let report = Experiment(Preset.maelstromGrid.scenario).run { $0.share < 0.5 }
         #expect(report.isPartial)
         // The run has 20 s of operations and 10 s of recovery, so half of it is 15 s, with about 95

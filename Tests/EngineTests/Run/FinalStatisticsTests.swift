@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Engine
@@ -11,7 +12,8 @@ struct FinalStatisticsTests {
         return scenario
     }
 
-    @Test func stableLatenciesOfAFinishedRunAreThoseOfTheReport() throws {
+    @Test(.needsOptimizedEngine)
+    func stableLatenciesOfAFinishedRunAreThoseOfTheReport() throws {
         var run = WatchedRun(Self.lossy)
         run.run(until: .zero + .seconds(60))
         #expect(run.phase == .finished)
@@ -25,7 +27,7 @@ struct FinalStatisticsTests {
     }
 
     /// A rounded median could seem to be below a limit that the exact one only reaches.
-    @Test(arguments: 1...5 as ClosedRange<UInt64>)
+    @Test(.needsOptimizedEngine, arguments: 1...5 as ClosedRange<UInt64>)
     func theFinalMedianIsExactToTheMillisecond(seed: UInt64) {
         var scenario = Preset.maelstromGrid.scenario
         scenario.topology = .heap

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Engine
@@ -31,7 +32,8 @@ struct GoalTests {
         #expect(Goal(.untilNearlyAll(0.5), atMost: 1e9).limitRatio(in: cut) == .infinity)
     }
 
-    @Test func `the last 1 % of the nodes may be left out`() {
+    @Test(.needsOptimizedEngine)
+    func `the last 1 % of the nodes may be left out`() {
         let cut = Self.outcomes { scenario in
             scenario.nodeCount = 200
             scenario.topology = .total
@@ -44,12 +46,14 @@ struct GoalTests {
         #expect(Goal(.untilNearlyAll(0.5), atMost: 200).limitRatio(in: cut) < 1)
     }
 
-    @Test(arguments: [
-        (Condition.Relation.atMost, 800.0, true), (.below, 800, false), (.atLeast, 800, true),
-        (.above, 800, false), (.above, 0, true), (.equal, 800, true), (.equal, 801, false),
-        (.near, 880, true), (.near, 900, false), (.below, .infinity, true),
-        (.equal, .infinity, false), (.atMost, 0, false),
-    ])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [
+            (Condition.Relation.atMost, 800.0, true), (.below, 800, false), (.atLeast, 800, true),
+            (.above, 800, false), (.above, 0, true), (.equal, 800, true), (.equal, 801, false),
+            (.near, 880, true), (.near, 900, false), (.below, .infinity, true),
+            (.equal, .infinity, false), (.atMost, 0, false),
+        ])
     func `a goal is met if its condition holds`(
         relation: Condition.Relation, limit: Double, isMet: Bool
     ) {

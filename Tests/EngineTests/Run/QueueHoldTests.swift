@@ -1,9 +1,10 @@
 import Engine
+import TestSupport
 import Testing
 
 @Suite("The hold model of event queues")
 struct QueueHoldTests {
-    @Test("n events whose delays are 100 ms on average pass at n per 100 ms")
+    @Test("n events whose delays are 100 ms on average pass at n per 100 ms", .needsOptimizedEngine)
     func passesAtTheRateOfItsDelays() {
         var hold = QueueHold(pendingCount: 10_000)
         hold.run(count: 1_000_000)

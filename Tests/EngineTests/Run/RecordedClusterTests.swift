@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Engine
@@ -41,7 +42,8 @@ struct RecordedClusterTests {
         #expect(history.isLive)
     }
 
-    @Test func everyMomentLooksLikeTheSimulation() {
+    @Test(.needsOptimizedEngine)
+    func everyMomentLooksLikeTheSimulation() {
         var history = RunHistory(Self.recording)
         var random = RandomStream(seed: 3, purpose: .workload)
         for _ in 0..<40 {
@@ -71,7 +73,7 @@ struct RecordedClusterTests {
         }
     }
 
-    @Test(arguments: [0, 2_000])
+    @Test(.needsOptimizedEngine, arguments: [0, 2_000])
     func theEventsThatStayInMemoryAreLimitedByTheirSize(bodyLength: Int) {
         var recording = Recording(
             scenario: Self.scenario, names: NodeNames(), hasTopology: true, hasValues: true)
@@ -90,7 +92,8 @@ struct RecordedClusterTests {
             keptCounts.suffix(20).allSatisfy { (fitting / 2...fitting * 9 / 8 + 600).contains($0) })
     }
 
-    @Test func aLongRunForgetsItsOldestEvents() {
+    @Test(.needsOptimizedEngine)
+    func aLongRunForgetsItsOldestEvents() {
         var recording = Recording(
             scenario: Self.scenario, names: NodeNames(), hasTopology: true, hasValues: true)
         var history = RunHistory(recording)

@@ -42,7 +42,8 @@ struct RunHistoryTests {
         return history
     }
 
-    @Test func randomMomentsAreThoseOfAStraightRun() {
+    @Test(.needsOptimizedEngine)
+    func randomMomentsAreThoseOfAStraightRun() {
         var history = history()
         var random = RandomStream(seed: 11, purpose: .workload)
         for _ in 0..<(LongTests.areWanted ? 100 : 8) {
@@ -55,7 +56,8 @@ struct RunHistoryTests {
         #expect(history.isLive && history.run.now == .zero + .seconds(20))
     }
 
-    @Test func playingFromThePastRepeatsWhatHappened() {
+    @Test(.needsOptimizedEngine)
+    func playingFromThePastRepeatsWhatHappened() {
         var history = history()
         let digest = history.run.digest
         history.seek(to: .zero + .seconds(1))
@@ -98,7 +100,8 @@ struct RunHistoryTests {
         #expect(amidAnInstant(arrivals: 6).live.digest != digest)
     }
 
-    @Test func aChangeInThePastForgetsWhatCameAfter() {
+    @Test(.needsOptimizedEngine)
+    func aChangeInThePastForgetsWhatCameAfter() {
         var history = history()
         history.seek(to: .zero + .seconds(5))
         let isBranch = history.apply(.change(.topology(.ring)))
@@ -111,7 +114,8 @@ struct RunHistoryTests {
         #expect(!isAnother)
     }
 
-    @Test func noCheckpointKeepsACommandThatWasReplaced() {
+    @Test(.needsOptimizedEngine)
+    func noCheckpointKeepsACommandThatWasReplaced() {
         var history = RunHistory(Self.scenario())
         // Steps keep no checkpoints, but `advance` keeps one, here at the moment of the command.
         while history.step(to: .event, until: .zero + .milliseconds(2_050)) {}
@@ -133,7 +137,8 @@ struct RunHistoryTests {
         #expect(history.run.snapshot(newest: 0).scenario.topology == .tree4)
     }
 
-    @Test func faultsAndChangesAreMarkedOnceAndForgottenWithTheirFuture() {
+    @Test(.needsOptimizedEngine)
+    func faultsAndChangesAreMarkedOnceAndForgottenWithTheirFuture() {
         func words(_ history: RunHistory) -> [String] {
             history.marks.map { mark in
                 switch mark.event {
@@ -164,7 +169,8 @@ struct RunHistoryTests {
         #expect(words(history).count == 4)
     }
 
-    @Test func checkpointsKeepWithinTheirBoundHoweverLongTheRun() {
+    @Test(.needsOptimizedEngine)
+    func checkpointsKeepWithinTheirBoundHoweverLongTheRun() {
         var history = RunHistory(
             Self.scenario {
                 $0.broadcastProtocol.antiEntropy = nil
@@ -183,7 +189,8 @@ struct RunHistoryTests {
         #expect(history.run.now == .zero + .seconds(Int64(30 * end)))
     }
 
-    @Test func aHistoryIsRepeatedFromItsCommands() {
+    @Test(.needsOptimizedEngine)
+    func aHistoryIsRepeatedFromItsCommands() {
         var history = history()
         for _ in 0..<5 { _ = history.step(to: .event, until: .distantFuture) }
         history.apply(.broadcast(at: NodeID(7)))
@@ -197,7 +204,7 @@ struct RunHistoryTests {
         #expect(other.run.digest != history.run.digest)
     }
 
-    @Test(arguments: [WatchedRun.Milestone.event, .delivery, .batch])
+    @Test(.needsOptimizedEngine, arguments: [WatchedRun.Milestone.event, .delivery, .batch])
     func stepsBackUndoStepsForward(milestone: WatchedRun.Milestone) {
         var history = RunHistory(
             Self.scenario {
@@ -245,7 +252,8 @@ struct RunHistoryTests {
         }
     }
 
-    @Test func aStepToABatchThatNobodySendsEndsAtItsLimit() {
+    @Test(.needsOptimizedEngine)
+    func aStepToABatchThatNobodySendsEndsAtItsLimit() {
         var history = RunHistory(Self.scenario())
         let limit = Instant.zero + .seconds(7)
         let reached = history.step(to: .batch, until: limit)
@@ -282,7 +290,8 @@ struct RunHistoryTests {
         #expect(reached && history.run.snapshot(newest: 0).scenario.topology == .star)
     }
 
-    @Test func aStepBackToWhatNeverCameGoesNowhere() {
+    @Test(.needsOptimizedEngine)
+    func aStepBackToWhatNeverCameGoesNowhere() {
         var history = RunHistory(Self.scenario())
         for second in 1...50 { history.advance(to: .zero + .seconds(Int64(second))) }
         history.apply(.change(.topology(.ring)))
@@ -304,7 +313,8 @@ struct RunHistoryTests {
 
 /// Stepping from one useful message to the next.
 struct NewsStepTests {
-    @Test func stepsBackLeadToTheSameMoments() {
+    @Test(.needsOptimizedEngine)
+    func stepsBackLeadToTheSameMoments() {
         var scenario = Scenario()
         scenario.workload.rest = .milliseconds(250)
         var history = RunHistory(scenario)

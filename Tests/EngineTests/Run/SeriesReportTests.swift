@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 struct SeriesReportTests {
@@ -40,7 +41,8 @@ struct SeriesReportTests {
         #expect(!series.isPartial)
     }
 
-    @Test func runsThatAreNotValidAreNamedAndCounted() {
+    @Test(.needsOptimizedEngine)
+    func runsThatAreNotValidAreNamedAndCounted() {
         let reports = Self.reports(8)
         let series = SeriesReport(
             scenario: Self.scenario, requestedCount: 8, outcomes: reports.map(RunOutcome.init))

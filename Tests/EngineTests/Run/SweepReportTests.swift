@@ -50,7 +50,7 @@ import Testing
         #expect(SweepReport([half, whole]).front == [1])
     }
 
-    @Test(arguments: UInt64(0)..<50)
+    @Test(.needsOptimizedEngine, arguments: UInt64(0)..<50)
     func theFrontIsThatOfComparingAllPairs(seed: UInt64) {
         var random = RandomStream(seed: seed, purpose: .workload)
         let outcomes = (0..<30).map { _ in

@@ -21,9 +21,12 @@ struct TracedRunTests {
         return pieces
     }
 
-    @Test(arguments: [
-        Preset.maelstromGrid.scenario, Preset.blogFaultTolerant.scenario, faulty(), faulty(.ideal),
-    ])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [
+            Preset.maelstromGrid.scenario, Preset.blogFaultTolerant.scenario, faulty(),
+            faulty(.ideal),
+        ])
     func itIsTheRunThatAnExperimentMeasures(scenario: Scenario) {
         var run = TracedRun(scenario)
         var counts: [String: Int] = [:]
@@ -45,7 +48,7 @@ struct TracedRunTests {
         #expect(counts["invoked"] == report.traffic.operationCount)
     }
 
-    @Test(arguments: [1, 7, 4_096, 10_000_000])
+    @Test(.needsOptimizedEngine, arguments: [1, 7, 4_096, 10_000_000])
     func thePiecesAreTogetherTheWholeTrace(length: Int) {
         let scenario = Self.faulty()
         var simulator = Simulator(scenario, sink: RecordedTrace())
@@ -71,7 +74,8 @@ struct TracedRunTests {
         #expect(run.next() == nil)
     }
 
-    @Test func whoeverWaitsWhileNothingHappensIsAskedNowAndThen() {
+    @Test(.needsOptimizedEngine)
+    func whoeverWaitsWhileNothingHappensIsAskedNowAndThen() {
         var scenario = Scenario()
         scenario.workload.rate = 0
         scenario.workload.timeLimit = .seconds(5)

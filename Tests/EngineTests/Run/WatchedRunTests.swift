@@ -21,7 +21,8 @@ struct WatchedRunTests {
         #expect(snapshot.statistics.traffic == report.traffic)
     }
 
-    @Test func ofVeryManyMessagesSomeStandForAll() {
+    @Test(.needsOptimizedEngine)
+    func ofVeryManyMessagesSomeStandForAll() {
         var run = WatchedRun(
             Self.scenario {
                 $0.topology = .total
@@ -104,7 +105,8 @@ struct WatchedRunTests {
 
     // MARK: The journal
 
-    @Test func theJournalKeepsFaultsThoughMessagesAreMany() {
+    @Test(.needsOptimizedEngine)
+    func theJournalKeepsFaultsThoughMessagesAreMany() {
         var run = WatchedRun(Self.scenario())
         run.apply(.strike(.kill(.nodes(.some(3)))))
         run.run(until: .zero + .seconds(9))

@@ -20,6 +20,7 @@ struct ConservationTests {
 
     @Test(
         "Every copy of a message is received, cut, lost, at a node that is down, or still under way",
+        .needsOptimizedEngine,
         arguments: NetworkModel.Delivery.allCases, UInt64(1)...(LongTests.areWanted ? 3 : 1))
     func everyCopyIsAccountedFor(delivery: NetworkModel.Delivery, seed: UInt64) {
         var run = WatchedRun(Self.turmoil(seed: seed, delivery: delivery))

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Engine
@@ -8,7 +9,7 @@ struct EventQueueTests {
     /// and beyond all of them.
     static let reaches = [1, 50, 5_000, 300_000, 20_000_000]
 
-    @Test(arguments: reaches, 1...4 as ClosedRange<UInt64>)
+    @Test(.needsOptimizedEngine, arguments: reaches, 1...4 as ClosedRange<UInt64>)
     func popsInOrderOfTimeThenOfInsertion(reach: Int, seed: UInt64) {
         var random = RandomStream(seed: seed, purpose: .workload)
         var queue = EventQueue()

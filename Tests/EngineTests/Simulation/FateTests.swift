@@ -36,7 +36,7 @@ struct FateTests {
         return (fates, ends)
     }
 
-    @Test(arguments: NetworkModel.Delivery.allCases)
+    @Test(.needsOptimizedEngine, arguments: NetworkModel.Delivery.allCases)
     func messagesEndAsTheSnapshotSays(delivery: NetworkModel.Delivery) throws {
         let (fates, ends) = fatesAndEnds(
             delivery,

@@ -33,7 +33,7 @@ extension Scenario {
 
 /// Determinism, message counts and the ledger in a cluster with all kinds of faults at once.
 struct FaultyClusterTests {
-    @Test(arguments: NetworkModel.Delivery.allCases, [1, 2, 25])
+    @Test(.needsOptimizedEngine, arguments: NetworkModel.Delivery.allCases, [1, 2, 25])
     func theSameScenarioGivesTheSameTrace(delivery: NetworkModel.Delivery, nodeCount: Int) {
         for seed in 1...2 as ClosedRange<UInt64> {
             let scenario = Scenario.faulty(nodeCount: nodeCount, delivery, seed: seed)
@@ -46,7 +46,7 @@ struct FaultyClusterTests {
         }
     }
 
-    @Test(arguments: NetworkModel.Delivery.allCases, [2_345, 4_321, 7_777])
+    @Test(.needsOptimizedEngine, arguments: NetworkModel.Delivery.allCases, [2_345, 4_321, 7_777])
     func aCheckpointAndItsOriginalRunOnAlike(delivery: NetworkModel.Delivery, time: Int64) {
         var original = Simulator(
             Scenario.faulty(nodeCount: 9, delivery, seed: 3), sink: RecordedTrace())
@@ -68,7 +68,7 @@ struct FaultyClusterTests {
         #expect(Set(digests).count == 10)
     }
 
-    @Test(arguments: NetworkModel.Delivery.allCases)
+    @Test(.needsOptimizedEngine, arguments: NetworkModel.Delivery.allCases)
     func everyMessageSentAndEveryDuplicateIsDeliveredDroppedOrUnderWay(
         delivery: NetworkModel.Delivery
     ) {
@@ -96,7 +96,7 @@ struct FaultyClusterTests {
 
     /// Compares the ledger with the values that the nodes hold, and with the spread computed from
     /// the whole trace.
-    @Test(arguments: NetworkModel.Delivery.allCases, [1, 2, 9])
+    @Test(.needsOptimizedEngine, arguments: NetworkModel.Delivery.allCases, [1, 2, 9])
     func theLedgerKnowsWhoHoldsWhat(delivery: NetworkModel.Delivery, nodeCount: Int) {
         for seed in 1...6 as ClosedRange<UInt64> {
             var simulator = Simulator(

@@ -17,7 +17,9 @@ struct ImpairmentTests {
 
     private let there = LinkGroup.way(.some(0), .some(1))
 
-    @Test(arguments: [([0.3], 0.3), ([0.5, 0.5], 0.75), ([0.1, 0.2, 0.5], 0.64)])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [([0.3], 0.3), ([0.5, 0.5], 0.75), ([0.1, 0.2, 0.5], 0.64)])
     func aLinkLosesTheShareItIsToldAndLossesCombineIndependently(shares: [Double], lost: Double) {
         let traffic = traffic(shares.map { .loss(there, share: $0) })
         #expect(traffic.serverSendCount == 2_000)
@@ -32,7 +34,8 @@ struct ImpairmentTests {
         #expect(traffic([.loss(there, share: 0)]).lostCount == 0)
     }
 
-    @Test func onlyTheNamedLinksAreImpaired() {
+    @Test(.needsOptimizedEngine)
+    func onlyTheNamedLinksAreImpaired() {
         let back = LinkGroup.way(.some(1), .some(0))
         #expect(traffic([.loss(back, share: 1), .duplication(back, share: 1)]).lostCount == 0)
         #expect(traffic([.duplication(back, share: 1)]).duplicateCount == 0)

@@ -68,7 +68,9 @@ struct LiveChangeTests {
 
     /// 4 standard errors of a sum of n uniform gaps are 4 * sqrt(n / 3) operations. Operations come
     /// 0.5 ms late on average.
-    @Test(arguments: [(10.0, 100.0), (100.0, 10.0), (0.0, 100.0), (0.01, 100.0)])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [(10.0, 100.0), (100.0, 10.0), (0.0, 100.0), (0.01, 100.0)])
     func clientsTakeUpTheNewRateAtOnce(before: Double, after: Double) {
         var simulator = simulator {
             $0.workload.rate = before
@@ -122,7 +124,8 @@ struct LiveChangeTests {
         #expect(simulator.phase == .finished)
     }
 
-    @Test func anotherNemesisTakesTheTurnsOfTheOneBefore() {
+    @Test(.needsOptimizedEngine)
+    func anotherNemesisTakesTheTurnsOfTheOneBefore() {
         var simulator = simulator {
             $0.nemesis.families = [.kill]
             $0.nemesis.interval = .seconds(1)

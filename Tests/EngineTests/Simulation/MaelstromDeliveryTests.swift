@@ -106,7 +106,8 @@ struct MaelstromDeliveryTests {
         #expect(fates == ["delivered 0", "cut 1"])
     }
 
-    @Test func clientsWaitAMedianOfAThirdOfTheLatencyUnderTheChallengesLoad() throws {
+    @Test(.needsOptimizedEngine)
+    func clientsWaitAMedianOfAThirdOfTheLatencyUnderTheChallengesLoad() throws {
         var simulator = Simulator(Scenario(), sink: RecordedTrace())
         simulator.runToEnd()
         var invoked: [Int: Instant] = [:]

@@ -78,7 +78,7 @@ struct MessageCommandTests {
         #expect(run.message(number: 0)?.endedAt == at(400))
     }
 
-    @Test(arguments: NamedScenario.all.indices)
+    @Test(.needsOptimizedEngine, arguments: NamedScenario.all.indices)
     func `Commands give the same run, however it is stepped or watched`(index: Int) {
         var scenario = NamedScenario.all[index].scenario
         (scenario.seed, scenario.faults) = (UInt64(index), [])

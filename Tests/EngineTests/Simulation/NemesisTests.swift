@@ -70,7 +70,8 @@ struct NemesisTests {
         #expect(NemesisTimeline.timelines(of: Nemesis()).isEmpty)
     }
 
-    @Test(arguments: [Nemesis.Family.kill, .pause, .loss, .duplicate, .clog])
+    @Test(
+        .needsOptimizedEngine, arguments: [Nemesis.Family.kill, .pause, .loss, .duplicate, .clog])
     func everyTargetIsDrawnEquallyOften(family: Nemesis.Family) {
         var random = RandomStream(seed: 6, purpose: .faults)
         var sizes = [Int](repeating: 0, count: 26)
@@ -132,7 +133,7 @@ struct NemesisTests {
             ])
     }
 
-    @Test(arguments: NetworkModel.Delivery.allCases, [1, 2, 3, 9])
+    @Test(.needsOptimizedEngine, arguments: NetworkModel.Delivery.allCases, [1, 2, 3, 9])
     func everythingIsUndoneWhenClientsStop(delivery: NetworkModel.Delivery, nodeCount: Int) {
         for seed in 1...5 as ClosedRange<UInt64> {
             var simulator = Simulator(

@@ -84,7 +84,7 @@ struct PauseTests {
     }
 
     /// Clients that waited for a reply continue one after another, at the usual intervals.
-    @Test(arguments: NetworkModel.Delivery.allCases)
+    @Test(.needsOptimizedEngine, arguments: NetworkModel.Delivery.allCases)
     func clientsKeepTheirPaceAfterAllNodesStoodStill(delivery: NetworkModel.Delivery) {
         var run = FaultRun(nodeCount: 25, [pausing(.everyone, 2_000, 3_000)]) {
             $0.topology = .grid

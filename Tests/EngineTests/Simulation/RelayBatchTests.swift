@@ -31,7 +31,7 @@ struct RelayBatchTests {
         },
     ]
 
-    @Test(arguments: scenarios)
+    @Test(.needsOptimizedEngine, arguments: scenarios)
     func manyMessagesAtOnceAreTheSameRunAsOneByOne(scenario: Scenario) {
         var whole = SimulatedCluster(scenario, isMeasured: true)
         whole.run(until: .distantFuture)

@@ -9,7 +9,8 @@ struct SimulatorTests {
         return simulator.sink.entries
     }
 
-    @Test func operationsComeAtTheRateAskedForWithAnEvenCoin() {
+    @Test(.needsOptimizedEngine)
+    func operationsComeAtTheRateAskedForWithAnEvenCoin() {
         var scenario = Scenario()
         scenario.topology = .line
         scenario.workload.rate = 2_500
@@ -27,7 +28,8 @@ struct SimulatorTests {
         #expect(abs(Double(reads - broadcasts)) < ofKinds)
     }
 
-    @Test func aRunEndsWithTenQuietSecondsAndOneReadPerClient() {
+    @Test(.needsOptimizedEngine)
+    func aRunEndsWithTenQuietSecondsAndOneReadPerClient() {
         let trace = trace(Scenario())
         let late = trace.filter { $0.instant.sinceStart >= .seconds(20) }
         var finalReads: [NodeID] = []
@@ -88,7 +90,8 @@ struct SimulatorTests {
         }
     }
 
-    @Test func lossTakesTheShareItIsGiven() {
+    @Test(.needsOptimizedEngine)
+    func lossTakesTheShareItIsGiven() {
         var scenario = Scenario()
         scenario.network.loss = 0.1
         let report = Experiment(scenario).run()

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Engine
@@ -22,7 +23,9 @@ struct ValuePacerTests {
         return (0..<run.snapshot(newest: 0).valueCount).compactMap { run.arrivals(of: ValueID($0)) }
     }
 
-    @Test(arguments: [NetworkModel.Delivery.ideal, .maelstrom], Topology.allCases)
+    @Test(
+        .needsOptimizedEngine, arguments: [NetworkModel.Delivery.ideal, .maelstrom],
+        Topology.allCases)
     func aValueComesWhenTheLastOneHasRested(delivery: NetworkModel.Delivery, topology: Topology) {
         let scenario = Self.scenario {
             $0.network.delivery = delivery
@@ -138,7 +141,7 @@ struct ValuePacerTests {
 
 struct ValueCostTests {
     /// A flood over a grid takes two messages for each of 40 links, but none back to the sender.
-    @Test(arguments: [(Topology.grid, 56.0), (.tree4, 24), (.total, 576)])
+    @Test(.needsOptimizedEngine, arguments: [(Topology.grid, 56.0), (.tree4, 24), (.total, 576)])
     func aFloodCostsWhatItsLinksSay(topology: Topology, count: Double) {
         var scenario = Scenario()
         scenario.topology = topology
@@ -167,7 +170,8 @@ struct ValueCostTests {
             run.snapshot(newest: 0)[.messagesPerValue] == run.report.traffic.messagesPerBroadcast)
     }
 
-    @Test func batchesShareTheirMessages() throws {
+    @Test(.needsOptimizedEngine)
+    func batchesShareTheirMessages() throws {
         var scenario = Scenario()
         scenario.broadcastProtocol.batching = .every(.milliseconds(100), sendsEmpty: false)
         var run = WatchedRun(scenario)

@@ -8,7 +8,7 @@ import Text
 @testable import GossipLab
 
 /// Every line for a program, read back from the text and simulated, meets the goal.
-@Suite(.enabled(if: LongTests.areWanted)) struct PastedAdviceTests {
+@Suite(.longTier) struct PastedAdviceTests {
     private static let seedCount = 6
     /// The runs of a line. They have other seeds than those from which it was chosen.
     private static let seeds = UInt64(1_000)..<1_009

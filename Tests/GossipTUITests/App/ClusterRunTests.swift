@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -22,7 +23,8 @@ struct ClusterRunTests {
         #expect(opening.messages.allSatisfy { $0.source == NodeID(12) && $0.role == .useful })
     }
 
-    @Test func aScenarioWithAnEndStartsAsItDoesWithoutAScreen() {
+    @Test(.needsOptimizedEngine)
+    func aScenarioWithAnEndStartsAsItDoesWithoutAScreen() {
         let preset = snapshot(Preset.maelstromGrid.scenario, at: 0)
         #expect(preset.valueCount == 0)
         let end = snapshot(Preset.maelstromGrid.scenario, at: 60_000)
@@ -57,7 +59,8 @@ struct ClusterRunTests {
         #expect((198...215).contains(longest))
     }
 
-    @Test func whatIsLeftOverFromBeforeAChangeIsNotCounted() {
+    @Test(.needsOptimizedEngine)
+    func whatIsLeftOverFromBeforeAChangeIsNotCounted() {
         var scenario = Scenario.opening
         scenario.broadcastProtocol.antiEntropy = nil
         scenario.workload.rate = 100

@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -18,7 +19,7 @@ import Testing
             ClusterRun(scenario(.grid, first)), against: [ClusterRun(scenario(.heap, second))])
     }
 
-    @Test(arguments: [(0, 4), (4, 0), (3, 3)] as [(Int64, Int64)])
+    @Test(.needsOptimizedEngine, arguments: [(0, 4), (4, 0), (3, 3)] as [(Int64, Int64)])
     func bothRunToTheirEnd(first: Int64, second: Int64) throws {
         var clusters = race(recovery: first, second)
         let isReached = clusters.advance(to: Waypoint(limit: .zero + .seconds(60))) { true }
@@ -32,7 +33,8 @@ import Testing
         #expect(clusters.timeline.end == clusters.now && clusters.timeline.isLive)
     }
 
-    @Test func `The last picture of a fast run shows how a value spread`() throws {
+    @Test(.needsOptimizedEngine)
+    func `The last picture of a fast run shows how a value spread`() throws {
         var clusters = race(recovery: 2, 2)
         var state = DashboardState(snapshot: Scene.quiet(), columns: 120, rows: 40)
         state.speed = try #require(Speed.all.last)
@@ -54,7 +56,8 @@ import Testing
         #expect(clusters.now > .zero && clusters.now < .zero + .seconds(1))
     }
 
-    @Test func stepsBackGoByTheOneThatRanOn() throws {
+    @Test(.needsOptimizedEngine)
+    func stepsBackGoByTheOneThatRanOn() throws {
         for recoveries in [(0, 4), (4, 0)] as [(Int64, Int64)] {
             var clusters = race(recovery: recoveries.0, recoveries.1)
             _ = clusters.advance(to: Waypoint(limit: .zero + .seconds(60))) { true }
@@ -69,7 +72,8 @@ import Testing
         }
     }
 
-    @Test func whatIsDoneIsDoneToBothAndLeavesTheirDifferences() throws {
+    @Test(.needsOptimizedEngine)
+    func whatIsDoneIsDoneToBothAndLeavesTheirDifferences() throws {
         var clusters = race(recovery: 3, 3)
         var other = try #require(clusters.rivals.first).scenario
         other.network.latency.meanMilliseconds = 300

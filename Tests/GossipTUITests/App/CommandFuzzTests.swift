@@ -12,7 +12,7 @@ struct CommandFuzzTests {
         [.up, .down, .left, .right, .enter, .escape, .escape]
         + "xzbvV<>tiRN.,[]0123456fPrp/".map(Key.character)
 
-    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 8 : 1))
+    @Test(.needsOptimizedEngine, arguments: UInt64(0)..<(LongTests.areWanted ? 8 : 1))
     func `Right lines are carried out, wrong ones answered, and a session has it all`(
         seed: UInt64
     ) throws {

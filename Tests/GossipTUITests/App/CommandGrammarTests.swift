@@ -71,7 +71,7 @@ import Testing
         }
     }
 
-    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 2_000 : 30))
+    @Test(.needsOptimizedEngine, arguments: UInt64(0)..<(LongTests.areWanted ? 2_000 : 30))
     func `All places agree, and a written command is read back`(seed: UInt64) throws {
         var random = RandomStream(seed: seed, purpose: .faults)
         let cluster = random.pick(Cluster.all)

@@ -2,6 +2,7 @@ import ArgumentParser
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -34,7 +35,8 @@ struct DeferredAntiEntropyTests {
         #expect(session?.history.run.digest == player.clusters.first.history.run.digest)
     }
 
-    @Test func `Other changes leave it off, and a partition in the past switches it on again`() {
+    @Test(.needsOptimizedEngine)
+    func `Other changes leave it off, and a partition in the past switches it on again`() {
         var player = player()
         for line in ["heap", "batch-interval 50ms", "pause n1", "node-count 3"] {
             player.type(line)
@@ -69,13 +71,15 @@ struct DeferredAntiEntropyTests {
         #expect(gossip(of: player)?.interval == .seconds(1))
     }
 
-    @Test(arguments: [
-        ("", true), ("--topology heap --rate 100", true), ("--gossip-mode none", false),
-        ("--gossip-interval 1s", false), ("--no-gossip-relay", false), ("--loss 0.1", false),
-        ("--nemesis partition", false), ("--dissemination none", false),
-        ("--preset maelstrom-grid", false), ("--dissemination rumor", true),
-        ("--dissemination plumtree", true), ("--dissemination memberlist", false),
-    ])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [
+            ("", true), ("--topology heap --rate 100", true), ("--gossip-mode none", false),
+            ("--gossip-interval 1s", false), ("--no-gossip-relay", false), ("--loss 0.1", false),
+            ("--nemesis partition", false), ("--dissemination none", false),
+            ("--preset maelstrom-grid", false), ("--dissemination rumor", true),
+            ("--dissemination plumtree", true), ("--dissemination memberlist", false),
+        ])
     func `Options that choose or need it are respected`(line: String, isDeferred: Bool) throws {
         let (options, none) = (
             try ScenarioOptions.parse(reading: line.shellWords()),

@@ -9,7 +9,7 @@ import Testing
 /// Each key gets its answer at once.
 struct DemonstrationTests {
     /// A line, a ring and a large grid have more steps than others, and nothing holds a value up.
-    @Test(arguments: [(Overlay.line, 25), (.ring, 40), (.grid, 400)])
+    @Test(.needsOptimizedEngine, arguments: [(Overlay.line, 25), (.ring, 40), (.grid, 400)])
     func noNodeIsLateBecauseItIsFarAway(topology: Overlay, nodeCount: Int) {
         var scenario = Scenario.playground
         (scenario.overlay, scenario.nodeCount) = (topology, nodeCount)
@@ -22,7 +22,7 @@ struct DemonstrationTests {
     }
 
     /// Ten presses of each key in a random order, after random times.
-    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 100 : 4))
+    @Test(.needsOptimizedEngine, arguments: UInt64(0)..<(LongTests.areWanted ? 100 : 4))
     func theMapIsAboutWhatTheUserHasJustDone(seed: UInt64) {
         var random = RandomStream(seed: seed, purpose: .workload)
         var keys: [Key] =
@@ -76,7 +76,7 @@ struct DemonstrationTests {
         #expect(player.state.snapshot.spread(of: stopped.value)?.holderCount == 25)
     }
 
-    @Test(arguments: [Topology.grid, .tree2, .heap], [0, 20, 200])
+    @Test(.needsOptimizedEngine, arguments: [Topology.grid, .tree2, .heap], [0, 20, 200])
     func theMapFollowsAStrandedValueAfterACut(topology: Topology, milliseconds: Int64) {
         for seed in LongTests.sample(UInt64(0)..<12, oneIn: 5) {
             var scenario = Scenario.playground.seeded(seed)

@@ -6,7 +6,7 @@ import Testing
 
 /// The verdict on a simulated cluster, whatever keys are pressed.
 @Suite struct EarnedVerdictTests {
-    @Test(arguments: LongTests.sample(0..<8 as Range<UInt64>, oneIn: 3))
+    @Test(.needsOptimizedEngine, arguments: LongTests.sample(0..<8 as Range<UInt64>, oneIn: 3))
     func `A slow and a silent cluster never pass`(seed: UInt64) {
         var random = RandomStream(seed: seed, purpose: .workload)
         var scenario = Scenario().seeded(seed)
@@ -31,7 +31,8 @@ import Testing
         }
     }
 
-    @Test func `A run within the limits passes only at its end, and only without a fault`() {
+    @Test(.needsOptimizedEngine)
+    func `A run within the limits passes only at its end, and only without a fault`() {
         var scenario = Scenario()
         scenario.overlay = .heap
         var player = Player(scenario)

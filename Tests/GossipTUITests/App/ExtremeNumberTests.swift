@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 import Text
 
@@ -16,7 +17,7 @@ import Text
     }
 
     /// A cut drains the weights, so that a new input gives an estimate of up to 10^270.
-    @Test(arguments: [20, 60, 400] as [Int64])
+    @Test(.needsOptimizedEngine, arguments: [20, 60, 400] as [Int64])
     func `All views show push-sum after a broadcast at a drained node`(seconds: Int64) {
         var scenario = Scenario.opening
         scenario.nodeCount = 4

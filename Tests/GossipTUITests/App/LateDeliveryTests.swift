@@ -33,7 +33,8 @@ struct LateDeliveryTests {
         #expect(player.state.details.arrivals?.lateNodes.count == 10)
     }
 
-    @Test func `A cut does not count against a setting, and batches do not look faster`() throws {
+    @Test(.needsOptimizedEngine)
+    func `A cut does not count against a setting, and batches do not look faster`() throws {
         var player = try Player(options: "--protocol acked-flood")
         for key: Key? in [nil, "t", "p", "p", "i"] { #expect(Self.waits(&player, after: key)) }
         let headings = try player.histogramHeadings()
@@ -41,20 +42,23 @@ struct LateDeliveryTests {
         #expect(headings[1].hasSuffix("to come") && !headings[1].contains("max"))
     }
 
-    @Test func `The values that a cut has surprised keep their maximum`() throws {
+    @Test(.needsOptimizedEngine)
+    func `The values that a cut has surprised keep their maximum`() throws {
         let player = try Player(
             options: "--preset frontier-3d", doing: "cut \(Self.rows)@3 heal@6 end@10")
         #expect(try player.histogramHeadings()[0].hasSuffix("max 623 ms + 120 late"))
     }
 
-    @Test func `No bar exceeds every maximum`() throws {
+    @Test(.needsOptimizedEngine)
+    func `No bar exceeds every maximum`() throws {
         let player = try Player(
             options: "--preset low-latency", doing: "cut n0-n12|n13-n24@2 heal@4.1 end@8.2")
         #expect(try player.text(of: .comparison).contains("value 107 4,837 ms"))
         #expect(try player.histogramHeadings()[1].contains("max 4837"))
     }
 
-    @Test func `Nodes that are still believed dead do not count against a setting`() throws {
+    @Test(.needsOptimizedEngine)
+    func `Nodes that are still believed dead do not count against a setting`() throws {
         let player = try Player(
             options: "--preset memberlist-lan --time-limit 90",
             doing: "cut n0-n14|n15-n24@28 heal@40 batch-interval 500ms@53 end@54")
@@ -79,7 +83,7 @@ struct LateDeliveryTests {
         #expect(render(player.state).text.contains("after 800 ms, before the last change."))
     }
 
-    @Test(arguments: [80, 120])
+    @Test(.needsOptimizedEngine, arguments: [80, 120])
     func `A cut is drawn while the nodes move to another topology`(columns: Int) {
         var player = Player(
             Scenario.playground.withoutAntiEntropy, columns: columns, rows: columns == 80 ? 24 : 40)
@@ -105,7 +109,7 @@ struct LateDeliveryTests {
         #expect(try player.text(of: .statistics).contains("a useful batch has 8 new values"))
     }
 
-    @Test(arguments: ["swim", "push-sum"])
+    @Test(.needsOptimizedEngine, arguments: ["swim", "push-sum"])
     func `The clock does not wait for a value while a protocol works on its own result`(
         name: String
     ) throws {
@@ -148,7 +152,8 @@ struct LateDeliveryTests {
         #expect(try player.text(of: .latency).hasSuffix("max 800 ms"))
     }
 
-    @Test func `An old value is shown as it is`() throws {
+    @Test(.needsOptimizedEngine)
+    func `An old value is shown as it is`() throws {
         var player = try Player(
             options: "--preset maelstrom-grid", doing: "cut n24|*@1 heal@3 end@14")
         player.type("value 82")

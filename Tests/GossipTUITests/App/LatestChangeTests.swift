@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -64,7 +65,8 @@ struct LatestChangeTests {
         try Self.expect("lost at a cut", "never", ":gossip-mode push", on: player)
     }
 
-    @Test func `The trials of two batch intervals get the same requests`() throws {
+    @Test(.needsOptimizedEngine)
+    func `The trials of two batch intervals get the same requests`() throws {
         var scenario = Scenario.playground.withoutAntiEntropy
         let unbatched = try #require(BatchingTrial.traffic(in: scenario))
         scenario.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: false)
@@ -75,7 +77,7 @@ struct LatestChangeTests {
         #expect(batched.serverSendCount * 3 < unbatched.serverSendCount)
     }
 
-    @Test(arguments: ["t", "p", "i"] as [Key])
+    @Test(.needsOptimizedEngine, arguments: ["t", "p", "i"] as [Key])
     func `A closed answer stays closed until the next change`(key: Key) {
         var player = Self.player()
         for key in [key, .escape, "b"] { player.press(key) }

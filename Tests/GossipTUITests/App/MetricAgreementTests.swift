@@ -44,7 +44,7 @@ struct MetricAgreementTests {
         return try Lesson(source, name: "a.md").chapters[0].scenes[0].scenario
     }
 
-    @Test(arguments: seeds)
+    @Test(.needsOptimizedEngine, arguments: seeds)
     func `All agree at the end of a run`(seed: Int) throws {
         let options = Self.options(seed: seed)
         let scenario = try Self.scenario(options)
@@ -76,7 +76,7 @@ struct MetricAgreementTests {
         .redundantShare, .deliveryMean, .delivery(0.95), .duplicatesPerNode,
     ]
 
-    @Test(arguments: seeds)
+    @Test(.needsOptimizedEngine, arguments: seeds)
     func `The screens show a lesson's numbers while values spread`(seed: Int) throws {
         let options = Self.options(seed: seed)
         let lesson = try Self.lesson(options, until: 2)

@@ -3,6 +3,7 @@ import Drawing
 import Engine
 import Formats
 import Search
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -132,7 +133,8 @@ import Testing
         #expect(render(state).text.contains("./counter.py"))
     }
 
-    @Test func `It never leaves its area`() {
+    @Test(.needsOptimizedEngine)
+    func `It never leaves its area`() {
         let untouched = Cell(glyph: "~", style: .selected)
         for isOver in [false, true] {
             let pane = MinimalRunPane(

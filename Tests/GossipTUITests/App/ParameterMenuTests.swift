@@ -2,6 +2,7 @@ import ArgumentParser
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 import Text
 
@@ -68,7 +69,8 @@ import Text
         #expect(try TypedCommand.action(in: line, over: Scenario()) == expected)
     }
 
-    @Test func everyStepOfEveryLadderIsALineThatIsUnderstood() throws {
+    @Test(.needsOptimizedEngine)
+    func everyStepOfEveryLadderIsALineThatIsUnderstood() throws {
         var scenario = Scenario()
         scenario.nemesis.families = [.kill]
         scenario.broadcastProtocol.dissemination = .infectAndDie(fanout: 4)
@@ -172,7 +174,8 @@ import Text
         #expect(name.count == "node-count".count)
     }
 
-    @Test func theChosenLineIsInSightOnEveryScreen() {
+    @Test(.needsOptimizedEngine)
+    func theChosenLineIsInSightOnEveryScreen() {
         for (columns, rows) in [(80, 24), (40, 12), (30, 11)] {
             var state = state()
             (state.display.columns, state.display.rows) = (columns, rows)

@@ -47,7 +47,8 @@ import Testing
         try body(&player)
     }
 
-    @Test func `The guide's flood starts at n0 in both topologies`() throws {
+    @Test(.needsOptimizedEngine)
+    func `The guide's flood starts at n0 in both topologies`() throws {
         var player = try Player(options: "--protocol flood.py")
         player.play(for: 300)
         player.press("t")
@@ -61,7 +62,8 @@ import Testing
         #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
     }
 
-    @Test func `Nodes start again with their new neighbours`() throws {
+    @Test(.needsOptimizedEngine)
+    func `Nodes start again with their new neighbours`() throws {
         try open(Self.queues) { player in
             player.play(for: 500)
             player.press("t")
@@ -72,7 +74,8 @@ import Testing
         }
     }
 
-    @Test func `An error after a recorded change of topology names that change`() throws {
+    @Test(.needsOptimizedEngine)
+    func `An error after a recorded change of topology names that change`() throws {
         try open(Self.queues) { player in
             let session = try Session(doing: "heap@1 end@9", in: player.clusters.first.scenario)
             let problem = try #require(ClusterRun(session).failure?.problem)
@@ -80,7 +83,8 @@ import Testing
         }
     }
 
-    @Test func `Waits for a timer are neither late nor jitter`() throws {
+    @Test(.needsOptimizedEngine)
+    func `Waits for a timer are neither late nor jitter`() throws {
         try open(Self.queues, options: "--rate 0") { player in
             player.play(for: 3_000)
             #expect(player.orangeNodes.isEmpty)
@@ -89,7 +93,8 @@ import Testing
         }
     }
 
-    @Test func `The guide's tree is laid out and cut as a tree`() throws {
+    @Test(.needsOptimizedEngine)
+    func `The guide's tree is laid out and cut as a tree`() throws {
         var player = try Player(options: "--protocol tree.py")
         #expect(player.state.snapshot.drawnOverlay.outline == .tree(5))
         #expect(render(player.state).text.hasPrefix(" GossipTUI  tree5 · tree.py"))
@@ -108,7 +113,7 @@ import Testing
         #expect(!render(player.state).text.contains("can get"))
     }
 
-    @Test(arguments: [true, false])
+    @Test(.needsOptimizedEngine, arguments: [true, false])
     func `A heap of the file's own is recognized`(setsLinks: Bool) throws {
         let children = "[(2 * self.id + k) % self.node_count for k in (1, 2)]"
         try open(Self.flood(to: children, setsLinks: setsLinks)) { player in
@@ -140,7 +145,8 @@ import Testing
         #expect(player.state.notice?.contains(":set batch_interval=") == true)
     }
 
-    @Test func `A file's retry is not called forwarding`() throws {
+    @Test(.needsOptimizedEngine)
+    func `A file's retry is not called forwarding`() throws {
         let player = try Player(
             options: "--protocol retry.py --rate 0",
             doing: "cut n0-n9|n10-n24@1 broadcast n0@1 heal@2.5 end@5")

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -100,7 +101,8 @@ struct RaceCourseTests {
         return steps
     }
 
-    @Test func `Each value starts in both clusters at once, and each node has its turn`() throws {
+    @Test(.needsOptimizedEngine)
+    func `Each value starts in both clusters at once, and each node has its turn`() throws {
         var stage = gridAgainstHeap()
         try stage.play { $0.race?.course.heats.count == 26 }
         let heats = stage.heats.prefix(25)
@@ -148,7 +150,8 @@ struct RaceCourseTests {
         }
     }
 
-    @Test func `Both sentences and both histograms agree with the hops from each origin`() throws {
+    @Test(.needsOptimizedEngine)
+    func `Both sentences and both histograms agree with the hops from each origin`() throws {
         var stage = gridAgainstHeap()
         var grid: [Int] = []
         var heap: [Int] = []
@@ -191,8 +194,8 @@ struct RaceCourseTests {
         #expect(try stage.histogram(1) == [400: 4, 500: 21])
     }
 
-    @Test func `The race quickens, and rests after about a minute until a key continues it`() throws
-    {
+    @Test(.needsOptimizedEngine)
+    func `The race quickens, and rests after about a minute until a key continues it`() throws {
         var stage = gridAgainstHeap(columns: 80, rows: 24)
         stage.player.state.preferences.hasAutomaticSpeed = true
         var turnCount = 0
@@ -227,6 +230,7 @@ struct RaceCourseTests {
 
     /// The fault begins before or after the heap has finished, and may outlast several values.
     @Test(
+        .needsOptimizedEngine,
         arguments: [
             ("cut n0-n9|n10-n24", "heal", 150, 100), ("cut n0-n9|n10-n24", "heal", 150, 3_000),
             ("cut n24|*", "heal", 650, 600), ("pause n24", "resume n24", 150, 2_000),
@@ -247,7 +251,7 @@ struct RaceCourseTests {
         #expect(stage.text.contains("heap was first 20 times, grid once, with 4 ties."))
     }
 
-    @Test(arguments: ["heal", "kill n24", "kill n0"])
+    @Test(.needsOptimizedEngine, arguments: ["heal", "kill n24", "kill n0"])
     func `No later fault changes the result of a lap`(command: String) throws {
         var stage = gridAgainstHeap()
         stage.player.type("cut n24|*")
@@ -257,7 +261,8 @@ struct RaceCourseTests {
         #expect(stage.text.ranges(of: " 25 incomplete").count == 2 && stage.outcomes.isEmpty)
     }
 
-    @Test func `If the middle of the grid wins, the sentence says so`() throws {
+    @Test(.needsOptimizedEngine)
+    func `If the middle of the grid wins, the sentence says so`() throws {
         var stage = gridAgainstHeap()
         try stage.play { $0.race?.course.heats.last?.origin == NodeID(12) }
         try stage.play { $0.race?.course.heats.last?.isOver == true }
@@ -310,7 +315,7 @@ struct RaceCourseTests {
         #expect(stage.outcomes == outcomes)
     }
 
-    @Test
+    @Test(.needsOptimizedEngine)
     func
         `The values of a race are not the user's own, and the requests come back with its statistics`()
         throws

@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -49,9 +50,11 @@ struct RaceOfFourTests {
             "\(text)")
     }
 
-    @Test(arguments: [
-        ["push", "pull"], ["grid", "heap", "torus"], ["push", "pull", "push-pull", "grid"],
-    ])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [
+            ["push", "pull"], ["grid", "heap", "torus"], ["push", "pull", "push-pull", "grid"],
+        ])
     func `Every size can be drawn, also with statistics`(words: [String]) throws {
         var state = try race(words).state
         let snapshots = state.snapshots

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -93,7 +94,8 @@ import Testing
         #expect(state.race?.names == ["grid", "heap"])
     }
 
-    @Test func bothSidesHaveTheSameOperationsAtTheSameInstants() {
+    @Test(.needsOptimizedEngine)
+    func bothSidesHaveTheSameOperationsAtTheSameInstants() {
         // On Maelstrom's network a client may still be waiting, and another one takes its place.
         var scenario = Preset.maelstromGrid.scenario
         scenario.network.delivery = .ideal

@@ -19,13 +19,13 @@ extension RandomKeysTests {
         "flood", "retry", "tree", "heap", "fanout", "cyclon", "gossipsub",
     ].map { "--protocol \($0).py" }
 
-    @Test(arguments: LongTests.sample(builtIn, oneIn: 4))
+    @Test(.needsOptimizedEngine, arguments: LongTests.sample(builtIn, oneIn: 4))
     func `Map and histogram agree on who is late under a built-in protocol`(options: String) throws
     {
         try checkLateness(options, seedCount: 8)
     }
 
-    @Test(.needsPython, arguments: LongTests.sample(files, oneIn: 7))
+    @Test(.needsOptimizedEngine, .needsPython, arguments: LongTests.sample(files, oneIn: 7))
     func `Map and histogram agree on who is late under a protocol file`(options: String) throws {
         try checkLateness(options, seedCount: 3)
     }

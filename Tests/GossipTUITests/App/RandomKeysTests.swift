@@ -29,7 +29,7 @@ struct RandomKeysTests {
         }
     }
 
-    @Test(arguments: Load.allCases)
+    @Test(.needsOptimizedEngine, arguments: Load.allCases)
     func `The answer and both histograms agree with a replay`(load: Load) throws {
         var counts: [String: Int] = [:]
         for seed in UInt64(0)..<(LongTests.areWanted ? 40 : 1) {

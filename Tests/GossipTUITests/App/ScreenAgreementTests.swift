@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import TestSupport
 import Testing
 
 @testable import Formats
@@ -34,17 +35,19 @@ struct ScreenAgreementTests {
         #expect(text.contains(words))
     }
 
-    @Test(arguments: [
-        (
-            "\(cutHeap) heal@8 batch-interval 20ms@9 end@14",
-            #"without batches max 5\d\d ms \+ \d+ late.* max 5\d\d ms"#
-        ),
-        ("origin=n0 heap@0.8 broadcast n0@0.8 rate 0@5 end@6", "heap, 6 values max 500 ms"),
-        ("loss 0.3@1 heap@4 broadcast n0@4 end@15", #"heap max 500 ms \+ 81 held up"#),
-        ("batch-interval 50ms@2 latency 10@2 end@5", "100 ms links.* 10 ms"),
-        ("heap@8.2 end@20", "grid, .* max 700 ms.* heap, .* max 500 ms"),
-        ("\(cutGrid) heal@1.45 end@3", "since the cut max 700 ms, 2 late"),
-    ])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [
+            (
+                "\(cutHeap) heal@8 batch-interval 20ms@9 end@14",
+                #"without batches max 5\d\d ms \+ \d+ late.* max 5\d\d ms"#
+            ),
+            ("origin=n0 heap@0.8 broadcast n0@0.8 rate 0@5 end@6", "heap, 6 values max 500 ms"),
+            ("loss 0.3@1 heap@4 broadcast n0@4 end@15", #"heap max 500 ms \+ 81 held up"#),
+            ("batch-interval 50ms@2 latency 10@2 end@5", "100 ms links.* 10 ms"),
+            ("heap@8.2 end@20", "grid, .* max 700 ms.* heap, .* max 500 ms"),
+            ("\(cutGrid) heal@1.45 end@3", "since the cut max 700 ms, 2 late"),
+        ])
     func `Each histogram has the maximum of its own values`(line: String, pattern: String) throws {
         let text = try Self.player(line).text(of: .latency)
         #expect(text.contains(try Regex(pattern)), "\(text)")
@@ -58,7 +61,8 @@ struct ScreenAgreementTests {
         #expect(try player.text(of: .traffic).contains("78.5 messages per operation"))
     }
 
-    @Test func `The periods add up to the report`() throws {
+    @Test(.needsOptimizedEngine)
+    func `The periods add up to the report`() throws {
         let line = "engine=4 latency 50@5 latency 200@10 latency 100@15 end@30"
         let run = try Self.player(line, in: Preset.maelstromGrid.scenario).clusters.first
         let periods = run.stretches.map(\.statistics)
@@ -73,7 +77,8 @@ struct ScreenAgreementTests {
         #expect(text.contains(/61x [■▒]{10}·{15}/) && text.contains(/92x ·{10}[■▒]{15}/), "\(text)")
     }
 
-    @Test func `In a large cluster too, a wait at the cut is late`() throws {
+    @Test(.needsOptimizedEngine)
+    func `In a large cluster too, a wait at the cut is late`() throws {
         var scenario = Scenario.playground.withoutAntiEntropy
         scenario.nodeCount = 500
         var player = Player(scenario)
@@ -86,7 +91,8 @@ struct ScreenAgreementTests {
         #expect(text.contains(/max 9\d\d ms \+ \d+ late/), "\(text)")
     }
 
-    @Test func `Batches wait for the value in flight, also while the clock is paused`() throws {
+    @Test(.needsOptimizedEngine)
+    func `Batches wait for the value in flight, also while the clock is paused`() throws {
         var player = Player(Scenario.playground.withoutAntiEntropy)
         player.wait(10)
         for key: Key in [" ", "i"] { player.press(key) }
@@ -103,13 +109,15 @@ struct ScreenAgreementTests {
             player.state.snapshot.overlay == .heap && player.state.latestChange.comparison == nil)
     }
 
-    @Test func `The parts of a cost add up`() throws {
+    @Test(.needsOptimizedEngine)
+    func `The parts of a cost add up`() throws {
         let player = try Self.player("end@40", in: NamedScenario.blogHeapBatched.scenario)
         let cost = try #require(Cost(player.state.snapshot))
         #expect(cost.text == "15.9" && cost.parts == "15.5 to spread + 0.4 to repair")
     }
 
-    @Test func `A small screen has a line on the article's figure`() throws {
+    @Test(.needsOptimizedEngine)
+    func `A small screen has a line on the article's figure`() throws {
         var player = Player(Preset.maelstromGrid.scenario, columns: 80, rows: 24)
         for key: Key in ["t", "i"] { player.press(key) }
         #expect(try player.text(of: .comparison).contains("article: 16"))

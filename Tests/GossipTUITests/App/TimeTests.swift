@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 import Text
 
@@ -150,7 +151,8 @@ import Text
         #expect(run.details(for: state).earlierRun == nil)
     }
 
-    @Test func anUnfinishedFirstValueEndsInItsOwnHistogram() {
+    @Test(.needsOptimizedEngine)
+    func anUnfinishedFirstValueEndsInItsOwnHistogram() {
         for milliseconds: Int64 in [250, 950] {
             var run = ClusterRun(.playground)
             run.advance(to: .zero + .milliseconds(milliseconds))
@@ -177,7 +179,7 @@ import Text
         #expect(run.snapshot(columns: 80).scenario.topology == .ring)
     }
 
-    @Test(arguments: StepUnit.all)
+    @Test(.needsOptimizedEngine, arguments: StepUnit.all)
     func stepsBackEndWhereStepsBegan(unit: StepUnit) {
         var run = ClusterRun(Preset.allCases[0].scenario)
         run.advance(to: .zero + .milliseconds(1_234))

@@ -52,7 +52,9 @@ struct TopologyComparisonTests {
         }
     }
 
-    @Test(arguments: LongTests.sample(Scenario.topologyOrder.indices, oneIn: 2))
+    @Test(
+        .needsOptimizedEngine, arguments: LongTests.sample(Scenario.topologyOrder.indices, oneIn: 2)
+    )
     func `For any pair, the value starts at the worst origin and takes the stated time`(index: Int)
         throws
     {
@@ -106,6 +108,7 @@ struct TopologyComparisonTests {
     }
 
     @Test(
+        .needsOptimizedEngine,
         arguments: [
             "batch-interval 200ms", "rate 40", "latency 300 latency-dist exponential", "pause n1",
         ], [Overlay.grid, .line])
@@ -125,7 +128,7 @@ struct TopologyComparisonTests {
         #expect(player.state.snapshot.recentValues.allSatisfy { $0.holderCount == 25 })
     }
 
-    @Test(arguments: [5, 60])
+    @Test(.needsOptimizedEngine, arguments: [5, 60])
     func `A judged run starts again, so that the heap has its own verdict`(seconds: Int64) throws {
         var player = Player(Preset.maelstromGrid.scenario)
         player.play(to: .zero + .seconds(seconds))
@@ -142,10 +145,12 @@ struct TopologyComparisonTests {
         #expect(player.state.outcomes.first?.word == "3d PASSED")
     }
 
-    @Test(arguments: [
-        ("batch-interval 50ms", "batches"), ("gossip-mode push", "anti-entropy"),
-        ("kill n0", "faults"), ("latency-dist uniform", "random latencies"),
-    ])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [
+            ("batch-interval 50ms", "batches"), ("gossip-mode push", "anti-entropy"),
+            ("kill n0", "faults"), ("latency-dist uniform", "random latencies"),
+        ])
     func `The screen names what the computed times leave out`(line: String, cause: String) throws {
         var player = Self.player(size: (80, 24))
         player.type(line)

@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -48,7 +49,7 @@ struct TopologyTableTests {
         }
     }
 
-    @Test(arguments: Scenario.topologyOrder)
+    @Test(.needsOptimizedEngine, arguments: Scenario.topologyOrder)
     func `The profile is what the simulation does from the worst origin`(overlay: Overlay) {
         var scenario = Scenario()
         (scenario.overlay, scenario.nodeCount, scenario.network.delivery) = (overlay, 9, .ideal)
@@ -67,7 +68,8 @@ struct TopologyTableTests {
         #expect(range?.lowerBound == counts.min() && range?.upperBound == counts.max())
     }
 
-    @Test func `Rows follow the settings, and survive a seek, a restart and its undoing`() {
+    @Test(.needsOptimizedEngine)
+    func `Rows follow the settings, and survive a seek, a restart and its undoing`() {
         var player = player(pressing: ["t"])
         let times = { (player: Player) in
             player.state.topologies.rows.map { $0.profile.worstLatency?.inMilliseconds }

@@ -80,7 +80,8 @@ struct TourTests {
         #expect(player.state.arrivalMaps[0]?.mark(at: crossing.node.index) == "++")
     }
 
-    @Test func `A value that begins just before the rest postpones it`() throws {
+    @Test(.needsOptimizedEngine)
+    func `A value that begins just before the rest postpones it`() throws {
         var player = newcomer()
         player.play(to: .zero + .seconds(1))
         try finish("t", &player)
@@ -93,8 +94,8 @@ struct TourTests {
         }
     }
 
-    @Test func `The wait for a repair passes quickly, unless the user has chosen the speed`() throws
-    {
+    @Test(.needsOptimizedEngine)
+    func `The wait for a repair passes quickly, unless the user has chosen the speed`() throws {
         var player = newcomer()
         player.type("gossip-interval 40s")
         try finish("p", &player)
@@ -124,7 +125,8 @@ struct TourTests {
         }
     }
 
-    @Test func `A race says what would repair its lost values`() {
+    @Test(.needsOptimizedEngine)
+    func `A race says what would repair its lost values`() {
         var player = newcomer(columns: 80, rows: 24)
         player.type("race")
         for _ in 0..<2 {

@@ -1,5 +1,6 @@
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -120,15 +121,18 @@ extension Scenario {
         #expect(new == expected)
     }
 
-    @Test(arguments: [
-        ("nonsense", "there is no command 'nonsense'"), ("topology", "--topology"),
-        ("topology labyrinth", "grid"), ("topology grid", "nothing to change"), ("kill", "kill n3"),
-        ("kill n99", "n0 to n24"), ("cut n3", "'|' (both ways)"), ("cut n3|n3", "no link"),
-        ("kill n3 at 2s", "remove 'at 2s'"), ("broadcast n25", "n0 to n24"),
-        ("select", "select n3"), ("speed 0", "x0.01"), ("heal n3", "'|' (both ways)"),
-        ("restart one", "name the nodes"), ("quit now", "leave it out"),
-        ("gossip-interval 0ms", "gossip-interval"), ("batch-interval 5x", "50ms"),
-    ])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [
+            ("nonsense", "there is no command 'nonsense'"), ("topology", "--topology"),
+            ("topology labyrinth", "grid"), ("topology grid", "nothing to change"),
+            ("kill", "kill n3"),
+            ("kill n99", "n0 to n24"), ("cut n3", "'|' (both ways)"), ("cut n3|n3", "no link"),
+            ("kill n3 at 2s", "remove 'at 2s'"), ("broadcast n25", "n0 to n24"),
+            ("select", "select n3"), ("speed 0", "x0.01"), ("heal n3", "'|' (both ways)"),
+            ("restart one", "name the nodes"), ("quit now", "leave it out"),
+            ("gossip-interval 0ms", "gossip-interval"), ("batch-interval 5x", "50ms"),
+        ])
     func whatIsNotUnderstoodSaysWhatWouldBeRight(line: String, words: String) {
         let error = #expect(throws: (any Error).self) { try command(line) }
         #expect(error.map { "\($0)" }?.contains(words) == true, "\(String(describing: error))")

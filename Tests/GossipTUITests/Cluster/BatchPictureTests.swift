@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import Drawing
@@ -11,7 +12,7 @@ struct BatchPictureTests {
         return snapshot
     }
 
-    @Test(arguments: [Overlay.grid, .heap], [(80, 24), (120, 40)])
+    @Test(.needsOptimizedEngine, arguments: [Overlay.grid, .heap], [(80, 24), (120, 40)])
     func `Under load, each link that carries values shows one batch for each direction`(
         topology: Overlay, size: (columns: Int, rows: Int)
     ) throws {

@@ -46,7 +46,7 @@ struct ClusterLayoutTests {
     }
 
     @Test(
-        "In any size nodes are inside the picture and do not touch",
+        "In any size nodes are inside the picture and do not touch", .needsOptimizedEngine,
         arguments: LongTests.sample(Overlay.all, oneIn: 2))
     func nodesAreApart(topology: Overlay) {
         for (columns, rows) in Self.sizes {

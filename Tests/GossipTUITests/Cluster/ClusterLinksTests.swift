@@ -57,7 +57,9 @@ struct ClusterLinksTests {
         }
     }
 
-    @Test("Every link can be seen", arguments: LongTests.sample(Overlay.all, oneIn: 3))
+    @Test(
+        "Every link can be seen", .needsOptimizedEngine,
+        arguments: LongTests.sample(Overlay.all, oneIn: 3))
     func linksAreVisible(topology: Overlay) {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25)
         for (columns, rows) in LongTests.sample([(118, 32), (150, 40), (198, 56)], oneIn: 3) {

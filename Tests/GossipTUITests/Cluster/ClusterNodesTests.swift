@@ -9,7 +9,7 @@ struct ClusterNodesTests {
     private static let sizes = [(78, 14), (64, 22), (118, 32), (150, 40), (198, 56)]
     private let names = (0..<25).map { "n\($0)" }.sorted()
 
-    @Test("All 25 names are readable, each once", arguments: Overlay.all)
+    @Test("All 25 names are readable, each once", .needsOptimizedEngine, arguments: Overlay.all)
     func namesAreReadable(topology: Overlay) {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25).knowing([0, 3, 24])
         for (columns, rows) in Self.sizes {
@@ -22,6 +22,7 @@ struct ClusterNodesTests {
 
     @Test(
         "At any width either all names or numbers are readable, or none is shown",
+        .needsOptimizedEngine,
         arguments: Overlay.all)
     func namesAreAllOrNone(topology: Overlay) {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25)
@@ -34,7 +35,7 @@ struct ClusterNodesTests {
         }
     }
 
-    @Test("A node is filled if it knows the value", arguments: Overlay.all)
+    @Test("A node is filled if it knows the value", .needsOptimizedEngine, arguments: Overlay.all)
     func holdersAreFilled(topology: Overlay) {
         let holders = [0, 3, 8, 24]
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25).knowing(holders)
@@ -89,7 +90,7 @@ struct ClusterNodesTests {
     }
 
     @Test(
-        "Nodes that are down or paused have signs of their own",
+        "Nodes that are down or paused have signs of their own", .needsOptimizedEngine,
         arguments: LongTests.sample(Overlay.all, oneIn: 4))
     func outagesHaveSigns(topology: Overlay) {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25)
@@ -126,7 +127,7 @@ struct ClusterNodesTests {
         #expect(!others.contains(glyphs.down) && !others.contains(glyphs.paused))
     }
 
-    @Test(arguments: Overlay.all, [2, 5, 6, 9])
+    @Test(.needsOptimizedEngine, arguments: Overlay.all, [2, 5, 6, 9])
     func `In a small cluster, each node shows its value set`(topology: Overlay, nodeCount: Int) {
         let snapshot = (0..<8).reduce(ClusterSnapshot.example(topology, nodeCount: nodeCount)) {
             $0.knowing((5...6).contains($1) ? [0] : [0, 1])

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -88,7 +89,7 @@ struct ClusterPaneTests {
             pane(busy).summary == "4 nodes, 4 links, 2 parts of 3 and 1, 1 message in flight")
     }
 
-    @Test("Nothing is drawn outside the area, whatever its size and place")
+    @Test("Nothing is drawn outside the area, whatever its size and place", .needsOptimizedEngine)
     func areaIsRespected() {
         let mark = Cell(glyph: "#", style: .frame)
         for topology in Overlay.all {

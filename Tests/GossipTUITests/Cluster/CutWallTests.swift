@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import Drawing
@@ -26,7 +27,9 @@ struct CutWallTests {
         }
     }
 
-    @Test("The line separates the sides of every topology", arguments: Overlay.all)
+    @Test(
+        "The line separates the sides of every topology", .needsOptimizedEngine,
+        arguments: Overlay.all)
     func separates(topology: Overlay) {
         for (columns, rows) in [(78, 13), (118, 32)] {
             let picture = halved(topology).picture(columns, rows)
@@ -70,7 +73,7 @@ struct CutWallTests {
         #expect(text.filter("┏┓┗┛".contains) == "┏┓┗┛", "\(text)")
     }
 
-    @Test(arguments: Overlay.all, [5, 12, 25])
+    @Test(.needsOptimizedEngine, arguments: Overlay.all, [5, 12, 25])
     func `No path leads around the line to the other side`(topology: Overlay, nodeCount: Int) throws
     {
         let snapshot = halved(topology, nodeCount: nodeCount)

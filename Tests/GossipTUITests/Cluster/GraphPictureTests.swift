@@ -1,5 +1,6 @@
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import Drawing
@@ -17,7 +18,9 @@ struct GraphPictureTests {
             overlay: scenario.overlay, nodeCount: scenario.nodeCount, columns: 70, rows: 30)
     }
 
-    @Test(arguments: ["grid3d", "hypercube", "scale-free", "geometric", "ring", "star"])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: ["grid3d", "hypercube", "scale-free", "geometric", "ring", "star"])
     func `Nodes do not overlap, and the arrows reach them all`(name: String) throws {
         let layout = layout(try scenario(name).addingNode(linkedTo: [NodeID(3)]))
         var cells: Set<Point> = []

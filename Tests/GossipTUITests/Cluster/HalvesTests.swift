@@ -1,12 +1,13 @@
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import GossipTUI
 
 struct HalvesTests {
-    @Test(arguments: Overlay.all, [2, 3, 16, 25, 40, 60, 1_000])
+    @Test(.needsOptimizedEngine, arguments: Overlay.all, [2, 3, 16, 25, 40, 60, 1_000])
     func `A cut through the middle leaves both sides of a cluster whole`(
         topology: Overlay, nodeCount: Int
     ) {
@@ -69,7 +70,8 @@ struct HalvesTests {
         #expect(state.snapshot.faults.isEmpty && state.snapshot.blockedLinks.isEmpty)
     }
 
-    @Test func aSavedSessionRepeatsTheCut() throws {
+    @Test(.needsOptimizedEngine)
+    func aSavedSessionRepeatsTheCut() throws {
         var run = ClusterRun(Scenario())
         run.advance(to: .zero + .seconds(2))
         _ = Self.press(["3"], on: &run)

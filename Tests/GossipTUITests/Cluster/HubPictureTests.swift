@@ -1,5 +1,6 @@
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import Drawing
@@ -15,7 +16,7 @@ struct HubPictureTests {
         }
     }
 
-    @Test(arguments: [Overlay.grid, .heap, .star])
+    @Test(.needsOptimizedEngine, arguments: [Overlay.grid, .heap, .star])
     func `The current hub is marked, and in the middle of its spokes`(overlay: Overlay) throws {
         var scenario = NamedScenario.defaultNode.scenario
         scenario.overlay = overlay
@@ -33,7 +34,8 @@ struct HubPictureTests {
         #expect(render(player.state).text.contains("*\(hub)"))
     }
 
-    @Test func `Each side of a partition has its own star`() throws {
+    @Test(.needsOptimizedEngine)
+    func `Each side of a partition has its own star`() throws {
         var player = Player(NamedScenario.defaultNode.scenario)
         player.type("cut n0-n12|n13-n24")
         player.play(to: .zero + .seconds(8))

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import TestSupport
 import Testing
 
 /// A protocol's own marks, links and charts.
@@ -28,7 +29,8 @@ struct MarkingOverlayTests {
         return canvas.text
     }
 
-    @Test func theEstimatesEvenOut() {
+    @Test(.needsOptimizedEngine)
+    func theEstimatesEvenOut() {
         #expect(picture(of: .pushSum(), after: 1).contains("true mean 13.00"))
         #expect(picture(of: .pushSum(), after: 15).contains("within 0.1 % of 13.00"))
         #expect(picture(of: .pushSum(), nodeCount: 900, after: 12).contains("5555555555"))

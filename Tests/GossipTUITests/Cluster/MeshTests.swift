@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 import Text
 
@@ -57,7 +58,8 @@ import Text
         #expect(player.state.arrivalMaps[0] != nil)
     }
 
-    @Test func `Lazy gossip is not called anti-entropy`() throws {
+    @Test(.needsOptimizedEngine)
+    func `Lazy gossip is not called anti-entropy`() throws {
         var player = try Self.player("d 1")
         player.play(to: .zero + .seconds(9))
         #expect(player.state.arrivalMaps[0]?.repairedNodes.isEmpty == false)

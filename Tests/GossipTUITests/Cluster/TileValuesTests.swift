@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import Drawing
@@ -31,7 +32,7 @@ struct TileValuesTests {
         #expect(values(of: [0, 1, 2], newest: 30, within: 7, rate: 100).texts == ["3", "31"])
     }
 
-    @Test(arguments: [1.0, 100])
+    @Test(.needsOptimizedEngine, arguments: [1.0, 100])
     func `A text fits, and has the whole set or its size`(rate: Double) {
         for pattern in 0..<128 {
             let held = (0..<14).filter { pattern >> ($0 / 2) & 1 == 1 }

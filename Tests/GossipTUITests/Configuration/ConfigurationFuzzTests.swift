@@ -23,7 +23,7 @@ struct ConfigurationFuzzTests {
         #expect(complaint.count < 1_000, "seed \(seed): \(text.debugDescription)")
     }
 
-    @Test(arguments: 0..<8)
+    @Test(.needsOptimizedEngine, arguments: 0..<8)
     func `Any bytes`(seed: UInt64) {
         var random = RandomStream(seed: seed, purpose: .faults)
         for _ in 0..<100 {
@@ -50,7 +50,7 @@ struct ConfigurationFuzzTests {
         check(String(repeating: piece, count: 12_000), 0)
     }
 
-    @Test(arguments: 0..<(LongTests.areWanted ? 8 : 1))
+    @Test(.needsOptimizedEngine, arguments: 0..<(LongTests.areWanted ? 8 : 1))
     func `A good file with some bytes changed, lost or doubled`(seed: UInt64) throws {
         let original = Array(try ConfigurationExample.text().utf8)
         var random = RandomStream(seed: seed, purpose: .workload)

@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -158,7 +159,7 @@ struct ConfigurationReaderTests {
         ),
     ]
 
-    @Test(arguments: mistakes)
+    @Test(.needsOptimizedEngine, arguments: mistakes)
     func `What is wrong is named with its line and what would be right`(
         text: String, complaint wanted: String
     ) {

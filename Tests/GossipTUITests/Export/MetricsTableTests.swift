@@ -2,6 +2,7 @@ import Drawing
 import Engine
 import Files
 import Formats
+import TestSupport
 import Testing
 import Text
 
@@ -32,7 +33,8 @@ struct MetricsTableTests {
         return lines.dropFirst().map { Dictionary(uniqueKeysWithValues: zip(lines[0], $0)) }
     }
 
-    @Test func eachStretchHasTheStatisticsOfItsOwnValues() {
+    @Test(.needsOptimizedEngine)
+    func eachStretchHasTheStatisticsOfItsOwnValues() {
         let (run, statistics) = Self.run([
             .change(.topology(.heap)), .heal, .change(.rate(20)), .change(.nemesis(Nemesis())),
         ])
@@ -89,7 +91,8 @@ struct MetricsTableTests {
         #expect(Set(options).isSubset(of: header.split(separator: ",").map(String.init)))
     }
 
-    @Test func changesAtTheSameTimeEndOneStretch() {
+    @Test(.needsOptimizedEngine)
+    func changesAtTheSameTimeEndOneStretch() {
         var (run, _) = Self.run([.change(.topology(.heap))])
         run.apply(.change(.topology(.star)))
         run.apply(.change(.rate(20)))
@@ -98,7 +101,8 @@ struct MetricsTableTests {
         #expect(rows.map { $0["topology"] } == ["grid", "heap", "star"])
     }
 
-    @Test func aChangeInThePastReplacesTheLaterStretches() {
+    @Test(.needsOptimizedEngine)
+    func aChangeInThePastReplacesTheLaterStretches() {
         var (run, _) = Self.run([.change(.topology(.heap)), .change(.topology(.star))])
         run.seek(to: .zero + .seconds(4))
         #expect(run.stretches.count == 3)
@@ -106,7 +110,8 @@ struct MetricsTableTests {
         #expect(run.stretches.map(\.scenario.topology) == [.grid, .heap, .ring])
     }
 
-    @Test func aRaceHasTheRowsOfBothClusters() {
+    @Test(.needsOptimizedEngine)
+    func aRaceHasTheRowsOfBothClusters() {
         let (run, _) = Self.run([.change(.rate(20))])
         let (other, _) = Self.run([.change(.rate(20))], over: Preset.blogHeap.scenario)
         let table = MetricsTable([run.stretches, other.stretches], names: ["grid", "heap"])

@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Foundation
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -113,7 +114,7 @@ import Testing
         return lines[0] == lines[1]
     }
 
-    @Test(arguments: Theme.allCases)
+    @Test(.needsOptimizedEngine, arguments: Theme.allCases)
     func theTextIsThatOfTheScreen(theme: Theme) throws {
         for glyphs in GlyphSet.allCases {
             var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
@@ -155,7 +156,8 @@ import Testing
         #expect(isSame(reader.screen(at: length - 0.1), shown[39]))
     }
 
-    @Test func aBusyMinuteHasFewerFramesAndEndsWithTheLastScreen() throws {
+    @Test(.needsOptimizedEngine)
+    func aBusyMinuteHasFewerFramesAndEndsWithTheLastScreen() throws {
         var random = RandomStream(seed: 10, purpose: .workload)
         var canvas = Canvas.random(&random, columns: 120, rows: 40, glyphCount: 9_000)
         var picture = ScreenSVG(canvas, in: .terminal)

@@ -23,7 +23,7 @@ struct ChapterFrameTests {
         }
     }
 
-    @Test(arguments: 1...7)
+    @Test(.needsOptimizedEngine, arguments: 1...7)
     func `The frames of the article look as approved`(number: Int) throws {
         var sheet = Canvas(columns: 80, rows: 3 * 24)
         for (index, frame) in try frames(of: "article", "\(number)").enumerated() {
@@ -41,7 +41,8 @@ struct ChapterFrameTests {
         #expect(room.text == text && text.contains("→ question"))
     }
 
-    @Test func `Under load, a frame is the same whether the run was played or skipped`() throws {
+    @Test(.needsOptimizedEngine)
+    func `Under load, a frame is the same whether the run was played or skipped`() throws {
         var room = try open("basics", "batches")
         while room.state.isMoving { room.player.takeTurn() }
         #expect(try render(room.state) == frames(of: "basics", "batches")[0])

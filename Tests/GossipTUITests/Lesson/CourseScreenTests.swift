@@ -88,12 +88,14 @@ import Testing
     }
 
     /// The texts of these chapters refer to the pictures, which depend on the seed.
-    @Test(arguments: [
-        ("uplink", "uplink ── n6, 10 Mbit/s"), ("large-value", "Queues took"),
-        ("uplink", "15 copies, 15 useless"), ("mesh", "8 copies"),
-        ("mesh-or-flood", "flood: 141 MB sent"), ("lazy-gossip", "n2→n1 IWANT"),
-        ("too-late", " ms late"),
-    ])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [
+            ("uplink", "uplink ── n6, 10 Mbit/s"), ("large-value", "Queues took"),
+            ("uplink", "15 copies, 15 useless"), ("mesh", "8 copies"),
+            ("mesh-or-flood", "flood: 141 MB sent"), ("lazy-gossip", "n2→n1 IWANT"),
+            ("too-late", " ms late"),
+        ])
     func `The course on GossipSub shows what it explains`(name: String, phrase: String) throws {
         let (course, index) = try Lesson.find("gossipsub", chapter: name)
         var room = Classroom(course, chapter: try #require(index))
@@ -128,7 +130,8 @@ import Testing
         #expect(room.text.contains(sentence), "\(room.text)")
     }
 
-    @Test func `The chart has no other median than the text`() throws {
+    @Test(.needsOptimizedEngine)
+    func `The chart has no other median than the text`() throws {
         let (article, index) = try Lesson.find("limits")
         var room = Classroom(article, chapter: try #require(index), columns: 120, rows: 40)
         room.play(.seconds(60))

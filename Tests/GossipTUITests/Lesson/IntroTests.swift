@@ -2,6 +2,7 @@ import Drawing
 import Engine
 import Formats
 import Lessons
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -20,7 +21,8 @@ import Testing
         Intro.caption(for: Intro.scene.snapshot(at: .seconds(seconds)))
     }
 
-    @Test func captionsTellTheStoryWithTheNumbersOfTheRun() throws {
+    @Test(.needsOptimizedEngine)
+    func captionsTellTheStoryWithTheNumbersOfTheRun() throws {
         #expect(caption(at: 0) == "1,024 nodes. Each talks only to its neighbours.")
         // A step takes 80 ms. The values come after 0.8 s and 5 s.
         let wave = reached(in: 1_200 / 80, fromColumn: 16, row: 16)
@@ -39,7 +41,8 @@ import Testing
         #expect(caption(at: 14) == "1,024 nodes, and nobody in charge. That is gossip.")
     }
 
-    @Test func theSecondValueStopsAtTheWallAndGossipBringsItToEveryone() throws {
+    @Test(.needsOptimizedEngine)
+    func theSecondValueStopsAtTheWallAndGossipBringsItToEveryone() throws {
         func holders(at milliseconds: Int64) throws -> NodeSet {
             let run = Intro.scene.snapshot(at: .milliseconds(milliseconds))
             #expect(run.valueCount == 2)
@@ -85,7 +88,8 @@ import Testing
         }
     }
 
-    @Test func theWaveHasAWallThatFallsAgain() {
+    @Test(.needsOptimizedEngine)
+    func theWaveHasAWallThatFallsAgain() {
         var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
         #expect(state.action(for: "w") == .run(.wave))
         #expect(state.apply(.run(.wave)) == .start([Intro.wave]))

@@ -79,7 +79,7 @@ import Text
         #expect(room.text.contains("a.md:9: the marked answer is wrong"))
     }
 
-    @Test(arguments: ["batches", "hub"])
+    @Test(.needsOptimizedEngine, arguments: ["batches", "hub"])
     func theCostsDoNotGiveTheAnswerAway(name: String) throws {
         let index = try #require(Lesson.first.chapters.firstIndex { $0.name == name })
         var room = Classroom(chapter: index)
@@ -154,7 +154,9 @@ import Text
         #expect(room.state.lesson?.index == 3)
     }
 
-    @Test(arguments: LongTests.sample([(80, 24), (120, 40), (200, 60), (60, 20)], oneIn: 3))
+    @Test(
+        .needsOptimizedEngine,
+        arguments: LongTests.sample([(80, 24), (120, 40), (200, 60), (60, 20)], oneIn: 3))
     func aLargePictureIsAboveTheText(columns: Int, rows: Int) {
         for index in Lesson.first.chapters.indices {
             var room = Classroom(chapter: index, columns: columns, rows: rows)
@@ -189,7 +191,8 @@ import Text
         }
     }
 
-    @Test func smallScreensShowWhatTheyCan() {
+    @Test(.needsOptimizedEngine)
+    func smallScreensShowWhatTheyCan() {
         for (columns, rows) in [(60, 20), (40, 12), (20, 5), (10, 4), (3, 2), (1, 1)] {
             for index in [2, 5] {
                 var room = Classroom(chapter: index, columns: columns, rows: rows)
@@ -205,7 +208,8 @@ import Text
 
     // MARK: Autoplay
 
-    @Test func pagesTurnOnceThereWasTimeToRead() throws {
+    @Test(.needsOptimizedEngine)
+    func pagesTurnOnceThereWasTimeToRead() throws {
         var room = Classroom(chapter: 9)
         var autoplay = Autoplay()
         let start = ContinuousClock.now

@@ -1,5 +1,6 @@
 import Engine
 import Lessons
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -26,7 +27,8 @@ import Testing
         #expect(!cut.blockedLinks.isEmpty)
     }
 
-    @Test func batchesKeepToTheirInterval() throws {
+    @Test(.needsOptimizedEngine)
+    func batchesKeepToTheirInterval() throws {
         let runs = Lesson.first.chapters[5].scenes.map { $0.snapshot(at: .seconds(4)) }
         let costs = try runs.map { try #require($0.statistics.traffic.messagesPerOperation) }
         #expect(abs(costs[0] - 28) < 3)

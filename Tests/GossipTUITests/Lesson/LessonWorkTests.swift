@@ -13,7 +13,8 @@ import Testing
         "# Title\n## Chapter\n```gossip\n\(fields)\n```\n\(text)\n"
     }
 
-    @Test func `A saved chapter that exceeds its budget leaves the last version on the screen`()
+    @Test(.needsOptimizedEngine)
+    func `A saved chapter that exceeds its budget leaves the last version on the screen`()
         throws
     {
         let file = try TemporaryFile(Self.source("do: broadcast n0@0.3", "The old text."))

@@ -22,7 +22,7 @@ import Testing
         solution: link n0 n24, link n4 n20
         """
 
-    @Test(arguments: [(80, 24), (160, 50)])
+    @Test(.needsOptimizedEngine, arguments: [(80, 24), (160, 50)])
     func `Each drag is graded at once, and the worst run is shown`(columns: Int, rows: Int) throws {
         var room = try room(Self.links, columns: columns, rows: rows)
         for words in ["✗ The max time to all nodes is 800 ms,", "Not solved.", "known is 2."] {
@@ -52,10 +52,13 @@ import Testing
         #expect(try room.player.model.exitMessage(after: []).last?.hasSuffix(line) == true)
     }
 
-    @Test(arguments: [
-        "x", "t", "i", ":node-count 36", ":broadcast n3", ":latency 1", ":again", ":add-node n1",
-        ":drop n0>n1",
-    ])
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [
+            "x", "t", "i", ":node-count 36", ":broadcast n3", ":latency 1", ":again",
+            ":add-node n1",
+            ":drop n0>n1",
+        ])
     func `A move outside the rules changes nothing`(input: String) throws {
         var room = try room(Self.links)
         room.player.type("link n0 n24")
@@ -85,7 +88,8 @@ import Testing
         #expect(room.moves == "drop n5>n0, drop n12>n7")
     }
 
-    @Test func `The menu has the settings of the puzzle, also after the run is over`() throws {
+    @Test(.needsOptimizedEngine)
+    func `The menu has the settings of the puzzle, also after the run is over`() throws {
         var room = try room(
             "scenario: --rate 50 --time-limit 1 --recovery 2s\nchange: batch-interval, durable\ngoal: msgs/op < 20\nsolution: batch-interval 1s"
         )
@@ -99,7 +103,8 @@ import Testing
         #expect(room.state.lesson == nil)
     }
 
-    @Test func `Progress and attempts are there in the next session`() throws {
+    @Test(.needsOptimizedEngine)
+    func `Progress and attempts are there in the next session`() throws {
         let file = try TemporaryFile("")
         defer { file.remove() }
         func session(_ lesson: Lesson, chapter: Int? = nil) -> Classroom {
@@ -122,7 +127,8 @@ import Testing
         #expect(room.text.ranges(of: " 1/11").count == 2)
     }
 
-    @Test func `Two dashboards keep the better solution`() throws {
+    @Test(.needsOptimizedEngine)
+    func `Two dashboards keep the better solution`() throws {
         let file = try TemporaryFile("")
         defer { file.remove() }
         var rooms = [try room(Self.links), try room(Self.links)]
@@ -144,7 +150,8 @@ import Testing
         #expect(room.state.lesson?.index == 0 && !room.text.contains("any key closes"))
     }
 
-    @Test func `The list of courses opens any chapter, by keys and by clicks`() throws {
+    @Test(.needsOptimizedEngine)
+    func `The list of courses opens any chapter, by keys and by clicks`() throws {
         var room = Classroom()
         room.press("c")
         #expect(!room.state.isMoving)
@@ -159,7 +166,7 @@ import Testing
         #expect(room.state.lesson?.index == 4)
     }
 
-    @Test(arguments: 0..<3)
+    @Test(.needsOptimizedEngine, arguments: 0..<3)
     func `No keys, clicks or sizes make a puzzle show another attempt than it grades`(seed: Int)
         throws
     {
@@ -193,7 +200,7 @@ import Testing
     }
 
     /// The checker and the screen must agree on what fits.
-    @Test(arguments: Course.all.map(\.name))
+    @Test(.needsOptimizedEngine, arguments: Course.all.map(\.name))
     func `Every chapter shows its whole text at 80x24, and survives any size`(name: String) throws {
         let lesson = try #require(try Lesson.named(name))
         for (index, chapter) in LongTests.sample(lesson.chapters.enumerated(), oneIn: 4) {

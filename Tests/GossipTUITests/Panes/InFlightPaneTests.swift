@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import TestSupport
 import Testing
 import Text
 
@@ -140,7 +141,8 @@ import Text
         #expect(lines[3] == "No messages in flight.")
     }
 
-    @Test func `It never leaves its area`() {
+    @Test(.needsOptimizedEngine)
+    func `It never leaves its area`() {
         for columns in 0...30 {
             for rows in 0...4 {
                 let canvas = drawn(pane(24), columns: columns, rows: rows)

@@ -113,7 +113,8 @@ import Testing
         #expect(legend().contains("a node that lacks it") && !legend().contains("redundant"))
     }
 
-    @Test func `With little room numbers are small, and with none nothing is drawn`() {
+    @Test(.needsOptimizedEngine)
+    func `With little room numbers are small, and with none nothing is drawn`() {
         #expect(drawn(pane(), columns: 30, rows: 5).text.contains("800 ms"))
         for columns in LongTests.sample(0...40, oneIn: 4) {
             for rows in 0...12 {

@@ -6,7 +6,8 @@ import Testing
 @testable import GossipTUI
 
 @Suite struct PaneTests {
-    @Test func `No pane draws outside its area, however small`() {
+    @Test(.needsOptimizedEngine)
+    func `No pane draws outside its area, however small`() {
         let untouched = Cell(glyph: "~", style: .selected)
         var blank = Canvas(columns: 60, rows: 24)
         blank.fill(blank.bounds, with: untouched)

@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -22,7 +23,7 @@ import Testing
         return scenario
     }
 
-    @Test(arguments: DisseminationRule.all.map(\.name), [2, 60, 1_000])
+    @Test(.needsOptimizedEngine, arguments: DisseminationRule.all.map(\.name), [2, 60, 1_000])
     func `Combinations differ only in settings of the protocol`(rule: String, nodeCount: Int) {
         let scenario = Self.scenario(rule, nodeCount: nodeCount)
         let plan = ParetoPlan(for: scenario)

@@ -1,5 +1,6 @@
 import Charts
 import Engine
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -50,7 +51,8 @@ import Testing
         #expect(scenarios.contains { $0.combinationName == "direct, 50 ms" })
     }
 
-    @Test func `The front grows with the runs, and a stopped search resumes`() throws {
+    @Test(.needsOptimizedEngine)
+    func `The front grows with the runs, and a stopped search resumes`() throws {
         var front = ParetoSearch()
         front.search(for: Scenario())
         let runs = front.missingRuns

@@ -2,6 +2,7 @@ import ArgumentParser
 import Drawing
 import Engine
 import Formats
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -77,7 +78,8 @@ struct SuspicionViewTests {
             Self.screen(run).contains("n7 refuted it: 31 of 31 nodes see it as alive again."))
     }
 
-    @Test func `partitioned halves declare each other dead, which stays on the screen`() throws {
+    @Test(.needsOptimizedEngine)
+    func `partitioned halves declare each other dead, which stays on the screen`() throws {
         var run = try Self.cluster()
         run.apply(.partition(.majority))
         run.run(until: .zero + .seconds(45))

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -163,7 +164,8 @@ import Testing
         #expect(summary(450, 10).hasSuffix("challenge 3d ✗  challenge 3e ✓"))
     }
 
-    @Test func `It never leaves its area`() {
+    @Test(.needsOptimizedEngine)
+    func `It never leaves its area`() {
         var searching = ParetoSearch.example
         searching.search(for: Scenario())
         for pane in [

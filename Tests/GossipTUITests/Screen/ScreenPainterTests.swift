@@ -2,6 +2,7 @@ import Drawing
 import Engine
 import Formats
 import Lessons
+import TestSupport
 import Testing
 
 @testable import GossipTUI
@@ -52,7 +53,7 @@ struct ScreenPainterTests {
         #expect(picture(of: second, after: first, seconds: 0.1) == new)
     }
 
-    @Test(arguments: [false, true])
+    @Test(.needsOptimizedEngine, arguments: [false, true])
     func `The caption counts the nodes that are lit, in every frame`(isLoaded: Bool) throws {
         var player = Player(isLoaded ? Scenario() : .playground)
         var (painter, counts) = (ScreenPainter(), Set<Int>())

@@ -13,7 +13,8 @@ import Text
         (250, 1), (400, 100),
     ]
 
-    @Test func `Every size down to one cell gives a canvas of that size in every mode`() {
+    @Test(.needsOptimizedEngine)
+    func `Every size down to one cell gives a canvas of that size in every mode`() {
         let small = (1...30).flatMap { columns in (1...10).map { (columns, $0) } }
         for (columns, rows) in LongTests.sample(small, oneIn: 7) + Self.oddShapes {
             for (mode, snapshot) in [
@@ -33,7 +34,8 @@ import Text
         #expect(render(Scene.state(Scene.busy(), columns: 0, rows: 0)).text.isEmpty)
     }
 
-    @Test func `ASCII screens hold nothing but ASCII, and no glyph without a stand-in`() {
+    @Test(.needsOptimizedEngine)
+    func `ASCII screens hold nothing but ASCII, and no glyph without a stand-in`() {
         for (columns, rows) in [(80, 24), (120, 40), (200, 20)] {
             for mode in [DashboardState.Popup?.none, .help, .partitionMenu] {
                 for nodeCount in [25, 40, 300] {
@@ -84,7 +86,8 @@ import Text
         return render(state).text
     }
 
-    @Test func `A help that does not fit says that it scrolls, and stops at its ends`() {
+    @Test(.needsOptimizedEngine)
+    func `A help that does not fit says that it scrolls, and stops at its ends`() {
         #expect(help(rows: 15).contains("Esc closes, / searches, ↑ ↓ scroll"))
         #expect(!help(rows: 90).contains("↑ ↓ scroll"))
         #expect(help(rows: 15, offset: 3) != help(rows: 15, offset: 4))
@@ -98,7 +101,8 @@ import Text
         #expect(state.helpBrowser.offset == 0)
     }
 
-    @Test func `The help names every key and what it does at 80x24`() {
+    @Test(.needsOptimizedEngine)
+    func `The help names every key and what it does at 80x24`() {
         let pages = [0, 20, 40, 60, 80].map { help(rows: 24, offset: $0) }
         let lines = pages.flatMap { $0.split(separator: "\n").map(String.init) }
         // Some keys are for real nodes only.

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import TestSupport
 import Testing
 import Text
 
@@ -86,7 +87,9 @@ import Text
         #expect(String(repeating: "x", count: 40).shortened(to: 4) == "xxx…")
     }
 
-    @Test(arguments: [PaneKind.cluster, .values, .latency] + PaneKind.shortcuts.map(\.pane))
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [PaneKind.cluster, .values, .latency] + PaneKind.shortcuts.map(\.pane))
     func `No word is cut in the middle`(pane: PaneKind) {
         for (columns, rows) in [(24, 5), (33, 12), (47, 18), (61, 30), (80, 24), (117, 33)] {
             var state = Scene.watched(columns: columns, rows: rows)

@@ -9,7 +9,7 @@ import Workloads
 @testable import Harness
 
 /// Small nodes, right ones and ones with a typical mistake, and the verdict of Maelstrom on each.
-@Suite(.enabled(if: LongTests.areWanted))
+@Suite(.longTier)
 struct CorpusTests {
     static var programs: [String: ScriptedMachine.Program] {
         [

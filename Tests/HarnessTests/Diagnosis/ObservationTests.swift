@@ -162,7 +162,7 @@ import Workloads
         #expect(run.observations.contains("up to 8 hops"), run.comment)
     }
 
-    @Test(.enabled(if: LongTests.areWanted)) func aMessageStormEndsTheRunWithoutAVerdict() throws {
+    @Test(.longTier) func aMessageStormEndsTheRunWithoutAVerdict() throws {
         var plan = TestPlan.short(BroadcastWorkload(), nodeCount: 2) {
             ($0.network.latency.meanMilliseconds, $0.workload.rate) = (10, 2)
             $0.workload.timeLimit = .seconds(1_000)

@@ -28,7 +28,7 @@ struct JSONOracleTests {
         }
     }
 
-    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 8 : 2))
+    @Test(.needsOptimizedEngine, arguments: UInt64(0)..<(LongTests.areWanted ? 8 : 2))
     func `damaged texts are taken or refused as by Foundation`(seed: UInt64) {
         var generator = JSONGenerator(seed: seed)
         var refused = 0

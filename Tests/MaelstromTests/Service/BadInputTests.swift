@@ -1,4 +1,5 @@
 import Maelstrom
+import TestSupport
 import Testing
 
 /// Input that cannot be served. The node answers with an error where a reply is possible, reports
@@ -258,7 +259,8 @@ struct BadInputTests {
         #expect(try peer.read().map(\.depth) == [509])
     }
 
-    @Test func `a line of 1 MB is a line like any other`() throws {
+    @Test(.needsOptimizedEngine)
+    func `a line of 1 MB is a line like any other`() throws {
         var driver = try ServiceDriver(nodeCount: 2)
         let text = String(repeating: "0123456789", count: 100_000)
         let output = try driver.body(#""type":"broadcast","msg_id":1,"message":"\#(text)""#)

@@ -48,7 +48,7 @@ struct PlainRequestTests {
         {"src":"c1","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0","n1","n2"]}}
         """#
 
-    @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 6 : 1))
+    @Test(.needsOptimizedEngine, arguments: UInt64(0)..<(LongTests.areWanted ? 6 : 1))
     func `both ways have the same effect, whatever comes`(seed: UInt64) throws {
         var requests = RequestGenerator(seed: seed)
         var others = JSONGenerator(seed: seed)

@@ -107,7 +107,7 @@ struct WireSizeTests {
         #expect(one.wireSize(from: NodeID(7), to: node) == one.wireSize(from: node, to: NodeID(7)))
     }
 
-    @Test(arguments: LongTests.sample(AntiEntropy.Mode.allCases, oneIn: 2))
+    @Test(.needsOptimizedEngine, arguments: LongTests.sample(AntiEntropy.Mode.allCases, oneIn: 2))
     func `a run's bytes are those of the lines that its nodes would write`(
         mode: AntiEntropy.Mode
     ) throws {

@@ -1,0 +1,26 @@
+// A plain `swift build` compiles this module too, and Apple's Command Line Tools lack Testing.
+#if canImport(Testing)
+    public import Testing
+
+    // The last lines of `scripts/test` count the skipped tests by these comments.
+    extension Trait where Self == ConditionTrait {
+        /// Skips a slow test in the build of `scripts/run`, and in that of plain `swift test`.
+        public static var needsOptimizedEngine: Self {
+            #if OPTIMIZED_ENGINE || !DEBUG
+                .enabled(if: true)
+            #else
+                .disabled("too slow without an optimized engine; run scripts/test --all")
+            #endif
+        }
+
+        /// Skips a test outside the long tier.
+        public static var longTier: Self {
+            .enabled(if: LongTests.areWanted, "in the long tier; run scripts/test --long")
+        }
+
+        /// Skips a test of protocol files on a machine that cannot run them.
+        public static var needsPython: Self {
+            .enabled(if: Python.isInstalled, "protocol files need Python 3.9 or newer")
+        }
+    }
+#endif
