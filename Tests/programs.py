@@ -18,5 +18,5 @@ def program(variable, name):
 DASHBOARD = program("GOSSIP_TUI", "gossip-tui")
 LABORATORY = program("GOSSIP_LAB", "gossip-lab")
 NODE = program("MAELSTROM_BROADCAST", "maelstrom-broadcast")
-# Only the build of `scripts/test` has this one.
+# Only the build of `scripts/test --all` has this one.
 DRIVER = os.path.abspath(os.environ.get("GOSSIP_DRIVER", ROOT / ".build/checks/debug/DashboardDriver"))

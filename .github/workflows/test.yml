@@ -40,6 +40,8 @@ jobs:
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Print the first picture
         run: scripts/run --print 120x40 --at 3850ms
+      - name: Run the quick tier
+        run: scripts/test
       - name: Install what scripts/test asks for on macOS
         if: runner.os == 'macOS'
         run: brew install asciinema parallel python3 shellcheck
@@ -63,7 +65,9 @@ jobs:
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Print the first picture
         run: scripts/run --print 120x40 --at 3850ms
+      - name: Run the quick tier
+        run: scripts/test
       - name: Build all products and tests, and run the short tier
         env:
           GOSSIP_REQUIRE_TOOLS: 1
-        run: scripts/test
+        run: scripts/test --all

@@ -1,4 +1,4 @@
-"""Each program starts, does its main job and ends. scripts/test runs these on a debug build.
+"""Each program starts, does its main job and ends. scripts/test --all runs these on a debug build.
 
 They wait only for states that last, since a slow machine may skip a notice or a frame.
 """

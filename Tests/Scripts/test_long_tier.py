@@ -37,6 +37,17 @@ def test_the_unit_tests_run_once_in_their_long_form(checked):
     assert all(checked.calls(name) for name in SCRIPTS)
 
 
+def test_ci_runs_the_quick_tier_and_then_the_long_one(checked):
+    os.remove("calls")
+    checked.run(".ci/run")
+    assert checked.calls("long:") == ["long: ", "long: 1"]
+
+
+def test_ci_ends_if_the_quick_tier_fails(checked):
+    checked.add_swift("test*.build/quick*) exit 1 ;;")
+    assert "linters" not in checked.run(".ci/run", status=1)
+
+
 def test_the_packed_program_is_tested_without_another_optimized_build(checked):
     assert not any("release" in call.split() for call in checked.calls("swift build"))
     assert checked.calls("tested") == [

@@ -29,14 +29,15 @@ def equipped(machine):
 
 
 def test_all_checks_pass_with_all_tools(equipped):
-    assert equipped.run("scripts/test").splitlines()[-1].startswith("all checks passed")
+    said = equipped.run("scripts/test", "--all")
+    assert said.splitlines()[-1].startswith("all checks passed")
     assert equipped.calls("python3 -m pytest")
     assert "left out" not in equipped.run("scripts/test", "EngineTests")
 
 
 def test_swift_git_and_ncurses_suffice_for_the_swift_tests(machine):
     machine.add("dpkg-query", "echo install ok installed")
-    said = machine.run("scripts/test")
+    said = machine.run("scripts/test", "--all")
     assert left_out(said) == [
         "the Swift tests of protocol files, and the time limits", "linting of Python files",
         "linting of shell files", "smoke tests and random input"]
@@ -49,7 +50,7 @@ def test_swift_git_and_ncurses_suffice_for_the_swift_tests(machine):
 
 def test_a_failing_test_fails_the_run_without_python(machine):
     machine.add_swift("test*) exit 1 ;;")
-    assert "FAILED: unit tests" in machine.run("scripts/test", status=1)
+    assert "FAILED: unit tests" in machine.run("scripts/test", "--all", status=1)
 
 
 def test_one_target_runs_without_python_and_in_full_with_python_3_9(machine):
@@ -69,7 +70,7 @@ def test_one_target_runs_without_python_and_in_full_with_python_3_9(machine):
 def test_the_other_checks_run_without_python_packages(equipped, python, manager, command):
     equipped.add_python(**python)
     equipped.add(manager)
-    said = equipped.run("scripts/test")
+    said = equipped.run("scripts/test", "--all")
     assert left_out(said) == ["linting of Python files", "smoke tests and random input"]
     assert said.endswith(f"{command}\n")
     assert equipped.calls("shellcheck")
@@ -77,13 +78,13 @@ def test_the_other_checks_run_without_python_packages(equipped, python, manager,
 
 def test_an_unreachable_index_is_tried_briefly_and_once(equipped):
     equipped.add_python(pip='echo "$PIP_RETRIES retry of $PIP_DEFAULT_TIMEOUT s"; false')
-    assert "1 retry of 5 s" in equipped.run("scripts/test")
+    assert "1 retry of 5 s" in equipped.run("scripts/test", "--all")
     assert len(equipped.calls("python3 -m pip")) == 1
 
 
 def test_the_other_linters_run_without_shellcheck(machine):
     machine.add_python()
-    assert left_out(machine.run("scripts/test")) == ["linting of shell files"]
+    assert left_out(machine.run("scripts/test", "--all")) == ["linting of shell files"]
     assert machine.calls("ruff check") and machine.calls("clang -fsyntax-only")
     assert "linting of shell files" in machine.run("scripts/lint")
 
@@ -91,7 +92,7 @@ def test_the_other_linters_run_without_shellcheck(machine):
 @pytest.mark.parametrize("swift", [{"version": "6.2"}, {"cases": "format*) exit 1 ;;"}])
 def test_a_format_check_that_cannot_run_is_named(equipped, swift):
     equipped.add_swift(**swift)
-    said = equipped.run("scripts/test")
+    said = equipped.run("scripts/test", "--all")
     assert left_out(said)[0].startswith("the format check")
     assert "swift.org" in said.splitlines()[-1]
 
@@ -99,7 +100,7 @@ def test_a_format_check_that_cannot_run_is_named(equipped, swift):
 def test_sudo_asks_for_no_password_without_a_terminal(machine):
     machine.add("apt-get")
     machine.add("sudo", "exit 1")
-    said = machine.run("scripts/test")
+    said = machine.run("scripts/test", "--all")
     assert said.endswith("run: sudo apt-get install python3 shellcheck python3-venv\n")
     assert machine.calls("sudo") == ["sudo -n true"]
 
@@ -107,7 +108,8 @@ def test_sudo_asks_for_no_password_without_a_terminal(machine):
 def test_the_tests_run_after_a_refused_password(machine, start_in_terminal):
     machine.add("apt-get")
     machine.add("sudo", "exit 1")
-    session = start_in_terminal("env", "-i", f"PATH={machine.folder}/bin", "scripts/test")
+    session = start_in_terminal(
+        "env", "-i", f"PATH={machine.folder}/bin", "scripts/test", "--all")
     session.wait_for("run: sudo apt-get install")
     assert len(machine.calls("sudo -p")) == 1
     assert machine.calls("swift test")
@@ -118,7 +120,7 @@ def test_the_tests_run_after_a_refused_password(machine, start_in_terminal):
 def test_an_unknown_package_does_not_hold_up_the_others(machine, name, commands):
     machine.add(name, commands)
     machine.add("apt-get", APT_GET)
-    said = machine.run("scripts/test")
+    said = machine.run("scripts/test", "--all")
     assert "linting of shell files" not in left_out(said)
     assert said.endswith("apt-get install python3 python3-venv\n")
 
@@ -126,7 +128,7 @@ def test_an_unknown_package_does_not_hold_up_the_others(machine, name, commands)
 def test_the_tests_run_when_apt_get_fails(machine):
     machine.add("id", "echo 0")
     machine.add("apt-get", "echo 'E: Failed to fetch' >&2; exit 100")
-    said = machine.run("scripts/test")
+    said = machine.run("scripts/test", "--all")
     assert "Failed to fetch" in said and left_out(said)
 
 
@@ -134,7 +136,7 @@ def test_a_package_that_is_installed_but_too_old_is_not_suggested(equipped):
     equipped.add_python(minor=9)
     equipped.add("apt-get")
     equipped.add("dpkg-query", "echo install ok installed")
-    last = equipped.run("scripts/test").splitlines()[-1]
+    last = equipped.run("scripts/test", "--all").splitlines()[-1]
     assert "Python 3.10 or newer with venv (apt-get cannot add it" in last
 
 
@@ -144,11 +146,11 @@ def test_the_long_tier_names_all_missing_packages_before_it_builds(machine, comm
     assert (
         "dnf install python3 procps-ng gcc gdb valgrind parallel asciinema"
         in machine.run(*command, status=1))
-    assert not machine.calls("swift build")
+    assert all(".build/quick" in call for call in machine.calls("swift build"))
 
 
 def test_the_short_tier_can_require_its_tools(machine):
-    assert "shellcheck" in machine.run("scripts/test", status=1, GOSSIP_REQUIRE_TOOLS="1")
+    assert "shellcheck" in machine.run("scripts/test", "--all", status=1, GOSSIP_REQUIRE_TOOLS="1")
     assert not machine.calls("swift build")
 
 

@@ -1,0 +1,45 @@
+# Sourced by scripts/test: runs its steps, and reads their logs.
+# shellcheck shell=bash
+: "${log:?set log to a file for the output of the latest step}"
+
+# step NAME SECONDS COMMAND…: runs the command; when it fails or exceeds its time limit, shows what
+# it said and ends the script. The limits are several times what two idle cores need.
+step() {
+    local name=$1 limit=$2 start=$SECONDS count
+    shift 2
+    lacks python || set -- "${python:?}" scripts/time_limit.py "the step \"$name\"" "$limit" "$@"
+    if ! with_progress "$name" 0 "$log" "$@" 2>&1; then
+        printf '%-44sFAILED\n\n' "$name"
+        grep -avE '^[^ ]+ +(Test|Suite) .* (started\.|passed after .*|skipped: "[^"]*")$' "$log" || true
+        printf '\nFAILED: %s\n' "$name"
+        # The compiler and the tests go on after an error, so the first one may be far above.
+        grep -aE -A 2 'error: |recorded an issue' "$log" | head -n 20 || true
+        exit 1
+    fi
+
+    count=$(count_passed)
+    printf '%-44sok %5d s%s\n' "$name" $((SECONDS - start)) "${count:+  $count}"
+}
+
+# An awk function that words a number of tests.
+tests_in_words='function tests(count) { return count (count == 1 ? " test" : " tests") }'
+
+# count_passed: prints the number of tests that passed in the latest step, such as "7 tests", or
+# nothing if it ran none. The total of Swift Testing includes the skipped tests.
+count_passed() {
+    awk "$tests_in_words"'
+        sub(/.*Test run with /, "") || /^[0-9]+ passed/ { count += $1; has_total = 1 }
+        / Test .* skipped(\.|: "[^"]*")$/ { count-- }
+        END { if (has_total) print tests(count) }' "$log"
+}
+
+# leave_out_skipped: records the Swift tests that the latest step skipped, counted by their reason.
+leave_out_skipped() {
+    local line lines
+    lines=$(awk -F '"' "$tests_in_words"'
+        / Test .* skipped: "[^"]*"$/ && !count[$(NF - 1)]++ { reasons[++last] = $(NF - 1) }
+        END { for (i = 1; i <= last; i++) print tests(count[reasons[i]]) ": " reasons[i] }' "$log")
+    while IFS= read -r line; do
+        [[ ! $line ]] || leave_out "$line"
+    done <<<"$lines"
+}
