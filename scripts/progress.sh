@@ -6,10 +6,33 @@
 with_progress() {
     local name=$1 steps=$2 log=$3 display=log_progress
     shift 3
-    [[ ! -t 2 || ${TERM-} == dumb ]] || display=show_progress
-    "$@" 2>&1 | tee "$log" | "$display" "$steps" "$name"
+    ! can_redraw || display=show_progress
+
+    # The output goes through the file, because an orphan of the command would hold a pipe open.
+    : >"$log"
+    touch "$log.running"
+    write_log "$@" | read_log | "$display" "$steps" "$name"
     return "${PIPESTATUS[0]}"
 }
+
+# can_redraw: true if stderr is a terminal that can erase a line.
+can_redraw() { [[ -t 2 && ${TERM-} != dumb ]]; }
+
+write_log() {
+    local status=0
+    "$@" >>"$log" 2>&1 || status=$?
+    rm -f "$log.running"
+    return "$status"
+}
+
+# read_log: prints the log as it grows, until write_log has ended.
+read_log() {
+    while [[ -e $log.running ]]; do
+        cat
+        sleep 0.2
+    done
+    cat
+} <"$log"
 
 # show_progress STEPS [NAME]: keeps the progress on one line of a terminal, and erases it at the end.
 show_progress() {

@@ -8,10 +8,13 @@ step() {
     local name=$1 limit=$2 start=$SECONDS count
     shift 2
     lacks python || set -- "${python:?}" scripts/time_limit.py "the step \"$name\"" "$limit" "$@"
+    can_redraw 2>&1 || echo "  $name: started"
     if ! with_progress "$name" 0 "$log" "$@" 2>&1; then
         printf '%-44sFAILED\n\n' "$name"
         grep -avE '^[^ ]+ +(Test|Suite) .* (started\.|passed after .*|skipped: "[^"]*")$' "$log" || true
-        printf '\nFAILED: %s\n' "$name"
+        mkdir -p .build
+        cp "$log" .build/failed-step.log
+        printf '\nthe full output is in %s\nFAILED: %s\n' "$PWD/.build/failed-step.log" "$name"
         # The compiler and the tests go on after an error, so the first one may be far above.
         grep -aE -A 2 'error: |recorded an issue' "$log" | head -n 20 || true
         exit 1

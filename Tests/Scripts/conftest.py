@@ -40,7 +40,7 @@ class Machine:
 
     BASICS = (
         "awk basename bash cat cp cut dirname env find grep head ln mkdir mktemp mv rm sed sleep "
-        "tail tee touch tr true" + (" ps" if sys.platform == "darwin" else ""))
+        "tail touch tr true" + (" ps" if sys.platform == "darwin" else ""))
 
     def __init__(self, folder, stand_in):
         self.folder = folder

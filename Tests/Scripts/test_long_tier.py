@@ -20,7 +20,7 @@ def checked(machine):
     """A machine that has run the long tier, with stand-ins for the scripts of its steps."""
     os.symlink(shutil.which("readlink"), "bin/readlink")
     machine.add_python()
-    machine.add_swift('test*) echo "long: $GOSSIP_LONG_TESTS" >>calls ;;')
+    machine.add_swift('test*) echo "long: $GOSSIP_LONG_TESTS" >>calls; echo Test run with 7 ;;')
     machine.add("parallel", "echo GNU parallel")
     for tool in TOOLS:
         machine.add(tool)

@@ -27,6 +27,13 @@ def test_a_log_gets_a_line_each_minute(project, line, first, second):
     assert pathlib.Path("log").read_bytes().count(b"\n") == 150
 
 
+def test_a_step_is_named_at_its_start_and_does_not_wait_for_an_orphan(machine):
+    os.mkfifo("proceed")
+    machine.add_swift("*--build-tests) cat proceed & ;;")
+    assert machine.run("scripts/test").startswith("  build: started\n")
+    pathlib.Path("proceed").write_text("")
+
+
 @pytest.mark.parametrize("columns", [80, 30])
 def test_a_terminal_shows_progress_until_the_result_replaces_it(
         machine, start_in_terminal, columns):

@@ -25,11 +25,12 @@ def run_printing(machine, output, status=0):
 
 def test_the_last_lines_count_the_tests_and_name_the_rest(machine):
     machine.add_python()
-    total, *rest = run_printing(machine, OUTPUT).splitlines()[-5:]
+    total, *rest = run_printing(machine, OUTPUT).splitlines()[-6:]
     assert total.startswith("2 tests passed in ")
     assert rest == [
         "left out:", "  1 test: in the long tier", "  2 tests: too slow",
-        "  the linters, gossip-lab and the other test targets; run scripts/test --all"]
+        "  the linters, gossip-lab and the other test targets; run scripts/test --all",
+        "  the release build and most tests of the programs; run scripts/test --long"]
 
 
 def test_the_totals_of_several_test_programs_are_added(machine):
@@ -41,6 +42,13 @@ def test_a_failure_is_shown_without_the_tests_that_passed(machine):
     said = run_printing(machine, f"{OUTPUT}{issue}\n", status=1)
     assert said.splitlines()[-2:] == ["FAILED: engine, node and dashboard", issue]
     assert "Bad lines" not in said
+    assert OUTPUT in pathlib.Path(".build/failed-step.log").read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize("output", ["", "Test run with 0 tests passed"])
+def test_a_run_without_tests_fails(machine, output):
+    machine.add_swift(f"test*) echo {output} ;;")
+    assert "reported no tests" in machine.run("scripts/test", status=1)
 
 
 def test_it_installs_nothing_that_the_dashboard_does_not_need(machine):

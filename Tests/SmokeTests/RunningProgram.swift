@@ -4,9 +4,6 @@ import Testing
 
 /// A process of a program that was built with the tests. It has an empty home folder.
 final class RunningProgram {
-    /// The longest wait for output, in milliseconds. Only a test that fails waits so long.
-    private static let patience: Int32 = 120_000
-
     /// The folder of the built programs. On macOS, the tests are a bundle inside it.
     private static var products: URL {
         #if os(macOS)
@@ -19,10 +16,15 @@ final class RunningProgram {
     private let process = Process()
     private let home = FileManager.default.temporaryDirectory.appending(path: "gossip-\(UUID())")
     private let channel: Channel
+    /// The end of all waits. A test that passes needs about a second.
+    private let deadline = ContinuousClock.now + .seconds(120)
     private var bytes: [UInt8] = []
 
     /// The text read from stdout and stderr so far.
     var output: String { String(decoding: bytes, as: UTF8.self) }
+
+    /// The end of the output, with control characters escaped, for the message of a failure.
+    private var tail: String { output.suffix(1_000).debugDescription }
 
     init(_ name: String, _ arguments: String..., on channel: Channel) throws {
         self.channel = channel
@@ -58,22 +60,24 @@ final class RunningProgram {
     /// Reads until the output contains `text`.
     func wait(for text: String) throws {
         while !output.contains(text) {
-            try #require(try readMore(), "no '\(text)' in \(output.debugDescription)")
+            let goal = text.debugDescription
+            try #require(try readMore(awaiting: goal), "it ended without \(goal), after \(tail)")
         }
     }
 
     /// Reads the rest of the output, and returns the exit status.
     func waitForExit() throws -> Int32 {
-        while try readMore() {}
+        while try readMore(awaiting: "the exit") {}
         process.waitUntilExit()
         return process.terminationStatus
     }
 
     /// Waits for more output. Returns false at its end.
-    private func readMore() throws -> Bool {
+    private func readMore(awaiting goal: String) throws -> Bool {
         var request = pollfd(fd: channel.testEnd.rawValue, events: Int16(POLLIN), revents: 0)
-        let isSilent = unsafe poll(&request, 1, Self.patience) == 0
-        try #require(!isSilent, "nothing follows \(output.debugDescription)")
+        let milliseconds = Int32((deadline - .now) / .milliseconds(1))
+        let isLate = unsafe milliseconds <= 0 || poll(&request, 1, milliseconds) == 0
+        try #require(!isLate, "timed out waiting for \(goal), after \(tail)")
 
         // On Linux, a terminal reports its end as an error.
         var buffer = [UInt8](repeating: 0, count: 4_096)

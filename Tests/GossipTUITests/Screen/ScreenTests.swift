@@ -200,7 +200,8 @@ enum Golden {
         }
         let url = try #require(
             Bundle.module.url(forResource: name, withExtension: "txt", subdirectory: "Golden"),
-            "no golden file \(name).txt; GOSSIP_RECORD_GOLDEN=1 swift test records it")
+            "no \(name).txt; GOSSIP_RECORD_GOLDEN=1 scripts/test GossipTUITests records it"
+        )
         let expected = try String(contentsOf: url, encoding: .utf8)
         let difference = firstDifference(text, expected)
         #expect(difference == nil, "\(name): \(difference ?? "")")
