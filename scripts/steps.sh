@@ -10,18 +10,27 @@ step() {
     lacks python || set -- "${python:?}" scripts/time_limit.py "the step \"$name\"" "$limit" "$@"
     can_redraw 2>&1 || echo "  $name: started"
     if ! with_progress "$name" 0 "$log" "$@" 2>&1; then
-        printf '%-44sFAILED\n\n' "$name"
-        grep -avE '^[^ ]+ +(Test|Suite) .* (started\.|passed after .*|skipped: "[^"]*")$' "$log" || true
-        mkdir -p .build
-        cp "$log" .build/failed-step.log
-        printf '\nthe full output is in %s\nFAILED: %s\n' "$PWD/.build/failed-step.log" "$name"
-        # The compiler and the tests go on after an error, so the first one may be far above.
-        grep -aE -A 2 'error: |recorded an issue' "$log" | head -n 20 || true
+        report_failure "$name"
         exit 1
     fi
 
     count=$(count_passed)
     printf '%-44sok %5d s%s\n' "$name" $((SECONDS - start)) "${count:+  $count}"
+}
+
+# report_failure NAME: shows the output of the latest step, without the tests that passed.
+report_failure() {
+    local kept=$PWD/.build/failed-step.log
+    mkdir -p "${kept%/*}"
+    mv "$log" "$kept"
+    grep -avE '^[^ ]+ +(Test|Suite) .* (started\.|passed after .*|skipped: "[^"]*")$' "$kept" \
+        >"$log" || true
+
+    printf '%-44sFAILED\n\n' "$1"
+    cat "$log"
+    printf '\nthe full output is in %s\nFAILED: %s\n' "$kept" "$1"
+    # The compiler and the tests go on after an error, so the first one may be far above.
+    grep -aE -A 2 'error: |recorded an issue' "$log" | head -n 20 || true
 }
 
 # An awk function that words a number of tests.
