@@ -48,7 +48,7 @@ import Testing
         #expect(all.map(\.byteCount).reduce(0, +) == traffic.sentBytes)
     }
 
-    @Test func aGroupWaitsForWhatItMissedWhenACutEnded() {
+    @Test func aGroupWaitsForWhatItMissedWhenACutEnded() throws {
         var scenario = Self.scenario
         scenario.broadcastProtocol.antiEntropy = .push(every: .seconds(5), fanout: 5, relays: true)
         var simulator = Self.simulator(scenario)
@@ -62,7 +62,10 @@ import Testing
         let healed = Instant.zero + .seconds(7)
         simulator.run(until: healed)
         simulator.apply(.heal)
-        while simulator.sink.report.groups[1].longestWait == nil { simulator.step() }
+        while simulator.sink.report.groups[1].longestWait == nil {
+            let hasStepped = simulator.step()
+            try #require(hasStepped && simulator.now < healed + .seconds(60), "no repair")
+        }
         let groups = simulator.sink.report.groups
         #expect(groups.map(\.missedCount) == [0, 4])
         #expect(groups[0].longestWait == nil)

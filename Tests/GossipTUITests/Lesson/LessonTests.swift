@@ -54,7 +54,7 @@ import Testing
         let scene = try Lesson.scene("grid")
         var run = ClusterRun(scene)
         while run.now < .zero + .milliseconds(299) { _ = run.step(.event) }
-        while run.history.entries.isEmpty { _ = run.step(.event) }
+        while run.history.entries.isEmpty, run.now < .zero + .seconds(1) { _ = run.step(.event) }
         #expect(run.now == .zero + .milliseconds(300))
         #expect(run.history.entries.map(\.liveCommand) == scene.cues.map(\.command))
     }

@@ -73,7 +73,7 @@ struct ExchangeTests {
         var asked = try driver(holding: ["2", "4"])
         var lines = try asker.wait(until: Instant(microseconds: 1_000_000))
         var turn = 0
-        while let line = lines.first?.description {
+        while turn < 10, let line = lines.first?.description {
             // Both services are called n0, so their messages are changed to come from n1.
             let incoming = line.replacing(
                 #""src":"n0","dest":"n1""#, with: #""src":"n1","dest":"n0""#)
