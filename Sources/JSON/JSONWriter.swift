@@ -122,19 +122,29 @@ extension [UInt8] {
         let start = count
         self += string.utf8
         // Searching an array is several times as fast as searching a string.
-        if self[start...].contains(where: Self.needsEscape) {
-            removeSubrange(start...)
-            for byte in string.utf8 { appendEscapingIfNeeded(byte) }
+        if let first = self[start...].firstIndex(where: Self.needsEscape) {
+            escapeBytes(from: first)
         }
         append(UInt8(ascii: "\""))
+    }
+
+    /// Escapes the bytes from `start` on that need it, and copies the runs between them whole.
+    private mutating func escapeBytes(from start: Int) {
+        var rest = Array(self[start...])[...]
+        removeSubrange(start...)
+        while let index = rest.firstIndex(where: Self.needsEscape) {
+            self += rest[..<index]
+            append(escaping: rest[index])
+            rest = rest[(index + 1)...]
+        }
+        self += rest
     }
 
     private static func needsEscape(_ byte: UInt8) -> Bool {
         byte < 0x20 || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\")
     }
 
-    private mutating func appendEscapingIfNeeded(_ byte: UInt8) {
-        guard Self.needsEscape(byte) else { return append(byte) }
+    private mutating func append(escaping byte: UInt8) {
         append(UInt8(ascii: "\\"))
         switch byte {
         case 0x08: append(UInt8(ascii: "b"))
