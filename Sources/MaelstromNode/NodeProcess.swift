@@ -10,6 +10,8 @@ struct NodeProcess {
     private var service: BroadcastService
     private let introduction: [String]
     private var splitter = LineSplitter(limit: Packet.lineLimit)
+    /// The time before which no timer fires, because it is reserved for input.
+    private var endOfBackoff = Instant.zero
 
     /// Creates a process whose node keeps the values of its clients in `folder`, or nowhere.
     init(settings: NodeSettings, folder: DataFolder?) {
@@ -32,11 +34,11 @@ struct NodeProcess {
                 guard let count = try read(into: &buffer) else { continue }
                 if count == 0 { return try finish() }
                 splitter.append(buffer[..<count])
-                guard serveLines() else { continue }
+                while let line = splitter.next() { serve(line) }
             }
             // Serve pending input before timers. Otherwise a node that wakes up late would send its
             // batch without the values that have arrived meanwhile.
-            service.fireTimers(at: now)
+            fireTimers()
             try service.flush()
         }
     }
@@ -50,19 +52,6 @@ struct NodeProcess {
             if error == .wouldBlock || error == .interrupted { return nil }
             throw SystemFailure("stdin: \(error)")
         }
-    }
-
-    /// Serves the lines that have been read. Returns false if there are none.
-    ///
-    /// Timers do not fire between the pieces of a long line. Otherwise a node whose gossip takes
-    /// longer than its interval would starve its input.
-    private mutating func serveLines() -> Bool {
-        var isAny = false
-        while let line = splitter.next() {
-            serve(line)
-            isAny = true
-        }
-        return isAny
     }
 
     private mutating func finish() throws {
@@ -87,10 +76,26 @@ struct NodeProcess {
     /// anti-entropy have the same rounds.
     private var now: Instant { Instant(microseconds: MonotonicClock.microseconds) }
 
-    /// The time until the next deadline, rounded up; nil if there is none.
+    /// Limits the backoff after a process was suspended, or its output blocked, while timers fired.
+    private static let maximumBackoff = TimeSpan.seconds(5)
+
+    /// Fires the timers that are due, and then backs off for as long as they took.
+    ///
+    /// Otherwise a node whose gossip takes longer than its interval would starve its input,
+    /// including the acknowledgements that end its retries.
+    private mutating func fireTimers() {
+        let start = now
+        guard start >= endOfBackoff else { return }
+
+        service.fireTimers(at: start)
+        let end = now
+        endOfBackoff = end + min(end - start, Self.maximumBackoff)
+    }
+
+    /// The time until the next timer may fire, rounded up; nil if none is set.
     private var millisecondsToDeadline: Int32? {
         guard let deadline = service.nextDeadline else { return nil }
-        let microseconds = max(0, (deadline - now).microseconds)
+        let microseconds = max(0, (max(deadline, endOfBackoff) - now).microseconds)
         return Int32(clamping: (microseconds + 999) / 1_000)
     }
 }

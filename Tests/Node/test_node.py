@@ -229,6 +229,22 @@ def test_timers_fire_while_input_floods_in(start):
             kinds[node.receive()["body"]["type"]] += 1
 
 
+@pytest.mark.alone
+def test_input_is_served_while_gossip_takes_longer_than_its_interval(start):
+    node = start("--topology", "star", "--gossip-mode", "push", "--gossip-interval", "1ms")
+    node.send(broadcast("x" * 20 * MEGABYTE))
+    # Each line fills a pipe, so the node reads at most one of them at a time.
+    line_count = 50
+    node.write(b"".join(
+        b" " * (64 << 10) + packet(broadcast(7, msg_id=number)) for number in range(line_count)))
+
+    kinds = collections.Counter()
+    while kinds["broadcast_ok"] < line_count:
+        kinds[node.receive()["body"]["type"]] += 1
+    assert kinds["gossip"] < line_count / 2
+    receive_gossip(node, 2)
+
+
 def test_it_starts_nearly_as_fast_as_the_smallest_program():
     with open(NODE, "rb") as program:
         if b"ld-linux" in program.read(4096):
