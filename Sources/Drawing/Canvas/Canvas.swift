@@ -76,7 +76,8 @@ package struct Canvas: Hashable, Sendable {
     package mutating func fill(_ area: Rect, with cell: Cell) {
         for row in area.rowRange.clamped(to: 0..<rows) {
             let indices = clearedIndices(of: area, inRow: row)
-            cells.replaceSubrange(indices, with: repeatElement(cell, count: indices.count))
+            // An array is copied in one piece. `repeatElement` is far slower without optimization.
+            cells.replaceSubrange(indices, with: Array(repeating: cell, count: indices.count))
         }
     }
 
