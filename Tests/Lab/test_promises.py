@@ -13,13 +13,16 @@ from laboratory import output, refusal, run
 from programs import DASHBOARD, ROOT
 
 STORED = ROOT / "Tests/PromisesTests/Stored"
-RELEASES = [STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9, 10)]
-V6, V7, V8, V9, V10 = RELEASES
+RELEASES = [STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9, 10, 11)]
+V6, V7, V8, V9, V10, V11 = RELEASES
 EXPECTED = {release: json.loads((release / "expected.json").read_text()) for release in RELEASES}
 # Its expected.json lacks these statuses, which are those of version 0.10.0.
 EXPECTED[V10]["stores"] = {
     "store-hub": {"workload": "broadcast", "exit": 0, "exit of history.edn alone": 0}}
 RUNS = {**EXPECTED[V7]["generators"], **EXPECTED[V8]["generators"], **EXPECTED[V8]["latencies"]}
+SERIES = [
+    V6 / "report-seeds.json", V9 / "report-runs.json", V11 / "report-series.json",
+    V11 / "report-series-early-end.json"]
 OLD_SWEEP = [
     "sweep", "--preset", "memberlist-lan", "--node-count", "10,20",
     "--batch-interval", "100ms,200ms", "--time-limit", "3", "--seeds", "2"]
@@ -64,21 +67,34 @@ def lines_of(path):
     return [json.loads(line) for line in pathlib.Path(path).read_text().splitlines()]
 
 
+def assert_keeps_lines(stored, lines):
+    """Checks that the lines of a sweep have the members and values of the stored lines."""
+    for old, new in zip(stored, lines, strict=True):
+        expected = without(old, "version", "engine")
+        assert as_released(new, expected) == expected
+
+
+def commands_in(path):
+    """Returns the arguments of each command in a file."""
+    return [shlex.split(line)[1:] for line in path.read_text().splitlines()]
+
+
 @pytest.mark.parametrize("name", sorted(
     f"{release.name}/{path.name}" for release in EXPECTED
     for pattern in ("report-*.json", "session*.json", "sweep.ndjson", "sweep-p*json", "trace*json")
     for path in release.glob(pattern)
-    if path.name not in ("report-seeds.json", "report-runs.json")))
+    if path not in SERIES))
 def test_a_stored_run_is_the_same_again(name):
     code = [f"--protocol={file}.py" for file in ("protocol", "mean") if file in name]
     text = output("replay", STORED / name, *code, cwd=(STORED / name).parent if code else None)
     assert "as in the file" in text and "not compared" not in text
 
 
-@pytest.mark.parametrize("path", [V6 / "report-seeds.json", V9 / "report-runs.json"], ids=str)
+@pytest.mark.parametrize("path", SERIES, ids=str)
 def test_a_report_on_many_seeds_is_the_same_again(path):
     stored = json.loads(path.read_text())
-    again = as_released(report("--scenario", path, "--seeds", "3"), stored)
+    count = str(stored["seeds"]["count"])
+    again = as_released(report("--scenario", path, "--seeds", count), stored)
     assert without(again, "version", "engine") == without(stored, "version", "engine")
 
 
@@ -127,13 +143,13 @@ def test_a_table_keeps_its_cells(path, expected):
 
 
 @pytest.mark.parametrize(
-    "path", sorted(path for release in (V8, V9, V10) for path in release.glob("trace-*")), ids=str)
+    "path", sorted(path for release in RELEASES[2:] for path in release.glob("trace-*")), ids=str)
 def test_a_trace_is_explained_without_other_files(path):
     assert "value 0" in run("explain", "0", "--trace", path).stdout
 
 
 @pytest.mark.parametrize("release, line", [
-    (release, line) for release in (V9, V10) for line in EXPECTED[release]["lines"]])
+    (release, line) for release in (V9, V10, V11) for line in EXPECTED[release]["lines"]])
 def test_a_command_line_gives_its_figures(release, line):
     expected = EXPECTED[release]["lines"][line]
     assert as_released(report(*shlex.split(line)[1:], cwd=release), expected) == expected
@@ -144,9 +160,11 @@ def test_a_run_keeps_its_verdict(line, verdict):
     assert verdict in " ".join(run(*line.split(), cwd=V9).stdout.lower().split())
 
 
-@pytest.mark.parametrize("line, expected", EXPECTED[V10]["verdicts"].items())
-def test_a_run_keeps_its_verdict_in_json(line, expected):
-    again = json.loads(run(*line.split(), "--format", "json", cwd=V10).stdout)
+@pytest.mark.parametrize("release, line", [
+    (release, line) for release in (V10, V11) for line in EXPECTED[release]["verdicts"]])
+def test_a_run_keeps_its_verdict_in_json(release, line):
+    expected = EXPECTED[release]["verdicts"][line]
+    again = json.loads(run(*line.split(), "--format", "json", cwd=release).stdout)
     assert as_released(again["challenge"], expected) == expected
 
 
@@ -159,8 +177,10 @@ def test_a_trace_ends_with_its_recorded_curves(path, expected):
 
 @for_each("exports")
 def test_the_dashboard_exports_the_same_tables(start_in_terminal, path, expected):
-    shutil.copy(path.with_name("protocol.py"), ".")
-    code = ["--protocol", "protocol.py"] if "protocol" in path.name else []
+    code = []
+    if "protocol" in path.name:
+        shutil.copy(path.with_name("protocol.py"), ".")
+        code = ["--protocol", "protocol.py"]
     session = start_in_terminal(DASHBOARD, "--scenario", str(path), *code)
     session.wait_for("space resume")
     session.press("e")
@@ -170,10 +190,11 @@ def test_the_dashboard_exports_the_same_tables(start_in_terminal, path, expected
         assert_keeps_cells(path.with_name(name), exported.read_text())
 
 
-def test_a_race_keeps_its_members():
-    stored = json.loads((V9 / "race.json").read_text())
-    text = run(*EXPECTED[V9]["race"].split(), "--format", "json").stdout
-    text = re.sub(r'"version": ?"[^"]*"', '"version": "0.9.0"', text)
+@pytest.mark.parametrize("release", [V9, V11], ids=str)
+def test_a_race_keeps_its_members(release):
+    stored = json.loads((release / "race.json").read_text())
+    text = run(*shlex.split(EXPECTED[release]["race"]), "--format", "json").stdout
+    text = re.sub(r'"version": ?"[^"]*"', f'"version": "{release.name}"', text)
     assert as_released(json.loads(text), stored) == stored
 
 
@@ -191,7 +212,7 @@ def test_solutions_have_their_grades(path, expected):
 
 
 @pytest.mark.parametrize(
-    "release, options", [(V6, ["--legacy-memberlist"]), (V7, []), (V8, []), (V9, []), (V10, [])])
+    "release, options", [(V6, ["--legacy-memberlist"]), *((later, []) for later in RELEASES[1:])])
 def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options):
     shutil.copy(V7 / "towns.txt", ".")
     words = shlex.split((release / "sweep.txt").read_text())[1:]
@@ -204,13 +225,41 @@ def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options
         ended = run(*words)
         assert f"{count} of {len(stored)} runs were in" in ended.stdout
         assert ("--legacy-memberlist" in ended.stderr) == bool(options)
-    for old, new in zip(stored, lines_of("sweep.ndjson"), strict=True):
-        expected = without(old, "version", "engine")
-        assert as_released(new, expected) == expected
-    # The table of 0.10.0 is from another sweep, and is among its "tables".
-    if release != V10:
+    assert_keeps_lines(stored, lines_of("sweep.ndjson"))
+    # The tables of later versions are from other sweeps, and are among their "tables".
+    if release not in (V10, V11):
         output(*words[:-1], "sweep.csv", *options)
         assert_keeps_cells(release / "sweep.csv", pathlib.Path("sweep.csv").read_text())
+
+
+@pytest.mark.parametrize(
+    "words", commands_in(V11 / "shards.txt") + commands_in(V11 / "sweep-early-end.txt"),
+    ids=lambda words: words[-1])
+def test_a_shard_or_a_sweep_with_commands_is_continued_with_the_same_runs(words):
+    stored = V11 / words[-1]
+    pathlib.Path(stored.name).write_text(stored.read_text().splitlines(keepends=True)[0])
+    run(*words)
+    assert_keeps_lines(lines_of(stored), lines_of(stored.name))
+
+
+def test_listed_jobs_print_the_lines_of_their_sweep():
+    lines = [json.loads(run(*words).stdout) for words in commands_in(V11 / "jobs.txt")]
+    assert_keeps_lines(lines_of(V11 / "sweep.ndjson"), lines)
+
+
+@pytest.mark.parametrize("line, counts", EXPECTED[V11]["missing"].items())
+def test_a_report_counts_the_missing_runs(line, counts):
+    ended = run(*line.split(), cwd=V11)
+    said = ended.stdout + ended.stderr
+    assert f"{counts['missing']} of {counts['runs']} runs are missing" in said
+
+
+def test_the_printed_command_makes_the_runs_that_a_torn_shard_lost():
+    (words,) = commands_in(V11 / "finish.txt")
+    for name in words[words.index("--skip") + 1:]:
+        shutil.copy(V11 / name, ".")
+    run(*words)
+    assert_keeps_lines(lines_of(V11 / "shard-2.ndjson")[1:], lines_of("missing.ndjson"))
 
 
 def test_advice_keeps_its_members():

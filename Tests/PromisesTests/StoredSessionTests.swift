@@ -136,7 +136,8 @@ import Testing
         "0.7.0/session-epidemic", "0.8.0/session-gossipsub", "0.8.0/session-latencies",
         "0.8.0/session-switch", "0.9.0/session-acked", "0.9.0/session-batches",
         "0.9.0/session-partition", "0.10.0/session-clock", "0.10.0/session-hub",
-        "0.10.0/session-hub-legacy", "0.10.0/session-origin",
+        "0.10.0/session-hub-legacy", "0.10.0/session-origin", "0.11.0/session-challenge",
+        "0.11.0/session-default-node", "0.11.0/session-old-model", "0.11.0/session-version",
     ])
     func aSessionSinceEngine3OpensWithItsDigest(name: String) throws {
         let session = try StoredFile.session(at: StoredFile.path("\(name).json"))
@@ -207,6 +208,13 @@ import Testing
         let scenario = try configuration.scenario?.scenario(with: .parse([]))
         #expect(scenario?.overlay.name == "tree5")
         #expect(scenario?.broadcastProtocol.batchClock == AntiEntropy.Clock.synchronous)
+    }
+
+    @Test func aConfigurationWithTheDefaultNodeIsRead() throws {
+        let configuration = try Configuration(path: StoredFile.path("0.11.0/config.toml"))
+        let scenario = try configuration.scenario?.scenario(with: .parse([]))
+        #expect(scenario?.broadcastProtocol.rule.name == "hub" && scenario?.nodeCount == 9)
+        #expect(!configuration.hasIntro)
     }
 
     @Test func theConfigurationIsRead() throws {
