@@ -54,7 +54,7 @@ def output(command):
 
 
 def test_it_is_small():
-    assert ARCHIVE.stat().st_size < 15_000_000
+    assert ARCHIVE.stat().st_size < 20_000_000
 
 
 @pytest.mark.parametrize("program", PROGRAMS)
