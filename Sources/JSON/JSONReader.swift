@@ -27,7 +27,7 @@ extension JSONValue {
     }
 }
 
-/// A strict recursive descent parser for JSON.
+/// A strict parser for JSON.
 struct JSONReader {
     let bytes: ArraySlice<UInt8>
     var position: Int
@@ -48,17 +48,85 @@ struct JSONReader {
     /// Reads the first value, with the whitespace around it.
     mutating func readStart() throws(JSONSyntaxError) -> JSONValue {
         skipWhitespace()
-        let value = try readValue(depth: 0)
+        let value = try readValue()
         skipWhitespace()
         return value
     }
 
-    /// Reads the value at `position`, which lies inside `depth` arrays and objects.
-    private mutating func readValue(depth: Int) throws(JSONSyntaxError) -> JSONValue {
+    /// Reads the value at `position`.
+    ///
+    /// The enclosing containers wait in an array. Recursion would need over 1 MB of stack at the
+    /// depth limit in a debug build, and a thread on macOS has 512 kB.
+    private mutating func readValue() throws(JSONSyntaxError) -> JSONValue {
+        guard isAtContainer else { return try readScalar() }
+        var container = try openContainer(depth: 1)
+        var parents: [OpenContainer] = []
+
+        while true {
+            try readScalars(into: &container)
+
+            if isAtContainer {
+                parents.append(container)
+                container = try openContainer(depth: parents.count + 1)
+            } else {
+                position += 1
+                let finished = container.value
+                if parents.isEmpty { return finished }
+                container = parents.removeLast()
+                container.append(finished)
+            }
+        }
+    }
+
+    private var isAtContainer: Bool {
+        guard let byte = next else { return false }
+        return byte == UInt8(ascii: "[") || byte == UInt8(ascii: "{")
+    }
+
+    /// Reads the opening bracket at `position`, which begins nesting level `depth`.
+    private mutating func openContainer(depth: Int) throws(JSONSyntaxError) -> OpenContainer {
+        guard depth <= JSONValue.depthLimit else {
+            throw unexpected("at most \(JSONValue.depthLimit) levels of nesting")
+        }
+        defer { position += 1 }
+        return OpenContainer(isObject: next == UInt8(ascii: "{"))
+    }
+
+    /// Reads values into `container`, and stops before its closing bracket or a nested container.
+    private mutating func readScalars(
+        into container: inout OpenContainer
+    ) throws(JSONSyntaxError) {
+        let closing = container.isObject ? UInt8(ascii: "}") : UInt8(ascii: "]")
+        while true {
+            skipWhitespace()
+            if next == closing { return }
+
+            if !container.isEmpty {
+                guard take(",") else { throw unexpected("',' or '\(Unicode.Scalar(closing))'") }
+                skipWhitespace()
+            }
+            if container.isObject { container.key = try readKey(isFirst: container.isEmpty) }
+
+            if isAtContainer { return }
+            container.append(try readScalar())
+        }
+    }
+
+    /// Reads the key of a member, with the colon and the whitespace after it.
+    private mutating func readKey(isFirst: Bool) throws(JSONSyntaxError) -> String {
+        guard next == UInt8(ascii: "\"") else {
+            throw unexpected(isFirst ? "a key or '}'" : "a key")
+        }
+        let key = try readString()
+        skipWhitespace()
+        guard take(":") else { throw unexpected("':'") }
+        skipWhitespace()
+        return key
+    }
+
+    private mutating func readScalar() throws(JSONSyntaxError) -> JSONValue {
         guard let byte = next else { throw unexpected("a value") }
         switch byte {
-        case UInt8(ascii: "{"): return .object(try readObject(depth: depth + 1))
-        case UInt8(ascii: "["): return .array(try readArray(depth: depth + 1))
         case UInt8(ascii: "\""): return .string(try readString())
         case UInt8(ascii: "-"), UInt8(ascii: "0")...UInt8(ascii: "9"):
             return .number(try readNumber())
@@ -67,48 +135,6 @@ struct JSONReader {
         case UInt8(ascii: "n"): return try readName("null", as: .null)
         default: throw unexpected("a value")
         }
-    }
-
-    private mutating func readArray(depth: Int) throws(JSONSyntaxError) -> [JSONValue] {
-        try enter(depth: depth)
-        var elements: [JSONValue] = []
-        if take("]") { return elements }
-        while true {
-            elements.append(try readValue(depth: depth))
-            skipWhitespace()
-            if take("]") { return elements }
-            guard take(",") else { throw unexpected("',' or ']'") }
-            skipWhitespace()
-        }
-    }
-
-    private mutating func readObject(depth: Int) throws(JSONSyntaxError) -> JSONObject {
-        try enter(depth: depth)
-        var object = JSONObject()
-        if take("}") { return object }
-        while true {
-            guard next == UInt8(ascii: "\"") else {
-                throw unexpected(object.members.isEmpty ? "a key or '}'" : "a key")
-            }
-            let key = try readString()
-            skipWhitespace()
-            guard take(":") else { throw unexpected("':'") }
-            skipWhitespace()
-            object.append(key, try readValue(depth: depth))
-            skipWhitespace()
-            if take("}") { return object }
-            guard take(",") else { throw unexpected("',' or '}'") }
-            skipWhitespace()
-        }
-    }
-
-    /// Skips the opening bracket of nesting level `depth`, and the whitespace after it.
-    private mutating func enter(depth: Int) throws(JSONSyntaxError) {
-        guard depth <= JSONValue.depthLimit else {
-            throw unexpected("at most \(JSONValue.depthLimit) levels of nesting")
-        }
-        position += 1
-        skipWhitespace()
     }
 
     private mutating func readName(
@@ -177,161 +203,30 @@ extension JSONReader {
     }
 }
 
-extension JSONReader {
-    /// Reads the string that starts with the quotation mark at `position`.
-    mutating func readString() throws(JSONSyntaxError) -> String {
-        let start = position
-        let text = try readAnyString()
-        if isLenient, text.utf8.count > 2 * Self.markLimit, Self.hasTooManyMarks(text) {
-            position = start
-            throw unexpected("a string with at most \(Self.markLimit) combining marks in a row")
-        }
-        return text
+/// An array or an object whose closing bracket has not been read yet.
+private struct OpenContainer {
+    let isObject: Bool
+    /// In an object, the key of the value that is being read.
+    var key = ""
+    private(set) var isEmpty = true
+    private var object = JSONObject()
+    private var elements: [JSONValue] = []
+
+    init(isObject: Bool) {
+        self.isObject = isObject
     }
 
-    private static let markLimit = 100
+    var value: JSONValue { isObject ? .object(object) : .array(elements) }
 
-    private static func hasTooManyMarks(_ text: String) -> Bool {
-        var count = 0
-        for scalar in text.unicodeScalars {
-            let isMark =
-                scalar.value >= 0x300
-                && (scalar.properties.isGraphemeExtend
-                    || scalar.properties.canonicalCombiningClass != .notReordered)
-            count = isMark ? count + 1 : 0
-            if count > markLimit { return true }
-        }
-        return false
+    mutating func append(_ value: consuming JSONValue) {
+        if isEmpty { reserveCapacity() }
+        if isObject { object.append(key, value) } else { elements.append(value) }
+        isEmpty = false
     }
 
-    private mutating func readAnyString() throws(JSONSyntaxError) -> String {
-        position += 1
-        let start = position
-        skipPlainCharacters()
-        if next == UInt8(ascii: "\"") {
-            defer { position += 1 }
-            return try decode(start..<position)
-        }
-        return try readEscapedString(from: start)
-    }
-
-    /// Reads the rest of a string from `position`, the first byte that is not a plain character.
-    /// The string's content begins at `start`.
-    private mutating func readEscapedString(
-        from start: Int
-    ) throws(JSONSyntaxError) -> String {
-        var content = try decode(start..<position)
-        while true {
-            if take("\\") {
-                content.unicodeScalars.append(try readEscape())
-            } else if take("\"") {
-                return content
-            } else {
-                throw unexpected("a character, an escape or '\"' in a string")
-            }
-            let plainStart = position
-            skipPlainCharacters()
-            content += try decode(plainStart..<position)
-        }
-    }
-
-    /// Skips characters that are neither escapes nor the end of the string.
-    private mutating func skipPlainCharacters() {
-        while let byte = next,
-            byte >= 0x20 || isLenient, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\")
-        {
-            position += 1
-        }
-    }
-
-    private func decode(_ range: Range<Int>) throws(JSONSyntaxError) -> String {
-        guard let text = String(validating: bytes[range], as: UTF8.self) else {
-            var reader = self
-            reader.position = firstInvalidOffset(in: range)
-            throw reader.unexpected("valid UTF-8")
-        }
-        return text
-    }
-
-    /// Returns the position of the first invalid byte in `range`, which is not valid UTF-8.
-    private func firstInvalidOffset(in range: Range<Int>) -> Int {
-        var parser = UTF8.ForwardParser()
-        var iterator = bytes[range].makeIterator()
-        var offset = range.lowerBound
-        while case .valid(let scalar) = parser.parseScalar(from: &iterator) {
-            offset += scalar.count
-        }
-        return offset
-    }
-
-    // MARK: Escapes
-
-    /// Reads the escape after a backslash.
-    private mutating func readEscape() throws(JSONSyntaxError) -> Unicode.Scalar {
-        if take("u") { return try readEscapedScalar() }
-        let scalar: Unicode.Scalar? =
-            switch next {
-            case UInt8(ascii: "\""): "\""
-            case UInt8(ascii: "\\"): "\\"
-            case UInt8(ascii: "/"): "/"
-            case UInt8(ascii: "b"): "\u{8}"
-            case UInt8(ascii: "f"): "\u{C}"
-            case UInt8(ascii: "n"): "\n"
-            case UInt8(ascii: "r"): "\r"
-            case UInt8(ascii: "t"): "\t"
-            default: nil
-            }
-        guard let scalar else { throw unexpected("one of \" \\ / b f n r t u after '\\'") }
-        position += 1
-        return scalar
-    }
-
-    /// Reads the digits after `\u`, and the second escape if they are the first half of a surrogate
-    /// pair.
-    private mutating func readEscapedScalar() throws(JSONSyntaxError) -> Unicode.Scalar {
-        let digits = position
-        let unit = try readHexDigits()
-        if let scalar = Unicode.Scalar(unit) { return scalar }
-        if isLenient { return lowHalf(after: unit) ?? Self.scalar(forHalf: unit) }
-        guard UTF16.isLeadSurrogate(unit) else {
-            position = digits
-            throw unexpected("no low surrogate without a high one before it")
-        }
-        guard take("\\"), take("u") else { throw unexpected("the escape of a low surrogate") }
-        let lowDigits = position
-        let low = try readHexDigits()
-        guard UTF16.isTrailSurrogate(low) else {
-            position = lowDigits
-            throw unexpected("a low surrogate, dc00 to dfff")
-        }
-        return UTF16.decode(UTF16.EncodedScalar([unit, low]))
-    }
-
-    /// Reads the escape of the low surrogate that belongs to `high`; nil if something else comes.
-    private mutating func lowHalf(after high: UInt16) -> Unicode.Scalar? {
-        var rest = self
-        guard UTF16.isLeadSurrogate(high), rest.take("\\"), rest.take("u"),
-            let low = try? rest.readHexDigits(), UTF16.isTrailSurrogate(low)
-        else { return nil }
-        self = rest
-        return UTF16.decode(UTF16.EncodedScalar([high, low]))
-    }
-
-    /// Returns the private-use character for a lone surrogate, which a Swift string cannot contain.
-    private static func scalar(forHalf unit: UInt16) -> Unicode.Scalar {
-        Unicode.Scalar(0x10_0000 + UInt32(unit)) ?? "\u{FFFD}"
-    }
-
-    private mutating func readHexDigits() throws(JSONSyntaxError) -> UInt16 {
-        var unit: UInt16 = 0
-        for _ in 0..<4 {
-            guard let byte = next, let digit = Character(Unicode.Scalar(byte)).hexDigitValue else {
-                throw unexpected("four hexadecimal digits after '\\u'")
-            }
-            unit = unit << 4 | UInt16(digit)
-            position += 1
-        }
-        return unit
+    /// Most containers are small. Growing them from nothing would take three allocations.
+    private mutating func reserveCapacity() {
+        if isObject { object.reserveCapacity(4) } else { elements.reserveCapacity(4) }
     }
 }
 

@@ -31,10 +31,31 @@ public enum JSONValue: Sendable {
 
     /// The number of nested arrays and objects: 0 for a scalar, 1 for `[]`. O(size).
     public var depth: Int {
+        guard isContainer else { return 0 }
+
+        // Going level by level needs no recursion, which could overflow a small stack.
+        var depth = 1
+        var containers = innerContainers
+        while !containers.isEmpty {
+            depth += 1
+            containers = containers.flatMap(\.innerContainers)
+        }
+        return depth
+    }
+
+    private var isContainer: Bool {
         switch self {
-        case .null, .bool, .number, .string: 0
-        case .array(let elements): 1 + elements.reduce(0) { max($0, $1.depth) }
-        case .object(let object): 1 + object.members.reduce(0) { max($0, $1.value.depth) }
+        case .null, .bool, .number, .string: false
+        case .array, .object: true
+        }
+    }
+
+    /// The arrays and objects that the value contains directly.
+    private var innerContainers: [JSONValue] {
+        switch self {
+        case .null, .bool, .number, .string: []
+        case .array(let elements): elements.filter(\.isContainer)
+        case .object(let object): object.members.lazy.map(\.value).filter(\.isContainer)
         }
     }
 }
@@ -48,10 +69,29 @@ extension JSONValue: Hashable {
         case (.bool(let left), .bool(let right)): left == right
         case (.number(let left), .number(let right)): left == right
         case (.string(let left), .string(let right)): left.hasSameScalars(as: right)
-        case (.array(let left), .array(let right)): left == right
+        case (.array(let left), .array(let right)): areEqual(left, right)
         case (.object, .object): left.canonicalText == right.canonicalText
         default: false
         }
+    }
+
+    /// Compares two arrays. Nested arrays wait in a list, since `==` on them would recurse.
+    private static func areEqual(_ left: [JSONValue], _ right: [JSONValue]) -> Bool {
+        var pair = (left: left, right: right)
+        var pending: [(left: [JSONValue], right: [JSONValue])] = []
+        while pair.left.count == pair.right.count {
+            for (left, right) in zip(pair.left, pair.right) {
+                if case .array(let left) = left, case .array(let right) = right {
+                    pending.append((left, right))
+                } else if left != right {
+                    return false
+                }
+            }
+
+            guard let next = pending.popLast() else { return true }
+            pair = next
+        }
+        return false
     }
 
     /// Hashes the content that `==` compares.
@@ -225,6 +265,8 @@ public struct JSONObject: Sendable {
     public mutating func append(_ key: String, _ value: JSONValue) {
         members.append(Member(key: key, value: value))
     }
+
+    mutating func reserveCapacity(_ count: Int) { members.reserveCapacity(count) }
 
     /// The members sorted by key. Members with the same key keep their order, since sorting is
     /// stable.

@@ -2,7 +2,7 @@ extension JSONValue {
     /// Appends the value's text to `bytes`, on one line, without whitespace and with only the
     /// escapes that JSON requires.
     public func write(into bytes: inout [UInt8]) {
-        var writer = JSONWriter(bytes: bytes, indentation: nil)
+        var writer = JSONWriter(bytes: bytes)
         bytes = []
         writer.write(self)
         bytes = writer.bytes
@@ -11,7 +11,7 @@ extension JSONValue {
     /// The value's text with the members of each object sorted by key. Two values are equal exactly
     /// if their canonical texts are.
     package var canonicalText: [UInt8] {
-        var writer = JSONWriter(bytes: [], indentation: nil, sortsMembers: true)
+        var writer = JSONWriter(bytes: [], sortsMembers: true)
         writer.write(self)
         return writer.bytes
     }
@@ -19,7 +19,8 @@ extension JSONValue {
     /// The value's text on several lines, indented by two spaces per level, without a final line
     /// break. Arrays and objects below 16 levels are on one line.
     public var prettyDescription: String {
-        var writer = JSONWriter(bytes: [], indentation: 0)
+        // The indentation of deeper values would be many times as long as the values.
+        var writer = JSONWriter(bytes: [], indentedLevels: 16)
         writer.write(self)
         return String(decoding: writer.bytes, as: UTF8.self)
     }
@@ -34,57 +35,98 @@ extension JSONValue: CustomStringConvertible {
     }
 }
 
-/// Writes JSON as bytes.
+/// Writes JSON as bytes. Like `JSONReader`, it does not recurse, and so needs little stack.
 private struct JSONWriter {
-    private static let deepestIndentation = 16
+    /// An array or an object whose closing bracket has not been written yet.
+    private struct OpenContainer {
+        enum Items {
+            case elements([JSONValue])
+            case members([JSONObject.Member])
+        }
+
+        let items: Items
+        /// The number of items that have been begun.
+        var position = 0
+    }
 
     var bytes: [UInt8]
-    /// The nesting level of the current line; nil to write everything on one line.
-    var indentation: Int?
+    /// The number of nesting levels whose items get a line each.
+    var indentedLevels = 0
     /// True if the members of objects are sorted by key.
     var sortsMembers = false
 
     mutating func write(_ value: JSONValue) {
-        switch value {
-        case .null: bytes.append(contentsOf: "null".utf8)
-        case .bool(let bool): bytes.append(contentsOf: (bool ? "true" : "false").utf8)
-        case .number(let number): bytes.append(contentsOf: number.text.utf8)
-        case .string(let string): write(string)
-        case .array(let elements):
-            writeList(elements, between: ("[", "]")) { $0.write($1) }
-        case .object(let object):
-            let members = sortsMembers ? object.sortedMembers : object.members
-            writeList(members, between: ("{", "}")) { writer, member in
-                writer.write(member.key)
-                writer.append(":")
-                if writer.indentation != nil { writer.append(" ") }
-                writer.write(member.value)
+        guard var container = begin(value) else { return }
+        var parents: [OpenContainer] = []
+
+        while true {
+            if let child = resume(&container, depth: parents.count + 1) {
+                parents.append(container)
+                container = child
+            } else if let parent = parents.popLast() {
+                container = parent
+            } else {
+                return
             }
         }
     }
 
-    private mutating func writeList<Item>(
-        _ items: [Item], between brackets: (Unicode.Scalar, Unicode.Scalar),
-        write: (inout JSONWriter, Item) -> Void
-    ) {
-        // The indentation of deep values would be many times as long as the values.
-        let outer = indentation
-        defer { indentation = outer }
-        if outer == Self.deepestIndentation { indentation = nil }
-        append(brackets.0)
-        indentation? += 1
-        for index in items.indices {
-            if index > 0 { append(",") }
-            breakLine()
-            write(&self, items[index])
+    /// Writes a scalar and returns nil, or writes the opening bracket of a container.
+    private mutating func begin(_ value: JSONValue) -> OpenContainer? {
+        switch value {
+        case .null: bytes.append(contentsOf: "null".utf8)
+        case .bool(let bool): bytes.append(contentsOf: (bool ? "true" : "false").utf8)
+        case .number(let number): bytes.append(contentsOf: number.text.utf8)
+        case .string(let string): bytes.append(json: string)
+        case .array(let elements):
+            append("[")
+            return OpenContainer(items: .elements(elements))
+        case .object(let object):
+            append("{")
+            let members = sortsMembers ? object.sortedMembers : object.members
+            return OpenContainer(items: .members(members))
         }
-        indentation? -= 1
-        if !items.isEmpty { breakLine() }
-        append(brackets.1)
+        return nil
     }
 
-    private mutating func breakLine() {
-        guard let indentation else { return }
+    /// Writes the rest of `container` and returns nil, or stops at a nested container and returns
+    /// that.
+    private mutating func resume(_ container: inout OpenContainer, depth: Int) -> OpenContainer? {
+        switch container.items {
+        case .elements(let elements):
+            for index in container.position..<elements.count {
+                advance(&container, depth: depth)
+                if let child = begin(elements[index]) { return child }
+            }
+            close(container, with: "]", depth: depth)
+        case .members(let members):
+            for index in container.position..<members.count {
+                advance(&container, depth: depth)
+                bytes.append(json: members[index].key)
+                append(":")
+                if depth <= indentedLevels { append(" ") }
+                if let child = begin(members[index].value) { return child }
+            }
+            close(container, with: "}", depth: depth)
+        }
+        return nil
+    }
+
+    /// Writes the comma and the line break before the next item, and counts the item.
+    private mutating func advance(_ container: inout OpenContainer, depth: Int) {
+        if container.position > 0 { append(",") }
+        if depth <= indentedLevels { breakLine(indentation: depth) }
+        container.position += 1
+    }
+
+    private mutating func close(
+        _ container: OpenContainer, with bracket: Unicode.Scalar, depth: Int
+    ) {
+        if depth <= indentedLevels, container.position > 0 { breakLine(indentation: depth - 1) }
+        append(bracket)
+    }
+
+    private mutating func breakLine(indentation: Int) {
         append("\n")
         bytes.append(contentsOf: repeatElement(UInt8(ascii: " "), count: 2 * indentation))
     }
@@ -92,8 +134,6 @@ private struct JSONWriter {
     private mutating func append(_ character: Unicode.Scalar) {
         bytes.append(UInt8(ascii: character))
     }
-
-    private mutating func write(_ string: String) { bytes.append(json: string) }
 }
 
 /// The texts of scalars.

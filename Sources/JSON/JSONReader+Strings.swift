@@ -1,0 +1,161 @@
+extension JSONReader {
+    /// Reads the string that starts with the quotation mark at `position`.
+    mutating func readString() throws(JSONSyntaxError) -> String {
+        let start = position
+        let text = try readAnyString()
+        if isLenient, text.utf8.count > 2 * Self.markLimit, Self.hasTooManyMarks(text) {
+            position = start
+            throw unexpected("a string with at most \(Self.markLimit) combining marks in a row")
+        }
+        return text
+    }
+
+    private static let markLimit = 100
+
+    private static func hasTooManyMarks(_ text: String) -> Bool {
+        var count = 0
+        for scalar in text.unicodeScalars {
+            let isMark =
+                scalar.value >= 0x300
+                && (scalar.properties.isGraphemeExtend
+                    || scalar.properties.canonicalCombiningClass != .notReordered)
+            count = isMark ? count + 1 : 0
+            if count > markLimit { return true }
+        }
+        return false
+    }
+
+    private mutating func readAnyString() throws(JSONSyntaxError) -> String {
+        position += 1
+        let start = position
+        skipPlainCharacters()
+        if next == UInt8(ascii: "\"") {
+            defer { position += 1 }
+            return try decode(start..<position)
+        }
+        return try readEscapedString(from: start)
+    }
+
+    /// Reads the rest of a string from `position`, the first byte that is not a plain character.
+    /// The string's content begins at `start`.
+    private mutating func readEscapedString(
+        from start: Int
+    ) throws(JSONSyntaxError) -> String {
+        var content = try decode(start..<position)
+        while true {
+            if take("\\") {
+                content.unicodeScalars.append(try readEscape())
+            } else if take("\"") {
+                return content
+            } else {
+                throw unexpected("a character, an escape or '\"' in a string")
+            }
+            let plainStart = position
+            skipPlainCharacters()
+            content += try decode(plainStart..<position)
+        }
+    }
+
+    /// Skips characters that are neither escapes nor the end of the string.
+    private mutating func skipPlainCharacters() {
+        while let byte = next,
+            byte >= 0x20 || isLenient, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\")
+        {
+            position += 1
+        }
+    }
+
+    private func decode(_ range: Range<Int>) throws(JSONSyntaxError) -> String {
+        // Validating is much slower than decoding, and ASCII is always valid.
+        if range.allSatisfy({ bytes[$0] < 0x80 }) {
+            return String(decoding: bytes[range], as: UTF8.self)
+        }
+        guard let text = String(validating: bytes[range], as: UTF8.self) else {
+            var reader = self
+            reader.position = firstInvalidOffset(in: range)
+            throw reader.unexpected("valid UTF-8")
+        }
+        return text
+    }
+
+    /// Returns the position of the first invalid byte in `range`, which is not valid UTF-8.
+    private func firstInvalidOffset(in range: Range<Int>) -> Int {
+        var parser = UTF8.ForwardParser()
+        var iterator = bytes[range].makeIterator()
+        var offset = range.lowerBound
+        while case .valid(let scalar) = parser.parseScalar(from: &iterator) {
+            offset += scalar.count
+        }
+        return offset
+    }
+
+    // MARK: Escapes
+
+    /// Reads the escape after a backslash.
+    private mutating func readEscape() throws(JSONSyntaxError) -> Unicode.Scalar {
+        if take("u") { return try readEscapedScalar() }
+        let scalar: Unicode.Scalar? =
+            switch next {
+            case UInt8(ascii: "\""): "\""
+            case UInt8(ascii: "\\"): "\\"
+            case UInt8(ascii: "/"): "/"
+            case UInt8(ascii: "b"): "\u{8}"
+            case UInt8(ascii: "f"): "\u{C}"
+            case UInt8(ascii: "n"): "\n"
+            case UInt8(ascii: "r"): "\r"
+            case UInt8(ascii: "t"): "\t"
+            default: nil
+            }
+        guard let scalar else { throw unexpected("one of \" \\ / b f n r t u after '\\'") }
+        position += 1
+        return scalar
+    }
+
+    /// Reads the digits after `\u`, and the second escape if they are the first half of a surrogate
+    /// pair.
+    private mutating func readEscapedScalar() throws(JSONSyntaxError) -> Unicode.Scalar {
+        let digits = position
+        let unit = try readHexDigits()
+        if let scalar = Unicode.Scalar(unit) { return scalar }
+        if isLenient { return lowHalf(after: unit) ?? Self.scalar(forHalf: unit) }
+        guard UTF16.isLeadSurrogate(unit) else {
+            position = digits
+            throw unexpected("no low surrogate without a high one before it")
+        }
+        guard take("\\"), take("u") else { throw unexpected("the escape of a low surrogate") }
+        let lowDigits = position
+        let low = try readHexDigits()
+        guard UTF16.isTrailSurrogate(low) else {
+            position = lowDigits
+            throw unexpected("a low surrogate, dc00 to dfff")
+        }
+        return UTF16.decode(UTF16.EncodedScalar([unit, low]))
+    }
+
+    /// Reads the escape of the low surrogate that belongs to `high`; nil if something else comes.
+    private mutating func lowHalf(after high: UInt16) -> Unicode.Scalar? {
+        var rest = self
+        guard UTF16.isLeadSurrogate(high), rest.take("\\"), rest.take("u"),
+            let low = try? rest.readHexDigits(), UTF16.isTrailSurrogate(low)
+        else { return nil }
+        self = rest
+        return UTF16.decode(UTF16.EncodedScalar([high, low]))
+    }
+
+    /// Returns the private-use character for a lone surrogate, which a Swift string cannot contain.
+    private static func scalar(forHalf unit: UInt16) -> Unicode.Scalar {
+        Unicode.Scalar(0x10_0000 + UInt32(unit)) ?? "\u{FFFD}"
+    }
+
+    private mutating func readHexDigits() throws(JSONSyntaxError) -> UInt16 {
+        var unit: UInt16 = 0
+        for _ in 0..<4 {
+            guard let byte = next, let digit = Character(Unicode.Scalar(byte)).hexDigitValue else {
+                throw unexpected("four hexadecimal digits after '\\u'")
+            }
+            unit = unit << 4 | UInt16(digit)
+            position += 1
+        }
+        return unit
+    }
+}
