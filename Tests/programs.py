@@ -1,4 +1,4 @@
-"""The programs under test: those that the variables name, otherwise those of the release build."""
+"""The programs under test: those that the variables name, otherwise those of the checks."""
 
 import os
 import pathlib
@@ -12,11 +12,10 @@ SCREEN_PATIENCE = 30
 
 def program(variable, name):
     """Returns the absolute path of a program. Links are kept: a program does what its name says."""
-    return os.path.abspath(os.environ.get(variable, ROOT / ".build/programs" / name))
+    return os.path.abspath(os.environ.get(variable, ROOT / ".build/programs/checked" / name))
 
 
 DASHBOARD = program("GOSSIP_TUI", "gossip-tui")
 LABORATORY = program("GOSSIP_LAB", "gossip-lab")
 NODE = program("MAELSTROM_BROADCAST", "maelstrom-broadcast")
-# Only the build of `scripts/test --all` has this one.
-DRIVER = os.path.abspath(os.environ.get("GOSSIP_DRIVER", ROOT / ".build/checks/debug/DashboardDriver"))
+DRIVER = program("GOSSIP_DRIVER", "DashboardDriver")

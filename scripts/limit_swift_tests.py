@@ -5,6 +5,8 @@ usage: limit_swift_tests.py swift test --skip-build [OPTION…]
 Swift Testing's own limit only cancels a task, which a blocked thread never notices. So this script
 watches the event stream from outside. All tests report their start at once and then wait for a
 thread, so the limit counts from the last start or end of any test.
+
+With --no-parallel, it also prints the time of each test of a second or more, as pytest does.
 """
 
 from __future__ import annotations
@@ -27,16 +29,22 @@ class Progress:
         self.partial_line = b""
         self.countdown = Countdown(TEST_LIMIT)
         # The IDs of test functions, such as `Module.Suite/name()/File.swift:5:6`.
-        self.unfinished: list[str] = []
         self.functions: set[str] = set()
+        # The instants at which the unfinished tests started, and the seconds that the others took.
+        self.unfinished: dict[str, float] = {}
+        self.durations: dict[str, float] = {}
 
     def wait_and_check(self) -> bool:
-        if select.select([self.stream], [], [], POLL_INTERVAL)[0]:
-            text = self.partial_line + os.read(self.stream, 1 << 16)
+        self.read(POLL_INTERVAL)
+        return self.countdown.has_expired()
+
+    def read(self, timeout: float) -> None:
+        """Records the events that are there, or that arrive within `timeout` seconds."""
+        if select.select([self.stream], [], [], timeout)[0]:
+            text = self.partial_line + os.read(self.stream, 1 << 20)
             *lines, self.partial_line = text.split(b"\n")
             for line in lines:
                 self.record(line)
-        return self.countdown.has_expired()
 
     def record(self, line: bytes) -> None:
         payload = json.loads(line)["payload"]
@@ -44,9 +52,9 @@ class Progress:
         if kind == "function":
             self.functions.add(payload["id"])
         elif kind == "testStarted" and test in self.functions:
-            self.unfinished.append(test)
+            self.unfinished[test] = payload["instant"]["absolute"]
         elif kind == "testEnded" and test in self.unfinished:
-            self.unfinished.remove(test)
+            self.durations[test] = payload["instant"]["absolute"] - self.unfinished.pop(test)
         if kind in ("testStarted", "testEnded", "testCaseEnded"):
             self.countdown.restart()
 
@@ -60,7 +68,14 @@ def watch(command: list[str]) -> tuple[int | None, list[str]]:
         with open(path, "r+b", buffering=0) as stream:
             progress = Progress(stream.fileno())
             options = ["--event-stream-output-path", path, "--event-stream-version", "0"]
-            return run(command + options, progress.wait_and_check), progress.unfinished
+            status = run(command + options, progress.wait_and_check)
+            progress.read(0)
+
+    if "--no-parallel" in command:
+        for test, seconds in progress.durations.items():
+            if seconds >= 1:
+                print(f"{seconds:.2f}s call     {test.rsplit('/', 1)[0]}", flush=True)
+    return status, list(progress.unfinished)
 
 
 def one_by_one(command: list[str], tests: list[str]) -> list[str]:

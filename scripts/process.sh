@@ -10,6 +10,12 @@ die() {
     exit 1
 }
 
+# on_exit COMMAND: runs the command when the script ends, before those that were added earlier.
+on_exit() {
+    exit_commands="$1; ${exit_commands-}"
+    trap 'eval "$exit_commands"' EXIT
+}
+
 # supervise COMMAND…: runs the command so that Ctrl-C, TERM and HUP end it at once, with all its
 # children, and then the script. Bash would run no trap before a command in the foreground is over.
 supervise() {

@@ -69,7 +69,8 @@ follow_progress() {
 
         [[ $line != Fetching* ]] || activity='downloading libraries'
         [[ $line != 'Building for'* ]] || activity=$name begin=$SECONDS
-        if ((steps > 0)); then estimate_end "$line"; else count_work "$line"; fi
+        count_work "$line"
+        ((steps == 0)) || estimate_end "$line"
 
         ((SECONDS > shown_at)) || continue
         shown_at=$SECONDS
@@ -85,10 +86,13 @@ follow_progress() {
 
 # The counter at the start of a line of swift build.
 build_counter='^\[([0-9]+)/([0-9]+)\]'
+# This also matches the counter of Swift 6.4, which has thin spaces around the slash. Its total is
+# too small at first, and its steps are not those of expected_steps, so it gives no estimate.
+any_build_counter='^\[([0-9]+)[^]0-9/]*/[^]0-9/]*[0-9]+\]'
 
 # estimate_end LINE: updates `total` and `end` of follow_progress.
 estimate_end() {
-    # The newer build system of Swift counts percent, and the older one counts steps.
+    # The preview of the newer build system in Swift 6.3 counts percent, and the older one steps.
     [[ $1 != *'Write sources' ]] || total=$steps
     [[ $1 =~ $build_counter ]] || return 0
 
@@ -101,7 +105,7 @@ estimate_end() {
 
 # count_work LINE: updates `work` of follow_progress from swift build, Swift Testing or pytest.
 count_work() {
-    if [[ $1 != *'Planning build' && $1 =~ $build_counter ]]; then
+    if [[ $1 != *'Planning build' && $1 =~ $any_build_counter ]]; then
         # The total grows whenever a module starts, so it would mislead.
         work="build step ${BASH_REMATCH[1]}"
     elif [[ $1 == *' Test case '*' started.' ]]; then

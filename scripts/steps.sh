@@ -2,10 +2,15 @@
 # shellcheck shell=bash
 : "${log:?set log to a file for the output of the latest step}"
 
+# The result of each step so far, a line each.
+step_results=''
+# The line in which pytest and limit_swift_tests.py give the time of a test.
+time_line='^[0-9.]+s (call|setup|teardown) '
+
 # step NAME SECONDS COMMAND…: runs the command; when it fails or exceeds its time limit, shows what
 # it said and ends the script. The limits are several times what two idle cores need.
 step() {
-    local name=$1 limit=$2 start=$SECONDS count
+    local name=$1 limit=$2 start=$SECONDS count result
     shift 2
     lacks python || set -- "${python:?}" scripts/time_limit.py "the step \"$name\"" "$limit" "$@"
     can_redraw 2>&1 || echo "  $name: started"
@@ -15,7 +20,18 @@ step() {
     fi
 
     count=$(count_passed)
-    printf '%-44sok %5d s%s\n' "$name" $((SECONDS - start)) "${count:+  $count}"
+    printf -v result '%-44sok %5d s%s\n' "$name" $((SECONDS - start)) "${count:+  $count}"
+    printf %s "$result"
+    step_results+=$result
+    grep -aE "$time_line" "$log" >>"$log.times" || true
+}
+
+# report_times: prints the steps so far once more, and their slowest tests.
+report_times() {
+    printf '\nsteps:\n%s\nslowest tests, with the time that they shared with others:\n' "$step_results"
+    sed -nE 's/^([0-9]+)[.0-9]*s call +/\1 /p' "$log.times" | sort -rn |
+        awk 'NR <= 20 { seconds = $1; sub(/^[0-9]+ /, ""); printf "%5d s  %s\n", seconds, $0 }'
+    echo
 }
 
 # report_failure NAME: shows the output of the latest step, without the tests that passed.
@@ -23,8 +39,8 @@ report_failure() {
     local kept=$PWD/.build/failed-step.log
     mkdir -p "${kept%/*}"
     mv "$log" "$kept"
-    grep -avE '^[^ ]+ +(Test|Suite) .* (started\.|passed after .*|skipped: "[^"]*")$' "$kept" \
-        >"$log" || true
+    grep -avE -e '^[^ ]+ +(Test|Suite) .* (started\.|passed after .*|skipped: "[^"]*")$' \
+        -e "$time_line" "$kept" >"$log" || true
 
     printf '%-44sFAILED\n\n' "$1"
     cat "$log"

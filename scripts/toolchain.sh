@@ -34,14 +34,40 @@ swift_resources() {
         die "swiftc -print-target-info does not name the folder of the toolchain"
 }
 
+# need_swift_testing: ends the script if the toolchain cannot build tests. Otherwise the user would
+# learn that only after minutes of compiling.
+need_swift_testing() {
+    local package=$root/.build/probe said
+    [[ $(uname) != Linux || ! -e $(swift_resources)/linux/Testing.swiftmodule ]] || return 0
+
+    # Where Apple keeps the library differs between versions, so only a build can tell.
+    mkdir -p "$package/Tests/Probe"
+    printf '%s\n' '// swift-tools-version: 6.2' 'import PackageDescription' \
+        'let package = Package(name: "Probe", targets: [.testTarget(name: "Probe")])' \
+        >"$package/Package.swift"
+    printf '%s\n' 'import Testing' '@Test func probe() {}' >"$package/Tests/Probe/Probe.swift"
+    said=$(swift build --package-path "$package" --build-tests 2>&1) && return
+
+    say "This Swift cannot build tests: $(grep -m 1 -o 'error: .*Testing.*' <<<"$said" || echo "$said")"
+    if [[ $(uname) == Darwin ]]; then
+        say "Apple's Command Line Tools alone are not enough. Install Xcode, and select it with"
+        say "    sudo xcode-select --switch /Applications/Xcode.app"
+        say "or install a toolchain from $swift_download"
+    else
+        say "Install a toolchain with Swift Testing from $swift_download"
+    fi
+    die "scripts/run works without it."
+}
+
 # restore_resolved_on_exit: undoes the script's changes to Package.resolved, also after a failure.
 # All builds share that file, whichever folder they have.
 restore_resolved_on_exit() {
+    local saved
     if [[ -e $root/Package.resolved ]]; then
-        saved_resolved=$(mktemp)
-        cp "$root/Package.resolved" "$saved_resolved"
-        trap 'cp "$saved_resolved" "$root/Package.resolved" && rm "$saved_resolved"' EXIT
+        saved=$(mktemp)
+        cp -p "$root/Package.resolved" "$saved"
+        on_exit "$(printf 'mv %q %q' "$saved" "$root/Package.resolved")"
     else
-        trap 'rm -f "$root/Package.resolved"' EXIT
+        on_exit "$(printf 'rm -f %q' "$root/Package.resolved")"
     fi
 }

@@ -71,12 +71,28 @@ has_clang() {
     folder=$(swift_resources)/../../bin && [[ -x $folder/clang ]] && export PATH=$PATH:$folder
 }
 
-# The library with wide characters is part of macOS.
+# The library with wide characters is part of macOS. Elsewhere, its terminfo functions may be in a
+# second library. Most systems add that by themselves, but Gentoo does not. Sets terminfo_flags.
+# shellcheck disable=SC2034 # build.sh uses the variable.
 has_ncurses() {
-    local probe status=0
+    local library
     [[ $(uname) != Darwin ]] || return 0
+    terminfo_flags=()
+    links_with_curses && return
+
+    for library in tinfow tinfo; do
+        links_with_curses "-l$library" && terminfo_flags=(-Xlinker "-l$library") && return
+    done
+    return 1
+}
+
+# links_with_curses [OPTION…]: true if a C program that uses curses and terminfo can be linked.
+links_with_curses() {
+    local probe status=0 program='#include <ncurses.h>
+        #include <term.h>
+        int main(void) { return initscr() != stdscr || tigetstr("cup") == 0; }'
     probe=$(mktemp)
-    clang -x c - -lncursesw -o "$probe" <<<$'#include <ncurses.h>\nint main(void) {}' || status=$?
+    clang -x c - -lncursesw "$@" -o "$probe" <<<"$program" 2>/dev/null || status=$?
     rm -f "$probe"
     return "$status"
 }

@@ -123,18 +123,31 @@ def test_every_output_on_a_page_has_its_command():
 # Pictures.
 
 
-@pytest.mark.alone
-def test_the_script_draws_the_pictures_anew(copy):
-    """One picture shows a failure being shrunk, which has the lowest priority and needs idle CPUs."""
-    subprocess.run(
-        ["scripts/pictures", "drawn"], capture_output=True, timeout=6 * PATIENCE, check=True)
-    drawn, kept = pathlib.Path("drawn"), ROOT / "docs/pictures"
-    assert sorted(os.listdir(drawn)) == sorted(os.listdir(kept))
+PICTURES = sorted(path.stem for path in (ROOT / "docs/pictures").iterdir())
+
+
+# One picture shows a failure being shrunk, which has the lowest priority and needs idle CPUs.
+@pytest.mark.parametrize("name", [
+    pytest.param(name, marks=pytest.mark.alone if name == "save" else pytest.mark.long)
+    for name in PICTURES])
+def test_the_script_draws_a_picture_as_the_manual_has_it(name):
+    programs = {"GOSSIP_TUI": DASHBOARD, "GOSSIP_LAB": LABORATORY, "MAELSTROM_BROADCAST": NODE}
+    ended = subprocess.run(
+        [ROOT / "scripts/pictures", "drawn", name], env=os.environ | programs, capture_output=True,
+        text=True, check=False)
+    assert ended.returncode == 0, ended.stderr
+    assert os.listdir("drawn") == [f"{name}.svg"]
+
     # Not compared by assert, which would take hours to describe a difference.
-    for name in os.listdir(kept):
-        is_same = (drawn / name).read_bytes() == (kept / name).read_bytes()
-        assert is_same, name
-    root = xml.etree.ElementTree.parse("drawn/dashboard.svg").getroot()
+    drawn = pathlib.Path(f"drawn/{name}.svg").read_bytes()
+    is_same = drawn == (ROOT / f"docs/pictures/{name}.svg").read_bytes()
+    assert is_same, f"docs/pictures/{name}.svg is not what scripts/pictures draws"
+
+
+def test_the_manual_has_every_picture_of_the_script():
+    script = (ROOT / "scripts/pictures").read_text(encoding="utf-8")
+    assert sorted(re.findall(r"^picture (\S+)", script, re.MULTILINE)) == PICTURES
+    root = xml.etree.ElementTree.parse(ROOT / "docs/pictures/dashboard.svg").getroot()
     assert "GossipTUI" in "".join(root.itertext())
 
 

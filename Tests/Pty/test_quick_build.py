@@ -5,11 +5,14 @@ import subprocess
 
 import pytest
 
-from programs import DRIVER
+from programs import ROOT
 
-pytestmark = pytest.mark.smoke
+QUICK = str(ROOT / ".build/programs/gossip-tui-quick")
 
-QUICK = str(pathlib.Path(DRIVER).with_name("gossip-tui-quick"))
+
+@pytest.fixture(autouse=True)
+def is_built():
+    assert pathlib.Path(QUICK).exists(), "run scripts/run or scripts/test first, which build it"
 
 
 def run(*arguments, text=None):

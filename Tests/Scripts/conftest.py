@@ -40,7 +40,7 @@ class Machine:
 
     BASICS = (
         "awk basename bash cat cp cut dirname env find grep head ln mkdir mktemp mv rm sed sleep "
-        "tail touch tr true" + (" ps" if sys.platform == "darwin" else ""))
+        "sort tail touch tr true" + (" ps" if sys.platform == "darwin" else ""))
 
     def __init__(self, folder, stand_in):
         self.folder = folder
@@ -50,6 +50,7 @@ class Machine:
         self.add("uname", 'case "$1" in -sm) echo Linux x86_64 ;; *) echo Linux ;; esac')
         self.add("id", "echo 1000")
         self.add("swiftc", f"""echo '"runtimeResourcePath": "{folder}/usr/lib/swift"'""")
+        os.makedirs("usr/lib/swift/linux/Testing.swiftmodule")
         self.add("git")
         self.add("clang")
         self.add_swift()

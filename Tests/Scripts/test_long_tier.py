@@ -2,6 +2,7 @@
 
 import os
 import pathlib
+import re
 import shutil
 
 import pytest
@@ -10,8 +11,11 @@ TOOLS = ["asciinema", "cc", "chromium", "gdb", "pgrep", "shellcheck", "strip", "
 SCRIPTS = {
     "check-api": "",
     "package": "echo archive.tar.gz",
-    "test-oldest": "",
-    "test-programs": 'echo "tested $(readlink "$GOSSIP_LAB") $ARCHIVE" >>calls',
+    "test-programs": """echo "tested $(readlink "$GOSSIP_LAB") $ARCHIVE" >>calls
+        for n in 7 8 9 1 2 3 4 5 6 10 11 12 13 14 15 16 17 18 19 20 21; do
+            echo "$n.25s call     test_$n[a b]"
+        done
+        echo '99.00s setup    test_that_waited_for_its_turn'""",
 }
 
 
@@ -21,6 +25,7 @@ def checked(machine):
     os.symlink(shutil.which("readlink"), "bin/readlink")
     machine.add_python()
     machine.add_swift('test*) echo "long: $GOSSIP_LONG_TESTS" >>calls; echo Test run with 7 ;;')
+    machine.add("gossip-tui-quick")
     machine.add("parallel", "echo GNU parallel")
     for tool in TOOLS:
         machine.add(tool)
@@ -39,8 +44,17 @@ def test_the_unit_tests_run_once_in_their_long_form(checked):
 
 def test_ci_runs_the_quick_tier_and_then_the_long_one(checked):
     os.remove("calls")
-    checked.run(".ci/run")
+    said = checked.run(".ci/run")
     assert checked.calls("long:") == ["long: ", "long: 1"]
+    assert re.search(r"is [0-9.]+ times the \d+ s of scripts/test", said.splitlines()[-1])
+
+
+def test_it_ends_with_its_steps_and_its_20_slowest_tests(checked):
+    steps, tests = checked.run("scripts/test", "--long").split("\n\n")[-3:-1]
+    assert [line.split("  ")[0] for line in steps.splitlines()] == [
+        "steps:", "format", "linters", "optimized build", "long unit tests and statistics",
+        "interfaces of the libraries", "archive and wheel", "programs"]
+    assert tests.splitlines()[1:] == [f"{n:5} s  test_{n}[a b]" for n in range(21, 1, -1)]
 
 
 def test_ci_ends_if_the_quick_tier_fails(checked):
@@ -48,9 +62,17 @@ def test_ci_ends_if_the_quick_tier_fails(checked):
     assert "linters" not in checked.run(".ci/run", status=1)
 
 
-def test_the_packed_program_is_tested_without_another_optimized_build(checked):
-    assert not any("release" in call.split() for call in checked.calls("swift build"))
+def test_one_optimized_build_is_both_tested_and_packed(checked):
+    builds = [call for call in checked.calls("swift build") if "release" in call.split()]
+    assert [call.split()[-1] for call in builds] == ["--show-bin-path", "--build-tests"]
+    assert checked.calls("package") == ["package --checked"]
+    assert checked.calls("tested") == [f"tested {checked.folder}/bin/gossip archive.tar.gz"]
+
+
+def test_another_swift_packs_and_tests_the_build_that_users_make(checked):
+    os.remove("calls")
+    checked.add_swift(version="6.4")
+    checked.run("scripts/test", "--long")
+    assert checked.calls("package") == ["package "]
     assert checked.calls("tested") == [
-        f"tested {checked.folder}/bin/gossip ",
-        f"tested {checked.folder}/.build/programs/gossip archive.tar.gz",
-    ]
+        f"tested {checked.folder}/.build/programs/gossip archive.tar.gz"]

@@ -1,4 +1,4 @@
-"""The scripts that use the oldest libraries neither rely on Package.resolved nor change it."""
+"""The scripts that use the oldest libraries leave Package.resolved as it was."""
 
 import pathlib
 
@@ -21,13 +21,14 @@ def resolved(request, machine):
     return request.param
 
 
-@pytest.mark.parametrize("newest", [OLDEST, NEWER], ids=["no release", "a newer release"])
-def test_the_oldest_libraries_are_tested_if_newer_ones_exist(machine, resolved, newest):
-    machine.add_swift(f"""package*)
-        [ -e {RESOLVED} ] || printf '{newest}' >{RESOLVED}
-        [ -z "$GOSSIP_OLDEST" ] || printf '{OLDEST}' >{RESOLVED} ;;""")
-    machine.run("scripts/test-oldest")
-    assert bool(machine.calls("swift test")) == (newest == NEWER)
+@pytest.mark.parametrize("arguments, libraries", [([], "newest"), (["--all"], "oldest")])
+def test_the_quick_tier_has_the_newest_libraries_and_the_checks_the_oldest(
+        machine, resolved, arguments, libraries):
+    machine.add_swift(f"""*--build-tests)
+        if [ -z "$GOSSIP_OLDEST" ]; then echo built newest >>calls; exit; fi
+        echo built oldest >>calls; echo changed >{RESOLVED} ;;""")
+    machine.run("scripts/test", *arguments)
+    assert machine.calls("built") == [f"built {libraries}"]
     assert contents() == resolved
 
 

@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 
 import pytest
 
@@ -165,7 +166,7 @@ def test_a_build_names_all_missing_packages_in_one_command(machine, manager, pac
 
 
 @pytest.mark.parametrize("script", [
-    "run", "lab", "build-node", "test", "test-oldest", "package", "install", "check-api",
+    "run", "lab", "build-node", "test", "package", "install", "check-api",
     "store-api", "pictures"])
 def test_a_swift_that_does_not_start_is_quoted(machine, script):
     machine.add("swift", "echo 'libncurses.so.6: cannot open' >&2; exit 127")
@@ -186,8 +187,47 @@ def test_an_unusable_swift_is_explained(machine, cases, message):
 
 @pytest.mark.parametrize("absent, is_static", [("-lother", True), ("-lstdc++", False)])
 def test_a_program_is_static_only_if_the_system_has_all_libraries(machine, absent, is_static):
-    os.makedirs("usr/lib/swift/linux")
     (machine.folder / "usr/lib/swift/linux/static-executable-args.lnk").touch()
     machine.add("clang", f'cat >/dev/null; case "$*" in *{absent}*) exit 1 ;; esac')
     machine.run("scripts/build-node")
     assert ("-static-executable" in machine.calls("swift build")[0]) == is_static
+
+
+@pytest.mark.parametrize("library", ["tinfow", "tinfo"])
+@pytest.mark.parametrize("script", ["run", "test", "build-node"])
+def test_a_separate_terminfo_library_is_linked(machine, library, script):
+    machine.add("gossip-tui-quick")
+    machine.add("clang", f"""if grep -q tigetstr; then
+        case "$* " in *'-l{library} '*) ;; *) exit 1 ;; esac; fi""")
+    machine.run(f"scripts/{script}")
+    assert all(f" -Xlinker -l{library} " in call for call in machine.calls("swift build"))
+
+
+NO_TESTING = """*probe*--build-tests)
+    echo "Probe.swift:1:8: error: no such module 'Testing'"; exit 1 ;;"""
+
+
+@pytest.mark.parametrize("arguments", [[], ["--all"], ["EngineTests"]], ids=str)
+def test_a_mac_that_cannot_build_tests_is_told_what_to_install_before_the_build(machine, arguments):
+    machine.add("uname", "echo Darwin")
+    machine.add_swift(NO_TESTING)
+    said = machine.run("scripts/test", *arguments, status=1)
+    assert "no such module 'Testing'" in said and "Install Xcode" in said and "swift.org" in said
+    assert len(machine.calls("swift build")) == 1
+
+
+def test_a_linux_without_swift_testing_is_told_of_no_xcode(machine):
+    os.rmdir("usr/lib/swift/linux/Testing.swiftmodule")
+    machine.add_swift(NO_TESTING)
+    said = machine.run("scripts/test", status=1)
+    assert "swift.org" in said and "Xcode" not in said
+
+
+def test_a_mac_with_xcode_runs_the_tests_and_any_mac_the_dashboard(machine):
+    machine.add("uname", "echo Darwin")
+    assert "7 tests passed" in machine.run("scripts/test")
+
+    shutil.rmtree(".build")
+    machine.add_swift(NO_TESTING)
+    machine.add("gossip-tui-quick", "echo the dashboard runs")
+    assert "the dashboard runs" in machine.run("scripts/run")

@@ -10,9 +10,10 @@ import pytest
 @pytest.mark.parametrize("line, first, second", [
     ("", "", ""),
     ("[$i/200] Compiling Engine File.swift", ", build step 60", ", build step 120"),
+    ("[$i\u2009/\u2009200] Engine", ", build step 60", ", build step 120"),
     ("◇ Test case passing 1 argument to flood(_:) started.", ", test case 60", ", test case 120"),
     ("....s... [ $((i / 2))%]", ", 30 %", ", 60 %"),
-], ids=["other output", "swift build", "swift test", "pytest"])
+], ids=["other output", "swift build", "swift build 6.4", "swift test", "pytest"])
 def test_a_log_gets_a_line_each_minute(project, line, first, second):
     # Each line takes a second on a clock that `read` moves.
     script = """source scripts/build.sh
@@ -25,6 +26,20 @@ def test_a_log_gets_a_line_each_minute(project, line, first, second):
     assert ended.stderr == f"  work: 60 s so far{first}\n  work: 120 s so far{second}\n"
     assert ended.returncode == 3
     assert pathlib.Path("log").read_bytes().count(b"\n") == 150
+
+
+@pytest.mark.parametrize("counter, shown", [
+    ("[%d/600] Compiling Engine File.swift", "building: about 45 s left"),
+    ("[%d\u2009/\u2009600] Engine", "building: 15 s so far, build step 150"),
+], ids=["6.3", "6.4"])
+def test_a_first_build_shows_the_time_left_or_else_its_step(project, counter, shown):
+    script = """source scripts/build.sh
+        unset SECONDS; SECONDS=0
+        read() { SECONDS=$((SECONDS + 1)); builtin read -r line || { SECONDS=0; false; }; }
+        follow_progress echo 600"""
+    lines = "".join(f"{counter}\n" % step for step in range(10, 151, 10))
+    said = subprocess.check_output(["bash", "-c", script], input=lines, text=True)
+    assert said.splitlines()[-1] == shown
 
 
 def test_a_step_is_named_at_its_start_and_does_not_wait_for_an_orphan(machine):

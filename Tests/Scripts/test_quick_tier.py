@@ -30,7 +30,7 @@ def test_the_last_lines_count_the_tests_and_name_the_rest(machine):
     assert rest == [
         "left out:", "  1 test: in the long tier", "  2 tests: too slow",
         "  the linters, gossip-lab and the other test targets; run scripts/test --all",
-        "  the release build and most tests of the programs; run scripts/test --long"]
+        "  the archive and most tests of the programs; run scripts/test --long"]
 
 
 def test_the_totals_of_several_test_programs_are_added(machine):
@@ -75,9 +75,20 @@ def test_the_dashboard_needs_no_build_afterwards(machine):
     assert machine.run("scripts/run") == "the dashboard runs\n"
 
 
-def test_the_long_unit_tests_get_an_optimized_engine(machine):
-    machine.run("scripts/test", GOSSIP_LONG_TESTS="1")
-    assert ".build/checks" in machine.calls("swift test")[0]
+@pytest.mark.parametrize("arguments", [[], ["EngineTests"]], ids=str)
+def test_only_the_long_unit_tests_get_an_optimized_engine(machine, arguments):
+    machine.run("scripts/test", *arguments)
+    machine.run("scripts/test", *arguments, GOSSIP_LONG_TESTS="1")
+    usual, long = machine.calls("swift test")
+    assert ".build/quick" in usual and ".build/checks" in long
+
+
+def test_the_tests_get_the_small_stacks_of_macos_but_the_compiler_does_not(machine):
+    machine.add_swift("""*--build-tests) echo "stack $(ulimit -s)" >>calls ;;
+        test*) echo "stack $(ulimit -s)" >>calls; echo Test run with 7 ;;""")
+    machine.run("scripts/test")
+    compiler, tests = machine.calls("stack")
+    assert tests == "stack 512" != compiler
 
 
 @pytest.mark.parametrize("arguments, status", [

@@ -66,7 +66,9 @@ def events(started, ended):
     payloads += [{"kind": "testStarted", "testID": "Tests.Suite"}]
     payloads += [{"kind": "testStarted", "testID": identifier(name)} for name in started]
     payloads += [{"kind": "testEnded", "testID": identifier(name)} for name in ended]
-    return "".join(json.dumps({"payload": payload}) + "\n" for payload in payloads)
+    return "".join(
+        json.dumps({"payload": {**payload, "instant": {"absolute": second}}}) + "\n"
+        for second, payload in enumerate(payloads))
 
 
 @pytest.mark.parametrize("finished", [["quick", "waits"], ["quick"]], ids=["alone", "among others"])
@@ -82,6 +84,33 @@ def test_a_swift_test_that_blocks_is_named(stand_in, finished):
     assert ended.returncode == 124
     assert ended.stdout.splitlines()[-1] == (
         "error: Tests.Suite/blocks()/File.swift:1:2 exceeded its time limit of 1.5 s")
+
+
+def run_in_batches(stand_in, batch):
+    """Runs a program with two suites of one test each. `batch` is what it does with a filter."""
+    pathlib.Path("events").write_text(events(["slow"], ["slow"]))
+    stand_in("tests", f"""
+        [ "$1" != --list-tests ] || exec printf '%s\\n' 'Tests.Suite/slow()' 'Tests.Other/fast()'
+        echo "$1 $2 $3" >>calls
+        case $3 in *Suite*) cat events >"$5" ;; esac
+        {batch}""")
+    return python(ROOT / "scripts/time_swift_tests.py", "tests")
+
+
+def test_each_suite_runs_once_and_its_tests_are_timed(stand_in):
+    ended = run_in_batches(stand_in, "echo Test run with 1 test")
+    assert ended.returncode == 0 and "1.00s call     Tests.Suite/slow()\n" in ended.stdout
+    assert sorted(pathlib.Path("calls").read_text().splitlines()) == [
+        rf"--no-parallel --filter ^(Tests\.{suite})/" for suite in ("Other", "Suite")]
+
+
+@pytest.mark.parametrize("batch, message", [
+    ("echo Test run with 1 test; case $3 in *Other*) echo an issue; exit 1 ;; esac", "an issue"),
+    ("echo Test run with 0 tests", "lists 2 tests, but 0 have run"),
+], ids=["a failure", "a test that did not run"])
+def test_one_bad_batch_fails_the_run(stand_in, batch, message):
+    ended = run_in_batches(stand_in, batch)
+    assert ended.returncode == 1 and message in ended.stdout
 
 
 @pytest.mark.parametrize("script, number", [

@@ -6,10 +6,10 @@
     extension Trait where Self == ConditionTrait {
         /// Skips a slow test in the build of `scripts/run`, and in that of plain `swift test`.
         public static var needsOptimizedEngine: Self {
-            #if OPTIMIZED_ENGINE || !DEBUG
-                .enabled(if: true)
-            #else
+            #if DEBUG
                 .disabled("too slow without an optimized engine; run scripts/test --all")
+            #else
+                .enabled(if: true)
             #endif
         }
 

@@ -14,14 +14,16 @@ enum UnoptimizedBuild {
     /// The script that started the program, and that can build it again.
     private static var script: String? { Environment.value(of: "GOSSIP_TUI_COMMAND") }
 
+    #if DEBUG
+        private static let isOptimized = false
+    #else
+        private static let isOptimized = true
+    #endif
+
     /// A clause that says how to get a faster program; nil if this one is optimized.
     static var advice: String? {
-        #if DEBUG
-            let command = script.map { "\($0) --optimized" } ?? "swift run -c release gossip-tui"
-            return "this build is not optimized: '\(command)' is much faster"
-        #else
-            return nil
-        #endif
+        let command = script.map { "\($0) --optimized" } ?? "swift run -c release gossip-tui"
+        return isOptimized ? nil : "this build is not optimized: '\(command)' is much faster"
     }
 
     /// Prints the advice in a terminal, unless the screen opens or the program ends within 3 s.
