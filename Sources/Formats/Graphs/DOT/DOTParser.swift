@@ -77,87 +77,132 @@ struct DOTParser {
         }
     }
 
+    // The next four functions recurse for each subgraph. They leave all other work to functions that
+    // do not, because in a debug build, every call that may throw makes their stack frames larger.
+
     /// Reads statements in braces.
     private mutating func readBlock() throws(GraphFileError) {
+        let line = try openBlock()
+        while try skipToNodesOrEdges(inBlockOf: line) { try readNodesOrEdges() }
+    }
+
+    private mutating func readNodesOrEdges() throws(GraphFileError) {
+        var ends: [DOTGraph.End] = []
+        repeat {
+            guard let end = try readEnd(isFirst: ends.isEmpty) else { return }
+            ends.append(end)
+        } while try takeEdge()
+        try finishStatement(about: ends)
+    }
+
+    /// Reads one side of an edge: a subgraph, or nodes with commas between them. Returns nil if the
+    /// statement turns out to be an assignment, such as `rankdir = LR`.
+    private mutating func readEnd(isFirst: Bool) throws(GraphFileError) -> DOTGraph.End? {
+        guard isAtSubgraph else { return try readNodes(mayBeAssignment: isFirst) }
+        return try readSubgraph()
+    }
+
+    private mutating func readSubgraph() throws(GraphFileError) -> DOTGraph.End {
+        let (end, isOpen) = try openSubgraph()
+        if isOpen {
+            try readBlock()
+            graph.close()
+        }
+        return end
+    }
+
+    // MARK: Parts of statements
+
+    private var isAtSubgraph: Bool { token.keyword == "subgraph" || token.kind == .symbol("{") }
+
+    /// Reads the opening brace of a block, and returns its line.
+    private mutating func openBlock() throws(GraphFileError) -> Int {
         let line = token.line
         guard try take("{") else { throw unexpected("'{'") }
         guard graph.depth <= Self.maximumDepth else {
             throw GraphFileError(
                 "subgraphs may be nested at most \(Self.maximumDepth) deep", line: line)
         }
+        return line
+    }
+
+    /// Reads separators and default attributes. Returns true before any other statement, and false
+    /// after the closing brace of the block that began in `line`.
+    private mutating func skipToNodesOrEdges(inBlockOf line: Int) throws(GraphFileError) -> Bool {
         while try !take("}") {
             if token.kind == .end { throw unexpected("'}' to close the '{' of line \(line)") }
             if try takeSeparator() { continue }
-            if let keyword = token.keyword, ["graph", "node", "edge"].contains(keyword) {
-                try advance()
-                guard token.kind == .symbol("[") else {
-                    throw unexpected("'[' after the keyword '\(keyword)' (a name needs quotes)")
-                }
-                let attributes = try readAttributes()
-                if keyword == "node" { try graph.setNodeDefaults(attributes) }
-                if keyword == "edge" { try graph.setEdgeDefaults(attributes) }
-            } else {
-                try readNodesOrEdges()
+            guard let keyword = token.keyword, ["graph", "node", "edge"].contains(keyword) else {
+                return true
             }
+
+            try advance()
+            guard token.kind == .symbol("[") else {
+                throw unexpected("'[' after the keyword '\(keyword)' (a name needs quotes)")
+            }
+            let attributes = try readAttributes()
+            if keyword == "node" { try graph.setNodeDefaults(attributes) }
+            if keyword == "edge" { try graph.setEdgeDefaults(attributes) }
+        }
+        return false
+    }
+
+    /// Reads a subgraph up to its block, and opens it. A name without a block means an earlier
+    /// subgraph, which stays closed.
+    private mutating func openSubgraph() throws(GraphFileError) -> (DOTGraph.End, isOpen: Bool) {
+        var name: String?
+        if token.keyword == "subgraph" {
+            try advance()
+            if token.isID { name = try advance().text }
+        }
+        if let name, token.kind != .symbol("{") {
+            return (.subgraph(graph.earlierSubgraph(named: name)), isOpen: false)
+        }
+
+        let subgraph = graph.subgraph(named: name)
+        try graph.open(subgraph)
+        return (.subgraph(subgraph), isOpen: true)
+    }
+
+    /// Reads nodes with commas between them. Returns nil if it has read an assignment instead.
+    private mutating func readNodes(mayBeAssignment: Bool) throws(GraphFileError) -> DOTGraph.End? {
+        var name = try readID("the name of a node")
+        if mayBeAssignment, try take("=") {
+            _ = try readID("a value after '='")
+            return nil
+        }
+
+        let start = graph.mentions.count
+        while true {
+            try graph.mention(name)
+            while try take(":") { _ = try readID("a port after ':'") }
+            guard try take(","), token.isID else { return .nodes(start..<graph.mentions.count) }
+            name = try advance()
         }
     }
 
-    private mutating func readNodesOrEdges() throws(GraphFileError) {
-        var first: Token?
-        if token.isID {
-            first = try advance()
-            if try take("=") {
-                _ = try readID("a value after '='")
-                return
-            }
+    /// Skips `--` or `->` if it comes next. Returns true if it did.
+    private mutating func takeEdge() throws(GraphFileError) -> Bool {
+        guard case .edge(let isArrow) = token.kind else { return false }
+        guard isArrow == graph.isDirected else {
+            throw GraphFileError(
+                isArrow
+                    ? "'->' needs a 'digraph': write '--', or begin with 'digraph'"
+                    : "'--' needs a 'graph': write '->', or begin with 'graph'",
+                line: token.line)
         }
-        var ends = [try readEnd(first: first)]
-        while case .edge(let isArrow) = token.kind {
-            guard isArrow == graph.isDirected else {
-                throw GraphFileError(
-                    isArrow
-                        ? "'->' needs a 'digraph': write '--', or begin with 'digraph'"
-                        : "'--' needs a 'graph': write '->', or begin with 'graph'",
-                    line: token.line)
-            }
-            try advance()
-            ends.append(try readEnd(first: nil))
-        }
+        try advance()
+        return true
+    }
+
+    /// Reads the attributes at the end of a statement, and gives the statement its effect.
+    private mutating func finishStatement(about ends: [DOTGraph.End]) throws(GraphFileError) {
         let attributes = try readAttributes()
         if ends.count > 1 {
             try graph.link(ends, attributes: attributes)
         } else if case .nodes(let range) = ends[0] {
             try graph.setAttributes(attributes, of: range)
         }
-    }
-
-    /// Reads one side of an edge: a subgraph, or nodes with commas between them. `first` is a name
-    /// that has been read already.
-    private mutating func readEnd(first: Token?) throws(GraphFileError) -> DOTGraph.End {
-        if first == nil && (token.keyword == "subgraph" || token.kind == .symbol("{")) {
-            var name: String?
-            if token.keyword == "subgraph" {
-                try advance()
-                if token.isID { name = try advance().text }
-            }
-            if let name, token.kind != .symbol("{") {
-                return .subgraph(graph.earlierSubgraph(named: name))
-            }
-            let subgraph = graph.subgraph(named: name)
-            try graph.open(subgraph)
-            try readBlock()
-            graph.close()
-            return .subgraph(subgraph)
-        }
-        let start = graph.mentions.count
-        var next = first
-        repeat {
-            let name = if let next { next } else { try readID("the name of a node") }
-            try graph.mention(name)
-            next = nil
-            while try take(":") { _ = try readID("a port after ':'") }
-        } while try take(",") && token.isID
-        return .nodes(start..<graph.mentions.count)
     }
 
     /// Reads any lists in brackets.
