@@ -259,7 +259,11 @@ def test_the_printed_command_makes_the_runs_that_a_torn_shard_lost():
     for name in words[words.index("--skip") + 1:]:
         shutil.copy(V11 / name, ".")
     run(*words)
-    assert_keeps_lines(lines_of(V11 / "shard-2.ndjson")[1:], lines_of("missing.ndjson"))
+    lost = lines_of(V11 / "shard-2.ndjson")[1:]
+    # The command makes runs of the same sweep, but is not one of its shards.
+    for line in lost:
+        del line["sweep"]["shard"]
+    assert_keeps_lines(lost, lines_of("missing.ndjson"))
 
 
 def test_advice_keeps_its_members():

@@ -135,7 +135,9 @@ extension Session {
         }
         // The counts would include the commands of the scenario's own script.
         let known = scenario.script == nil ? given : entries.filter { $0.moment <= end }
-        return Session(scenario: scenario, entries: known, end: end, digest: report.digest)
+        var session = Session(scenario: scenario, entries: known, end: end, digest: report.digest)
+        session.challenge = challenge
+        return session
     }
 
     private static func json(of moment: WatchedRun.Moment) -> JSONValue {
