@@ -1,4 +1,5 @@
 import Checkers
+import Foundation
 import Maelstrom
 import TestSupport
 import Testing
@@ -89,11 +90,22 @@ import Testing
     @Test(arguments: [
         "[", "(", "{:a ", "#{", "#_", "^", "^[", "#a ", "#a [", "#_ ^ ", "{", "\"", "#",
     ])
-    func deepNestingIsAnError(start: String) {
+    func deepNestingIsAnError(start: String) async {
         let bare = String(repeating: start, count: LongTests.areWanted ? 100_000 : 10_000)
         let text = "{:type :invoke :process 0 :value " + bare
-        #expect(throws: HistoryError.self) { try RecordedHistory(edn: Array(text.utf8)) }
-        #expect(throws: HistoryError.self) { try RecordedHistory(edn: Array(bare.utf8)) }
+        // The reader recurses. Optimized, it fits into the 512 kB of a thread on macOS.
+        #if DEBUG
+            let kilobytes = 8_192
+        #else
+            let kilobytes = 512
+        #endif
+        for input in [text, bare] {
+            await #expect(throws: HistoryError.self) {
+                try await Thread.run(withStackOf: kilobytes) {
+                    _ = try RecordedHistory(edn: Array(input.utf8))
+                }
+            }
+        }
     }
 
     /// The same history as other programs write it.

@@ -1,19 +1,10 @@
 import Foundation
 import Maelstrom
+import TestSupport
 import Testing
 
 /// The deepest values on a thread with half the stack that macOS gives it. A failure is a crash.
 @Suite struct JSONStackTests {
-    private func onSmallStack<Result: Sendable>(
-        _ work: @escaping @Sendable () throws -> Result
-    ) async throws -> Result {
-        try await withCheckedThrowingContinuation { continuation in
-            let thread = Thread { continuation.resume(with: Swift.Result(catching: work)) }
-            thread.stackSize = 256 << 10
-            thread.start()
-        }
-    }
-
     @Test(arguments: [("[", "]", 1), (#"{"a":"#, "}", 1), (#"[0,{"a":"#, #","b":[]}]"#, 2)])
     func `the deepest value is read, written, compared and hashed`(
         opening: String, closing: String, levels: Int
@@ -23,7 +14,7 @@ import Testing
             String(repeating: opening, count: count) + $0 + String(repeating: closing, count: count)
         }
 
-        let found = try await onSmallStack {
+        let found = try await Thread.run(withStackOf: 256) {
             let values = try texts.map { try JSONValue(parsing: Array($0.utf8)[...]) }
             return (
                 texts: values.map(\.description),
