@@ -63,6 +63,10 @@ need_swift_testing() {
 # All builds share that file, whichever folder they have.
 restore_resolved_on_exit() {
     local saved
+    # A script that another has started would save the changed file, and might restore it last.
+    [[ ${GOSSIP_RESTORED_FOLDER-} != "$root" ]] || return 0
+    export GOSSIP_RESTORED_FOLDER=$root
+
     if [[ -e $root/Package.resolved ]]; then
         saved=$(mktemp)
         cp -p "$root/Package.resolved" "$saved"

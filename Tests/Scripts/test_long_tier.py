@@ -76,3 +76,12 @@ def test_another_swift_packs_and_tests_the_build_that_users_make(checked):
     assert checked.calls("package") == ["package "]
     assert checked.calls("tested") == [
         f"tested {checked.folder}/.build/programs/gossip archive.tar.gz"]
+
+
+def test_it_builds_nothing_if_swift_cannot_build_tests(checked):
+    os.remove("calls")
+    shutil.rmtree(".build/programs")
+    os.rmdir("usr/lib/swift/linux/Testing.swiftmodule")
+    checked.add_swift("*probe*) exit 1 ;;")
+    assert "cannot build tests" in checked.run("scripts/test", "--long", status=1)
+    assert len(checked.calls("swift build")) == 1

@@ -38,3 +38,11 @@ def test_packaging_restores_the_file_after_a_failure(machine, resolved, status, 
     machine.add_swift(f"*--product*) echo changed >{RESOLVED}; exit {status} ;;")
     assert message in machine.run("scripts/package", "--no-wheel", status=1)
     assert contents() == resolved
+
+
+def test_only_the_outermost_script_restores_the_file(machine, resolved):
+    start = "source scripts/build.sh; restore_resolved_on_exit"
+    inner = f"{start}; echo inner >{RESOLVED}"
+    outer = f"{start}; echo outer >{RESOLVED}; bash -c '{inner}'; cat {RESOLVED}"
+    assert machine.run("bin/bash", "-c", outer) == "inner\n"
+    assert contents() == resolved

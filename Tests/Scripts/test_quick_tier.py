@@ -83,6 +83,18 @@ def test_only_the_long_unit_tests_get_an_optimized_engine(machine, arguments):
     assert ".build/quick" in usual and ".build/checks" in long
 
 
+def test_a_filter_also_selects_slow_tests(machine):
+    machine.add_swift('test*) echo "slow: $GOSSIP_SLOW_TESTS" >>calls ;;')
+    machine.run("scripts/test", "EngineTests")
+    machine.run("scripts/test", "EngineTests", "Hub")
+    assert machine.calls("slow") == ["slow: ", "slow: 1"]
+
+
+def test_a_filter_fails_if_all_its_tests_are_skipped(machine):
+    machine.add_swift("""test*) echo '> Test a() skipped: "long"'; echo Test run with 1 test ;;""")
+    assert "GOSSIP_LONG_TESTS=1" in machine.run("scripts/test", "EngineTests", "a", status=1)
+
+
 def test_the_tests_get_the_small_stacks_of_macos_but_the_compiler_does_not(machine):
     machine.add_swift("""*--build-tests) echo "stack $(ulimit -s)" >>calls ;;
         test*) echo "stack $(ulimit -s)" >>calls; echo Test run with 7 ;;""")

@@ -8,6 +8,11 @@ public enum LongTests {
         ProcessInfo.processInfo.environment["GOSSIP_LONG_TESTS"] != nil
     }
 
+    /// True if GOSSIP_SLOW_TESTS is set. `scripts/test TARGET FILTER` sets it.
+    public static var allowSlowTests: Bool {
+        ProcessInfo.processInfo.environment["GOSSIP_SLOW_TESTS"] != nil
+    }
+
     /// Returns all `cases` in the long tier, and otherwise one in `step`, beginning with the first.
     public static func sample<Case>(_ cases: some Sequence<Case>, oneIn step: Int) -> [Case] {
         cases.enumerated().filter { areWanted || $0.offset % step == 0 }.map(\.element)

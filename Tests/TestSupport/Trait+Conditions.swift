@@ -4,10 +4,13 @@
 
     // The last lines of `scripts/test` count the skipped tests by these comments.
     extension Trait where Self == ConditionTrait {
-        /// Skips a slow test in the build of `scripts/run`, and in that of plain `swift test`.
+        /// Skips a slow test in the build of `scripts/run`, and in that of plain `swift test`,
+        /// unless `scripts/test` has been asked for particular tests.
         public static var needsOptimizedEngine: Self {
             #if DEBUG
-                .disabled("too slow without an optimized engine; run scripts/test --all")
+                .enabled(
+                    if: LongTests.allowSlowTests,
+                    "too slow without an optimized engine; run scripts/test --all")
             #else
                 .enabled(if: true)
             #endif

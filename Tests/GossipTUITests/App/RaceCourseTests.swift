@@ -194,7 +194,7 @@ struct RaceCourseTests {
         #expect(try stage.histogram(1) == [400: 4, 500: 21])
     }
 
-    @Test(.needsOptimizedEngine)
+    @Test(Golden.slowTest)
     func `The race quickens, and rests after about a minute until a key continues it`() throws {
         var stage = gridAgainstHeap(columns: 80, rows: 24)
         stage.player.state.preferences.hasAutomaticSpeed = true

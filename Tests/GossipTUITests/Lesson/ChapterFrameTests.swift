@@ -23,7 +23,7 @@ struct ChapterFrameTests {
         }
     }
 
-    @Test(.needsOptimizedEngine, arguments: 1...7)
+    @Test(Golden.slowTest, arguments: 1...7)
     func `The frames of the article look as approved`(number: Int) throws {
         var sheet = Canvas(columns: 80, rows: 3 * 24)
         for (index, frame) in try frames(of: "article", "\(number)").enumerated() {

@@ -190,10 +190,15 @@ import Text
 /// passed test.
 enum Golden {
     private static let rule = "\n==== styles ====\n"
+    private static let isRecording =
+        ProcessInfo.processInfo.environment["GOSSIP_RECORD_GOLDEN"] == "1"
+
+    /// The trait of a test that needs an optimized engine, but must not miss a recording.
+    static var slowTest: ConditionTrait { isRecording ? .enabled(if: true) : .needsOptimizedEngine }
 
     static func expect(_ canvas: Canvas, matches name: String) throws {
         let text = canvas.text + rule + canvas.styleText + "\n"
-        if ProcessInfo.processInfo.environment["GOSSIP_RECORD_GOLDEN"] == "1" {
+        if isRecording {
             try text.write(to: source(of: name), atomically: true, encoding: .utf8)
             Issue.record("recorded \(name): look at the difference and run again")
             return
