@@ -77,8 +77,8 @@ struct DOTParser {
         }
     }
 
-    // The next four functions recurse for each subgraph. They leave all other work to functions that
-    // do not, because in a debug build, every call that may throw makes their stack frames larger.
+    // The next four functions recurse for each subgraph. They leave all other work to functions
+    // that do not, because in a debug build, each call that may throw enlarges a stack frame.
 
     /// Reads statements in braces.
     private mutating func readBlock() throws(GraphFileError) {
