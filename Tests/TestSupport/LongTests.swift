@@ -9,7 +9,7 @@ public enum LongTests {
     }
 
     /// True if GOSSIP_SLOW_TESTS is set. `scripts/test TARGET FILTER` sets it.
-    public static var allowSlowTests: Bool {
+    public static var allowsSlowTests: Bool {
         ProcessInfo.processInfo.environment["GOSSIP_SLOW_TESTS"] != nil
     }
 

@@ -9,7 +9,7 @@
         public static var needsOptimizedEngine: Self {
             #if DEBUG
                 .enabled(
-                    if: LongTests.allowSlowTests,
+                    if: LongTests.allowsSlowTests,
                     "too slow without an optimized engine; run scripts/test --all")
             #else
                 .enabled(if: true)
