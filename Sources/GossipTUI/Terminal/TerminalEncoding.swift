@@ -6,9 +6,9 @@ enum TerminalEncoding {
     /// Returns true if the terminal takes UTF-8, and sets the process's encoding, which curses
     /// needs.
     ///
-    /// A locale without an encoding (C, POSIX, or one that is not installed, as is common over ssh
-    /// and in containers) counts as UTF-8 if the system has a UTF-8 locale. Inside screen or tmux
-    /// it does not, because they then garble UTF-8.
+    /// Over ssh and in containers, the locale is often not installed, so its name decides. A locale
+    /// without an encoding, such as C, counts as UTF-8 if the system has a UTF-8 locale. Inside
+    /// screen or tmux it does not, because they then garble UTF-8.
     static func adoptsUTF8() -> Bool {
         if unsafe setlocale(LC_CTYPE, "") != nil {
             if encoding == "UTF-8" { return true }
@@ -16,7 +16,17 @@ enum TerminalEncoding {
             guard ["ANSI_X3.4-1968", "US-ASCII"].contains(encoding) else { return false }
         }
         // The locale is adopted in any case, since the user may ask for Unicode.
-        return adoptsFallbackLocale() && !isInASCIIMultiplexer
+        return adoptsFallbackLocale() && !namesOtherEncoding && !isInASCIIMultiplexer
+    }
+
+    /// The name of the user's locale in lower case, such as `de_de.iso-8859-15@euro`.
+    private static var localeName: String {
+        (["LC_ALL", "LC_CTYPE", "LANG"].compactMap(Environment.value).first ?? "").lowercased()
+    }
+
+    /// True if the name of the locale has an encoding, and that is not UTF-8.
+    private static var namesOtherEncoding: Bool {
+        localeName.contains(".") && !localeName.contains("utf")
     }
 
     /// True inside screen or tmux, given a locale without an encoding. For tmux, the name of a
@@ -25,11 +35,10 @@ enum TerminalEncoding {
         if Environment.value(of: "STY") != nil { return true }
 
         let type = Environment.value(of: "TERM") ?? ""
-        let locale = ["LC_ALL", "LC_CTYPE", "LANG"].compactMap(Environment.value).first ?? ""
         let isInside =
             Environment.value(of: "TMUX") != nil || type.hasPrefix("screen")
             || type.hasPrefix("tmux")
-        return isInside && !locale.lowercased().contains("utf")
+        return isInside && !localeName.contains("utf")
     }
 
     private static func adoptsFallbackLocale() -> Bool {
