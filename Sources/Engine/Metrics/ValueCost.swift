@@ -40,6 +40,8 @@ struct CostLog: Sendable {
     /// The number of values that nodes have accepted, in all and before the last change.
     private var acceptedCount = 0
     private var acceptedCountBefore = 0
+    /// The first value since the last change.
+    private(set) var firstSinceChange = ValueID(0)
 
     /// Counts a message that was sent.
     @inline(__always)
@@ -78,7 +80,10 @@ struct CostLog: Sendable {
     }
 
     /// Notes a change of topology, protocol, network or rate.
-    mutating func noteChange() { acceptedCountBefore = acceptedCount }
+    mutating func noteChange() {
+        acceptedCountBefore = acceptedCount
+        firstSinceChange = ValueID(entries.endIndex)
+    }
 
     private mutating func update(_ value: ValueID?, _ body: (inout Entry) -> Void) {
         let index = value?.index ?? entries.endIndex - 1

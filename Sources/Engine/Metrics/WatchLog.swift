@@ -144,9 +144,14 @@ struct WatchLog: Sendable {
         arrivals.learn(value, by: arrival)
         redundancy.countUseful(value, at: node)
         if firstNewValue == nil {
+            uplinks.set(.useful, ofMessage: carrier.number, from: source, at: instant)
+        }
+
+        // A batch with values from both sides of a change is a message of the later period.
+        let boundary = costs.firstSinceChange
+        if firstNewValue.map({ $0 < boundary && value >= boundary }) ?? true {
             firstNewValue = value
             costs.countUseful(value)
-            uplinks.set(.useful, ofMessage: carrier.number, from: source, at: instant)
         }
         costs.countNewValue(inMessageOf: firstNewValue ?? value)
     }
