@@ -139,7 +139,7 @@ def test_the_guide_finds_a_lost_value_and_fixes_it_by_saving(start_in_terminal):
     session.press("0\x1b[Z")
     session.wait_for("10 of 25 have it")
     save_step(3)
-    session.wait_for("All 25 nodes know value 1")
+    session.wait_for("All 25 nodes have value 1")
     session.assert_quits()
 
 

@@ -57,7 +57,7 @@ def test_it_sends_nothing_but_ascii_if_told_so(dashboard, name):
 
 def test_each_frame_comes_in_one_piece(dashboard):
     session = dashboard()
-    session.wait_for("nodes know value")
+    session.wait_for("nodes have value")
     session.assert_quits()
     begin, end = b"\x1b[?2026h", b"\x1b[?2026l"
     frames = [frame.split(end) for frame in session.output.split(begin)[1:]]
@@ -77,6 +77,7 @@ def test_it_draws_without_a_locale(dashboard):
     {"STY": "1.pts-0", "LC_ALL": None},
     {"TMUX": "socket,1,0", "LC_ALL": None},
     {"TERM": "linux"},
+    {"LC_ALL": None, "LC_CTYPE": None, "LANG": "xx_XX.ISO-8859-1"},
 ])
 def test_it_sends_ascii_where_symbols_would_be_garbled(dashboard, environment):
     session = dashboard(environment=environment)

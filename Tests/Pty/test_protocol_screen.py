@@ -62,7 +62,7 @@ def played(dashboard):
 def test_a_save_repeats_the_commands_to_the_same_moment(played):
     save(flood())
     session = played("kill n4@1 broadcast n0@1.5 end@2")
-    session.wait_for("All 4 live nodes know value 1")
+    session.wait_for("All 4 live nodes have value 1")
     save(flood("if self.id == 2 and value == 1: return"))
     session.wait_for("3 of 4 have it")
     assert "0:02.00" in session.row(0)
@@ -99,7 +99,7 @@ def test_a_syntax_error_in_an_imported_file_keeps_the_run_until_the_next_save(pl
     save("LAST = (\n", "limits.py")
     session.wait_for("limits.py:1")
     assert "SyntaxError" in session.text
-    assert "All 5 nodes know value 0" in session.text
+    assert "All 5 nodes have value 0" in session.text
     save("LAST = 3\n", "limits.py")
     session.wait_for("4 of 5 have it")
     assert "SyntaxError" not in session.text

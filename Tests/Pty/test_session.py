@@ -164,7 +164,7 @@ def test_nothing_is_kept_if_nothing_was_done(dashboard):
 
 def test_a_session_is_recorded(dashboard, played):
     session = dashboard("--record", "whole.cast")
-    session.wait_for("nodes know it")
+    session.wait_for("nodes have it")
     session.assert_quits()
     head, first, *rest = played("whole.cast")
     assert head["height"] == 40

@@ -3,7 +3,7 @@
 /// Orange means that a fault has made it late, and blue that none has. Both run from bright (early)
 /// to dark, and the darkest is still visible on a projector. The scale is safe for red-green colour
 /// blindness. It avoids black and white, the usual backgrounds, and the colours that have other
-/// meanings: green for complete values, yellow for incomplete values, red for faults.
+/// meanings: green for complete values, and red for faults.
 package struct ArrivalColor: Hashable, Sendable {
     /// The index in the 256-colour palette.
     package let number: Int16
@@ -19,8 +19,10 @@ package struct ArrivalColor: Hashable, Sendable {
 
     /// The grey of a node at which the value has not arrived.
     static let absent = ArrivalColor(number: 238, basic: 7, dots: 0, isBright: false)
+    /// The turquoise of a batch with the value in focus. It must not look like a node.
+    static let batch = ArrivalColor(number: 50, basic: 6, dots: 0, isBright: true)
     /// All colours that serve as backgrounds.
-    package static let backgrounds = all + [absent]
+    package static let backgrounds = all + [absent, batch]
 
     /// The colours for arrivals that are not late.
     package static let usual = [

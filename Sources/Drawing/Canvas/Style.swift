@@ -24,8 +24,8 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case suspect = "S"
     /// A value that every node holds; an area whose nodes hold the value in focus.
     case informed = "I"
-    /// A value that some nodes hold.
-    case partlyInformed = "P"
+    /// Something that lags behind: a delivery that is blocked or late, a goal that is not met yet.
+    case lagging = "P"
     /// A node or a place where a value is missing.
     case missing = "M"
     /// A node that is down, and messages to it.
@@ -36,6 +36,8 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case link = "L"
     /// A link that the user has added, or is drawing.
     case addedLink = "A"
+    /// The best of several results.
+    case best = "W"
     /// A link over which the followed value spread.
     case tree = "t"
     /// A link that a partition blocks.
@@ -62,28 +64,16 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case fail = "!"
     /// Something that needs attention.
     case warning = "w"
+    /// The response to a key.
+    case notice = "N"
     /// The node or entry that keys act upon.
     case selected = "s"
-    /// A value, wherever it appears. Consecutive values take turns.
-    case value0 = "a", value1 = "e", value2 = "i"
-    /// The same colours for a value in the background.
-    case faintValue0 = "c", faintValue1 = "d", faintValue2 = "j"
+    /// The value in focus, wherever it appears. Other values have no colour.
+    case focus = "a"
     /// The background of a node by the value's arrival time, earliest first.
     case heard0 = "0", heard1 = "1", heard2 = "2", heard3 = "3", heard4 = "4"
     case heard5 = "5", heard6 = "6", heard7 = "7", heard8 = "8", heard9 = "9"
 
     /// The styles from `heard0` to `heard9`.
     package static let heard = Array(allCases.drop { $0 != .heard0 })
-
-    /// The number of consecutive values that have different colours.
-    static let valueColorCount = 3
-
-    /// Returns the style of the value with this number.
-    package static func value(_ number: Int, isFaint: Bool = false) -> Style {
-        switch number % valueColorCount {
-        case 0: isFaint ? .faintValue0 : .value0
-        case 1: isFaint ? .faintValue1 : .value1
-        default: isFaint ? .faintValue2 : .value2
-        }
-    }
 }

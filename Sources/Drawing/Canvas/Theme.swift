@@ -10,6 +10,9 @@ package enum Theme: String, CaseIterable, Hashable, Sendable {
     case monochrome
 }
 
+/// Each colour has one meaning: blue is the value in focus and its timely arrival, yellow is delay,
+/// red is broken, green is complete or passed, and magenta is anti-entropy.
+///
 /// Colour never carries information alone: the character, position or an attribute repeats it.
 /// Black, white and bright colours are avoided, because many palettes use them as backgrounds.
 extension Theme {
@@ -28,7 +31,7 @@ extension Theme {
     private static func background(of style: Style) -> ArrivalColor? {
         switch style {
         case .tile: .absent
-        case .batch: ArrivalColor.late[0]
+        case .batch: .batch
         default: Style.heard.firstIndex(of: style).map { ArrivalColor.all[$0] }
         }
     }
@@ -37,7 +40,6 @@ extension Theme {
     private static func contrasting(_ style: Style) -> Appearance {
         switch style {
         case .frame, .faint, .link, .redundant: return Appearance(nil)
-        case .faintValue0, .faintValue1, .faintValue2: return Appearance(colored(style).color)
         case .crashed: return Appearance(.red, [.bold, .underline])
         case .plain, .label, .title, .metric, .key, .useful, .selected, .comparison:
             return colored(style)
@@ -52,14 +54,12 @@ extension Theme {
         switch style {
         case .holder: Appearance(.cyan, .reverse)
         case .outdated: Appearance(.magenta, .reverse)
-        case .informed, .pass, .tree: Appearance(.cyan, .bold)
+        case .informed, .pass, .best: Appearance(.cyan, .bold)
         case .missing: Appearance(.magenta)
         case .cut, .fail, .crashed: Appearance(.magenta, .bold)
         case .repair: Appearance(.yellow, .underline)
         case .crossing: Appearance(.yellow, .bold)
         case .crossingEnd: Appearance(.yellow, [.reverse, .underline])
-        case .value1: Appearance(nil, .bold)
-        case .faintValue1: Appearance(nil, .dim)
         default: colored(style)
         }
     }
@@ -73,26 +73,20 @@ extension Theme {
         case .outdated: Appearance(.red, .reverse)
         case .suspect: Appearance(.yellow, .reverse)
         case .informed, .pass: Appearance(.green)
-        case .partlyInformed: Appearance(.yellow)
+        case .lagging: Appearance(.yellow)
         case .missing: Appearance(.red)
         case .cut, .fail, .crashed: Appearance(.red, .bold)
         case .paused: Appearance(.yellow, [.bold, .underline])
         // The strongest contrast on both dark and light backgrounds.
-        case .useful: Appearance(nil, .bold)
-        // Red is for faults and magenta for anti-entropy, which share the map with values.
-        case .value0: Appearance(.yellow, .bold)
-        case .value1: Appearance(.green, .bold)
-        case .value2: Appearance(.cyan, .bold)
-        case .faintValue0: Appearance(.yellow, .dim)
-        case .faintValue1: Appearance(.green, .dim)
-        case .faintValue2: Appearance(.cyan, .dim)
-        case .tree: Appearance(.green, .bold)
-        case .addedLink: Appearance(.yellow, .bold)
+        case .useful, .addedLink: Appearance(nil, .bold)
+        case .focus, .tree: Appearance(.cyan, .bold)
+        case .best: Appearance(.green, .bold)
         case .repair: Appearance(.magenta)
         case .crossing: Appearance(.magenta, .bold)
         case .crossingEnd: Appearance(.magenta, .reverse)
         case .bar: Appearance(.cyan)
         case .warning: Appearance(.yellow, .underline)
+        case .notice: Appearance(nil, .underline)
         case .selected: Appearance(nil, .reverse)
         default: Appearance(nil)
         }
@@ -100,12 +94,11 @@ extension Theme {
 
     private static func colorless(_ style: Style) -> Appearance.Attributes {
         switch style {
-        case .plain, .label, .partlyInformed, .bar, .pass, .comparison, .tile: []
+        case .plain, .label, .lagging, .bar, .pass, .comparison, .tile: []
         case .title, .metric, .key, .informed, .cut, .useful, .tree, .addedLink: .bold
-        case .value0, .value1, .value2, .crossing: .bold
-        case .faintValue0, .faintValue1, .faintValue2: []
+        case .focus, .best, .crossing: .bold
         case .frame, .faint, .missing, .link, .redundant: .dim
-        case .repair, .warning, .paused: .underline
+        case .repair, .warning, .notice, .paused: .underline
         case .fail, .crashed: [.bold, .underline]
         case .selected: [.reverse, .bold, .underline]
         case .holder: .reverse

@@ -4,7 +4,7 @@ import Text
 /// The caption below the cluster: how far the value in focus has spread, and whether nodes lack
 /// other values.
 ///
-/// `Value 12, new at n7: 9 of 25 nodes know it.   4 nodes lack other values.`
+/// `Value 12, new at n7: 9 of 25 nodes have it.   4 nodes lack other values.`
 package struct ClusterCaption {
     let snapshot: ClusterSnapshot
     /// The value in focus; nil for none.
@@ -90,7 +90,7 @@ package struct ClusterCaption {
             let time = hasAge && hasTime ? latency : nil
             let all = live == 1 ? "1" : "\(isRepaired ? "Repaired: all" : "All") \(live.grouped)"
             return StyledText(all, .pass)
-                + .label(live == 1 ? " \(noun) knows value " : " \(noun)s know value ")
+                + .label(live == 1 ? " \(noun) has value " : " \(noun)s have value ")
                 + .metric("\(focus.value)")
                 + .label(time.map { " after \($0.wholeMilliseconds) ms" } ?? "")
                 + .label(hasAge && isFromEarlierSettings ? ", before the last change." : ".")
@@ -115,7 +115,7 @@ package struct ClusterCaption {
         return .label("Value ") + .metric("\(focus.value)")
             + .label("\(hasAge ? ", new at \(snapshot.label(of: focus.origin))" : ""): ")
             + .metric("\(focus.holderCount.grouped) of \(live.grouped)")
-            + .label(" \(noun)s \(focus.holderCount == 1 ? "knows" : "know") it.")
+            + .label(" \(noun)s \(focus.holderCount == 1 ? "has" : "have") it.")
     }
 
     /// Returns a summary of the replies, for workloads that broadcast no values.

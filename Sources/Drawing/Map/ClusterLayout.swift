@@ -212,8 +212,9 @@ package struct ClusterLayout: Hashable, Sendable {
         if positions.count <= Self.largestSmallCluster {
             return size.columns > 9 ? (Self.messageColumns, 2) : (1, size.rows - 1)
         }
-        // No link runs between the nodes of a tree's layer.
+        // No link runs between the nodes of a tree's layer, or between the leaves of a star.
         if case .tree = outline { return (1, 2) }
+        if outline == .star, size.columns <= 7 { return (1, 1) }
         return (Self.messageColumns, 2)
     }
 

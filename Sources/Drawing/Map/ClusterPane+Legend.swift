@@ -11,7 +11,11 @@ extension ClusterPane {
         let layout = ClusterLayout(snapshot, columns: area.columns, rows: area.rows)
         if let marks { return marks.legend(of: layout, within: columns) }
         guard arrivalMap != nil else { return .empty }
-        return line(of: essentials(in: layout), after: scales(in: layout), within: columns)
+        let essentials = essentials(in: layout)
+        let marked = (essentials + [.empty]).map { StyledText.joining([symbolLegend, $0]) }
+        return line(
+            of: marked.dropLast() + essentials + marked.suffix(1), after: scales(in: layout),
+            within: columns)
     }
 
     /// Returns the forms of the arrival time scale, longest first.
@@ -40,45 +44,32 @@ extension ClusterPane {
     /// Returns the explanations without which the numbers in the picture would be riddles, longest
     /// first; empty if there are no such numbers.
     private func essentials(in layout: ClusterLayout) -> [StyledText] {
-        var held: [StyledText] = [.empty, .empty]
-        if let values = tileValues(in: layout), values.areCounts,
-            let node = snapshot.nodeStates.firstIndex(where: { $0 != .down })
-        {
-            held = [" values held", " held"].map {
-                StyledText.label(values.texts[node]) + .faint($0)
-            }
-        }
-        guard snapshot.sendsBatches, !layout.isTerritory else {
-            return held.filter { $0.columns > 0 }
-        }
+        let values = tileValues(in: layout)
+        let counts = values?.areCounts == true ? values?.legends ?? [] : []
+        let batches = layout.isTerritory ? [] : batchLegends(in: layout)
+        guard let shortest = batches.last else { return counts }
 
-        let size = ClusterGlyphs.batch(of: 3)
-        let sample = batchSample(in: layout)
-        var batches = [" batch of 3", " batch"].map { StyledText.label(sample) + .faint($0) }
-        let shortest = batches[1]
-        if let value = focus?.value {
-            let followed = StyledText(size, .batch)
-            // One burst at a time has hardly any other batches, but waits visibly.
-            let waiting = StyledText.label("  (3)") + .faint(" waiting")
-            batches =
-                snapshot.scenario.workload.isPaced
-                ? [" batch of 3", " batch"].map { followed + .faint($0) + waiting }
-                : [" with value", " value"].map {
-                    .joining([shortest, followed + .faint("\($0) \(value)")])
-                }
-        }
-        let choices: [[StyledText]] = [
-            [held[0], batches[0]], [held[0], batches[1]], [held[1], batches[1]],
-            [held[1], shortest],
-        ]
-        return legends(ofBatchesInFlight: choices, held: held)
+        let (long, short) = (counts.first ?? .empty, counts.last ?? .empty)
+        let lines: [StyledText] =
+            [.joining([long, batches[0]])] + batches.map { .joining([short, $0]) }
+        guard snapshot.scenario.broadcastProtocol.antiEntropy != nil else { return lines }
+
+        // The marks of anti-entropy matter more than the longer words for batches.
+        let marked = lines.filter { $0.columns > short.columns + shortest.columns + 2 }
+            .flatMap { line in antiEntropyLegends.map { StyledText.joining([line, $0]) } }
+        return marked.sorted { $0.columns > $1.columns } + lines
     }
 
-    /// Returns the `choices` for batches with values, with the empty batches of the protocol. In a
-    /// quiet cluster, only those and the counts in the nodes are left.
-    private func legends(ofBatchesInFlight choices: [[StyledText]], held: [StyledText])
-        -> [StyledText]
-    {
+    /// The explanations of the mark of anti-entropy, longest first.
+    private var antiEntropyLegends: [StyledText] {
+        [" gossip (anti-entropy)", " gossip"].map {
+            .sign(ClusterGlyphs(glyphs).repair, .repair) + .faint($0)
+        }
+    }
+
+    /// Returns the explanations of batches, longest first; empty if none is to be seen.
+    private func batchLegends(in layout: ClusterLayout) -> [StyledText] {
+        guard snapshot.sendsBatches else { return [] }
         let hasValues = snapshot.messages.contains {
             $0.content.kind == .dissemination && !$0.content.isEmptyBatch
         }
@@ -86,16 +77,28 @@ extension ClusterPane {
             // While clients send, the legend stays between two values.
             let hasClients = snapshot.scenario.workload.rate > 0 && snapshot.phase == .operating
             let isQuiet = !hasClients && !hasValues && snapshot.valueStates.incomplete.isEmpty
-            return isQuiet ? held.filter { $0.columns > 0 } : choices.map { .joining($0) }
+            return isQuiet ? [] : legendsOfBatchesWithValues(in: layout)
         }
 
         let dot = StyledText.sign(ClusterGlyphs(glyphs).emptyBatch, .label)
-        guard hasValues else { return held.map { .joining([$0, dot + .faint(" empty batch")]) } }
+        guard hasValues else { return [dot + .faint(" empty batch")] }
+        return legendsOfBatchesWithValues(in: layout).map {
+            .joining([$0, dot + .faint(" empty")])
+        }
+    }
 
-        let lines = choices.map { StyledText.joining($0 + [dot + .faint(" empty")]) }
-        guard snapshot.scenario.broadcastProtocol.antiEntropy != nil else { return lines }
-        let gossip = StyledText.sign(ClusterGlyphs(glyphs).repair, .repair) + .faint(" gossip")
-        return lines.dropLast().map { .joining([$0, gossip]) } + lines
+    private func legendsOfBatchesWithValues(in layout: ClusterLayout) -> [StyledText] {
+        let words = [" batch of 3", " batch"]
+        let plain = words.map { StyledText.label(batchSample(in: layout)) + .faint($0) }
+        guard let value = focus?.value else { return plain }
+
+        let followed = StyledText(ClusterGlyphs.batch(of: 3), .batch)
+        guard snapshot.scenario.workload.isPaced else {
+            return [.joining([plain[1], followed + .faint(" with value \(value)")])] + plain
+        }
+        // One burst at a time has hardly any other batches, but its queues can be seen.
+        let queue = StyledText.label("(3)") + .faint(" queued")
+        return words.map { .joining([followed + .faint($0), queue]) } + [plain[1]]
     }
 
     /// Returns the forms that a batch of three values has in `layout`.
@@ -128,24 +131,8 @@ extension ClusterPane {
         let scales = scales(in: layout)
         let scale = scales.first { $0.columns <= columns } ?? .empty
         guard let groups = layout.groups, groups.hiddenLinkCount > 0 else {
-            let essentials = essentials(in: layout)
-            let symbols = symbolsWithProtocol(in: layout)
-            guard let first = essentials.first else {
-                // The heading of the scale matters more than these symbols, except for the repair.
-                let headed = line(
-                    of: symbols, after: scales.dropLast(crossing == nil ? 2 : 1), within: columns)
-                return headed.columns > 0 ? headed : scale
-            }
-            let room = columns - 2 - (scales.dropLast(2).last?.columns ?? 0)
-            let both = symbols.map { StyledText.joining([first, $0]) }.filter { $0.columns <= room }
-            let marked = essentials.map { StyledText.joining([symbolLegend, $0]) }
-            // A riddle on the map is worse than colours without a scale.
-            let leastColumns = (essentials.last?.columns ?? 0) + 2 + (scales.last?.columns ?? 0)
-            let dropsScale =
-                snapshot.sendsBatches && leastColumns > columns
-                && essentials.contains { $0.columns <= columns }
-            return line(
-                of: both + marked + essentials, after: dropsScale ? [] : scales, within: columns)
+            let line = lineWithSymbols(in: layout, after: scales, within: columns)
+            return line.columns > 0 ? line : scale
         }
 
         let shown = groups.links.count
@@ -158,6 +145,39 @@ extension ClusterPane {
         return lines.first { $0.columns <= columns } ?? scale
     }
 
+    /// Returns one of `scales` with as many explanations as fit; empty if no scale has room.
+    private func lineWithSymbols(
+        in layout: ClusterLayout, after scales: [StyledText], within columns: Int
+    ) -> StyledText {
+        let essentials = essentials(in: layout)
+        let symbols = symbolsWithProtocol(in: layout)
+        /// Returns the lines that leave room for the heading of the scale.
+        func headed(_ lines: [StyledText]) -> [StyledText] {
+            let room = columns - 2 - (scales.dropLast(2).last?.columns ?? 0)
+            return lines.filter { $0.columns <= room }
+        }
+
+        guard let first = essentials.first else {
+            // A set nearly explains itself, so it only gets the room that the symbols leave.
+            let sets = tileValues(in: layout)?.legends ?? []
+            let both = (symbols.isEmpty ? [.empty] : symbols.prefix(2)).flatMap { symbols in
+                sets.map { StyledText.joining([$0, symbols]) }
+            }
+            // The heading of the scale matters more than the symbols, except for the repair.
+            let longer = scales.dropLast(crossing == nil ? 2 : 1)
+            return line(of: headed(both) + symbols, after: Array(longer), within: columns)
+        }
+
+        let starts = snapshot.sendsBatches ? [first] : essentials
+        let both = starts.flatMap { start in symbols.map { StyledText.joining([start, $0]) } }
+        let marked = essentials.map { StyledText.joining([symbolLegend, $0]) }
+        // A riddle on the map is worse than colours without a scale.
+        let leastColumns = (essentials.last?.columns ?? 0) + 2 + (scales.last?.columns ?? 0)
+        let dropsScale = leastColumns > columns && essentials.contains { $0.columns <= columns }
+        let choices = [headed(both + marked.dropLast()), marked, essentials].joined()
+        return line(of: Array(choices), after: dropsScale ? [] : scales, within: columns)
+    }
+
     /// Returns the `symbols` after those of the mesh and of marked nodes, which take priority.
     private func symbolsWithProtocol(in layout: ClusterLayout) -> [StyledText] {
         let (usual, mesh) = (symbols(in: layout), meshSymbols(in: layout))
@@ -165,12 +185,10 @@ extension ClusterPane {
         let signs = ClusterGlyphs(glyphs)
         let name = arrivalMap?.repairedNodes.isEmpty == false ? arrivalMap?.repairName : nil
         let repair = name.map { StyledText.sign(signs.repair, .repair) + .faint(" \($0)") }
-        if let crossing, let name, crossing.isByAntiEntropy,
+        if crossing?.isByAntiEntropy == true, name != nil,
             snapshot.scenario.broadcastProtocol.antiEntropy != nil
         {
-            return ["gossip (\(name))", "gossip"].map {
-                .sign(signs.repair, .repair) + .faint(" \($0)")
-            }
+            return antiEntropyLegends
         }
         guard !mesh.isEmpty || marks.columns > 0 || repair != nil else { return usual }
         let control = StyledText.sign(signs.control, .label) + .faint(" control")
@@ -193,11 +211,9 @@ extension ClusterPane {
             let long = [origin, next + .faint(" to get it"), node + .faint(" without it")]
             return [long, [origin, next, node], [origin, next]].map { .joining($0) }
         }
-        guard let number = focus?.value.index, !snapshot.sendsBatches, crossing == nil else {
-            return []
-        }
-        let new = StyledText.sign(signs.head(.right), .value(number))
-        let copy = StyledText.sign(signs.hollowHead(.right), .value(number))
+        guard focus != nil, !snapshot.sendsBatches, crossing == nil else { return [] }
+        let new = StyledText.sign(signs.head(.right), .focus)
+        let copy = StyledText.sign(signs.hollowHead(.right), .focus)
         let redundant = copy + .faint(" redundant")
         if !snapshot.blockedLinks.isEmpty {
             let cut = StyledText("━ \(signs.cut)", .cut) + .faint(" cut")

@@ -226,7 +226,7 @@ extension ClusterPicture {
     private mutating func draw(_ batch: Batch, on label: LinkLabel) {
         if batch.standsOut {
             markReceiver(of: batch.index) { [glyphs] in
-                Cell(glyph: glyphs.head($0), style: .partlyInformed)
+                Cell(glyph: glyphs.head($0), style: .focus)
             }
         }
         guard messageAt[label.markCell] < 0 else { return }

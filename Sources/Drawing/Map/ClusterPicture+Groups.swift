@@ -39,7 +39,7 @@ extension ClusterPicture {
         let count = group.nodes.count
         let holders = pane.focus.map { $0.holders.intersection(group.nodes).count }
         let notes =
-            holders.map { ["\($0) of \(count) know it", "\($0) of \(count)", "\($0)/\(count)"] }
+            holders.map { ["\($0) of \(count) have it", "\($0) of \(count)", "\($0)/\(count)"] }
             ?? [count.of("node"), "\(count)"]
         let room = PaneFrame.titleColumns(in: group.frame)
         return notes.map { "\(group.name) ── \($0)" }.first { $0.columns <= room }

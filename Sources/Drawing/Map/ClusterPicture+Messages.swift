@@ -1,7 +1,7 @@
 import Engine
 
-/// The messages in flight. Each has a head and a tail in the colour of its value, and the value's
-/// number if there is room. Batches have a form of their own.
+/// The messages in flight. Each has a head, a tail and, if there is room, the number of its value.
+/// Only the value in focus is in colour. Batches have a form of their own.
 ///
 /// ```
 /// ──·7▶───   the value in focus       ──·8•───   another value
@@ -198,17 +198,13 @@ extension ClusterPicture {
 
     /// Returns the head of a message.
     private func look(of message: InFlightMessage, _ rank: Rank, heading: Direction) -> Cell {
-        // A batch has the colour of the value in focus, if it carries that.
-        let carriesFocus = rank == .bringingFocus || rank == .carryingFocus
-        let value = (carriesFocus ? focusValue : nil) ?? singleValue(of: message)
-        let isFaint = isBusy && (rank == .carryingFocus || rank == .useful)
-        let style = value.map { Style.value($0.index, isFaint: isFaint) }
-        return switch rank {
+        switch rank {
         case .selected: Cell(glyph: glyphs.head(heading), style: .selected)
-        case .bringingFocus: Cell(glyph: glyphs.head(heading), style: style ?? .useful)
+        case .bringingFocus:
+            Cell(glyph: glyphs.head(heading), style: focusValue == nil ? .useful : .focus)
         case .repair: Cell(glyph: glyphs.repair, style: .repair)
-        case .carryingFocus: Cell(glyph: glyphs.hollowHead(heading), style: style ?? .label)
-        case .useful: Cell(glyph: glyphs.useful, style: style ?? .label)
+        case .carryingFocus: Cell(glyph: glyphs.hollowHead(heading), style: .focus)
+        case .useful: Cell(glyph: glyphs.useful, style: isBusy ? .faint : .label)
         case .redundant where message.content.isControl: Cell(glyph: glyphs.control, style: .label)
         case .redundant: Cell(glyph: glyphs.hollow, style: .redundant)
         case .lost: Cell(glyph: glyphs.hollow, style: .faint)

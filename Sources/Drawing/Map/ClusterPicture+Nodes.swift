@@ -5,8 +5,8 @@ import Text
 /// colour of the moment when the value in focus arrived, and is grey until then.
 ///
 /// ```
-/// █n10█   ░n11░
-/// █0-3█   ░0-2░   █n12█
+/// █ n10 █   ░ n11 ░
+/// █{0-3}█   ░{0-2}░   █n12█
 /// ```
 extension ClusterPicture {
     mutating func drawNodes() {
@@ -50,11 +50,8 @@ extension ClusterPicture {
             name, column: start, row: row,
             style: index == pane.selectedNode?.index ? .selected : style)
         if let values, snapshot.nodeStates[index] != .down {
-            let text = values.isEmpty ? "\(glyphs.missingValue)" : values
-            canvas.write(
-                text, column: area.column + (area.columns - text.columns) / 2,
-                row: row + 1,
-                style: style)
+            let column = area.column + (area.columns - values.columns) / 2
+            canvas.write(values, column: column, row: row + 1, style: style)
         }
 
         if let sign = appearance.sign {
@@ -105,7 +102,7 @@ extension ClusterPicture {
             : snapshot.names[node].shortened(to: columns)
     }
 
-    /// Draws the number of values that wait for the node's next batch, unless the links are busy.
+    /// Draws the number of values that are queued for the node's next batch, unless the links are busy.
     /// Returns true if it has.
     private mutating func drawCollectedValues(at index: Int) -> Bool {
         guard !isBusy, !layout.showsNumbers, index < snapshot.waitingCounts.count,

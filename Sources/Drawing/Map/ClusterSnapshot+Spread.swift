@@ -76,7 +76,7 @@ extension ClusterSnapshot {
     }
 
     /// True if a change of the topology would have no effect on simulated nodes.
-    package var isTopologyUnused: Bool { ignoresLinks || (runsProtocolFile && ignoresTopology) }
+    package var isTopologyUnused: Bool { !scenario.broadcastProtocol.usesTopology }
 
     /// True if the links of a protocol file have no form that is recognized, and so may change at
     /// any time.

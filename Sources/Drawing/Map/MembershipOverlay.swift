@@ -158,7 +158,7 @@ extension MemberStatus {
     package var style: Style {
         switch self {
         case .alive: .informed
-        case .suspect: .partlyInformed
+        case .suspect: .lagging
         case .dead: .missing
         }
     }

@@ -1,11 +1,11 @@
 import Engine
 
-/// The value sets in the tiles of one picture. All have the same form: ranges, such as `0-4,7`, if
-/// those of every node fit, and otherwise the number of values.
+/// The value sets in the tiles of one picture. All have the same form: a set, such as `{0-4 7}`, if
+/// those of every node fit, and otherwise how many values the node lacks, such as `-8` or `all`.
 struct TileValues {
-    /// Entry i is the set of node i.
+    /// Entry i is the text of node i.
     let texts: [String]
-    /// True if the texts are numbers of values.
+    /// True if the texts count the values that are lacking.
     let areCounts: Bool
 
     /// The highest rate of requests, per second, at which values seldom overtake each other.
@@ -19,20 +19,18 @@ struct TileValues {
         // Gaps that come and go would change the form from frame to frame.
         let expectsGaps = isUnderLoad || (workload.rate > 0 && snapshot.sendsBatches)
         let digitCount = "\(snapshot.valueCount)".utf8.count
-        // As in `0-12,15-19`.
-        let hasRoomForGap = digitCount == 1 || columns >= 3 * digitCount + 4
-        let ranges =
+        // As in `{0-12 15}`.
+        let hasRoomForGap = columns >= 3 * digitCount + 4
+        let sets =
             expectsGaps && !hasRoomForGap
-            ? nil : Self.ranges(in: snapshot, heldRanges: heldRanges, columns: columns)
+            ? nil : Self.sets(in: snapshot, heldRanges: heldRanges, columns: columns)
 
-        areCounts = ranges == nil
-        // Where single values can be followed, a bare 11 would read as value 11.
-        let unit = isUnderLoad || digitCount >= columns ? "" : "x"
-        texts = ranges ?? Self.counts(in: snapshot, columns: columns).map { $0 + unit }
+        areCounts = sets == nil
+        texts = sets ?? Self.lackingCounts(in: snapshot, columns: columns)
     }
 
-    /// Returns the ranges of each node; nil if some are unknown, or do not fit.
-    private static func ranges(in snapshot: ClusterSnapshot, heldRanges: [HeldRange]?, columns: Int)
+    /// Returns the set of each node; nil if some are unknown, or do not fit.
+    private static func sets(in snapshot: ClusterSnapshot, heldRanges: [HeldRange]?, columns: Int)
         -> [String]?
     {
         let known = heldRanges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
@@ -51,24 +49,31 @@ struct TileValues {
                 }
             }
 
-            let text = held.map {
-                $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)-\($0.upperBound)"
-            }
-            .joined(separator: ",")
+            let text = "{\(held.map(ValueSets.text).joined(separator: " "))}"
             guard text.utf8.count <= columns else { return nil }
             texts.append(text)
         }
         return texts
     }
 
-    private static func counts(in snapshot: ClusterSnapshot, columns: Int) -> [String] {
-        let states = snapshot.valueStates
+    private static func lackingCounts(in snapshot: ClusterSnapshot, columns: Int) -> [String] {
+        let incomplete = snapshot.valueStates.incomplete
         return snapshot.nodeStates.indices.map { index in
-            let count =
-                states.acceptedCount
-                - states.incomplete.count { !$0.holders.contains(NodeID(index)) }
-            return ["\(count)", "\(count / 1_000)k"].first { $0.utf8.count <= columns } ?? "…"
+            let count = incomplete.count { !$0.holders.contains(NodeID(index)) }
+            guard count > 0 else { return "all" }
+
+            let text = "-\(count)"
+            if text.utf8.count <= columns { return text }
+            let thousands = "-\(count / 1_000)k"
+            return count >= 1_000 && thousands.utf8.count <= columns ? thousands : "-…"
         }
+    }
+
+    /// The explanations of the form in use, longest first.
+    var legends: [StyledText] {
+        areCounts
+            ? [" lacks 8 values", " lacks 8"].map { .label("-8") + .faint($0) }
+            : [" has values 0 to 2", " its values"].map { .label("{0-2}") + .faint($0) }
     }
 }
 

@@ -71,7 +71,7 @@ package struct CurveChart {
         self.end = end
         let symbols: [Unicode.Scalar] =
             glyphs == .ascii ? ["#", "o", "+", "x"] : ["●", "○", "+", "x"]
-        let styles: [Style] = [.bar, .partlyInformed, .metric, .repair]
+        let styles: [Style] = [.bar, .lagging, .metric, .repair]
         marks = zip(symbols, styles).map { Cell(glyph: $0, style: $1) }
     }
 

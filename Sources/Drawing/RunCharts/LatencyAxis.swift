@@ -104,15 +104,15 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         (Int(maximum.microseconds) / (milliseconds * 500) + 1) / 2 + 1
     }
 
-    /// The next number in the series 1, 2, 5, 10, 20, 50 …
     private static func nextRoundNumber(than number: Int) -> Int {
-        var power = 1
-        while power * 10 <= number { power *= 10 }
-        return switch number / power {
-        case 1: 2 * power
-        case 2...4: 5 * power
-        default: 10 * power
-        }
+        Int(Int64.roundNumbers.first { $0 > number } ?? .max)
+    }
+}
+
+extension Int64 {
+    /// The steps of scales: 1, 2, 5, 10, 20 and so on.
+    package static let roundNumbers: [Int64] = (0..<48).reduce(into: [1, 2, 5]) { numbers, index in
+        numbers.append(numbers[index] * 10)
     }
 }
 

@@ -4,9 +4,9 @@ import Text
 /// A histogram of latencies, with the challenge's limits as vertical lines.
 ///
 /// ```
-///  values       ┊p50 challenge 3d ┊max challenge 3d
-///  80┤      ▂▅█▇▅▂          ┊
-///    │  ▁▄████████▃▁        ┊
+///  values           ┊3d median limit
+///  80┤      ▂▅█▇▅▂  ┊      ┊3d max limit
+///    │  ▁▄████████▃▁┊      ┊
 ///   0┼──────┬──────┬──────┬─────
 ///    0     200    400    600 ms
 /// ```
@@ -112,18 +112,7 @@ package struct LatencyChart {
         guard top > 0 else { return }
         let heading = isCompact ? "" : noun
         canvas.write(heading, column: area.column, row: area.row, style: .label)
-        guard hasLimits else { return }
-        drawLimits(
-            on: &canvas, along: axis, over: plot, namesFrom: area.column + heading.columns + 1)
-    }
-
-    /// Draws the challenges' limits, and above the plot their names, from a column on.
-    func drawLimits(
-        on canvas: inout Canvas, along axis: some LatencyAxis, over plot: Rect,
-        namesFrom column: Int
-    ) {
-        let marks = ChallengeLimits.all.flatMap { self.marks(for: $0, along: axis, over: plot) }
-        draw(marks, on: &canvas, over: plot, from: column)
+        if hasLimits { LimitLines(latencies: latencies, axis: axis, plot: plot).draw(on: &canvas) }
     }
 
     /// Returns a count in three cells: `840`, `12k`, `.4M`.
@@ -156,48 +145,5 @@ package struct LatencyChart {
         let total = growth?.total(after: latencies.count) ?? latencies.count
         let scale = Double(total) / Double(comparison.count)
         return axis.bars(of: comparison).map { scale * Double($0) }
-    }
-
-    /// A limit on the axis.
-    private struct Mark {
-        /// The possible names, longest first.
-        let names: [String]
-        let column: Int
-        let style: Style
-    }
-
-    /// Returns the limits of a challenge that are on the axis, styled by whether they are met.
-    private func marks(
-        for limits: ChallengeLimits, along axis: some LatencyAxis, over plot: Rect
-    ) -> [Mark] {
-        let metrics = [
-            ("p50", limits.median, latencies.quantile(0.5)),
-            ("max", limits.maximum, latencies.maximum),
-        ]
-        return metrics.compactMap { name, limit, measured in
-            guard let column = axis.column(at: Int(limit.inMilliseconds)) else { return nil }
-            return Mark(
-                names: ["\(name) \(limits.name)", "\(name) \(limits.shortName)"],
-                column: plot.column + column,
-                style: measured.map { $0 < limit ? .pass : .fail } ?? .label)
-        }
-    }
-
-    /// Draws a line for each limit, with its name if there is room; `marks` are ascending.
-    private func draw(_ marks: [Mark], on canvas: inout Canvas, over plot: Rect, from left: Int) {
-        let ends = marks.dropFirst().map(\.column) + [plot.endColumn]
-        // All names have the same length.
-        let areLong = zip(marks, ends).allSatisfy { $0.column + $0.names[0].columns < $1 }
-        for (mark, end) in zip(marks, ends) {
-            let (column, line) = (mark.column, Cell(glyph: "┊", style: mark.style))
-            for row in plot.rowRange where canvas[column, row] == .blank {
-                canvas[column, row] = line
-            }
-            guard column >= left else { continue }
-            canvas[column, plot.row - 1] = line
-            let name = mark.names[areLong ? 0 : 1]
-            guard column + name.columns < end else { continue }
-            canvas.write(name, column: column + 1, row: plot.row - 1, style: mark.style)
-        }
     }
 }

@@ -6,9 +6,9 @@ import Text
 /// ```
 ///  before the cut       max 400 ms
 ///     ▂▂ ▄▄ ▇▇ ██
-///  since the cut     10 still wait
+///  since the cut        10 blocked
 ///     ▂▂ ▄▄ ▇▇                  ██
-///  0    200   400   600    waiting
+///  0    200   400   600    blocked
 /// ```
 ///
 /// A bar is a share of its own period, so a long period does not dwarf a short one. What a fault
@@ -17,10 +17,12 @@ package struct PeriodsChart {
     package struct Period {
         let heading: StyledText
         let latencies: LatencyHistogram
-        /// The samples that are late or still wait.
+        /// The samples that are late, held up or missing.
         let heldUpCount: Int
         /// The number of samples once all values of the period have arrived.
         let total: Int
+        /// The reason why the period has no bars; empty if it needs none.
+        package var placeholder = ""
 
         package init(
             heading: StyledText, latencies: LatencyHistogram, heldUpCount: Int, expectedCount: Int
@@ -38,7 +40,7 @@ package struct PeriodsChart {
     package static let smallest = (columns: 20, rows: 5)
 
     private let periods: [Period]
-    /// The chart of the present period alone, which supplies the axis and the limits.
+    /// The chart of the present period alone, which supplies the axis.
     private var present: LatencyChart
     /// The label of the column for samples that are held up.
     package var heldUpLabel = ""
@@ -82,6 +84,8 @@ package struct PeriodsChart {
         let plot = area.droppingRows(1).inset(columns: 0, rows: isTall ? 1 : 0)
         if isTall { canvas.fill(area.lowest(1), with: Cell(glyph: "▔", style: .frame)) }
 
+        canvas.write(period.placeholder, wrappedIn: plot, style: .label)
+
         // The bars of a single value count nodes. Other counts would not match the heights of
         // shares.
         let step = scales.axis.barColumns
@@ -106,11 +110,11 @@ package struct PeriodsChart {
         }
         drawBar(
             period.heldUpCount, in: plot.droppingColumns(plot.columns - Self.heldUpColumns),
-            style: .partlyInformed)
+            style: .lagging)
 
-        // Without their names, the lines would be a riddle.
-        if hasLimits, isTall, index == 1 {
-            present.drawLimits(on: &canvas, along: scales.axis, over: plot, namesFrom: plot.column)
+        // The labels need the free row above the bars.
+        if hasLimits, isTall, index == 1, period.placeholder.isEmpty {
+            LimitLines(latencies: period.latencies, axis: scales.axis, plot: plot).draw(on: &canvas)
         }
     }
 
@@ -121,7 +125,7 @@ package struct PeriodsChart {
         ChartAxes.drawLabels(
             ticks,
             ending: .joining([
-                .label(axis.unit), StyledText(isHeldUp ? heldUpLabel : "", .partlyInformed),
+                .label(axis.unit), StyledText(isHeldUp ? heldUpLabel : "", .lagging),
             ]),
             on: &canvas, in: line)
     }

@@ -81,7 +81,9 @@ package struct TallyChart {
 
         // A block is a whole row until the highest bar needs more, and an eighth in a flat chart.
         let peak = max(highest, bar.rows < 4 ? 8 : bar.rows)
-        ColumnChart(heights: [count], peak: peak, barColumns: bar.columns)
+        // Rounding down would give several small counts the same least height.
+        let eighths = (count * bar.rows * 8 + peak - 1) / peak
+        ColumnChart(heights: [eighths], peak: bar.rows * 8, barColumns: bar.columns)
             .draw(on: &canvas, in: bar, style: .bar)
         guard let top = bar.rowRange.first(where: { canvas[bar.column, $0] != .blank }) else {
             return

@@ -63,6 +63,27 @@ package struct ValueSetChart {
     /// True if the chart has a symbol for each node and value.
     package var isMatrix: Bool { form != .list }
 
+    /// True if the matrix has the symbol for a node that holds only some values of a range.
+    package var hasMixedRanges: Bool { isMatrix && entries.contains(where: \.isMixed) }
+
+    /// The rows or columns for which the chart has room.
+    private var entries: [ValueSets.Entry] {
+        switch form {
+        case .rows(let blockCount):
+            let room = max(0, blockColumns(blockCount) - nameColumns)
+            var entries = sets.entries(atMost: room / 2)
+            while entries.reduce(-1, { $0 + $1.label().columns + 1 }) > room {
+                entries = sets.entries(atMost: entries.count - 1)
+            }
+            return entries
+        case .columns(let bandCount): return sets.entries(atMost: area.rows / bandCount - 1)
+        case .list: return sets.entries(atMost: area.rows)
+        }
+    }
+
+    /// Returns the width of each of `count` blocks, without the gap after it.
+    private func blockColumns(_ count: Int) -> Int { area.columns / count - (count > 1 ? 1 : 0) }
+
     /// Draws the chart. Returns the places of the entries, each with its newest value.
     @discardableResult
     package func draw(on canvas: inout Canvas) -> [(place: Rect, value: ValueID)] {
@@ -71,8 +92,7 @@ package struct ValueSetChart {
         case .rows(let blockCount):
             let width = area.columns / blockCount
             for (block, nodes) in parts(blockCount).enumerated() {
-                let part = area.droppingColumns(block * width).leftmost(
-                    width - (blockCount > 1 ? 1 : 0))
+                let part = area.droppingColumns(block * width).leftmost(blockColumns(blockCount))
                 places += drawRows(of: nodes, on: &canvas, in: part)
             }
         case .columns(let bandCount):
@@ -129,10 +149,6 @@ package struct ValueSetChart {
         }
         drawHeading(on: &canvas, in: block.leftmost(nameColumns))
         var rest = block.droppingColumns(nameColumns)
-        var entries = sets.entries(atMost: rest.columns / 2)
-        while entries.reduce(-1, { $0 + $1.label().columns + 1 }) > rest.columns {
-            entries = sets.entries(atMost: entries.count - 1)
-        }
         return entries.map { entry in
             let (label, style) = (entry.label(), sets.style(of: entry))
             let place = rest.leftmost(label.columns)
@@ -158,7 +174,9 @@ package struct ValueSetChart {
         let step = 2 * slots - 1 + gapCount <= room ? 2 : 1
         let gap = slots + gapCount <= room ? 1 : 0
         let columnCount = (slots - 1) * step + 1 + gapCount * gap
-        let labelColumns = min(10, band.columns - columnCount)
+        let entries = entries
+        let wanted = entries.reduce(10) { max($0, $1.label().columns + 1) }
+        let labelColumns = min(wanted, band.columns - columnCount)
         let columns = (0..<nodes.count).map {
             band.column + labelColumns + $0 * step + $0 / Self.groupSize * gap
         }
@@ -168,7 +186,7 @@ package struct ValueSetChart {
             guard column + name.columns <= band.endColumn else { continue }
             canvas.write(name, column: column, row: band.row, style: .label)
         }
-        return sets.entries(atMost: band.rows - 1).enumerated().map { offset, entry in
+        return entries.enumerated().map { offset, entry in
             let (line, style) = (band.line(1 + offset), sets.style(of: entry))
             drawLabel(of: entry, on: &canvas, in: line.leftmost(labelColumns))
             for (index, column) in zip(nodes, columns) {
@@ -190,7 +208,7 @@ package struct ValueSetChart {
     // MARK: A list
 
     private func drawList(on canvas: inout Canvas) -> [(place: Rect, value: ValueID)] {
-        let entries = sets.entries(atMost: area.rows)
+        let entries = entries
         let labelColumns = min(area.columns, entries.reduce(3) { max($0, $1.label().columns) } + 1)
         let total = max(1, sets.liveCount)
         let room = area.columns - labelColumns

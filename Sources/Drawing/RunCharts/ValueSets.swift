@@ -23,11 +23,14 @@ package struct ValueSets {
             return ranges.dropFirst().reduce(first) { $0.intersection($1.holders) }
         }
 
+        /// True if some node holds only a part of the values.
+        var isMixed: Bool { ranges.contains { $0.holders != ranges[ranges.startIndex].holders } }
+
         /// Returns the numbers of the values, or only the last number if `columns` are too few.
         func label(within columns: Int = .max) -> String {
             if let gatheredCount, gatheredCount < values.count {
                 let words = gatheredCount.grouped("value")
-                return words.columns <= columns ? words : "\(gatheredCount)x"
+                return words.columns <= columns ? words : "…\(values.upperBound)"
             }
 
             let whole = ValueSets.text(of: values)
@@ -78,12 +81,15 @@ package struct ValueSets {
         guard shown.count > count else { return shown.indices.map { Entry(shown[$0...$0]) } }
         if let entries = entriesBySide(of: shown, atMost: count) { return entries }
         guard count > 1 else { return count == 1 ? [Entry(shown[...])] : [] }
-        let head = shown[0].holders.count >= liveCount ? 1 : 0
+
+        var head = shown[0].holders.count >= liveCount ? 1 : 0
         var singles = shown.count - (count - head - 1)..<shown.count
         if let index = shown.firstIndex(where: { $0.values.lowerBound == single }),
-            index >= head, index < singles.lowerBound, singles.count > 1
+            index >= head, index < singles.lowerBound, count >= 3
         {
-            singles = index..<index + singles.count - 1
+            // With three entries, the followed value matters more than a complete first range.
+            if singles.count == 1 { head = 0 }
+            singles = index..<index + max(1, singles.count - 1)
         }
         let parts: [Range<Int>] =
             [0..<head, head..<singles.lowerBound] + singles.map { $0..<$0 + 1 }
@@ -91,20 +97,18 @@ package struct ValueSets {
         return parts.filter { !$0.isEmpty }.map { Entry(shown[$0]) }
     }
 
-    /// Returns the style of the nodes that hold an entry: the colour of a single value, which is
-    /// faint if the map follows another value, and this value is complete or one of many.
+    /// Returns the style of the nodes that hold an entry. Only the followed value is in colour, and
+    /// other values fade once they are complete.
     func style(of entry: Entry) -> Style {
+        if entry.values.count == 1, entry.values.lowerBound == single { return .focus }
         let isComplete = entry.ranges.allSatisfy { $0.holders.count >= max(1, liveCount) }
-        guard entry.values.count == 1 else { return isComplete ? .faint : .label }
-        let number = entry.values.lowerBound
-        let isOneOfMany = single != nil && ranges.count > Self.maxUnfolded
-        return .value(number, isFaint: number != single && (isComplete || isOneOfMany))
+        return isComplete ? .faint : .label
     }
 
     /// Returns the style of an entry's label.
     func labelStyle(of entry: Entry) -> Style {
-        guard entry.values.count == 1 else { return .label }
-        return entry.values.lowerBound == selected?.index ? .selected : style(of: entry)
+        guard style(of: entry) == .focus else { return .label }
+        return selected == nil ? .focus : .selected
     }
 
     static func text(of values: ClosedRange<Int>) -> String {

@@ -28,7 +28,7 @@ struct WaitingArea {
     var hasPlaces: Bool { placeColumns > 0 }
 
     /// The word above the nodes.
-    var heading: String { area.columns >= 8 ? "waiting" : "wait" }
+    var heading: String { area.columns >= 8 ? "not yet" : "lack" }
 
     /// Returns the place of `node`, which has this rank among the waiting nodes.
     func place(of node: NodeID, rank: Int) -> SpreadPicture.Place {

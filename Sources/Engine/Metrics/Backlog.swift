@@ -7,12 +7,12 @@ package struct Backlog: Hashable, Sendable {
     }
 
     /// The deliveries that no fault holds up. A value counts here if that is true of all.
-    package private(set) var toCome = Count()
-    /// The deliveries that a fault holds up. They will be late.
-    package private(set) var waiting = Count()
+    package private(set) var pending = Count()
+    /// The deliveries that a fault holds up, or has held up. They will be late.
+    package private(set) var heldUp = Count()
     /// The deliveries that will never happen.
     package private(set) var missing = Count()
-    /// The number of values that have a delivery to come.
+    /// The number of values that have a pending delivery.
     package private(set) var spreadingCount = 0
 
     package init() {}
@@ -25,9 +25,9 @@ package struct Backlog: Hashable, Sendable {
             return
         }
 
-        toCome.deliveries += lackingCount - heldUpCount
-        waiting.deliveries += heldUpCount
-        if heldUpCount > 0 { waiting.values += 1 } else { toCome.values += 1 }
+        pending.deliveries += lackingCount - heldUpCount
+        heldUp.deliveries += heldUpCount
+        if heldUpCount > 0 { heldUp.values += 1 } else { pending.values += 1 }
         if lackingCount > heldUpCount { spreadingCount += 1 }
     }
 }

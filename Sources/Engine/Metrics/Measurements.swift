@@ -296,9 +296,10 @@ public struct Measurements: Sendable {
         let stable = TimeSpan.milliseconds(
             checker.stableLatency(ofComplete: value).microseconds / 1_000)
         let isTimely = !isByCrash && deliveryLog?.lateNodes(of: value).isEmpty == true
+        let latencies = deliveryLog?.takeLatencies(of: value) ?? []
         periods.record(
             RunPeriod.Completion(value: value, latency: latency), stableLatency: stable,
-            isTimely: isTimely, at: instant)
+            timelyLatencies: isTimely ? latencies : nil, at: instant)
         if isTimely, value.index >= periods.firstValue {
             deliveryLog?.complete(value, after: latency, over: periods.current.scenario.network)
         }
@@ -349,8 +350,10 @@ extension Measurements {
         }
 
         let spread = ledger.spread(of: value)
-        let isLate = deliveryLog?.deliver(spread, to: node, from: source, at: instant, faults)
-        periods.judgeDelivery(
-            of: value, after: max(.zero, instant - spread.acceptedAt), isLate: isLate == true)
+        let latency = max(.zero, instant - spread.acceptedAt)
+        let isLate =
+            deliveryLog?.deliver(spread, to: node, from: source, at: instant, faults) == true
+        deliveryLog?.noteLatency(latency, of: value, isLate: isLate)
+        periods.judgeDelivery(of: value, after: latency, isLate: isLate)
     }
 }

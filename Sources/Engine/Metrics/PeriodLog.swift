@@ -105,13 +105,14 @@ struct PeriodLog: Sendable {
         updatePeriods(of: value) { $0.judgeDelivery(after: latency, isLate: isLate) }
     }
 
-    /// Records that a value has reached every live node at `instant`.
+    /// Records that a value has reached every live node at `instant`. `timelyLatencies` are those
+    /// of its deliveries; nil if it has met a fault.
     mutating func record(
-        _ completion: RunPeriod.Completion, stableLatency: TimeSpan, isTimely: Bool,
-        at instant: Instant
+        _ completion: RunPeriod.Completion, stableLatency: TimeSpan,
+        timelyLatencies: [TimeSpan]?, at instant: Instant
     ) {
         updatePeriods(of: completion.value) {
-            $0.record(completion, stableLatency: stableLatency, isTimely: isTimely)
+            $0.record(completion, stableLatency: stableLatency, timelyLatencies: timelyLatencies)
         }
         updateRecovery { $0?.record(completion, at: instant) }
     }

@@ -9,10 +9,14 @@ package struct RunPeriod: Hashable, Sendable {
         package let latency: TimeSpan
     }
 
-    /// The latencies that no fault has held up, as the `DeliveryLog` decides. A value counts if
-    /// none of its deliveries was late. They are empty in a run without that record.
+    /// The latencies that no fault has held up, as the `DeliveryLog` decides. They are empty in a
+    /// run without that record.
     package struct Timely: Hashable, Sendable {
+        /// All deliveries that were not late, even if others of the same value were.
         package fileprivate(set) var deliveries = LatencyHistogram()
+        /// The deliveries of the complete values that have had no late delivery. The other members
+        /// are about the same values.
+        fileprivate(set) var deliveriesOfWholeValues = LatencyHistogram()
         package fileprivate(set) var propagation = LatencyHistogram(isExact: true)
         package fileprivate(set) var stable = LatencyHistogram(isExact: true)
         /// The value with the longest propagation latency.
@@ -63,6 +67,8 @@ package struct RunPeriod: Hashable, Sendable {
 
         timely = Timely(
             deliveries: earlier.timely.deliveries.adding(timely.deliveries),
+            deliveriesOfWholeValues: earlier.timely.deliveriesOfWholeValues.adding(
+                timely.deliveriesOfWholeValues),
             propagation: earlier.timely.propagation.adding(timely.propagation),
             stable: earlier.timely.stable.adding(timely.stable),
             slowest: Self.slower(earlier.timely.slowest, timely.slowest))
@@ -83,13 +89,17 @@ package struct RunPeriod: Hashable, Sendable {
         _timely.update { $0.deliveries.record(latency, count: 1) }
     }
 
-    mutating func record(_ completion: Completion, stableLatency: TimeSpan, isTimely: Bool) {
+    /// Records a complete value. `timelyLatencies` are nil if it has met a fault.
+    mutating func record(
+        _ completion: Completion, stableLatency: TimeSpan, timelyLatencies: [TimeSpan]?
+    ) {
         propagation.record(completion.latency)
         stable.record(stableLatency)
         slowest = Self.slower(slowest, completion)
 
-        guard isTimely else { return }
+        guard let timelyLatencies else { return }
         _timely.update {
+            for latency in timelyLatencies { $0.deliveriesOfWholeValues.record(latency, count: 1) }
             $0.propagation.record(completion.latency)
             $0.stable.record(stableLatency)
             $0.slowest = Self.slower($0.slowest, completion)

@@ -49,6 +49,12 @@ extension BroadcastProtocol {
         traits.file?.declarations?.readsNeighbors == false && !gossipsWithNeighbors
     }
 
+    /// True if another topology can change how values spread.
+    package var usesTopology: Bool {
+        let repairsAlongLinks = gossipsWithNeighbors && antiEntropy != nil
+        return (routing == .given && !fileIgnoresTopology) || repairsAlongLinks
+    }
+
     /// True if a node is known to forward a value as soon as it learns it, without a timer.
     package var forwardsAtOnce: Bool {
         let mayWait = traits.file.map { $0.declarations?.setsTimers ?? true } ?? false

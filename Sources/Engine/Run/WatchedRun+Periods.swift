@@ -46,7 +46,7 @@ extension WatchedRun {
         return periods.joinedPeriod(at: index)
     }
 
-    /// Returns true if one of the `values` has a delivery to come, or is on a detour.
+    /// Returns true if one of the `values` has a pending delivery, or is on a detour.
     private func isSpreading(_ values: Range<Int>) -> Bool {
         guard phase != .finished else { return false }
         let snapshot = snapshot(newest: 0)

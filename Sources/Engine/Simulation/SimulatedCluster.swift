@@ -19,7 +19,11 @@ struct SimulatedCluster: Sendable {
 
     /// Starts the record of late deliveries. The cluster must be observed, and at its start.
     mutating func recordLateDeliveries() {
-        simulation.measurements.deliveryLog = DeliveryLog(nodeCount: simulation.scenario.nodeCount)
+        let ledger = simulation.measurements.ledger
+        var log = DeliveryLog(nodeCount: simulation.scenario.nodeCount)
+        // A run until convergence begins with its value.
+        for spread in ledger.incompleteSpreads() { log.accept(spread, ledger) }
+        simulation.measurements.deliveryLog = log
     }
 
     var now: Instant { simulation.now }

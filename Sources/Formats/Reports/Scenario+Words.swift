@@ -45,8 +45,8 @@ extension Scenario {
     /// follow its links, or if it makes no difference that they do not.
     package var unusedTopologyRemark: String? {
         let spreading = broadcastProtocol
-        let repairsAlongLinks = spreading.gossipsWithNeighbors && spreading.antiEntropy != nil
-        guard spreading.routing != .given, spreading.routing != .own(overlay), !repairsAlongLinks
+        guard spreading.routing != .given, spreading.routing != .own(overlay),
+            !spreading.usesTopology
         else { return nil }
         guard spreading.routing == .random, spreading.canGossipWithNeighbors else {
             return "the topology has no effect on '--protocol \(spreading.rule.name)'; a "

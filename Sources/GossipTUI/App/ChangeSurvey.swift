@@ -68,8 +68,8 @@ struct ChangeSurvey {
         return LatestChange(comparison: isOpen ? comparison : nil, demonstration: shown)
     }
 
-    /// True if the protocol works towards another result than spread values. The clock neither
-    /// waits nor hurries for a value then.
+    /// True if the protocol works towards another result than spread values. Playback is neither
+    /// auto-paused nor fast-forwarded for a value then.
     private var hasOwnResult: Bool {
         state.hasMembership || !snapshot.protocolState.hasValues
             || snapshot.scenario.broadcastProtocol.traits.goal != nil
@@ -90,7 +90,12 @@ struct ChangeSurvey {
 
     private var comparisonOfSettings: Comparison? {
         let change = run.latestSettingsChange
-        let earlier = change.map { ComparedPeriod($0.before, of: run, snapshot) }
+        // The effect of another rate of loss is precisely the values that meet it.
+        let isAboutLoss = change.map {
+            $0.before.scenario.network.loss != snapshot.scenario.network.loss
+        }
+        let selection: ComparedPeriod.Selection = isAboutLoss == true ? .all : .undisturbed
+        let earlier = change.map { ComparedPeriod(selection, of: $0.before, in: run, snapshot) }
         guard let before = earlier ?? cluster.predecessor else { return nil }
 
         let isUnusedTopology =
@@ -98,7 +103,7 @@ struct ChangeSurvey {
         guard !isUnusedTopology else { return nil }
         return Comparison(
             id: id(at: change?.at ?? .zero), kind: kind(after: before.scenario, by: change?.change),
-            before: before, since: cluster.currentPeriod(in: snapshot))
+            before: before, since: cluster.currentPeriod(selection, in: snapshot))
     }
 
     /// Returns the main difference from the `old` settings. `change` is nil for a restart.
@@ -142,9 +147,8 @@ struct ChangeSurvey {
             id: id(at: isPartitioned ? cut.period.start : cut.period.end),
             kind: isPartitioned
                 ? .partition : .healing(healing(recovery)),
-            before: ComparedPeriod(recovery.before, of: run, snapshot),
-            since: ComparedPeriod(
-                recovery.since, of: run, snapshot))
+            before: ComparedPeriod(.all, of: recovery.before, in: run, snapshot),
+            since: ComparedPeriod(.all, of: recovery.since, in: run, snapshot))
     }
 
     private func healing(_ recovery: PartitionRecovery)
@@ -191,13 +195,13 @@ struct ChangeSurvey {
                 ?? Demonstration(start: start, value: values(since: start, from: nil).first)
             if comparison.isAboutPartition, shown.start == start, shown.origin != nil {
                 shown.readingTime = Demonstration.partitionReadingTime
-                shown.hasFilledItsSide = shown.value.map(hasNothingToCome) ?? false
+                shown.hasFilledItsSide = shown.value.map(hasNothingPending) ?? false
             }
             return shown
         }
     }
 
-    private func hasNothingToCome(_ value: ValueID) -> Bool {
+    private func hasNothingPending(_ value: ValueID) -> Bool {
         run.backlog(of: value.index..<value.index + 1, in: snapshot).spreadingCount == 0
     }
 

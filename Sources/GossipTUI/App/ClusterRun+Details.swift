@@ -49,11 +49,7 @@ extension ClusterRun {
         let period = run.currentPeriod
         details.usualLatency = period.timely.propagation.quantile(0.5) ?? .zero
         if period.propagation.count == 0 {
-            let first = ComparedPeriod(period, of: run, state.snapshot)
-            details.firstDeliveriesWaiting = first.backlog.waiting.deliveries
-            if !first.hasFinishedValue {
-                details.firstDeliveriesToCome = first.backlog.toCome.deliveries
-            }
+            details.firstValues = ComparedPeriod(.all, of: period, in: run, state.snapshot)
         }
 
         details.crossings = [details.arrivals.flatMap(crossing)]
@@ -114,6 +110,7 @@ extension ClusterRun {
             broadcasts: history.entries.filter { entry in
                 guard case .broadcast = entry.liveCommand else { return false }
                 return entry.moment.instant > .zero
-            }.map(\.moment.instant), mistakes: nodes?.mistakeTimes ?? [])
+            }.map(\.moment.instant), mistakes: nodes?.mistakeTimes ?? [],
+            firstBatching: history.run.scenario.broadcastProtocol.batching)
     }
 }

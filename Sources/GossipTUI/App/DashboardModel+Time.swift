@@ -8,8 +8,8 @@ extension DashboardModel {
     private static let maxFrameTime = Duration.milliseconds(150)
     /// The time between two frames while nothing but a clock changes.
     private static let idleFrameInterval = Duration.milliseconds(100)
-    /// The simulated time between two looks for a repair, while the clock hurries.
-    private static let hurriedStep = TimeSpan.milliseconds(20)
+    /// The simulated time between two looks for a repair, during a fast-forward.
+    private static let fastForwardStep = TimeSpan.milliseconds(20)
     /// The time budgets per frame for the simulation and for a race's load test. The rest of the
     /// frame is for drawing.
     private static let budget = (usual: Duration.milliseconds(15), race: Duration.milliseconds(12))
@@ -120,11 +120,11 @@ extension DashboardModel {
     /// fetched.
     mutating func advance(by elapsed: Duration, since before: Instant) {
         if case .heading(let waypoint) = state.playback { return head(for: waypoint) }
-        if pacing.isWaiting(at: clock.now) { return }
+        if pacing.isAutoPaused(at: clock.now) { return }
         if let waypoint = state.mode.behavior.shortcut(in: state) { return head(for: waypoint) }
 
         adoptSpeedOfMode()
-        if pacing.awaitsRepair(in: state.snapshot), hurry(for: elapsed) { return }
+        if pacing.awaitsRepair(in: state.snapshot), fastForward(for: elapsed) { return }
         if clusters.first.isFollowingNodes {
             let got = max(.zero, clusters.now - before)
             pace.note(wanted: clusterTime(of: elapsed), got: got, in: elapsed)
@@ -165,14 +165,15 @@ extension DashboardModel {
 
     /// Passes the wait for a repair, in steps so short that its message is seen from its start.
     /// Returns false near the end of a session, which must be met exactly.
-    private mutating func hurry(for elapsed: Duration) -> Bool {
+    private mutating func fastForward(for elapsed: Duration) -> Bool {
         let end =
-            clusters.now + clusterTime(of: min(elapsed, Self.maxFrameTime), at: Pacing.hurriedSpeed)
+            clusters.now
+            + clusterTime(of: min(elapsed, Self.maxFrameTime), at: Pacing.fastForwardSpeed)
         guard end < state.sessionEnd ?? .distantFuture else { return false }
 
         let deadline = clock.now + Self.budget.usual
         repeat {
-            clusters.advance(to: min(end, clusters.now + Self.hurriedStep))
+            clusters.advance(to: min(end, clusters.now + Self.fastForwardStep))
         } while clusters.now < end && !clusters.isOver && clock.now < deadline
             && pacing.awaitsRepair(in: clusters.first.snapshot(columns: 0))
         return true

@@ -19,8 +19,12 @@ extension DashboardModel {
         let subject =
             impact.changesTopology
             ? "topology \(scenario.overlay.title)" : state.notice ?? "batches"
+        var purpose = needsVerdict ? ", for its own verdict" : ""
+        if impact.changesTopology, !scenario.broadcastProtocol.usesTopology {
+            purpose = ", but the nodes do not use its links"
+        }
         let notice =
-            "\(subject): a new run\(needsVerdict ? ", for its own verdict" : ""); "
+            "\(subject): a new run\(purpose); "
             + "\(state.keys.label(for: .run(.back))) goes back"
 
         let playback = state.playback

@@ -12,7 +12,12 @@ enum LatencyMeasure: String, CaseIterable, Hashable {
         switch self {
         case .delivery: ["time until a node has the value", "time to each node", "each node"]
         case .lastNode: ["time to the last node", "last node"]
-        case .stable: ["stable, as Maelstrom measures it", "as Maelstrom measures it", "stable"]
+        case .stable: ["stable, as Maelstrom measures it", "stable (Maelstrom)", "stable"]
         }
+    }
+
+    /// The heading of the maximum, which fits the narrowest pane.
+    var maximumHeading: String {
+        self == .stable ? "max stable latency (Maelstrom)" : "max time to the last node"
     }
 }

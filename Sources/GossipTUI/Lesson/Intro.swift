@@ -58,7 +58,7 @@ enum Intro {
         let now = run.now.sinceStart
         let all = run.neighbors.count
         let count = run.recentValues.last?.holderCount ?? 0
-        let known = "\(count.grouped) \(count == 1 ? "knows" : "know") it."
+        let known = "\(count.grouped) \(count == 1 ? "has" : "have") it."
         let latency = run.statistics.propagation.maximum.map { $0.inSeconds.withOneDecimal } ?? ""
         switch now {
         case ..<firstValue:
@@ -66,7 +66,7 @@ enum Intro {
         case ..<split:
             return count < all
                 ? "One node gets a value, which floods the cluster. \(known)"
-                : "After \(latency) seconds, every node knows it."
+                : "After \(latency) seconds, every node has it."
         case ..<secondValue: return "Now a partition splits the network."
         case ..<heal: return "The next value spreads on one side only. \(known)"
         case ..<gossip:

@@ -4,46 +4,84 @@ import Engine
 ///
 /// Each of their deliveries is timely, late, or in the `backlog`. The run's record decides which.
 struct ComparedPeriod: Hashable {
+    /// The values of a period that are compared.
+    enum Selection {
+        /// For the effect of a fault.
+        case all
+        /// For the effect of a setting, about which a value that has met a fault says nothing.
+        case undisturbed
+    }
+
     let period: RunPeriod
+    let selection: Selection
+    /// The number of values that are compared, and of those that the selection leaves out.
     let valueCount: Int
+    let omittedCount: Int
     /// The node at which the only value began; nil if there are several.
     let origin: NodeID?
+    /// The latencies of the deliveries that were not late.
+    let deliveries: LatencyHistogram
     let backlog: Backlog
     /// False if the plans of the nodes are unknown, so that the backlog may never arrive.
     let isForeseeable: Bool
+    /// True if a fault that holds deliveries up still lasts.
+    let isBlocked: Bool
     /// True if another run has replaced that of the period, so that its backlog stays.
     var isReplaced = false
 
     var scenario: Scenario { period.scenario }
 
-    /// True if any delivery is late, waiting or missing.
+    /// True if any delivery is late, held up or missing.
     var isHeldUp: Bool { heldUpCount(.delivery) > 0 }
 
-    /// True if some value has no delivery to come. Until then, a maximum would be too low.
-    var hasFinishedValue: Bool { valueCount > backlog.spreadingCount }
+    /// True if some value has spread as far as it can, and no fault has stopped it. Until then, a
+    /// maximum would be too low.
+    var hasFinishedValue: Bool {
+        guard selection == .all, isHeldUp else { return valueCount > backlog.spreadingCount }
+        return period.timely.propagation.count > 0
+    }
+
+    /// The word for the deliveries that a fault has held up, and that have not happened.
+    var heldUpWord: String { isBlocked ? "blocked" : isForeseeable ? "overdue" : "unfinished" }
 
     /// Returns the latencies that are not late.
     func timely(_ measure: LatencyMeasure) -> LatencyHistogram {
         switch measure {
-        case .delivery: period.timely.deliveries
+        case .delivery: deliveries
         case .lastNode: period.timely.propagation
         // At the end of a run, the period has the latencies of the verdict.
-        case .stable: isHeldUp ? period.timely.stable : period.stable
+        case .stable: isHeldUp || omittedCount > 0 ? period.timely.stable : period.stable
         }
     }
 
+    /// Returns the longest latency that is not late; nil until a value has finished.
+    func maximum(_ measure: LatencyMeasure) -> TimeSpan? {
+        hasFinishedValue ? timely(measure).maximum : nil
+    }
+
     func lateCount(_ measure: LatencyMeasure) -> Int {
-        measure == .delivery
+        guard selection == .all else { return 0 }
+        return measure == .delivery
             ? period.lateCount : period.propagation.count - period.timely.propagation.count
     }
 
-    /// Returns the number of samples that are late, waiting or missing.
+    /// Returns the number of samples that are late, held up or missing.
     func heldUpCount(_ measure: LatencyMeasure) -> Int {
-        lateCount(measure) + backlog.waiting[measure] + backlog.missing[measure]
+        lateCount(measure) + backlog.heldUp[measure] + backlog.missing[measure]
     }
 }
 
 extension Backlog.Count {
     /// The number of samples in a histogram of `measure`.
     subscript(measure: LatencyMeasure) -> Int { measure == .delivery ? deliveries : values }
+}
+
+extension ClusterSnapshot {
+    /// Returns a latency of `period` as the screen shows it. A stable latency is an estimate, and
+    /// has no jitter to remove.
+    func shownTime(_ latency: TimeSpan, _ measure: LatencyMeasure, of period: ComparedPeriod)
+        -> TimeSpan
+    {
+        measure == .stable ? latency : nominalTime(latency, under: period.scenario)
+    }
 }

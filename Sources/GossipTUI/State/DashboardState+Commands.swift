@@ -118,9 +118,12 @@ extension DashboardState {
     /// Switches to the next or the previous topology that allows this many nodes.
     private mutating func setTopology(offset: Int) -> Effect? {
         let next = snapshot.scenario.topology(offset: offset, own: topologies.own)
-        var changed = snapshot
-        changed.scenario.overlay = next
-        let remark = changed.isTopologyUnused ? ": the nodes do not use its links" : ""
+        let remark = snapshot.isTopologyUnused ? ": the nodes do not use its links" : ""
+        // A new run would only repeat the verdict or the result.
+        if snapshot.isTopologyUnused, hasOutcome || isOver {
+            return refuse("the topology has no effect\(remark)")
+        }
+
         let commands: [LiveCommand] = [.change(.overlay(next))]
         // After the end of a run, the next topology gets a new run.
         if isOver, realNodes == nil, mode.traits.demonstratesCommands { return .commands(commands) }
@@ -147,7 +150,8 @@ extension DashboardState {
         if case .every(_, let sendsEmpty) = next.batching { sendsEmptyBatches = sendsEmpty }
         next.batching = interval.map { .every($0, sendsEmpty: sendsEmptyBatches) } ?? .eager
         let commands: [LiveCommand] = [.change(.broadcastProtocol(next))]
-        let words = interval.map { "a batch every \($0)" } ?? "no batching: values are sent at once"
+        let words =
+            interval.map { "a batch every \($0.spaced)" } ?? "no batching: values are sent at once"
         guard phase == .finished, hasOutcome, isSingleSimulation, mode.traits.demonstratesCommands,
             snapshot.faults.isEmpty
         else {

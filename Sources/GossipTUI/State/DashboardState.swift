@@ -193,7 +193,7 @@ struct DashboardState: Hashable {
     /// True in slow motion while no useful message is in flight. Ten frames per second are enough
     /// then.
     var isIdle: Bool {
-        !speed.isReal && realNodes == nil && pacing != .hurrying
+        !speed.isReal && realNodes == nil && pacing != .fastForward
             && !snapshots.contains { $0.valueStates.incomplete.contains(where: \.state.isMoving) }
     }
 

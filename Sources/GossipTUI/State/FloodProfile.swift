@@ -102,12 +102,3 @@ private struct FloodTimes {
         return .microseconds(times.filter { $0 < .max }.max() ?? 0)
     }
 }
-
-extension Scenario {
-    /// True if no hop of a run takes longer than in its `FloodProfile`, apart from jitter and
-    /// faults.
-    var hasBoundedHops: Bool {
-        broadcastProtocol.rule.floods && network.hasEqualLinks
-            && network.latency.distribution == .constant && !hasSlowSenders
-    }
-}

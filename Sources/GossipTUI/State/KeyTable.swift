@@ -49,7 +49,7 @@ enum KeyTable {
             "kill-node", ["x"], "kill or restart selected node", footer: "kill", .cluster,
             .cluster(.killOrRestart)),
         .init(
-            "pause-node", ["z"], "pause or resume selected node", footer: "stall", .cluster,
+            "pause-node", ["z"], "pause or resume selected node", footer: "pause node", .cluster,
             .cluster(.pauseOrResume)),
         .init(
             "uplink", ["U"], "queue of the selected node", footer: "uplink", .cluster,

@@ -23,11 +23,11 @@ extension MembershipMatrix {
         }
         let suspects = Array(doubts.suspects)
         if suspects.count > 1 {
-            return ("\(suspects.count.grouped) nodes are suspected.", .partlyInformed)
+            return ("\(suspects.count.grouped) nodes are suspected.", .lagging)
         }
         if let node = suspects.first {
             let status: MemberStatus = doubts.dead.contains(node) ? .dead : .suspect
-            return (sentence(about: node, status, in: snapshot), .partlyInformed)
+            return (sentence(about: node, status, in: snapshot), .lagging)
         }
         let down = states.indices.filter { states[$0] == .down }.map(NodeID.init)
         guard let first = down.first else { return ("All nodes consider each other alive.", .pass) }

@@ -3,8 +3,8 @@ package import Engine
 import Formats
 import Text
 
-/// The result of a run in a few words, the largest on the screen: `3d NOT PASSED  77.6 of 30
-/// messages`.
+/// The result of a run in a few words, the largest on the screen: `3d NOT PASSED  median 449 ms,
+/// limit 400`.
 package struct Outcome: Hashable, Sendable {
     /// In capitals, after the name of the challenge if there is one.
     package let word: String
@@ -49,13 +49,15 @@ package struct Outcome: Hashable, Sendable {
 }
 
 extension ChallengeLimits.Excess {
-    /// The measurement and its limit: `77.6 of 30 messages`, `median 441 of 400 ms`.
+    /// The measurement and its limit: `77.6 msgs/op, limit 30`, `median 441 ms, limit 400`.
     var text: String {
-        switch metric {
-        case .messagesPerOperation: "\(value.withOneDecimal) of \(limit.whole) messages"
-        case .stable(1): "up to \(value.whole) of \(limit.whole) ms"
-        default: "median \(value.whole) of \(limit.whole) ms"
-        }
+        let measurement =
+            switch metric {
+            case .messagesPerOperation: "\(value.withOneDecimal) msgs/op"
+            case .stable(1): "max \(value.whole) ms"
+            default: "median \(value.whole) ms"
+            }
+        return "\(measurement), limit \(limit.whole)"
     }
 }
 

@@ -1,19 +1,18 @@
 import Drawing
 import Engine
 
-/// The exceptions to the speed that let each step finish: the clock waits at a result, and hurries
-/// while nothing happens. They change only the wall time, and never the run.
+/// The exceptions to the speed that let each step finish: playback pauses by itself at a result, and
+/// runs fast while nothing happens. They change only the wall time, and never the run.
 struct Pacing {
     enum Status: Hashable {
         case usual
-        case waiting
-        case hurrying
+        case autoPaused
+        case fastForward
     }
 
-    /// The speed at which the clock hurries.
-    static let hurriedSpeed = Speed(thousandths: 2_000)
+    static let fastForwardSpeed = Speed(thousandths: 2_000)
 
-    /// The moment at which the clock waits, so that the finished picture of a result can be read
+    /// The moment at which playback pauses, so that the finished picture of a result can be read
     /// before the next value begins; nil if there is none ahead.
     private(set) var readingStop: PlaybackStop?
     /// The end of the wait for reading a result or a line of the minimal run; nil for no wait.
@@ -22,7 +21,7 @@ struct Pacing {
     /// chosen; nil if there is none.
     private var repairedValue: ValueID?
 
-    /// Plans the next wait and the next hurry for what `state` shows.
+    /// Plans the next pause and the next fast-forward for what `state` shows.
     mutating func plan(for state: DashboardState) {
         let isSlow = state.preferences.hasAutomaticSpeed && !state.speed.isReal
         let followsRepair = isSlow && state.latestChange.demonstration?.isBeingRepaired == true
@@ -31,8 +30,10 @@ struct Pacing {
         readingStop = Self.readingStop(in: state)
     }
 
-    /// Returns true if the clock waits at the wall time `now`.
-    func isWaiting(at now: ContinuousClock.Instant) -> Bool { readingEnd.map { now < $0 } ?? false }
+    /// Returns true if playback is auto-paused at the wall time `now`.
+    func isAutoPaused(at now: ContinuousClock.Instant) -> Bool {
+        readingEnd.map { now < $0 } ?? false
+    }
 
     /// Returns true if the map follows a repair, and in `snapshot` all missing values only wait.
     func awaitsRepair(in snapshot: ClusterSnapshot) -> Bool {
@@ -44,13 +45,13 @@ struct Pacing {
     /// Returns the exception that the screen names at the wall time `now`.
     func status(of state: DashboardState, at now: ContinuousClock.Instant) -> Status {
         guard case .playground = state.mode, state.playback == .playing else { return .usual }
-        if isWaiting(at: now) { return .waiting }
-        return awaitsRepair(in: state.snapshot) ? .hurrying : .usual
+        if isAutoPaused(at: now) { return .autoPaused }
+        return awaitsRepair(in: state.snapshot) ? .fastForward : .usual
     }
 
-    // MARK: Waiting at a result
+    // MARK: Pausing at a result
 
-    /// A replay does not wait.
+    /// A replay does not pause.
     private static func readingStop(in state: DashboardState) -> PlaybackStop? {
         guard case .playground = state.mode, !state.isPast, state.sessionEnd == nil,
             let shown = state.latestChange.demonstration, let margin = state.snapshot.settlingTime

@@ -83,6 +83,15 @@ extension [ClusterSnapshot] {
     }
 }
 
+extension ClusterSnapshot {
+    /// Returns the number of rounds until the latest arrival of `path`; nil unless values spread in
+    /// rounds that all nodes begin together.
+    func roundCount(of path: ValueArrivals) -> Int? {
+        guard let length = [self].commonRound, let last = path.arrivals.last else { return nil }
+        return path.round(at: last.at, length: length)
+    }
+}
+
 extension Scenario {
     /// The approximate time in which gossip alone reaches every node, 2 log2 n rounds; zero if
     /// nodes forward new values.

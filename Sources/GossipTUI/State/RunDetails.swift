@@ -25,7 +25,7 @@ struct RunDetails: Hashable {
     var finishedArrivals: ValueArrivals?
     /// The hops to the last or the selected node; nil if there are none, or no pane for them.
     var path: ValuePath?
-    /// The time of the next value if values come at a fixed interval; nil if none is to come.
+    /// The time of the next value if values come at a fixed interval; nil if there is none.
     var nextValueTime: Instant?
     /// The membership updates about a node that may be dead; nil if there are none.
     var failureRumor: FailureRumor?
@@ -43,10 +43,8 @@ struct RunDetails: Hashable {
     var rivalMemberships: [MembershipMatrix?] = []
     /// The median time to the last node under the present settings, without faults.
     var usualLatency = TimeSpan.zero
-    /// The number of deliveries to come while no value under the present settings has finished.
-    var firstDeliveriesToCome = 0
-    /// The number of deliveries that wait while no value under those settings is complete.
-    var firstDeliveriesWaiting = 0
+    /// The values under the present settings; nil once one of them is complete.
+    @Indirect var firstValues: ComparedPeriod?
     /// The run before the user changed its past; nil if there is none.
     var earlierRun: EarlierRun?
     /// The holders of all values, ascending; nil if unknown.

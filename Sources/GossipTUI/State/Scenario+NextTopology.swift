@@ -1,4 +1,5 @@
 import Engine
+import Formats
 
 /// The order in which a key steps through the topologies.
 extension Scenario {
@@ -10,9 +11,29 @@ extension Scenario {
             + GraphGenerator.all.compactMap { Overlay.named($0.name) }
     }()
 
-    /// The topology of the rival in a race for which none is named: grid and heap race each other,
-    /// and any other topology races the next.
-    var usualRival: Overlay { overlay == .heap ? .grid : topology(offset: 1) }
+    /// The rival in a race for which none is named, as a word for `:race` and as a title.
+    ///
+    /// Grid and heap race each other, and any other topology races the next. A protocol that uses
+    /// no topology races the article's node or, in another cluster than the article's, a flood.
+    var usualRival: (word: String, title: String) {
+        guard broadcastProtocol.usesTopology else {
+            let isArticles = ChallengeLimits.areMeant(for: self)
+            let name = isArticles ? NamedScenario.blogHeapBatched.name : "flood"
+            return (name, name)
+        }
+        let rival = overlay == .heap ? .grid : topology(offset: 1)
+        return (rival.name, rival.title)
+    }
+
+    /// The name of this cluster in a race against its usual rival.
+    var raceName: String {
+        broadcastProtocol.usesTopology ? overlay.title : protocolName
+    }
+
+    /// The word for the protocol or, if gossip is all there is, for its mode.
+    var protocolName: String {
+        BareWord.name(of: self) ?? broadcastProtocol.rule.name
+    }
 
     /// Returns the topology `offset` places from the current topology, skipping any that do not
     /// allow this many nodes. The user's `own` graph replaces the topology that it edits, or comes

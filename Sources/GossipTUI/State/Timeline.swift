@@ -12,4 +12,6 @@ struct Timeline: Hashable {
     var broadcasts: [Instant] = []
     /// The times at which real nodes made mistakes.
     var mistakes: [Instant] = []
+    /// The batches with which the run began.
+    var firstBatching = Batching.eager
 }

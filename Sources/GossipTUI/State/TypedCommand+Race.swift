@@ -7,11 +7,10 @@ extension TypedCommand {
     /// Returns the action that races `present` against the rivals in `words`: up to three names, or
     /// the settings of one rival. Without words, it races the usual rival.
     static func race(of present: Scenario, against words: [String]) throws -> Action {
-        let words = words.isEmpty ? [present.usualRival.name] : words
+        let words = words.isEmpty ? [present.usualRival.word] : words
         if named(words[0]).map({ $0.kind != .command }) ?? false {
             let scenarios = [present, try present.changed(by: words).seeded(present.seed)]
-            try Contenders.checkFairness(
-                of: scenarios, called: ["this cluster", words.joined(separator: " ")])
+            try checkRivals(in: scenarios, called: [words.joined(separator: " ")])
             return .run(.race(scenarios, names: Race.names(of: scenarios, given: [nil, nil])))
         }
         var rivals = try words.map { (word: $0, rival: try rival(of: present, called: $0)) }
@@ -25,16 +24,34 @@ extension TypedCommand {
                     + "name up to \(Contenders.maxCount - 1) rivals")
         }
         let scenarios = [present] + rivals.map(\.rival.scenario)
-        try Contenders.checkFairness(of: scenarios, called: ["this cluster"] + rivals.map(\.word))
+        try checkRivals(in: scenarios, called: rivals.map(\.word))
+
         let hasPreset = words.contains { NamedScenario.named($0) != nil }
         let sharesFile = scenarios.allSatisfy { $0.protocolFile == present.protocolFile }
         var name = sharesFile ? nil : present.protocolFile?.name
-        if words.contains(where: BareWord.protocolNames.contains) {
-            name = present.broadcastProtocol.rule.name
+        let usesTopology = present.broadcastProtocol.usesTopology
+        if words.contains(where: BareWord.protocolNames.contains) || (hasPreset && !usesTopology) {
+            name = present.protocolName
         }
         let own = name ?? (hasPreset ? nil : BareWord.name(of: present) ?? present.overlay.title)
         let given: [String?] = [own] + rivals.map { $0.rival.name }
         return .run(.race(scenarios, names: Race.names(of: scenarios, given: given)))
+    }
+
+    /// Throws unless each rival, after the present cluster in `scenarios`, makes a fair race that
+    /// can have a winner.
+    private static func checkRivals(in scenarios: [Scenario], called words: [String]) throws {
+        try Contenders.checkFairness(of: scenarios, called: ["this cluster"] + words)
+
+        let present = scenarios[0]
+        guard !present.broadcastProtocol.usesTopology else { return }
+        for var rival in scenarios.dropFirst() where rival.overlay != present.overlay {
+            rival.overlay = present.overlay
+            guard rival == present else { continue }
+            throw ValidationError(
+                "\(present.raceName) uses no topology, so both would tie: "
+                    + "try :race \(present.usualRival.word)")
+        }
     }
 
     /// Returns `present` with the preset, kind of gossip, protocol or topology called `word`.

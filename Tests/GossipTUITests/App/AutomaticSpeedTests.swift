@@ -62,9 +62,9 @@ import Testing
         player.play(to: .zero + .milliseconds(2_500))
         #expect(render(player.state).text.contains("Warm-up: the mesh forms. Values in 3 s."))
         player.play(to: .zero + .seconds(7))
-        #expect(render(player.state).text.contains("All 25 nodes know value 0. Next in 4 s."))
+        #expect(render(player.state).text.contains("All 25 nodes have value 0. Next in 4 s."))
         player.play(to: .zero + .milliseconds(29_900))
         let last = render(player.state).text
-        #expect(last.contains("All 25 nodes know value 4.") && !last.contains("Next in"))
+        #expect(last.contains("All 25 nodes have value 4.") && !last.contains("Next in"))
     }
 }

@@ -166,7 +166,7 @@ extension ClusterRun {
         #expect(render(state).text.contains(words))
         state.view = .map
         let projected = render(state).text
-        #expect(projected.contains(" that reached all"))
+        #expect(projected.contains("only values that reached"))
         #expect(!projected.contains("values reach every node within"))
     }
 }

@@ -112,7 +112,7 @@ struct DashboardStateTests {
     @Test func nodesThatAlwaysBatchGoBackToTheShortestInterval() throws {
         var state = state(try #require(NamedScenario.named("memberlist-wan")))
         #expect(state.apply(.cluster(.cycleBatchInterval)) != nil)
-        #expect(state.notice == "a batch every 20ms")
+        #expect(state.notice == "a batch every 20 ms")
     }
 
     @Test func emptyBatchesStayAsTheScenarioHadThem() {

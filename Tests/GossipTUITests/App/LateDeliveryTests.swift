@@ -10,11 +10,11 @@ import Testing
 struct LateDeliveryTests {
     private static let rows = "n0-n9|n10-n24"
 
-    /// Takes turns until the clock waits, for half a minute at most. Returns true if it does.
+    /// Takes turns until playback is auto-paused, for half a minute at most. Returns true if it does.
     private static func waits(_ player: inout Player, after key: Key? = nil) -> Bool {
         if let key { player.takeTurn(pressing: key) }
-        for _ in 0..<600 where player.state.pacing != .waiting { player.takeTurn() }
-        return player.state.pacing == .waiting
+        for _ in 0..<600 where player.state.pacing != .autoPaused { player.takeTurn() }
+        return player.state.pacing == .autoPaused
     }
 
     @Test(arguments: ["flood", "acked-flood", "plumtree", "gossipsub"])
@@ -25,7 +25,7 @@ struct LateDeliveryTests {
         player.play(for: 650)
         player.press("p")
         player.play(for: 600)
-        #expect(try player.histogramHeadings()[1].hasSuffix(" 10 waiting"))
+        #expect(try player.histogramHeadings()[1].hasSuffix(" 10 blocked"))
 
         player.press("p")
         for _ in 0..<100 where player.value?.holderCount != 25 { player.play(for: 50) }
@@ -38,8 +38,8 @@ struct LateDeliveryTests {
         var player = try Player(options: "--protocol acked-flood")
         for key: Key? in [nil, "t", "p", "p", "i"] { #expect(Self.waits(&player, after: key)) }
         let headings = try player.histogramHeadings()
-        #expect(headings[0].hasSuffix("max 400 ms + 10 late"))
-        #expect(headings[1].hasSuffix("to come") && !headings[1].contains("max"))
+        #expect(headings[0].hasSuffix("max 400 ms"))
+        #expect(headings[1].hasSuffix("pending") && !headings[1].contains("max"))
     }
 
     @Test(.needsOptimizedEngine)
@@ -72,7 +72,7 @@ struct LateDeliveryTests {
             options: "--topology line --rate 0",
             doing: "origin=n0 pause n1@0.01 resume n1@1 end@1.35")
         let text = try player.text(of: .latency)
-        #expect(text.hasSuffix(" 20 waiting"))
+        #expect(text.hasSuffix(" 20 deliveries overdue"))
     }
 
     @Test func `A value from another topology says so`() {
@@ -147,7 +147,7 @@ struct LateDeliveryTests {
     @Test func `The first value has no maximum while it spreads`() throws {
         var player = Player(Scenario.playground.withoutAntiEntropy)
         player.play(for: 250)
-        #expect(try player.text(of: .latency).hasSuffix("19 deliveries to come"))
+        #expect(try player.text(of: .latency).hasSuffix("19 deliveries pending"))
         player.play(for: 600)
         #expect(try player.text(of: .latency).hasSuffix("max 800 ms"))
     }

@@ -25,7 +25,7 @@ struct LatestChangeTests {
         var player = Self.player(columns: columns, rows: rows)
         let frames = ScreenLayout(player.state).slots.map(\.frame)
         player.press("t")
-        try Self.expect("heap beats grid", "2 4 8 10", on: player)
+        try Self.expect("heap beats grid", rows > 24 ? "2 4 8 10" : "can double", on: player)
         player.press("p")
         player.play(to: player.now + .milliseconds(1_400))
         try Self.expect(
@@ -39,9 +39,9 @@ struct LatestChangeTests {
         player.press("i")
         try Self.expect("batches save messages", "messages per value", "50 ms", on: player)
         #expect(ScreenLayout(player.state).slots.map(\.frame) == frames)
-        #expect(render(player.state).text.contains(/8 (values )?at a time/))
+        try Self.expect(rows > 24 ? "8 values at a time" : "same load", on: player)
         let header = render(player.state).text.prefix { $0 != "\n" }
-        #expect(header.contains(/heap · (50 ms batches|batches every 50 ms)/))
+        #expect(header.contains("heap · batches every 50 ms"))
         player.press(.escape)
         #expect(!player.state.shows(.comparison))
     }

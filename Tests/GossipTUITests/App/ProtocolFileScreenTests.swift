@@ -35,16 +35,54 @@ import Testing
         """
     }
 
-    /// Opens a protocol with these `methods`, and passes its dashboard to `body`.
+    /// Sends each value to n0, which sends a batch to all others every 200 ms.
+    private static let leader = """
+        def on_start(self):
+            self.pending = []
+            if self.id == 0:
+                self.after(0.2, "flush")
+        def on_value(self, value, sender):
+            if self.id == 0:
+                self.pending.append(value)
+            elif sender is None:
+                self.send(0, "push", values=[value])
+        def on_flush(self):
+            for peer in range(1, self.node_count) if self.pending else []:
+                self.send(peer, "push", values=self.pending)
+            self.pending = []
+            self.after(0.2, "flush")
+        """
+
+    /// Opens a protocol with these `methods` at the end of the `--do` line, if there is one, and
+    /// passes its dashboard to `body`.
     private func open(
-        _ methods: String, options: String = "", _ body: (inout Player) throws -> Void
+        _ methods: String, options: String = "", doing line: String? = nil,
+        _ body: (inout Player) throws -> Void
     ) throws {
         let lines = methods.split(separator: "\n").map { "    \($0)\n" }.joined()
         let file = try TemporaryFile(
             "from gossip_lab import Node\nclass Mine(Node):\n" + lines, ending: ".py")
         defer { file.remove() }
-        var player = try Player(options: "--protocol \(file.path) \(options)")
+        let options = "--protocol \(file.path) \(options)"
+        var player =
+            try line.map { try Player(options: options, doing: $0) } ?? Player(options: options)
         try body(&player)
+    }
+
+    @Test func `After a cut, nothing promises that a file will send a value again`() throws {
+        let line = "cut n0-n9|n10-n24@1 broadcast n0@1 heal@2 end@8"
+        try open(Self.leader, options: "--rate 0", doing: line) { player in
+            let headings = try player.histogramHeadings()
+            #expect(headings[1].hasSuffix(" 15 unfinished"))
+        }
+    }
+
+    @Test func `A batch is useful even if it also has a value from before a change`() throws {
+        let line = "heap@1.2 broadcast n12@1.2 end@2"
+        try open(Self.leader, options: "--rest 250ms", doing: line) { player in
+            let text = try player.text(of: .statistics)
+            #expect(text.contains("24 useful"))
+        }
     }
 
     @Test(.needsOptimizedEngine)
@@ -102,14 +140,14 @@ import Testing
         player.play(for: 500)
         player.press("p")
         player.play(for: 900)
-        #expect(try player.histogramHeadings()[1].hasSuffix(" 6 waiting"))
+        #expect(try player.histogramHeadings()[1].hasSuffix(" 6 blocked"))
     }
 
     @Test func `Behind a cut through a tree, all nodes wait`() throws {
         let player = try Player(
             options: "--protocol tree.py --rate 0",
             doing: "cut n0-n9|n10-n24@1 broadcast n17@1 end@1.5")
-        #expect(try player.histogramHeadings()[1].hasSuffix(" 24 waiting"))
+        #expect(try player.histogramHeadings()[1].hasSuffix(" 24 blocked"))
         #expect(!render(player.state).text.contains("can get"))
     }
 

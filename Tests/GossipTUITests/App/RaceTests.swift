@@ -144,7 +144,7 @@ import Testing
             lines[median].contains("600") && lines[median].contains("300 ✓")
                 && lines[median].contains("2.00"))
         // Red is for what is broken, not for what is slower.
-        #expect(canvas.cells(styled: .tree).contains { $0.row == median })
+        #expect(canvas.cells(styled: .best).contains { $0.row == median })
         #expect(canvas.cells(styled: .fail).isEmpty)
         let cost = try #require(lines.first { $0.contains("messages per operation") })
         #expect(cost.contains("27.81 ✓") && cost.contains("45.10"))

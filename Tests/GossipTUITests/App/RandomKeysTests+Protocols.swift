@@ -43,13 +43,13 @@ extension RandomKeysTests {
         var expected: Set<LatenessAudit.Case> = [.noFault]
         if !scenario.detectsFailures, scenario.broadcastProtocol.traits.goal == nil {
             expected.insert(.finishedFigure)
-            if !scenario.endsAtConvergence { expected.formUnion([.waiting, .unfinishedPeriod]) }
+            if !scenario.endsAtConvergence { expected.formUnion([.blocked, .unfinishedPeriod]) }
             let repairs =
                 scenario.broadcastProtocol.repairsLosses || options.contains(/retry|tree|heap/)
             if repairs, !scenario.endsAtConvergence { expected.insert(.heldUpByCut) }
             // The tiles of a rumour show the states of its nodes.
             if repairs, !options.contains("rumor") { expected.insert(.orangeNodes) }
-            if options.contains(/flood$|hub|plumtree/) { expected.insert(.lateBesideSetting) }
+            if options.contains(/flood$|hub|plumtree/) { expected.insert(.lateValueOmitted) }
         }
         let unseen = expected.subtracting(seen)
         #expect(LongTests.areWanted ? unseen.isEmpty : unseen != expected, "\(unseen)")
@@ -89,14 +89,14 @@ private struct LatenessAudit {
     enum Case {
         case noFault
         case orangeNodes
-        case waiting
+        case blocked
         case heldUpByCut
-        case lateBesideSetting
+        case lateValueOmitted
         case unfinishedPeriod
         case finishedFigure
     }
 
-    /// A maximum that stood on the screen without any delivery to come.
+    /// A maximum that stood on the screen without any pending delivery.
     private struct Figure {
         let values: Range<Int>
         let maximum: Double
@@ -186,28 +186,43 @@ private struct LatenessAudit {
         isSince: Bool, _ note: Comment
     ) -> Double? {
         func count(_ words: String) -> Int {
-            heading.matches(of: /(\d+) ([a-z]+(?: up| come)?)/)
+            heading.matches(of: /(\d+) ([a-z]+(?: up)?)/)
                 .filter { words.split(separator: "|").contains($0.2) }
                 .reduce(0) { $0 + (Int($1.1) ?? 0) }
         }
         let lateCount = paths.reduce(0) { $0 + $1.lateNodes.count }
         let absentCount = paths.reduce(0) { $0 + 25 - $1.arrivals.count }
-        let openCount = count("waiting|to come|unfinished")
-        #expect(count("late") == lateCount || count("held up") > 0, note)
-        #expect(count("late|held up|missing") + openCount == lateCount + absentCount, note)
-        if count("waiting|missing") > 0 { cases.insert(.waiting) }
+        let maximum = heading.firstMatch(of: /max (\d+)/).flatMap { Double($0.1) }
+        if maximum == nil, count("pending|unfinished") > 0 { cases.insert(.unfinishedPeriod) }
 
-        let includesLate = comparison.isAboutPartition && isSince
-        guard let maximum = heading.firstMatch(of: /max (\d+)/).flatMap({ Double($0.1) }) else {
-            if count("to come|unfinished") > 0 { cases.insert(.unfinishedPeriod) }
-            return nil
+        guard comparison.isAboutPartition else {
+            #expect(count("late|blocked|overdue|held up") == 0, note)
+            guard let maximum else { return nil }
+            if lateCount > 0 { cases.insert(.lateValueOmitted) }
+
+            // An incomplete value may or may not be held up.
+            let timely = paths.filter(\.lateNodes.isEmpty)
+            let least = Self.longest(
+                in: timely.filter { $0.arrivals.count == 25 }, includesLate: false)
+            let most = Self.longest(in: timely, includesLate: false)
+            let margin = Self.rounding(of: maximum)
+            #expect((least - margin...most + margin).contains(maximum), note)
+            return absentCount + lateCount > 0 ? nil : maximum
         }
-        let longest = Self.longest(in: paths, includesLate: includesLate)
-        #expect(abs(maximum - longest) <= Self.rounding(of: maximum), note)
-        if lateCount > 0, !comparison.isAboutPartition { cases.insert(.lateBesideSetting) }
 
-        let mayGrow = count("to come|unfinished") > 0 || (includesLate && absentCount > 0)
-        return mayGrow ? nil : maximum
+        let side = isSince ? comparison.since : comparison.before
+        let heldUpCount = lateCount + absentCount - side.backlog.pending.deliveries
+        #expect(count("late") == lateCount || count("held up") > 0, note)
+        if heldUpCount > 0 {
+            #expect(count("late|blocked|overdue|unfinished|missing|held up") == heldUpCount, note)
+        }
+        if count("blocked|missing") > 0 { cases.insert(.blocked) }
+
+        guard let maximum else { return nil }
+        let longest = Self.longest(in: paths, includesLate: isSince)
+        #expect(abs(maximum - longest) <= Self.rounding(of: maximum), note)
+        #expect(!isSince || heldUpCount == lateCount, note)
+        return side.backlog.pending.deliveries > 0 ? nil : maximum
     }
 
     /// Lets the run go on, with all cuts healed, and checks that no finished figure is exceeded.

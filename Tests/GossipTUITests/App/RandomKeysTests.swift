@@ -24,8 +24,11 @@ struct RandomKeysTests {
 
         /// The outcomes that must occur. Nothing repairs a partition of the challenge's preset.
         var outcomes: Set<String> {
-            let common: Set = ["hops", "batches", "partition", "healing", "held up"]
-            return common.union(self == .challenge ? ["new run"] : ["bound", "agreed", "late"])
+            let common: Set = [
+                "topologies", "batches", "partition", "healing", "held up", "omitted",
+                "waits for a value",
+            ]
+            return common.union(self == .challenge ? ["new run"] : ["agreed", "late"])
         }
     }
 
@@ -98,7 +101,14 @@ private struct Audit {
 
         if replay.previous == nil { outcomes.append("new run") }
         let parts = [replay.previous ?? ReplayedRun(earlier).finished, replay.present]
-        let maxima = [try checkHistogram(0, of: parts[0]), try checkHistogram(1, of: parts[1])]
+        if parts.contains(where: { $0.undisturbed.paths.count < $0.paths.count }) {
+            outcomes.append("omitted")
+        }
+        if !parts[1].paths.isEmpty, parts[1].undisturbed.paths.isEmpty {
+            #expect(try player.text(of: .latency).contains("Waiting for a value that meets"), note)
+            outcomes.append("waits for a value")
+        }
+        let maxima = try [0, 1].map { try checkHistogram($0, of: parts[$0].undisturbed) }
         try key == "t" ? checkTopologies(parts, maxima) : checkBatches(parts)
     }
 
@@ -121,12 +131,12 @@ private struct Audit {
     @discardableResult
     private mutating func checkHistogram(
         _ index: Int, of part: ReplayedRun.Part, includesLate: Bool = false
-    ) throws -> Double {
+    ) throws -> Double? {
         let comparison = try #require(player.state.latestChange.comparison)
         let shown = index == 0 ? comparison.before : comparison.since
         var expected = LatencyHistogram()
-        for latency in part.latencies { expected.record(latency) }
-        let hasSameDeliveries = shown.period.deliveries == expected
+        for latency in part.latencies(late: false) { expected.record(latency) }
+        let hasSameDeliveries = shown.deliveries == expected
         #expect(hasSameDeliveries, note)
 
         let (timely, late) = (part.latencies(late: false)[...], part.latencies(late: true))
@@ -140,9 +150,17 @@ private struct Audit {
         let area = (index == 0 ? pane : pane.lowest(height + 1)).highest(height)
         let heading = text(in: area)
         let maximum = number(/max (\d+)/, in: heading)
-        let toCome = Int(number(/(\d+) (?:to come|unfinished)/, in: heading) ?? 0)
         let longest = includesLate ? part.latencies.max() : timely.last
-        #expect(isClose(maximum, to: longest) || (maximum == nil && toCome > 0), note)
+        let isBlocked = !part.heldUpValues.isDisjoint(with: part.paths.map(\.value))
+        let hasWholeValue = (includesLate ? part : part.undisturbed).paths.contains {
+            $0.arrivals.count == 25
+        }
+        // A value that a fault has stopped gives no maximum.
+        let hasMaximum = hasWholeValue && !(includesLate && isBlocked)
+        #expect(
+            hasMaximum
+                ? isClose(maximum, to: longest) : maximum == nil || includesLate && !isBlocked, note
+        )
 
         // A whole number of hops is shown without its jitter, as below the map, also after a fault.
         let isEager = [part.scenario, replay.run.currentScenario].allSatisfy {
@@ -152,20 +170,22 @@ private struct Audit {
             #expect(!(1...5).contains(abs(maximum.remainder(dividingBy: 100))), note)
         }
 
-        // In a narrow pane, the number of the extra column loses its word, or gives way.
+        // In a narrow pane, the number of the extra column loses its word.
         let heldUpCount = [
-            /(\d+) late/, /(\d+) waiting/, /(\d+) missing/, /(\d+) held up/,
+            /(\d+) late/, /(\d+) (?:blocked|overdue)/, /(\d+) missing/, /(\d+) held up/,
             /max \d+ (?:\+ )?(\d+)$/,
         ].reduce(0) { $0 + Int(number($1, in: heading) ?? 0) }
-        let isOmitted = heldUpCount == 0 && toCome > 0 && pane.columns < 50
-        #expect(isOmitted || heldUpCount + toCome == late.count + part.missingCount, note)
+        let pendingCount = shown.backlog.pending.deliveries
+        #expect(heldUpCount + pendingCount == late.count + part.missingCount, note)
+        if maximum == nil, heldUpCount == 0, pendingCount > 0 {
+            #expect(
+                number(/(\d+) (?:pending|unfinished)/, in: heading) == Double(pendingCount), note)
+        }
         if heldUpCount > late.count { outcomes.append("held up") }
 
-        try checkBars(
-            in: area, above: pane.lowest(1), timely: timely,
-            isHeldUp: late.count + part.missingCount > toCome)
+        try checkBars(in: area, above: pane.lowest(1), timely: timely, isHeldUp: heldUpCount > 0)
         checkCaption(of: part, maximum: late.isEmpty || includesLate ? maximum : nil)
-        return maximum ?? 0
+        return maximum
     }
 
     private func text(in line: Rect) -> String {
@@ -207,21 +227,27 @@ private struct Audit {
         guard let maximum,
             part.paths.contains(where: { $0.arrivals == player.state.details.arrivals?.arrivals })
         else { return }
-        #expect(number(/know value \d+ after (\d+) ms/, in: canvas.text) ?? 0 <= maximum, note)
+        #expect(number(/have value \d+ after (\d+) ms/, in: canvas.text) ?? 0 <= maximum, note)
     }
 
     // MARK: Answers
 
-    private mutating func checkTopologies(_ parts: [ReplayedRun.Part], _ maxima: [Double]) {
-        let isInHops = answer.contains(/origin \w+ \d+ hop/)
-        outcomes.append(isInHops ? "hops" : "bound")
-        for (part, maximum) in zip(parts, maxima) {
-            let figure = isInHops ? "\(part.diameter) hop" : "\(Int(part.bound)) ms"
-            #expect(answer.contains("\(part.scenario.overlay.title) \(figure)"), note)
-            #expect(isInHops || maximum <= part.bound, note)
+    private mutating func checkTopologies(_ parts: [ReplayedRun.Part], _ maxima: [Double?]) {
+        outcomes.append("topologies")
+        let titles = parts.map(\.scenario.overlay.title)
+        for (title, maximum) in zip(titles, maxima) {
+            let figures = maximum.map { ["\(Int($0)) ms"] } ?? ["pending", "–"]
+            #expect(figures.contains { answer.contains("\(title) \($0)") }, note)
         }
-        let names = parts.sorted { $0.diameter < $1.diameter }.map(\.scenario.overlay.title)
-        #expect(answer.hasPrefix("\(names[0]) beats \(names[1])"), note)
+        let hops = "\(titles[0]) \(parts[0].diameter) hops \(titles[1]) \(parts[1].diameter)."
+        #expect(answer.contains(hops), note)
+
+        // The title never contradicts the bars.
+        let order = parts[0].diameter < parts[1].diameter ? [0, 1] : [1, 0]
+        let isContradicted = (maxima[order[0]] ?? 0) * 0.95 > maxima[order[1]] ?? .infinity
+        let (shorter, longer) = (titles[order[0]], titles[order[1]])
+        #expect(
+            answer.hasPrefix(isContradicted ? "shorter paths" : "\(shorter) beats \(longer)"), note)
 
         // The key lets a value arrive first, unless it has met the cut or the run has restarted.
         guard replay.previous != nil, player.state.snapshot.blockedLinks.isEmpty else { return }
@@ -252,7 +278,7 @@ private struct Audit {
                 ? traffic.messagesPerOperation : traffic.messagesPerBroadcast
             #expect(abs((number(/([\d.]+)$/, in: bar) ?? 0) - (cost ?? 0)) <= 0.5, note)
         }
-        #expect(answer.contains("trial") && !answer.contains("worst"), note)
+        #expect(answer.contains("same load") && !answer.contains("orst"), note)
         #expect(!canvas.text.contains(/\d (messages )?per value/), note)
     }
 

@@ -8,6 +8,15 @@ struct ReplayedRun {
     struct Part {
         let scenario: Scenario
         let paths: [ValueArrivals]
+        /// The values that some node lacks because of a fault.
+        var heldUpValues = Set<ValueID>()
+
+        /// The same values, without those that have met a fault.
+        var undisturbed: Part {
+            Part(
+                scenario: scenario,
+                paths: paths.filter { $0.lateNodes.isEmpty && !heldUpValues.contains($0.value) })
+        }
 
         var latencies: [TimeSpan] {
             paths.flatMap { path in path.arrivals.dropFirst().map { $0.at - path.acceptedAt } }
@@ -76,8 +85,15 @@ struct ReplayedRun {
     /// Returns the values from `start` up to `end`, or up to now.
     func part(from start: Mark, to end: Mark? = nil) -> Part {
         let values = run.spreads(of: start.valueCount..<(end?.valueCount ?? .max))
+        let snapshot = run.snapshot(newest: 0)
+        // Without a fault, a flood misses no node.
+        let heldUp = snapshot.valueStates.incomplete.map(\.value).filter {
+            let backlog = run.backlog(of: $0.index..<$0.index + 1, in: snapshot)
+            return backlog.heldUp.values + backlog.missing.values > 0
+        }
         return Part(
-            scenario: start.scenario, paths: values.compactMap { run.arrivals(of: $0.value) })
+            scenario: start.scenario, paths: values.compactMap { run.arrivals(of: $0.value) },
+            heldUpValues: Set(heldUp))
     }
 
     /// The values under the present settings.

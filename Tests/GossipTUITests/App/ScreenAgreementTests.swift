@@ -28,7 +28,7 @@ struct ScreenAgreementTests {
         ("cut n0-n9>n10-n24@1.4 broadcast n12@1.4 end@2", "only from n0-n9 to n10-n24"),
         ("\(cutHeap) end@5.6", "12 of 15 right 0 of 10 On its own side, it has missed 3 nodes"),
         ("cut n0-n9|*@1.4 end@4", "between 11 sides"),
-        ("batch-interval 20ms@1 heap@3 end@5", "grid 8 hops heap 5 hops"),
+        ("batch-interval 20ms@1 heap@3 end@5", "grid 8 hops, heap 5."),
     ])
     func `The answer follows from the state of the values`(line: String, words: String) throws {
         let text = try Self.player(line).text(of: .comparison)
@@ -40,10 +40,10 @@ struct ScreenAgreementTests {
         arguments: [
             (
                 "\(cutHeap) heal@8 batch-interval 20ms@9 end@14",
-                #"without batches max 5\d\d ms \+ \d+ late.* max 5\d\d ms"#
+                #"without batches, \d+ values? max [45]\d\d ms [^+]* max 5\d\d ms"#
             ),
             ("origin=n0 heap@0.8 broadcast n0@0.8 rate 0@5 end@6", "heap, 6 values max 500 ms"),
-            ("loss 0.3@1 heap@4 broadcast n0@4 end@15", #"heap max 500 ms \+ 81 held up"#),
+            ("loss 0.3@1 heap@4 broadcast n0@4 end@15", "heap .*Waiting for a value that meets no"),
             ("batch-interval 50ms@2 latency 10@2 end@5", "100 ms links.* 10 ms"),
             ("heap@8.2 end@20", "grid, .* max 700 ms.* heap, .* max 500 ms"),
             ("\(cutGrid) heal@1.45 end@3", "since the cut max 700 ms, 2 late"),
@@ -74,11 +74,12 @@ struct ScreenAgreementTests {
         let player = try Self.player(
             "\(Self.halves)@2 end@5", in: Preset.maelstromGrid.scenario, rows: 24)
         let text = render(player.state).text
-        #expect(text.contains(/61x [■▒]{10}·{15}/) && text.contains(/92x ·{10}[■▒]{15}/), "\(text)")
+        #expect(
+            text.contains(/…\d+ [■▒]{10}·{15}/) && text.contains(/…\d+ ·{10}[■▒]{15}/), "\(text)")
     }
 
     @Test(.needsOptimizedEngine)
-    func `In a large cluster too, a wait at the cut is late`() throws {
+    func `In a large cluster too, the values of a cut are left out`() throws {
         var scenario = Scenario.playground.withoutAntiEntropy
         scenario.nodeCount = 500
         var player = Player(scenario)
@@ -88,7 +89,7 @@ struct ScreenAgreementTests {
             player.wait(tenths)
         }
         let text = try player.text(of: .latency)
-        #expect(text.contains(/max 9\d\d ms \+ \d+ late/), "\(text)")
+        #expect(text.contains("3 values max 900 ms") && !text.contains("late "), "\(text)")
     }
 
     @Test(.needsOptimizedEngine)

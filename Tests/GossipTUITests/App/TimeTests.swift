@@ -118,7 +118,7 @@ import Text
         let signs = row.drop { $0 != "◀" }.dropFirst().prefix { $0 != "▶" }.filter {
             !"━─".contains($0)
         }
-        #expect(signs == "⊗✓tc‖┃b")
+        #expect(signs == "⊗✓t‖┃b")
     }
 
     // MARK: The run

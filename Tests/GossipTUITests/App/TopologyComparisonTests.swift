@@ -39,10 +39,9 @@ struct TopologyComparisonTests {
         // The argument stays while values from other origins spread.
         for _ in 0..<3 {
             let text = try player.text(of: .comparison)
-            for words in [
-                "heap beats grid", "worst origin grid 800 ms heap 500 ms", "from n0",
-                "heap 2 4 8 10", "grid 2 3 4 5 4 3 2 1",
-            ] {
+            let reason =
+                trial % 2 == 0 ? "can double" : "from n0: grid 2 3 4 5 4 3 2 1 heap 2 4 8 10"
+            for words in ["heap beats grid", "grid 800 ms heap", "grid 8 hops, heap 5.", reason] {
                 #expect(text.contains(words), "\(text)")
             }
             let histograms = try player.text(of: .latency)
@@ -75,7 +74,7 @@ struct TopologyComparisonTests {
         #expect(abs(time.inMilliseconds - 100 * Double(present.front.count)) < 30)
         #expect(comparison.sides.allSatisfy { $0.front.reduce(1, +) == 16 })
         #expect(comparison.winner.front.count <= comparison.loser.front.count)
-        #expect(try player.text(of: .comparison).contains("worst origin"))
+        #expect(try player.text(of: .comparison).contains(/orst|It is a tie|is as fast/))
 
         // A large screen has a dot for each origin. Wherever they favour the loser, it says so.
         player.state.display.columns = 200
@@ -148,15 +147,15 @@ struct TopologyComparisonTests {
     @Test(
         .needsOptimizedEngine,
         arguments: [
-            ("batch-interval 50ms", "batches"), ("gossip-mode push", "anti-entropy"),
-            ("kill n0", "faults"), ("latency-dist uniform", "random latencies"),
+            ("batch-interval 50ms", false), ("gossip-mode push", false), ("kill n0", true),
+            ("latency-dist uniform", false),
         ])
-    func `The screen names what the computed times leave out`(line: String, cause: String) throws {
+    func `Only a fault qualifies the computed hops`(line: String, isFault: Bool) throws {
         var player = Self.player(size: (80, 24))
         player.type(line)
         player.press("t")
         let text = try player.text(of: .comparison)
-        #expect(text.contains(cause), "\(text)")
+        #expect(text.contains("Computed without faults") == isFault, "\(text)")
         #expect(player.state.latestChange.topologies?.origin == NodeID(line == "kill n0" ? 4 : 0))
     }
 
@@ -177,7 +176,9 @@ struct TopologyComparisonTests {
         let comparison = try #require(player.state.latestChange.topologies)
         for columns in 20...70 {
             let plot = try #require(
-                OriginPlot(comparison, present: .heap, glyphs: .ascii, columns: columns))
+                OriginPlot(
+                    comparison, in: player.state.snapshot.scenario, glyphs: .ascii, columns: columns
+                ))
             let lines = plot.lines(depth: 25)
             #expect(lines.allSatisfy { $0.columns <= columns })
             let text = lines.dropFirst().flatMap(\.spans).map(\.text).joined()

@@ -16,12 +16,12 @@ struct TourTests {
         return player
     }
 
-    /// Presses `key`, and plays until the clock waits. Returns the pacing of each turn.
+    /// Presses `key`, and plays until auto-paused. Returns the pacing of each turn.
     @discardableResult
     private func finish(_ key: Key, _ player: inout Player) throws -> [Pacing.Status] {
         player.takeTurn(pressing: key)
         var turns: [Pacing.Status] = []
-        while player.state.pacing != .waiting {
+        while player.state.pacing != .autoPaused {
             try #require(turns.count < 4_000)
             player.takeTurn()
             turns.append(player.state.pacing)
@@ -51,7 +51,7 @@ struct TourTests {
             for _ in 0..<50 { player.takeTurn() }
             let text = render(player.state).text
             #expect(
-                player.now == time && (phrases + ["the clock waits"]).allSatisfy(text.contains),
+                player.now == time && (phrases + ["auto-paused"]).allSatisfy(text.contains),
                 "\(text)")
         }
     }
@@ -104,7 +104,7 @@ struct TourTests {
 
         let quick = try finish("p", &player)
         let slow = try finish("p", &patient)
-        #expect(quick.contains(.hurrying) && !slow.contains(.hurrying))
+        #expect(quick.contains(.fastForward) && !slow.contains(.fastForward))
         #expect(quick.count < slow.count && player.now == patient.now)
     }
 

@@ -7,7 +7,7 @@ struct ThemeTests {
     @Test(
         "What must be told apart where it stands together looks different without colour too",
         arguments: [
-            [Style.informed, .partlyInformed, .missing, .crashed, .paused],
+            [Style.informed, .lagging, .missing, .crashed, .paused],
             [.link, .cut],
             [.useful, .redundant, .repair],
             [.pass, .fail],
@@ -21,11 +21,14 @@ struct ThemeTests {
         }
     }
 
-    @Test(arguments: [Theme.terminal, .highContrast, .colorBlind])
-    func `Consecutive values differ in colour from each other and from faults`(theme: Theme) {
-        let colors = (7...9).map { theme.look(of: .value($0)).color }
-        #expect(Set(colors).count == 3 && !colors.contains(theme.look(of: .fail).color))
-        #expect((7...9).map { theme.look(of: .value($0, isFaint: true)).color } == colors)
+    @Test func `Yellow and orange mean only that something is delayed or in doubt`() {
+        let yellow = Style.allCases.filter { Theme.terminal.look(of: $0).color == .yellow }
+        #expect(Set(yellow) == [.lagging, .paused, .suspect, .warning])
+
+        let orange = Style.allCases.filter {
+            Theme.terminal.look(of: $0).background.map(ArrivalColor.late.contains) == true
+        }
+        #expect(orange == Style.heard.suffix(ArrivalColor.late.count))
     }
 
     @Test("Without colour, no style has one")

@@ -28,17 +28,17 @@ struct ClusterCaptionTests {
         let spreading = cluster.knowing([0, 1])
         #expect(
             text(spreading, about: 0)
-                == "Value 0, new at n0: 2 of 4 nodes know it.")
+                == "Value 0, new at n0: 2 of 4 nodes have it.")
         #expect(text(spreading, about: nil) == "1 value so far.")
         let known = cluster.knowing([0, 1, 2, 3])
         #expect(
             text(known, about: 0, latency: .milliseconds(200))
-                == "All 4 nodes know value 0 after 200 ms.")
-        #expect(text(known, about: 0) == "All 4 nodes know value 0.")
+                == "All 4 nodes have value 0 after 200 ms.")
+        #expect(text(known, about: 0) == "All 4 nodes have value 0.")
         // A node that is down does not count.
-        #expect(text(spreading.with([2, 3], .down), about: 0) == "All 2 live nodes know value 0.")
+        #expect(text(spreading.with([2, 3], .down), about: 0) == "All 2 live nodes have value 0.")
         let alone = cluster.knowing([0]).with([1, 2, 3], .down)
-        #expect(text(alone, about: 0) == "1 live node knows value 0.")
+        #expect(text(alone, about: 0) == "1 live node has value 0.")
         #expect(text(cluster.with([0, 1, 2, 3], .down), about: nil) == "All nodes are down.")
     }
 
@@ -57,17 +57,17 @@ struct ClusterCaptionTests {
         var snapshot = cluster.knowing([0, 1, 2, 3])
         snapshot.outdatedNodes = NodeSet([NodeID(2)])
         #expect(
-            text(snapshot, about: 0) == "All 4 nodes know value 0.   1 node lacks other values.")
-        #expect(text(snapshot, about: 0, within: 40) == "All 4 nodes know value 0.")
+            text(snapshot, about: 0) == "All 4 nodes have value 0.   1 node lacks other values.")
+        #expect(text(snapshot, about: 0, within: 40) == "All 4 nodes have value 0.")
         snapshot.outdatedNodes = NodeSet([NodeID(2), NodeID(3)])
         #expect(text(snapshot, about: 0).hasSuffix("   2 nodes lack other values."))
         // The warning matters more than the time.
         var spreading = cluster.knowing([0, 1]).knowing([0])
-        #expect(text(spreading, about: 0, within: 40) == "Value 0: 2 of 4 nodes know it.")
+        #expect(text(spreading, about: 0, within: 40) == "Value 0: 2 of 4 nodes have it.")
         spreading.outdatedNodes = NodeSet([NodeID(2)])
         #expect(
             text(spreading, about: 0, within: 66)
-                == "Value 0: 2 of 4 nodes know it.   1 node lacks other values.")
+                == "Value 0: 2 of 4 nodes have it.   1 node lacks other values.")
     }
 
     // MARK: Focus
@@ -77,7 +77,7 @@ struct ClusterCaptionTests {
             .following(value.map(ValueID.init))?.index
     }
 
-    @Test("The focus stays on a value until every live node knows it")
+    @Test("The focus stays on a value until every live node has it")
     func focusStays() {
         #expect(next(nil, cluster) == nil)
         let spreading = cluster.knowing([0, 1]).knowing([2])

@@ -86,16 +86,15 @@ struct ClusterMessagesTests {
         #expect(look(.repair, [1], .ascii) == ".+ R")
     }
 
-    @Test("A message has the number and the colour of its value")
+    @Test("A message has the number of its value, and only the followed value has a colour")
     func otherValuesAreQuiet() {
         let both = pair.knowing([0]).knowing([0])
             .sending(.useful, from: 0, to: 1, hundredths: 20, values: [0])
             .sending(.useful, from: 0, to: 1, hundredths: 80, values: [1])
         let picture = both.picture(40, 1, about: 1)
-        for (value, text) in ["·0•", "·1▶"].enumerated() {
+        for (style, text) in [(Style.label, "·0•"), (.focus, "·1▶")] {
             #expect(
-                picture.cells(styled: .value(value)).map { "\(picture[$0].glyph)" }.joined() == text
-            )
+                picture.cells(styled: style).map { "\(picture[$0].glyph)" }.joined().contains(text))
         }
     }
 

@@ -136,8 +136,8 @@ struct ClusterNodesTests {
             // Four layers with labels leave no rows for boxes.
             if topology == .heap && nodeCount == 9 && rows == 14 { continue }
             let text = snapshot.picture(columns, rows, about: 7).text
-            #expect(text.contains("0-7"), "\(columns)x\(rows)")
-            #expect(text.contains("0-4,7"), "\(columns)x\(rows)")
+            #expect(text.contains("{0-7}"), "\(columns)x\(rows)")
+            #expect(text.contains("{0-4 7}"), "\(columns)x\(rows)")
         }
     }
 
@@ -156,7 +156,7 @@ struct ClusterNodesTests {
         for node in 0..<25 {
             let (box, holds) = (layout.area(of: node), focus.holders.contains(NodeID(node)))
             let values = canvas.cells(in: box.line(1)).map { "\($0.glyph)" }.joined()
-            #expect(values.filter { !" ░".contains($0) } == (holds ? "0-1" : "0"))
+            #expect(values.filter { !" ░".contains($0) } == (holds ? "{0-1}" : "{0}"))
             #expect(Style.heard.contains(canvas[box.column, box.row].style) == holds)
         }
     }

@@ -130,7 +130,7 @@ struct GroupTests {
 
     @Test func `A frame says how many of its nodes know the value`() {
         let text = cluster().knowing([0, 1, 20]).picture(78, 17, about: 0).text
-        for part in ["eu ── 2 of 9 know it", "us ── 0 of 8 know it", "asia ── 1 of 8 know it"] {
+        for part in ["eu ── 2 of 9 have it", "us ── 0 of 8 have it", "asia ── 1 of 8 have it"] {
             #expect(text.contains(part))
         }
         #expect(cluster().picture(78, 17).text.contains("eu ── 9 nodes"))

@@ -98,7 +98,7 @@ struct MarkingOverlayTests {
         var canvas = Canvas(columns: 72, rows: 30)
         pane.drawPicture(on: &canvas, in: canvas.bounds)
         let infective = canvas.cells(styled: .heard6).map { canvas[$0.column, $0.row].glyph }
-        #expect(Set(infective) == Set(" n4!0".unicodeScalars))
+        #expect(Set(infective) == Set(" n4!{0}".unicodeScalars))
         #expect(!canvas.cells(styled: .tile).isEmpty)
 
         let legend = pane.legend(ofPictureIn: canvas.bounds, within: 70)

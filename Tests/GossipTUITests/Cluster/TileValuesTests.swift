@@ -17,33 +17,41 @@ struct TileValuesTests {
         return TileValues(snapshot, heldRanges: nil, columns: columns)
     }
 
-    @Test func `Consecutive values are one range`() {
-        #expect(values(of: [0, 1, 2], newest: 3, within: 7).texts == ["0-2", "0-3"])
+    @Test func `Values are written as a set`() {
+        #expect(values(of: [], newest: 0, within: 5).texts == ["{}", "{0}"])
+        #expect(values(of: [0, 1, 2], newest: 3, within: 7).texts == ["{0-2}", "{0-3}"])
     }
 
-    @Test func `If one set does not fit, all nodes show their numbers of values`() {
+    @Test func `If one set does not fit, all nodes show how many values they lack`() {
         let texts = [20, 12, 3].map {
             values(of: [0, 1, 2, 5, 7, 100, 101], newest: 101, within: $0).texts
         }
-        #expect(texts == [["0-2,5,7,100-101", "0-101"], ["7x", "102x"], ["7", "102"]])
+        #expect(texts == [["{0-2 5 7 100-101}", "{0-101}"], ["-95", "all"], ["-95", "all"]])
+        #expect(values(of: [], newest: 101, within: 3).texts == ["-…", "all"])
     }
 
-    @Test func `Under load, narrow tiles keep to numbers`() {
-        #expect(values(of: [0, 1, 2], newest: 30, within: 7, rate: 100).texts == ["3", "31"])
+    @Test func `Under load, narrow tiles keep to one form`() {
+        #expect(values(of: [0, 1, 2], newest: 30, within: 7, rate: 100).texts == ["-28", "all"])
     }
 
     @Test(.needsOptimizedEngine, arguments: [1.0, 100])
-    func `A text fits, and has the whole set or its size`(rate: Double) {
+    func `A text fits, and has the whole set or the number of lacking values`(rate: Double) {
         for pattern in 0..<128 {
             let held = (0..<14).filter { pattern >> ($0 / 2) & 1 == 1 }
             for columns in [3, 5, 7, 9, 15] {
                 let values = values(of: held, newest: 13, within: columns, rate: rate)
-                let named = values.texts[0].split(separator: ",").flatMap { word in
-                    let ends = word.split(whereSeparator: "-x".contains).compactMap { Int($0) }
+                let text = values.texts[0]
+                #expect(text.count <= columns)
+                guard !values.areCounts else {
+                    #expect(text == (held.count == 14 ? "all" : "\(held.count - 14)"))
+                    continue
+                }
+
+                let named = text.dropFirst().dropLast().split(separator: " ").flatMap { word in
+                    let ends = word.split(separator: "-").compactMap { Int($0) }
                     return Array(ends[0]...ends[ends.count - 1])
                 }
-                #expect(values.texts[0].count <= columns)
-                #expect(named == (values.areCounts ? [held.count] : held))
+                #expect(named == held && text.hasPrefix("{") && text.hasSuffix("}"))
             }
         }
     }

@@ -28,12 +28,12 @@ import Testing
         let wave = reached(in: 1_200 / 80, fromColumn: 16, row: 16)
         #expect(
             caption(at: 2)
-                == "One node gets a value, which floods the cluster. \(wave) know it.")
+                == "One node gets a value, which floods the cluster. \(wave) have it.")
         // It is 32 steps from the middle to the farthest corner.
-        #expect(caption(at: 4) == "After 2.6 seconds, every node knows it.")
+        #expect(caption(at: 4) == "After 2.6 seconds, every node has it.")
         let stopped = reached(in: 1_000 / 80, fromColumn: 6, row: 13, last: 18)
         #expect(
-            caption(at: 6) == "The next value spreads on one side only. \(stopped) know it.")
+            caption(at: 6) == "The next value spreads on one side only. \(stopped) have it.")
         #expect(
             caption(at: 9)
                 == "The partition has healed, but \(1_024 - 19 * 32) missed the value.")

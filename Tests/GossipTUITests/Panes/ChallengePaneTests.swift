@@ -43,13 +43,13 @@ import Testing
             ])
         #expect(
             words(run(399, messages: 2_999))
-                == ["3d OK SO FAR  within the limits", "3e NOT PASSED  30.0 of 20 messages"])
+                == ["3d OK SO FAR  within the limits", "3e NOT PASSED  30.0 msgs/op, limit 20"])
         #expect(
             words(run(400, messages: 1_999))
-                == ["3d NOT PASSED  median 400 of 400 ms", "3e OK SO FAR  within the limits"])
+                == ["3d NOT PASSED  median 400 ms, limit 400", "3e OK SO FAR  within the limits"])
         var over = run(399, messages: 7_760)
         over.phase = .finished
-        #expect(words(over)[0] == "3d NOT PASSED  77.6 of 30 messages")
+        #expect(words(over)[0] == "3d NOT PASSED  77.6 msgs/op, limit 30")
         over.statistics.traffic.serverSendCount = 1_000
         #expect(words(over) == ["3d PASSED  without partitions", "3e PASSED"])
     }
@@ -99,7 +99,7 @@ import Testing
         let rows = render(state).text.split(separator: "\n", omittingEmptySubsequences: false)
         // The first row of NOT.
         #expect(rows[1].contains("█▄ █ █▀█ ▀█▀"))
-        #expect(rows[4].contains("median 500 of 400 ms"))
+        #expect(rows[4].contains("median 500 ms, limit 400"))
         state.preferences.glyphs = .ascii
         #expect(render(state).text.contains("3d NOT PASSED"))
     }

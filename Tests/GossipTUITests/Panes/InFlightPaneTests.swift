@@ -60,7 +60,7 @@ import Text
         let canvas = drawn(
             InFlightPane(snapshot: snapshot, glyphs: .braille), columns: 48, rows: 5)
         let words = canvas.text.split(separator: "\n").map { $0.suffix(8) }
-        #expect(words == ["     cut", "    9 ms", "    lost", "   30 ms", "   waits"])
+        #expect(words == ["     cut", "    9 ms", "    lost", "   30 ms", " blocked"])
     }
 
     @Test func `What waits for a paused node does not crowd out what arrives`() {
@@ -108,7 +108,7 @@ import Text
 
     @Test func `A node that holds all says so, and has its neighbours and its messages only`() {
         let lines = lines(pane(0))
-        #expect(lines[0] == "running  knows all 1,240 values")
+        #expect(lines[0] == "running  has all 1,240 values")
         #expect(lines[1] == "sends to n1, n5")
         #expect(lines[3].hasPrefix("• n0→n5    {1240}"))
         #expect(!lines[4...].contains { !$0.isEmpty })
@@ -116,8 +116,8 @@ import Text
 
     @Test func `What a node lacks is named as far as there is room`() {
         // The last 10 of the newest 90 values are at fewer and fewer nodes: 20, 18 … 2 of 25.
-        #expect(lines(pane(24))[0].hasPrefix("running  knows 1,230 of 1,240 values, lacks {1230 "))
-        #expect(lines(pane(24), columns: 40)[0] == "running  knows 1,230 of 1,240 values")
+        #expect(lines(pane(24))[0].hasPrefix("running  has 1,230 of 1,240 values, lacks {1230 "))
+        #expect(lines(pane(24), columns: 40)[0] == "running  has 1,230 of 1,240 values")
         #expect(lines(pane(19))[0].contains("lacks {1231 "))
     }
 

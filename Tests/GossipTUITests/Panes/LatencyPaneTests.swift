@@ -67,7 +67,7 @@ import Testing
             let isHighest = canvas[middle, 1].style == .bar
             #expect(isHighest == (hundred == "600"))
         }
-        #expect(lines[0].contains("┊p50 3d") && lines[0].contains("┊max 3d"))
+        #expect(canvas.text.contains("median limit┊") && lines[0].contains("┊3d max limit"))
     }
 
     @Test func `The title says when the statistics were reset`() {

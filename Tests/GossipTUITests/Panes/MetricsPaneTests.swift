@@ -33,9 +33,14 @@ import Testing
         return MetricsPane(snapshot: snapshot, headline: state.headline, glyphs: .braille)
     }
 
-    @Test func `Under load, the headline is the longest time, above the cost of an operation`() {
-        #expect(pane().headline.heading == "max time to the last node")
-        #expect(plain(pane().summary(within: 40)) == "800 ms  27.8 messages per operation")
+    @Test func `Under load, the headline is the longest time; in a challenge, the judged one`() {
+        #expect(pane().headline.heading == "max stable latency (Maelstrom)")
+        #expect(plain(pane().summary(within: 40)) == "776 ms  27.8 messages per operation")
+
+        var other = Scene.busy()
+        other.scenario.workload.rate = 50
+        let headline = pane(other).headline
+        #expect(headline.heading == "max time to the last node" && headline.number == "800")
     }
 
     @Test func `The latest result stays while the next value spreads, and no clock runs`() {
@@ -74,12 +79,12 @@ import Testing
         var snapshot = Scene.busy()
         snapshot.statistics.traffic.repairSendCount = 12_810
         let text = { drawn(pane($0), columns: 44, rows: MetricsPane.rows).text }
-        #expect(text(snapshot).contains("15.0 to spread + 12.8 to repair"))
+        #expect(Cost(snapshot)?.parts == "15.0 to spread + 12.8 to repair")
         var rumor = snapshot
         rumor.scenario.broadcastProtocol = .rumor()
         #expect(Cost(rumor)?.parts == nil, "feedback repairs nothing")
         snapshot.statistics.propagation = LatencyHistogram()
-        #expect(text(snapshot).contains("15.0 to spread"), "many operations are enough")
+        #expect(text(snapshot).contains("27.8 messages"), "many operations are enough")
         (snapshot.statistics.traffic.readCount, snapshot.statistics.traffic.broadcastCount) = (2, 2)
         #expect(text(snapshot).contains("messages per operation: –"))
         snapshot.phase = .finished
@@ -94,7 +99,7 @@ import Testing
             let signs = ClusterLegend(state, of: state.clusterLayout).entries
             return HelpOverlay.lines(of: signs, width: 60).map(plain).joined(separator: "\n")
         }
-        #expect(legend().contains("a message with the current value"))
+        #expect(legend().contains("a message with the followed value"))
         #expect(!legend().contains("anti-entropy") && !legend().contains("cut"))
         let links = BlockedLinks.between([NodeID(0)], [NodeID(1)], nodeCount: 25)
         for (number, event) in [RunEvent.cut(links), .cut(.none)].enumerated() {
@@ -115,7 +120,7 @@ import Testing
 
     @Test(.needsOptimizedEngine)
     func `With little room numbers are small, and with none nothing is drawn`() {
-        #expect(drawn(pane(), columns: 30, rows: 5).text.contains("800 ms"))
+        #expect(drawn(pane(), columns: 30, rows: 5).text.contains("776 ms"))
         for columns in LongTests.sample(0...40, oneIn: 4) {
             for rows in 0...12 {
                 let canvas = drawn(pane(), columns: columns, rows: rows)

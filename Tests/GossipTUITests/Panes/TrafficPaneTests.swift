@@ -39,7 +39,7 @@ import Testing
     }
 
     /// Above 20 messages one challenge fails, above 30 both.
-    @Test(arguments: [(10, Style.pass), (20, .partlyInformed), (29, .partlyInformed), (30, .fail)])
+    @Test(arguments: [(10, Style.pass), (20, .bar), (29, .bar), (30, .fail)])
     func `The gauge is as full as the limits are used up`(messages: Int, style: Style) throws {
         let snapshot = Self.snapshot(sent: messages * 100, operations: 100)
         let row = drawn(TrafficPane(snapshot: snapshot), columns: 57, rows: 4).row(1)

@@ -59,7 +59,7 @@ import Testing
                 """)
         #expect(pane.value(at: Point(column: 9, row: 4), in: canvas.bounds) == ValueID(31))
         // A value that is on its way has its own colour, and nothing is red.
-        #expect(canvas[7, 4].style == .value(31) && canvas[31, 4].style == .faint)
+        #expect(canvas[7, 4].style == .label && canvas[31, 4].style == .faint)
     }
 
     private static func text(names: [String], holders: Int) -> String {
@@ -151,7 +151,7 @@ import Testing
         snapshot.nodeStates[3] = .down
         let pane = ValuesPane(snapshot: snapshot, glyphs: .braille)
         #expect(plain(pane.summary(within: 80)).contains("all complete"))
-        #expect(drawn(pane, columns: 32, rows: 5)[4, 1].style == .value(0, isFaint: true))
+        #expect(drawn(pane, columns: 32, rows: 5)[4, 1].style == .faint)
         snapshot.nodeStates[3] = .paused
         #expect(
             plain(ValuesPane(snapshot: snapshot, glyphs: .braille).summary(within: 80))

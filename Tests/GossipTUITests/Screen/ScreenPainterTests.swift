@@ -61,7 +61,7 @@ struct ScreenPainterTests {
             player.play(to: .zero + .milliseconds(Int64(1_450 + 20 * frame)))
             player.model.state.playback = .playing
             let canvas = painter.picture(of: player.state, at: Double(frame) / 30)
-            guard let match = canvas.text.firstMatch(of: /(\d+) of 25 nodes know/) else { continue }
+            guard let match = canvas.text.firstMatch(of: /(\d+) of 25 nodes have/) else { continue }
             let (area, layout) = (
                 try #require(player.state.clusterArea), player.state.clusterLayout
             )

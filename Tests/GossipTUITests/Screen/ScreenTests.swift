@@ -89,10 +89,10 @@ import Text
     @Test(.needsOptimizedEngine)
     func `A help that does not fit says that it scrolls, and stops at its ends`() {
         #expect(help(rows: 15).contains("Esc closes, / searches, ↑ ↓ scroll"))
-        #expect(!help(rows: 90).contains("↑ ↓ scroll"))
+        #expect(!help(rows: 120).contains("↑ ↓ scroll"))
         #expect(help(rows: 15, offset: 3) != help(rows: 15, offset: 4))
-        #expect(help(rows: 15, offset: 100) == help(rows: 15, offset: 200))
-        #expect(help(rows: 90, offset: 5) == help(rows: 90))
+        #expect(help(rows: 15, offset: 130) == help(rows: 15, offset: 200))
+        #expect(help(rows: 120, offset: 5) == help(rows: 120))
         var state = Scene.state(Scene.busy(), columns: 80, rows: 15)
         _ = state.apply(.help(.toggle))
         #expect(state.action(for: .down) == .help(.scroll(1)))

@@ -57,7 +57,7 @@ import Text
         var state = state
         state.snapshot.scenario = try Scenario().changed(by: ["preset", "memberlist-lan"])
         state.snapshot.scenario.nodeCount = 25
-        #expect(lines(state)[23].contains("x kill  z stall"))
+        #expect(lines(state)[23].contains("x kill  z pause node"))
     }
 
     @Test func `The first page of the help has the keys that matter`() {

@@ -112,7 +112,7 @@ import Testing
         let moment = player.now + .milliseconds(340)
         player.play(to: moment)
         let before = drawing(of: try picture(of: player.state), columns: 70, rows: 30)
-        #expect(before.text.contains("waiting") && before.text.contains("n24"))
+        #expect(before.text.contains("not yet") && before.text.contains("n24"))
         player.play(to: moment + .milliseconds(500))
         player.clusters.seek(to: moment)
         player.model.updateState()

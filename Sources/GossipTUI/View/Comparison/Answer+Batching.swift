@@ -39,8 +39,10 @@ extension Answer {
         }
         let before = bar(trials.before, of: change.before.scenario, style: .faint)
         let now = bar(trials.now, of: scenario, style: .bar)
-        quantity = "messages per \(isChallenge ? "operation" : "value")"
-        basis = .trial
+        headings =
+            isChallenge
+            ? ["messages per operation, under the same load", "msgs/op, under the same load"]
+            : ["messages per value, under the same load", "messages per value, same load"]
         bars = [before, now]
         result = (now.number, "messages, not \(before.number)")
 
@@ -53,9 +55,11 @@ extension Answer {
         if !scenario.broadcastProtocol.batching.sendsEmpty {
             reasons.append(scenario.remarkOnArticle)
         }
+        let load = scenario.workload.isPaced ? ", \(Workload.burstSize) values at a time" : ""
+        let source = "Measured in extra runs without faults\(load)."
         let repair =
-            scenario.broadcastProtocol.antiEntropy == nil ? "" : ", and counts anti-entropy too"
-        remarks = [["The trial gives both the same requests\(repair)."]]
+            scenario.broadcastProtocol.antiEntropy == nil ? "" : " Anti-entropy is included."
+        remarks = [[source + repair, source]]
     }
 }
 
@@ -73,8 +77,8 @@ extension Scenario {
 
         return batching.sendsEmpty
             ? [
-                "The article's 16 includes the empty batches after the last request.",
-                "article: 16, with the idle time at the end",
+                "Empty batches after the last request will raise it to about 16.",
+                "rises to about 16 once the clients stop", "will rise to about 16",
             ]
             : [
                 "The article has 16, because it also sends empty batches.",

@@ -24,7 +24,7 @@ extension Answer {
         }
         guard let spread else { return }
 
-        quantity = "nodes that have value \(spread.value)"
+        headings = ["nodes that have value \(spread.value)"]
         result = (spread.holderCount.grouped, "of \(snapshot.liveCount.grouped) nodes")
         fullLength = 1
         bars = sides.inReadingOrder.map { side in
@@ -135,7 +135,7 @@ extension Answer {
         // The time of an earlier value is in neither maximum, since it is late.
         guard let spread = healing.value, change.since.period.values.contains(spread.value.index)
         else { return }
-        quantity = "time to the last node"
+        headings = ["time to the last node"]
         let undisturbed = [change.before, change.since].lazy.compactMap { side -> Bar? in
             guard let usual = side.period.timely.slowest, usual.value != spread.value else {
                 return nil
@@ -158,13 +158,13 @@ extension Answer {
         of spread: ValueSpread, in healing: LatestChange.Healing, _ snapshot: ClusterSnapshot
     ) -> Bar {
         if let latency = healing.latency {
-            return bar(of: spread.value, snapshot.nominalTime(latency), style: .partlyInformed)
+            return bar(of: spread.value, snapshot.nominalTime(latency), style: .lagging)
         }
         let age = snapshot.now - spread.acceptedAt
         let isLost = healing.pending.state(of: spread.value).hasStopped
         return Bar(
             label: "value \(spread.value)", length: age.inSeconds,
-            number: isLost ? "never" : "> \(age.wholeMilliseconds) ms", style: .partlyInformed)
+            number: isLost ? "never" : "> \(age.wholeMilliseconds) ms", style: .lagging)
     }
 
     /// Returns how the value got across; nothing if it has not yet.

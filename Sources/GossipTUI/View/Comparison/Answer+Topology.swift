@@ -2,98 +2,87 @@ import Drawing
 import Engine
 import Text
 
-/// The answer to a change of topology.
+/// The answer to a change of topology. The bars are the maxima of the two histograms, and the
+/// sentences are computed from the graphs.
 extension Answer {
     mutating func compare(
         _ topologies: TopologyComparison, after change: LatestChange.Comparison,
         in state: DashboardState
     ) {
+        let measure = state.latencyMeasure
         var verdict = TopologyVerdict(comparison: topologies, snapshot: state.snapshot)
-        verdict.isConfirmed = change.isWon(by: topologies.winner.overlay)
+        verdict.measuredWinner = change.fasterTopology(by: measure)
         titles = [verdict.title]
-        guard let longest = topologies.loser.worstFlood else {
-            reasons = [verdict.result]
-            return
+
+        headings = [measure.maximumHeading]
+        bars = [(change.before, Style.faint), (change.since, .bar)].map { period, style in
+            Self.bar(of: period, measure, style: style, in: state.snapshot)
+        }
+        if let now = bars.last, !now.unit.isEmpty {
+            result = (now.number, "\(now.unit), \(now.label)")
         }
 
-        // As in the histogram, the present topology comes last.
-        let present = verdict.scenario.overlay
-        let sides =
-            topologies.winner.overlay == present ? topologies.sides.reversed() : topologies.sides
-        let showsHops =
-            verdict.countsHops
-            && (longest.time == .zero || !Self.timesHold(of: sides, after: change, in: state))
-        let scale = FloodScale(longest: longest)
-        bars = sides.compactMap { side in
-            guard let flood = side.worstFlood else { return nil }
-            return Bar(
-                label: side.overlay.title, length: Double(flood.length),
-                number: showsHops ? flood.hopCount.grouped : scale.number(flood.length),
-                unit: showsHops ? (flood.hopCount == 1 ? "hop" : "hops") : scale.unit,
-                style: side.overlay == present ? .bar : .faint)
-        }
-        quantity = verdict.countsHops ? "to the last node" : "slowest path"
-        basis =
-            !verdict.countsHops ? .estimate : sides.allSatisfy(\.profile.isExact) ? .bound : .sample
-        result = bars.last.map { ($0.number, "\($0.unit), \($0.label)") }
-
-        reasons = [Self.reason(for: verdict, sides), verdict.remainingGap, verdict.caveat]
-        guard verdict.isAboutFlood else { return }
+        // As in the histograms, the present topology comes last.
+        let isWinnerPresent = topologies.winner.overlay == verdict.scenario.overlay
+        let sides = isWinnerPresent ? topologies.sides.reversed() : topologies.sides
+        reasons = Self.reasons(for: verdict, sides) + [verdict.remainingGap, verdict.caveat]
+        guard verdict.isAboutFlood, topologies.loser.worstFlood != nil else { return }
         remarks = [verdict.exception, verdict.advantage, verdict.cost, verdict.average]
     }
 
-    /// Returns true if the computed times are bounds that no figure on the screen exceeds. Waits,
-    /// faults and a challenge's jitter all add to them, so that only the hops are certain.
-    private static func timesHold(
-        of sides: [TopologyComparison.Side], after change: LatestChange.Comparison,
-        in state: DashboardState
-    ) -> Bool {
-        let snapshot = state.snapshot
-        guard snapshot.scenario.hasBoundedHops,
-            snapshot.scenario.broadcastProtocol.batching == .eager,
-            !state.hasOutcome, snapshot.faults.isEmpty
-        else { return false }
-
-        return [change.before, change.since].allSatisfy { period in
-            let bound = sides.first { $0.overlay == period.scenario.overlay }?.worstFlood?.time
-            let longest = snapshot.nominalTime(
-                period.period.deliveries.maximum ?? .zero, under: period.scenario)
-            return !period.isHeldUp && longest <= bound ?? longest
+    private static func bar(
+        of period: ComparedPeriod, _ measure: LatencyMeasure, style: Style,
+        in snapshot: ClusterSnapshot
+    ) -> Bar {
+        let label = period.scenario.overlay.title
+        guard let maximum = period.maximum(measure) else {
+            let isPending = period.backlog.spreadingCount > 0 && !period.isReplaced
+            return Bar(label: label, length: 0, number: isPending ? "pending" : "–")
         }
+
+        let time = snapshot.shownTime(maximum, measure, of: period)
+        return Bar(
+            label: label, length: time.inSeconds, number: time.wholeMilliseconds, unit: "ms",
+            style: style)
     }
 
-    private static func reason(for verdict: TopologyVerdict, _ sides: [TopologyComparison.Side])
-        -> [String]
+    /// Returns the hops from the worst origins, and why they differ.
+    private static func reasons(for verdict: TopologyVerdict, _ sides: [TopologyComparison.Side])
+        -> [[String]]
     {
         let topologies = verdict.comparison
-        guard verdict.countsHops, !topologies.isTie, let origin = topologies.origin else {
-            return verdict.result
-        }
+        guard verdict.countsHops, !topologies.isTie, let origin = topologies.origin,
+            let first = sides[0].profile.diameter, let second = sides[1].profile.diameter
+        else { return [verdict.result] }
 
-        let sentences =
-            topologies.winner.overlay == .heap
-            ? [
-                "In the heap, each hop reaches up to twice as many nodes as the hop before.",
-                "The heap's reach can double with each hop.",
-            ]
-            : Array(verdict.result.prefix(1))
-        let counts = sides.map {
-            "\($0.overlay.title) " + $0.front.map { "\($0)" }.joined(separator: " ")
+        let names = sides.map(\.overlay.title)
+        let hops = "\(names[0]) \(first.grouped("hop")), \(names[1]) \(second.grouped)."
+        let worstCase =
+            sides.allSatisfy(\.profile.isExact)
+            ? ["Worst origin: \(hops)", "At worst: \(hops)"]
+            : ["Worst origin found: \(hops)"]
+
+        let counts = zip(names, sides).map { name, side in
+            "\(name) " + side.front.map { "\($0)" }.joined(separator: " ")
         }
-        let fronts = (["New nodes per hop, from \(verdict.names[origin]):"] + counts).joined(
-            separator: "\n")
-        return ["\(sentences[0])\n\(fronts)", fronts] + sentences + verdict.result.suffix(1)
+        let heading = "New nodes per hop, from \(verdict.names[origin]):"
+        let fronts = ([heading] + counts).joined(separator: "\n")
+        guard topologies.winner.overlay == .heap else { return [worstCase, [fronts]] }
+
+        let doubling = "In the heap, each hop reaches up to twice as many nodes as the hop before."
+        let brief = "The heap's reach can double with each hop."
+        return [worstCase, ["\(doubling)\n\(fronts)", fronts, doubling, brief]]
     }
 }
 
 extension LatestChange.Comparison {
-    /// Returns true if the values have reached their last nodes clearly sooner in `overlay`.
-    fileprivate func isWon(by overlay: Overlay) -> Bool {
-        let sides = since.scenario.overlay == overlay ? [since, before] : [before, since]
-        guard sides.allSatisfy(\.hasFinishedValue), sides[0].backlog.missing.values == 0,
-            let own = sides[0].timely(.delivery).maximum,
-            let other = sides[1].timely(.delivery).maximum
-        else { return false }
-        return own < other && !RaceCourse.areTied(own, other)
+    /// Returns the topology in which the values have reached their last nodes clearly sooner; nil
+    /// if there is none, or not yet.
+    fileprivate func fasterTopology(by measure: LatencyMeasure) -> Overlay? {
+        guard let earlier = before.maximum(measure), let later = since.maximum(measure),
+            !RaceCourse.areTied(earlier, later)
+        else { return nil }
+        let faster = later < earlier ? since : before
+        return faster.backlog.missing.values == 0 ? faster.scenario.overlay : nil
     }
 }

@@ -3,30 +3,6 @@ import Drawing
 /// The effect of a change in words: two bars and a reason. Every text comes in several lengths,
 /// longest first.
 struct Answer {
-    /// The source of the bars' numbers, which their heading names.
-    enum Basis {
-        /// Measured in this run.
-        case run
-        /// Measured in separate runs without faults.
-        case trial
-        /// Computed from the graph for the worst origin. Nothing on the screen exceeds it.
-        case bound
-        /// Computed from the graph for a few origins only.
-        case sample
-        /// Computed from the graph's mean latencies. The run may be slower.
-        case estimate
-
-        fileprivate var phrases: [String] {
-            switch self {
-            case .run: [""]
-            case .trial: [", in a trial", " (trial)"]
-            case .bound: [", from the worst origin", ", worst origin"]
-            case .sample: [", worst of a few origins", ", worst found"]
-            case .estimate: [", at mean latencies", ", computed"]
-            }
-        }
-    }
-
     struct Bar {
         let label: String
         let length: Double
@@ -39,8 +15,7 @@ struct Answer {
 
     var titles: [String] = []
     /// The quantity that the bars measure.
-    var quantity = ""
-    var basis = Basis.run
+    var headings: [String] = []
     var bars: [Bar] = []
     /// The length of a full bar; nil for that of the longest bar.
     var fullLength: Double?
@@ -50,8 +25,6 @@ struct Answer {
     var reasons: [[String]] = []
     /// Further facts for a large screen, most important first.
     var remarks: [[String]] = []
-
-    var headings: [String] { basis.phrases.map { quantity + $0 } }
 }
 
 extension Answer {

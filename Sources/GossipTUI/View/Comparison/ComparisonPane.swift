@@ -6,17 +6,17 @@ import Text
 ///
 /// ```
 /// ╭ heap beats grid ───────────────╮
-/// │ to the last node, worst origin │
+/// │ max time to the last node      │
 /// │ grid ■■■■■■■■■■■■■■■■■■ 800 ms │
-/// │ heap ■■■■■■■■■■■        500 ms │
-/// │ New nodes per hop, from n0:    │
-/// │ grid 2 3 4 5 4 3 2 1           │
-/// │ heap 2 4 8 10                  │
+/// │ heap ■■■■■■■■■          400 ms │
+/// │ At worst: grid 8 hops, heap 5. │
+/// │ The heap's reach can double    │
+/// │ with each hop.                 │
 /// ```
 struct ComparisonPane: Pane {
     private let answer: Answer
     @Indirect private var topologies: TopologyComparison?
-    private let overlay: Overlay
+    @Indirect private var scenario: Scenario
     private let glyphs: GlyphSet
     /// True if the large digits matter more than the length of the reasons.
     private let prefersLargeDigits: Bool
@@ -24,7 +24,7 @@ struct ComparisonPane: Pane {
     init(_ state: DashboardState) {
         answer = Answer(state)
         topologies = state.latestChange.topologies
-        overlay = state.snapshot.scenario.overlay
+        scenario = state.snapshot.scenario
         glyphs = state.glyphs
         prefersLargeDigits = state.preferences.isForProjector
     }
@@ -105,12 +105,10 @@ struct ComparisonPane: Pane {
         return large.columns <= columns ? large.lines(style: .metric) : []
     }
 
-    /// Returns the plot of origins with its heading, in several heights; none unless it has the
-    /// unit of the bars.
+    /// Returns the plot of origins with its heading, in several heights.
     private func originPlots(columns: Int) -> [[StyledText]] {
-        guard let topologies, let unit = answer.bars.first?.unit,
-            let longest = topologies.loser.worstFlood, FloodScale(longest: longest).unit == unit,
-            let plot = OriginPlot(topologies, present: overlay, glyphs: glyphs, columns: columns)
+        guard let topologies,
+            let plot = OriginPlot(topologies, in: scenario, glyphs: glyphs, columns: columns)
         else { return [] }
 
         return [3, 1].map { depth in
@@ -118,7 +116,8 @@ struct ComparisonPane: Pane {
                 $0 + .label(" \(topologies.loser.overlay.title) wins")
             }
             let parts: [StyledText] = [
-                StyledText("\(unit) to the last node", .title), .label("\(plot.dot) an origin"),
+                StyledText("\(plot.unit) to the last node", .title),
+                .label("\(plot.dot) an origin"),
                 star ?? .empty,
             ]
             return [.empty, .joining(parts, within: columns)] + plot.lines(depth: depth)

@@ -1,16 +1,25 @@
 import Engine
 import Text
 
-/// The unit in which the floods of a comparison are shown.
+/// The unit in which computed floods are shown.
 struct FloodScale {
     let unit: String
+    private let countsHops: Bool
     /// The `length` of a flood per unit.
     private let size: Int64
 
-    init(longest: FloodProfile.Flood) {
+    /// Creates the scale of `floods`. Hops are certain, whereas a computed time would compete with
+    /// the measured one, so times are used only if the links differ.
+    init(of floods: [FloodProfile.Flood], overEqualLinks areEqual: Bool) {
+        let longest = floods.map(\.time).reduce(.zero, max)
+        countsHops = areEqual || longest == .zero
         (unit, size) =
-            longest.time == .zero
-            ? ("hops", 1) : longest.time < .seconds(100) ? ("ms", 1_000) : ("s", 1_000_000)
+            countsHops ? ("hops", 1) : longest < .seconds(100) ? ("ms", 1_000) : ("s", 1_000_000)
+    }
+
+    /// Returns the hops or the microseconds of `flood`.
+    func length(of flood: FloodProfile.Flood) -> Int64 {
+        countsHops ? Int64(flood.hopCount) : flood.length
     }
 
     /// Returns the `length` of a flood without its unit.

@@ -2,11 +2,11 @@ import Drawing
 import Engine
 import Text
 
-/// A dot plot of the time to the last node in two topologies, with a dot for each origin. A star
-/// is an origin from which the loser is faster.
+/// A dot plot of the hops to the last node in two topologies, with a dot for each origin. A star
+/// is an origin from which the loser is faster. If links differ, it shows computed times.
 ///
 /// ```
-///      400  500  600  700  800
+///      4    5    6    7    8
 /// heap ●●●● ●×21
 /// grid ★    ●●●● ●×8  ●×8  ●●●●
 /// ```
@@ -17,6 +17,8 @@ struct OriginPlot {
         var starCount = 0
     }
 
+    /// The unit of the axis.
+    let unit: String
     /// The labels of the bins, ascending: each is the longest time of its bin.
     private let labels: [String]
     /// True if all times of a bin are equal.
@@ -26,26 +28,28 @@ struct OriginPlot {
     private let binColumns: Int
     private let marks: (dot: Unicode.Scalar, star: Unicode.Scalar, times: String)
 
-    /// Creates the plot for `columns` cells; nil if a topology has no floods. The `present`
-    /// topology is highlighted.
-    init?(_ comparison: TopologyComparison, present: Overlay, glyphs: GlyphSet, columns: Int) {
+    /// Creates the plot for `columns` cells; nil if a topology has no floods. The topology of
+    /// `scenario` is highlighted.
+    init?(_ comparison: TopologyComparison, in scenario: Scenario, glyphs: GlyphSet, columns: Int) {
         let floods = comparison.sides.flatMap(\.profile.floods)
-        guard comparison.origin != nil, let longest = floods.max(by: { $0.length < $1.length }),
-            let shortest = floods.map(\.length).min()
+        let scale = FloodScale(of: floods, overEqualLinks: scenario.network.hasEqualLinks)
+        let lengths = floods.map(scale.length)
+        guard comparison.origin != nil, let longest = lengths.max(), let shortest = lengths.min()
         else { return nil }
-        let scale = FloodScale(longest: longest)
+        self.unit = scale.unit
+
         let names = comparison.sides.map { $0.overlay.title.shortened(to: max(5, columns / 3)) }
         let most = comparison.sides.map(\.profile.floods.count).max() ?? 0
         let widest = names.map(\.columns).max() ?? 0
-        let unit = max(1, floods.reduce(0) { Self.divisor($0, longest.length - $1.length) })
+        let unit = max(1, lengths.reduce(0) { Self.divisor($0, longest - $1) })
         let width = { (top: Int64) in max(scale.number(top).columns, "\(most)".columns + 2) + 1 }
-        isExact = (longest.length - shortest) / unit < (columns - widest) / width(longest.length)
+        isExact = (longest - shortest) / unit < (columns - widest) / width(longest)
         nameColumns = max(widest, isExact ? 0 : Self.upTo.columns) + 1
         let room = columns - nameColumns + 1
-        var (step, top) = (unit, longest.length)
+        var (step, top) = (unit, longest)
         // Bins that cover several times end at round numbers.
-        for round in Self.roundNumbers where !isExact {
-            (step, top) = (round, (longest.length + round - 1) / round * round)
+        for round in Int64.roundNumbers where !isExact {
+            (step, top) = (round, (longest + round - 1) / round * round)
             if (top - shortest) / step < max(1, room / width(top)) { break }
         }
         let count = Int((top - shortest) / step) + 1
@@ -55,23 +59,19 @@ struct OriginPlot {
         rows = zip(comparison.sides, names).map { side, name in
             var bins = [Bin](repeating: Bin(), count: count)
             for flood in side.profile.floods {
-                let index = count - 1 - Int((top - flood.length) / step)
+                let index = count - 1 - Int((top - scale.length(of: flood)) / step)
                 bins[index].count += 1
                 if side.overlay == comparison.loser.overlay && stars.contains(flood.origin) {
                     bins[index].starCount += 1
                 }
             }
-            let isPresent = side.overlay == present
+            let isPresent = side.overlay == scenario.overlay
             return (StyledText(name, isPresent ? .metric : .plain), bins, isPresent ? .bar : .plain)
         }
         marks = glyphs == .ascii ? ("o", "*", "x") : ("●", glyphs == .blocks ? "*" : "★", "×")
     }
 
     private static let upTo = "up to"
-    /// 1, 2, 5, 10, 20 and so on.
-    private static let roundNumbers: [Int64] = (0..<48).reduce(into: [1, 2, 5]) { numbers, index in
-        numbers.append(numbers[index] * 10)
-    }
 
     /// Returns the greatest common divisor.
     private static func divisor(_ one: Int64, _ other: Int64) -> Int64 {

@@ -50,12 +50,8 @@ struct PeriodsPane: Pane {
         // The axis begins as that of a flood without batches, so that `i` does not change it.
         var unbatched = snapshot.scenario
         unbatched.broadcastProtocol.batching = .eager
-        var growth = LatencyChart.Growth(
-            expectedLatency: unbatched.expectedLatency,
-            samplesPerValue: measure == .delivery ? unbatched.nodeCount - 1 : 1)
-        if measure != .stable, comparison.before.scenario.network == unbatched.network {
-            growth.hop = unbatched.constantHop
-        }
+        var growth = LatencyChart.Growth(of: measure, in: unbatched)
+        if comparison.before.scenario.network != unbatched.network { growth.hop = .zero }
 
         var chart = PeriodsChart(
             before: bars(isNow: false, columns: area.columns),
@@ -73,11 +69,17 @@ struct PeriodsPane: Pane {
 
     private func bars(isNow: Bool, columns: Int) -> PeriodsChart.Period {
         let side = side(isNow: isNow)
-        return PeriodsChart.Period(
+        var period = PeriodsChart.Period(
             heading: heading(isNow: isNow, within: columns), latencies: side.timely(measure),
             heldUpCount: side.heldUpCount(measure),
             expectedCount: measure == .delivery
                 ? side.valueCount * (side.scenario.nodeCount - 1) : 0)
+
+        if side.valueCount == 0, side.omittedCount > 0 {
+            period.placeholder =
+                isNow ? "Waiting for a value that meets no fault." : "Every value met a fault."
+        }
+        return period
     }
 
     private var heldUpLabel: String {
@@ -117,50 +119,53 @@ struct PeriodsPane: Pane {
         let hasSameNodes =
             side.scenario.overlay.nodeNames.list == snapshot.scenario.overlay.nodeNames.list
             && side.scenario.nodeCount == snapshot.scenario.nodeCount
+        guard side.valueCount > 0 else { return settings }
         guard let origin = side.origin, hasSameNodes else { return [counted] + settings }
         let place = "from \(snapshot.names[origin])"
         return ["\(counted) \(place)", isAboutPartition ? counted : "\(settings[0]), \(place)"]
             + settings
     }
 
-    /// Returns the figures of a period, longest first. A maximum never stands without the number of
-    /// samples to come, and needs a finished value.
+    /// Returns the figures of a period, longest first.
     private func figures(isNow: Bool) -> [StyledText] {
         let side = side(isNow: isNow)
-        // Late deliveries are the result of a partition, but say nothing about a setting.
-        let includesLate = isAboutPartition && isNow
+        // Late deliveries are the result of a partition. Its maximum is known once all have come.
+        let includesLate = isAboutPartition && isNow && side.isHeldUp
+        let hasMaximum =
+            includesLate
+            ? side.heldUpCount(measure) == side.lateCount(measure) : side.hasFinishedValue
         let latencies = includesLate ? side.period.latencies(measure) : side.timely(measure)
-        let hasMaximum = latencies.count > 0 && side.hasFinishedValue
-        let times = hasMaximum ? times(of: latencies, under: side.scenario) : [.empty]
+        let times = hasMaximum && latencies.count > 0 ? times(of: latencies, in: side) : []
 
         let notes = heldUpNotes(of: side)
-        let rest = restNote(of: side)
-        func line(_ time: StyledText, _ note: StyledText) -> StyledText {
-            .joining([.joining([time, note], by: includesLate ? ", " : " + "), rest], by: ", ")
+        guard let shortestTime = times.last else {
+            return notes.isEmpty ? [pendingNote(of: side, hasMaximum: false)] : notes
         }
-        let lines = times.flatMap { time in notes.map { line(time, $0) } }
+        guard !notes.isEmpty else {
+            let pending = pendingNote(of: side, hasMaximum: true)
+            return times.map { .joining([$0, pending], by: ", ") }
+        }
 
-        // In the end, the extra column must speak for itself, or its label explain the number.
-        guard !notes.isEmpty, rest.columns == 0 else {
-            return lines + times.map { line($0, .empty) } + (rest.columns == 0 ? [] : [rest])
-        }
-        let count = StyledText(side.heldUpCount(measure).grouped, .partlyInformed)
-        return lines + [line(times[times.count - 1], count)]
+        // In the end, the label of the extra column must explain the number.
+        let count = StyledText(side.heldUpCount(measure).grouped, .lagging)
+        let pairs = times.flatMap { time in notes.map { [time, $0] } } + [[shortestTime, count]]
+        return pairs.map { .joining($0, by: includesLate ? ", " : " + ") }
     }
 
-    /// Returns the words for the samples to come; empty if there are none.
-    private func restNote(of side: ComparedPeriod) -> StyledText {
-        let count = side.backlog.toCome[measure]
-        let words = side.isForeseeable && !side.isReplaced ? "to come" : "unfinished"
-        return count == 0 ? .empty : .label("\(count.grouped) \(words)")
+    /// Returns the number of samples that have yet to arrive. Beside a maximum, it matters only if
+    /// they may never do so.
+    private func pendingNote(of side: ComparedPeriod, hasMaximum: Bool) -> StyledText {
+        let count = side.backlog.pending[measure]
+        let willArrive = side.isForeseeable && !side.isReplaced
+        guard count > 0, !(willArrive && hasMaximum) else { return .empty }
+        return .label("\(count.grouped) \(willArrive ? "pending" : "unfinished")")
     }
 
     /// Returns the percentiles and the maximum, longest first. The last has no unit.
-    private func times(of latencies: LatencyHistogram, under scenario: Scenario) -> [StyledText] {
+    private func times(of latencies: LatencyHistogram, in side: ComparedPeriod) -> [StyledText] {
         func quantile(_ percent: Int) -> StyledText {
             let measured = latencies.quantile(Double(percent) / 100) ?? .zero
-            let time =
-                measure == .stable ? measured : snapshot.nominalTime(measured, under: scenario)
+            let time = snapshot.shownTime(measured, measure, of: side)
             let name = percent == 50 ? "median" : percent == 100 ? "max" : "p\(percent)"
             return .label("\(name) ") + .metric(time.wholeMilliseconds)
         }
@@ -176,7 +181,7 @@ struct PeriodsPane: Pane {
     private func heldUpParts(of side: ComparedPeriod) -> [(count: Int, word: String)] {
         let parts = [
             (count: side.lateCount(measure), word: "late"),
-            (count: side.backlog.waiting[measure], word: side.isReplaced ? "held up" : "waiting"),
+            (count: side.backlog.heldUp[measure], word: side.heldUpWord),
             (count: side.backlog.missing[measure], word: "missing"),
         ]
         return parts.filter { $0.count > 0 }
@@ -187,7 +192,7 @@ struct PeriodsPane: Pane {
         let parts = heldUpParts(of: side).map { "\($0.count.grouped) \($0.word)" }
         let total = "\(side.heldUpCount(measure).grouped) held up"
         let texts = parts.count > 1 ? [parts.joined(separator: ", "), total] : parts
-        return texts.map { StyledText($0, .partlyInformed) }
+        return texts.map { StyledText($0, .lagging) }
     }
 }
 

@@ -24,9 +24,19 @@ struct TopologiesPane: Pane {
 
     private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
-    var title: String { "topologies ── a flood of one value" }
+    var title: String { title(within: .max) }
 
-    func title(within columns: Int) -> String { title.columns <= columns ? title : "topologies" }
+    /// The title says how the times are computed, since they exceed those that are measured.
+    func title(within columns: Int) -> String {
+        var titles = ["topologies ── a flood from the worst origin", "topologies ── worst origin"]
+        if let wait = spreading.batching.interval?.spaced {
+            titles = [
+                "topologies ── worst origin, a whole \(wait) batch wait per hop",
+                "topologies ── +\(wait) batch wait per hop", "+\(wait) batch wait per hop",
+            ]
+        }
+        return titles.first { $0.columns <= columns } ?? "topologies"
+    }
 
     func summary(within columns: Int) -> StyledText {
         .metric(verdicts.first { $0.columns <= columns } ?? "")

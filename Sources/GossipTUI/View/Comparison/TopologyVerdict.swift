@@ -9,8 +9,8 @@ struct TopologyVerdict: Equatable {
     let scenario: Scenario
     let names: NodeNames
     private let hasFaults: Bool
-    /// True if the measured times agree with the ranking of the graphs.
-    var isConfirmed = false
+    /// The topology that is faster by the measured times; nil if they do not decide.
+    var measuredWinner: Overlay?
 
     init(comparison: TopologyComparison, snapshot: ClusterSnapshot) {
         (self.comparison, scenario, names) = (comparison, snapshot.scenario, snapshot.names)
@@ -30,9 +30,13 @@ struct TopologyVerdict: Equatable {
     /// True if the protocol is the flood that the figures are computed for.
     var isAboutFlood: Bool { scenario.broadcastProtocol.rule.floods }
 
-    /// True if the graphs or the measurements show which topology is faster. For other protocols
-    /// than a flood, shorter paths alone do not.
-    private var hasWinner: Bool { isAboutFlood || isConfirmed }
+    /// True if the topology with the shorter paths is faster. For a flood, that is expected until
+    /// the measurements disagree; for other protocols, they must show it.
+    private var hasWinner: Bool {
+        guard let measured = measuredWinner?.unseeded else { return isAboutFlood }
+        return measured == winner.overlay.unseeded
+            || (isAboutFlood && measured != loser.overlay.unseeded)
+    }
 
     /// The result without its reason.
     var title: String {
@@ -189,11 +193,13 @@ struct TopologyVerdict: Equatable {
             ]
         }
 
+        // Only faults change the number of hops.
+        guard !countsHops else { return hasFaults ? ["Computed without faults."] : [] }
+
         let causes: [(isPresent: Bool, name: String)] = [
             (hasFaults, "faults"), (spreading.antiEntropy != nil, "anti-entropy"),
-            (countsHops && spreading.batching != .eager, "batches"),
             (network.latency.distribution != .constant, "random latencies"),
-            (!countsHops && network.delivery == .maelstrom, "head-of-line blocking"),
+            (network.delivery == .maelstrom, "head-of-line blocking"),
             (network.hasBandwidthLimit, "bandwidth"),
         ]
         let present = causes.filter(\.isPresent).map(\.name)

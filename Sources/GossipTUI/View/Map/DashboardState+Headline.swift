@@ -4,11 +4,12 @@ import Text
 
 /// The one result that the map view shows in large digits.
 extension DashboardState {
-    /// The protocol's headline or, if it has none, the time to the last node.
+    /// The protocol's headline or, if it has none, the time to the last node. A challenge has the
+    /// latency that it judges.
     var headline: ProtocolState.Headline {
         if let own = snapshot.protocolState.headline { return own }
         if let rumor = suspicionView?.rumor { return rumor.headline }
-        var headline = valueHeadline ?? slowestHeadline
+        var headline = valueHeadline ?? judgedHeadline ?? slowestHeadline
         if snapshot.scenario.detectsFailures {
             headline.notes.insert("time to detection: no failure so far", at: 0)
         }
@@ -28,8 +29,10 @@ extension DashboardState {
             path.arrivals.count >= snapshot.liveCount
         else { return nil }
         let time = snapshot.nominalDuration(of: path)
+        let rounds = snapshot.roundCount(of: path).map { ", \($0.grouped("round"))" } ?? ""
         var headline = ProtocolState.Headline(
-            "time to the last node, value \(path.value)", time.reading.number, time.reading.unit,
+            "time to the last node, value \(path.value)", time.reading.number,
+            time.reading.unit + rounds,
             notes: [route(of: path, taking: time)])
         headline.value = path.value
         return headline
@@ -50,6 +53,23 @@ extension DashboardState {
         snapshot.statistics.propagation.maximum.map {
             hasOutcome ? $0 : snapshot.nominalTime($0)
         }
+    }
+
+    /// The stable latencies that the challenges judge; nil for any other cluster or load.
+    private var judgedHeadline: ProtocolState.Headline? {
+        guard ChallengeLimits.areMeant(for: snapshot.scenario) else { return nil }
+        let heading = LatencyMeasure.stable.maximumHeading
+        guard let stable = snapshot.stableLatencies, let maximum = stable.maximum,
+            let median = stable.quantile(0.5)
+        else {
+            return ProtocolState.Headline(heading, notes: ["Shown once clients have read a value."])
+        }
+
+        let isWhole = snapshot.missingValues.isEmpty || snapshot.phase == .finished
+        let note =
+            "median \(median.wholeMilliseconds) ms"
+            + (isWhole ? "" : "; only values that reached all nodes count")
+        return ProtocolState.Headline(heading, maximum.wholeMilliseconds, "ms", notes: [note])
     }
 
     private var slowestHeadline: ProtocolState.Headline {

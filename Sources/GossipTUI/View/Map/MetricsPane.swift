@@ -70,14 +70,14 @@ struct MetricsPane: Pane {
     }
 
     private var operationCost: (total: StyledText, parts: [String]) {
-        let limits = "3d allows 30, 3e allows 20"
+        let limits = "limit 30 in 3d, 20 in 3e"
         guard let cost = Cost(snapshot) else {
             return (.label("messages per operation: –"), [limits])
         }
         return (
             .metric(cost.text) + .label(" messages per operation"),
             (snapshot.phase == .finished && snapshot.scenario.broadcastProtocol.batching.sendsEmpty
-                ? [] : snapshot.scenario.remarkOnArticle) + [cost.parts ?? limits]
+                ? [] : snapshot.scenario.remarkOnArticle) + [limits]
         )
     }
 

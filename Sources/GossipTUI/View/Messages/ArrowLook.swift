@@ -11,8 +11,8 @@ struct ArrowLook {
     var loop: Unicode.Scalar
     var style: Style
 
-    /// The style for the time that a slow message takes: the yellow of what is incomplete.
-    static let slowStyle = Style.partlyInformed
+    /// The style for the time that a slow message takes: the yellow of a delay.
+    static let slowStyle = Style.lagging
 
     private enum Kind: String, CaseIterable {
         case useful = "new values"

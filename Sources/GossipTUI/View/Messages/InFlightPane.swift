@@ -2,13 +2,13 @@ import Drawing
 import Engine
 import Text
 
-/// The messages in flight in order of arrival, followed by messages queued for paused nodes.
+/// The messages in flight in order of arrival, followed by messages that a pause blocks.
 ///
 /// ```
 ///  • n1→n6   {1240}                ▰▰▰▰▰▰▰▱▱▱   31 ms
 ///  ╳ n6→n7   {1236 1238}           ▰▰▰▰▱▱▱▱▱▱     cut
 ///  ◆ n12→n3  all 812               ▰▱▱▱▱▱▱▱▱▱   90 ms
-///  ‖ n9→n8   {1236}                             waits
+///  ‖ n9→n8   {1236}                           blocked
 /// ```
 struct InFlightPane: Pane {
     let snapshot: ClusterSnapshot
@@ -58,7 +58,7 @@ struct InFlightPane: Pane {
         return start.padded(to: end, style: .plain) + tail
     }
 
-    /// Returns the messages to list. Queued messages come last, because they may wait indefinitely.
+    /// Returns the messages to list. Blocked messages come last, since they may wait indefinitely.
     private func messages(atMost count: Int) -> [InFlightMessage] {
         let moving = Array(snapshot.messages.lazy.filter { $0.fate != .waits }.prefix(count))
         let waiting = snapshot.messages.lazy.filter { $0.fate == .waits }

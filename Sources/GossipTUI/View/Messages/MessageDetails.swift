@@ -70,7 +70,7 @@ struct MessageDetails {
             return switch message.fate {
             case .cut: "\(sent), in flight to a cut"
             case .lost: "\(sent), in flight, but \(receiver) is down"
-            case .waits where message.arrivesAt <= snapshot.now: "\(sent), waiting"
+            case .waits where message.arrivesAt <= snapshot.now: "\(sent), blocked"
             case .waits, .arrives:
                 "\(sent), due in \(Self.text(max(.zero, message.arrivesAt - snapshot.now)))"
             }

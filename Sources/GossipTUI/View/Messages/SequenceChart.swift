@@ -135,14 +135,27 @@ struct SequenceChart {
         return canvas.bounds.droppingColumns(canvas.columns - columns)
     }
 
-    /// Draws a bar for each latency, hollow for the time that is still to come.
+    /// Draws a bar for each latency, hollow for the time that is left.
     private func drawBars(of latencies: MessageLatencies, in area: Rect, on canvas: inout Canvas) {
         guard area.columns > 0 else { return }
-        canvas.write("latency", column: area.column, row: area.row - 1, style: .label)
         let longest = latencies.values.compactMap(\.self).reduce(latencies.median * 2, max)
-        guard longest > .zero else { return }
+        guard longest > .zero,
+            let unit = Int64.roundNumbers.first(where: {
+                $0 * Int64(area.columns) >= longest.microseconds
+            })
+        else { return }
+
+        let cell = StyledText.bar(1, of: 1, .label, isThin: true)
+        let scale = cell + .label(" \(TimeSpan.microseconds(unit).spaced)")
+        for (row, line) in [(area.row - 2, StyledText.label("latency")), (area.row - 1, scale)] {
+            let column = min(area.column, area.endColumn - line.columns)
+            canvas.write(line, column: column, row: row, width: line.columns)
+        }
+
         let cells = { (span: TimeSpan) in
-            Int((span.inSeconds / longest.inSeconds * Double(area.columns)).rounded())
+            // Jitter must not make equal latencies look different.
+            let steady = RaceCourse.areTied(span, latencies.median) ? latencies.median : span
+            return Int((steady.microseconds + unit / 2) / unit)
         }
         for (offset, record) in diagram.records.enumerated() {
             guard let latency = latencies.values[offset], latency > .zero else { continue }
@@ -257,7 +270,7 @@ struct SequenceChart {
                 "\(max(.zero, $0.arrivesAt - snapshot.now).wholeMilliseconds) ms"
             }
             let isWaiting = record.waitingSince != nil || flight?.fate == .waits
-            words.append(isWaiting ? "waits" : left.map { "in \($0)" } ?? "in flight")
+            words.append(isWaiting ? "blocked" : left.map { "in \($0)" } ?? "in flight")
         } else if let slowLatency {
             words.append("\(slowLatency.wholeMilliseconds) ms")
         }

@@ -78,7 +78,7 @@ struct LogsPane: Pane {
     private func sign(of fate: KeyLogs.Place.Fate) -> Cell {
         switch fate {
         case .polled: Cell(glyph: "■", style: .informed)
-        case .waiting: Cell(glyph: "□", style: .partlyInformed)
+        case .waiting: Cell(glyph: "□", style: .lagging)
         case .skipped: Cell(glyph: glyphs == .ascii ? "." : "·", style: .missing)
         case .contested: Cell(glyph: ClusterGlyphs(glyphs).lost, style: .fail)
         }
@@ -100,7 +100,7 @@ struct LogsPane: Pane {
         let lowest = log.ends.contains(nil) ? nil : log.ends.compactMap(\.self).min()
         return (hasColumns ? log.ends : [lowest, highest]).map { end in
             guard let end else { return ("–", .faint) }
-            return ("\(end)", end == highest ? .informed : .partlyInformed)
+            return ("\(end)", end == highest ? .informed : .lagging)
         }
     }
 

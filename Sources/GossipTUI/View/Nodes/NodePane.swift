@@ -123,7 +123,7 @@ struct NodePane: Pane {
         let known = isDown ? 0 : count - lacked.count
         let values = count.grouped("value")
         let start: StyledText =
-            .label("knows ") + .metric(known == count ? "all" : known.grouped)
+            .label("has ") + .metric(known == count ? "all" : known.grouped)
             + .label(known < count ? " of \(values)" : count > 1 ? " \(values)" : " values")
         let room = columns - start.columns - 8
         guard !lacked.isEmpty, room >= 5 else { return start }

@@ -156,7 +156,7 @@ struct UplinkPane: Pane {
         }
     }
 
-    private static let uselessStyle = Style.partlyInformed
+    private static let uselessStyle = Style.lagging
 
     private func style(of copy: Uplink.Copy) -> Style {
         switch copy.status {

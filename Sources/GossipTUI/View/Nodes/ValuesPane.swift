@@ -31,20 +31,27 @@ struct ValuesPane: Pane {
     func title(within columns: Int) -> String {
         let hasPresumed = snapshot.recentValues.contains { !$0.presumedHolders.isEmpty }
         let presumed = ClusterGlyphs(glyphs).pick("□", "o", "o")
-        let lacks = "\(ClusterGlyphs(glyphs).missingValue) lacks"
-        var notes = ["■ has  \(lacks)  ▒ has some", "■ has  \(lacks)", "■ has"]
-        if !hasManyIncomplete { notes.removeFirst() }
-        if let area, !chart(of: sets, in: area).isMatrix {
-            notes = ["who has each value", "who has it"]
-        }
+        var notes = symbolNotes
         if hasPresumed { notes = ["■ read, \(presumed) inferred", "\(presumed) inferred"] }
         if let end { notes = ["up to \(end - 1), PgDn for newer", "up to \(end - 1)"] }
-        return notes.map { "value sets ── \($0)" }.first { $0.columns <= columns } ?? "value sets"
+
+        // The symbols matter more than the pane's whole name.
+        let titles = notes.flatMap { ["value sets ── \($0)", "values ── \($0)"] }
+        return titles.first { $0.columns <= columns } ?? "value sets"
     }
 
-    /// True if the chart may have to merge values that different nodes hold.
-    private var hasManyIncomplete: Bool {
-        (ranges?.count ?? 0) + (selected == nil ? 0 : 2) >= max(3, area?.rows ?? 0)
+    /// The explanations of the symbols in use, longest first.
+    private var symbolNotes: [String] {
+        let chart = area.map { self.chart(of: sets, in: $0) }
+        guard chart?.isMatrix != false else { return ["who has each value", "who has it"] }
+
+        let lacking = ClusterGlyphs(glyphs).missingValue
+        let notes =
+            chart?.hasMixedRanges == true
+            ? ["■ has  \(lacking) lacks  ▒ has some", "■ all ▒ some \(lacking) none"]
+            : ["■ has  \(lacking) lacks", "■ has \(lacking) lacks"]
+        let down = snapshot.nodeStates.contains(.down) ? notes.map { "\($0) ─ down" } : []
+        return down + notes + ["■ has"]
     }
 
     private var sets: ValueSets {
@@ -78,10 +85,8 @@ struct ValuesPane: Pane {
         let incomplete = snapshot.recentValues.count { $0.holderCount < liveCount }
         return incomplete == 0
             ? StyledText("all complete", .informed)
-            : StyledText(
-                incomplete.grouped
-                    + (snapshot.phase == .finished ? " not everywhere" : " still spreading"),
-                .partlyInformed)
+            : .metric(incomplete.grouped)
+                + .label(snapshot.phase == .finished ? " not everywhere" : " still spreading")
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {

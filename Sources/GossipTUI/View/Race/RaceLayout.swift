@@ -34,6 +34,9 @@ struct RaceLayout {
     /// The sentences about the current value and about all values.
     let words: Rect
 
+    /// The least width for maps.
+    static let minColumns = 60
+
     var pictures: [Rect] { lanes.map(\.picture) }
 
     /// Creates the layout of `race`; nil if `area` has room only for lines of text.
@@ -41,7 +44,7 @@ struct RaceLayout {
     init?(of race: Race, in area: Rect, hasSpreads: Bool = false) {
         let (count, needsChart) = (race.names.count, race.hasGossip && !hasSpreads)
         let isDuel = count == 2 && !needsChart
-        guard area.columns >= 60, area.rows >= (isDuel ? 14 : 17) else { return nil }
+        guard area.columns >= Self.minColumns, area.rows >= (isDuel ? 14 : 17) else { return nil }
         words = area.lowest(area.rows >= 30 ? 3 : 2).inset(columns: 1)
         let body = area.highest(words.row - area.row)
         let topRows = needsChart ? body.rows * 3 / 5 : (body.rows + 1) / 2

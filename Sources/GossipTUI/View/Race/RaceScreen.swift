@@ -159,7 +159,7 @@ struct RaceScreen {
         let room = title.columns - (isNarrow ? 5 : status.columns + 10)
         let name = race.names[side].shortened(to: max(1, room))
         let note =
-            StyledText("── ", style) + StyledText("\(status) ", hasWon(side) ? .tree : .label)
+            StyledText("── ", style) + StyledText("\(status) ", hasWon(side) ? .best : .label)
         canvas.writeLine(
             StyledText(" \(name) ", .title) + (status.isEmpty || isNarrow ? .empty : note),
             in: edges)
@@ -212,6 +212,11 @@ struct RaceScreen {
         }
         var rest = area
         canvas.append(clusters, to: &rest)
+        if rest.rows > 2 {
+            let size = area.columns >= RaceLayout.minColumns - 2 ? "taller" : "larger"
+            canvas.writeLine(.faint("The maps need a \(size) window."), in: rest.lowest(1))
+            rest.rows -= 1
+        }
         drawSentences(commentary, on: &canvas, in: rest)
     }
 }

@@ -93,11 +93,11 @@ struct RaceTable {
         let best = row.best
         for (side, value) in row.values.enumerated() {
             let isBetter = best.contains(side)
-            let style: Style = isBetter ? .tree : best.isEmpty ? .metric : .label
+            let style: Style = isBetter ? .best : best.isEmpty ? .metric : .label
             let text = value.map { row.hasDecimals ? $0.withTwoDecimals : $0.whole } ?? "—"
             let mark = isBetter ? (glyphs == .ascii ? " *" : " ✓") : "  "
             line += .sign(" ", .label, count: column - 2 - text.columns)
-            line += StyledText(text, style) + StyledText(mark, .tree)
+            line += StyledText(text, style) + StyledText(mark, .best)
         }
         if ratioColumns > 0, let a = row.values[0], let b = row.values[1], b > 0 {
             let ratio = a / b < 100 ? (a / b).withTwoDecimals : (a / b).whole.shortened(to: 6)

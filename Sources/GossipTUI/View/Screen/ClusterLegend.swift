@@ -37,12 +37,14 @@ struct ClusterLegend {
     }
 
     private mutating func addNodes() {
-        // The scale below the picture explains the colours.
+        // The line below the picture explains the colours and the values.
         add(
             StyledText(" n1 ", .heard0) + StyledText(" n2 ", .heard8),
-            "nodes that received the current value early, and late", if: false)
-        add(
-            .label("0-2,5"), "a node's values; if they do not fit, their number", if: false)
+            "nodes that got the followed value on time, and late because of a fault", if: false)
+        add(StyledText(" n3 ", .tile), "a node that lacks the followed value", if: false)
+        add(.label("{0-2 5}"), "a node's values: 0, 1, 2 and 5", if: false)
+        add(.label("all -8"), "if sets do not fit: it has all values, or lacks 8", if: false)
+        add(.label("…48"), "in the value sets: a row of several values, up to 48", if: false)
         add(.faint("+3 ++"), "without colours: the time of arrival, or late", if: false)
         if let nodes = state.realNodes {
             add(
@@ -112,10 +114,10 @@ struct ClusterLegend {
         let repairs = spreading.repairsLosses && state.realNodes == nil
         let tail = "\(signs.tail)"
         add(
-            StyledText("\(tail)3\(signs.head(.right))", .value(3)),
-            "a message with the current value, 3", if: hasMessages)
+            StyledText("\(tail)3\(signs.head(.right))", .focus),
+            "a message with the followed value, 3", if: hasMessages)
         add(
-            StyledText("\(tail)\(signs.useful)", .value(4)), "a message with another value",
+            .label("\(tail)\(signs.useful)"), "a message with another value",
             if: hasMessages)
         add(
             StyledText("\(tail)\(signs.hollowHead(.right)) \(tail)\(signs.hollow)", .redundant),
@@ -124,11 +126,11 @@ struct ClusterLegend {
         add(
             .label("[3] 3"), "a batch of three values",
             if: hasBatches || (hasMessages && state.snapshot.runsProtocolFile))
-        add(StyledText("[3]", .batch), "a batch with the current value", if: hasBatches)
+        add(StyledText("[3]", .batch), "a batch with the followed value", if: hasBatches)
         add(
             .sign(ClusterGlyphs(state.glyphs).emptyBatch, .label), "an empty batch",
             if: hasBatches && state.snapshot.scenario.broadcastProtocol.batching.sendsEmpty)
-        add(.label("(3)"), "three values that wait for a batch", if: hasBatches)
+        add(.label("(3)"), "three values queued for the next batch", if: hasBatches)
         let hasControl =
             state.snapshot.runsProtocolFile
             || spreading.traits.verbs.contains { $0.purpose == .control }
@@ -172,5 +174,25 @@ struct ClusterLegend {
         add(.sign(signs.duplication, .useful), "a duplicated message", if: isImpaired)
         let hasLosses = hasMessages && state.snapshot.statistics.traffic.lostCount > 0
         add(.sign(signs.lost, .warning), "a lost message", if: hasLosses)
+        add(
+            cut + .label(" ") + .sign("✓", .pass),
+            "on the timeline: a cut and its end; a letter is a key that you pressed", if: false)
     }
+
+    /// The words of the histogram, the statistics and the timeline.
+    static let words: [HelpOverlay.Entry] = [
+        ("delivery", "the arrival of one value at one node"),
+        ("pending", "a delivery that has yet to happen"),
+        ("blocked", "a fault is in its way"),
+        ("overdue", "the fault is over, but it has not happened"),
+        ("late", "it has happened, delayed by a fault"),
+        ("missing", "it will never happen"),
+        ("unfinished", "it may never happen"),
+        ("held up", "blocked, overdue, late or missing"),
+        ("stable latency", "the time until all reads by clients return a value"),
+        ("3d, 3e", "two Fly.io challenges, with limits on latency and messages"),
+        ("msgs/op", "messages between nodes, per client request"),
+        ("auto-paused", "paused for a few seconds, to show a result"),
+        ("fast-forward", "playing fast, until a repair begins"),
+    ].map { HelpOverlay.Entry(label: .metric($0), summary: $1) }
 }

@@ -121,9 +121,9 @@ extension Footer {
         self.init(
             bindings: keys.naming(state.activeBindings), priorities: keys.actions,
             commandLine: state.popup == .commandLine ? state.commandLine : nil)
-        if commandLine?.offersUsualRace == true, !state.snapshot.ignoresLinks {
+        if commandLine?.offersUsualRace == true {
             let scenario = state.snapshot.scenario
-            offeredRace = "\(scenario.overlay.title) against \(scenario.usualRival.title)"
+            offeredRace = "\(scenario.raceName) against \(scenario.usualRival.title)"
         }
     }
 }

@@ -55,6 +55,11 @@ struct Header {
         var selections: [[ScenarioPhrase]] = []
         for index in phrases.indices.reversed() {
             selections.append(Array(phrases[...index]))
+            if phrases[index].topic == .antiEntropy, !rule.sendsNothing {
+                // Its settings may not fit, but that it is on matters more than they do.
+                selections.append(
+                    phrases[..<index] + [ScenarioPhrase(.antiEntropy, "anti-entropy")])
+            }
             guard phrases[index].topic == .dissemination, !rule.sendsNothing else { continue }
             if bandwidth != nil {
                 selections += [[phrases[index]], [name]]
@@ -63,25 +68,8 @@ struct Header {
             // The phrase of a protocol in rounds is long, but its name may still fit.
             if rule.roundInterval != nil { selections.append(Array(phrases[..<index]) + [name]) }
         }
-        if state.latestChange.comparesBatches {
-            selections.insert(contentsOf: batchSelections(of: phrases), at: 1)
-        }
         guard let bandwidth else { return selections }
         return (selections + [[]]).map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] }
-    }
-
-    /// Returns ever shorter selections that name the batches and, if there is room, the load, on
-    /// which their gain depends.
-    private func batchSelections(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
-        let topics: [ScenarioPhrase.Topic] = [.legacyModel, .topology, .dissemination, .load]
-        let essentials = phrases.filter { topics.contains($0.topic) }
-        let spreading = state.snapshot.scenario.broadcastProtocol
-        guard let interval = spreading.batching.interval else { return [essentials] }
-
-        let name = spreading.rule.floods ? "" : "\(spreading.rule.name), "
-        let batches = ScenarioPhrase(.dissemination, "\(name)\(interval.spaced) batches")
-        let brief = essentials.map { $0.topic == .dissemination ? batches : $0 }
-        return [essentials, brief, brief.filter { $0.topic != .load }, [batches]]
     }
 
     /// Returns the phrases that describe the scenario. Unused links, a feature that is off and the
@@ -130,24 +118,24 @@ struct Header {
 
     /// Returns the playback state, with the speed unless the run is over.
     private func pace(isLabelled: Bool) -> StyledText {
-        let past = state.isPast ? StyledText("past", .warning) + .label(" ") : .empty
+        let past = state.isPast ? StyledText.metric("past") + .label(" ") : .empty
         return past + motion(unit: isLabelled ? .label(" speed") : .empty)
     }
 
     private func motion(unit: StyledText) -> StyledText {
         switch (state.phase, state.playback) {
         case _ where state.fileStatus.failure != nil: StyledText("error", .fail)
-        case (.finished, _): StyledText("finished", .warning)
+        case (.finished, _): .metric("finished")
         case _ where state.isFull: StyledText("value limit reached", .warning)
-        case (_, .playing) where state.pacing == .hurrying:
-            StyledText("▶▶ ", .pass) + .metric(Pacing.hurriedSpeed.label) + unit
-        case (_, .playing): StyledText("▶ ", .pass) + .metric(state.speed.label) + (held ?? unit)
+        case (_, .playing) where state.pacing == .fastForward:
+            .metric("▶▶ \(Pacing.fastForwardSpeed.label)") + unit
+        case (_, .playing) where state.pacing == .usual:
+            .metric("▶ \(state.speed.label)") + (held ?? unit)
         case (_, .heading(let goal)):
-            StyledText(state.glyphs == .ascii ? ">>" : "▶▶", .pass)
+            .metric(state.glyphs == .ascii ? ">>" : "▶▶")
                 + .label(" to \(goal.milestone?.eventName ?? goal.limit.fineClock)")
-        case (_, .paused):
-            StyledText(state.glyphs == .ascii ? "||" : "‖", .warning) + .label(" ")
-                + .metric(state.speed.label) + unit
+        case (_, .playing), (_, .paused):
+            .metric("\(state.glyphs == .ascii ? "||" : "‖") \(state.speed.label)") + unit
         }
     }
 

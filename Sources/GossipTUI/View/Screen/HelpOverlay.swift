@@ -106,7 +106,8 @@ struct HelpOverlay {
                         "the menu's first line, preset maelstrom-grid, sets the challenge's load; then try topologies and batches"
                 )
             ])
-        let others: [Section] = state.realNodes == nil ? [challenge, legend] : [legend]
+        let words = Section(heading: "Words", entries: ClusterLegend.words)
+        let others: [Section] = (state.realNodes == nil ? [challenge] : []) + [legend, words]
         let all = groups + others + (state.helpBrowser.search == nil ? [] : [commands])
         let found = all.map { section in
             let entries = section.entries.filter(isFound)

@@ -9,7 +9,7 @@ struct NoticeLine {
     /// Draws the notice. `clearColumns` is the width that it can take in its last row without
     /// touching other text.
     func draw(on canvas: inout Canvas, endingAt row: Int, clearColumns: Int) {
-        let lines = text.wrapped(to: max(0, canvas.columns - 1), style: .warning)
+        let lines = text.wrapped(to: max(0, canvas.columns - 1), style: .notice)
         var area = canvas.bounds.highest(row + 1).lowest(min(lines.count, max(1, canvas.rows / 2)))
         if lines.count == 1, lines[0].columns + 3 <= clearColumns {
             area = area.leftmost(lines[0].columns + 3)

@@ -5,7 +5,7 @@ import Engine
 /// otherwise in one line.
 ///
 /// ```
-///  3d NOT PASSED  77.6 of 30 messages
+///  3d NOT PASSED  77.6 msgs/op, limit 30
 /// ```
 struct OutcomeBar {
     let outcomes: [Outcome]
@@ -25,14 +25,7 @@ struct OutcomeBar {
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard !outcomes.isEmpty, area.rows > 0 else { return }
         guard area.rows >= Self.largeRows else {
-            let words = outcomes.map { StyledText(" \($0.word) ", $0.status.badge) }
-            let lines = zip(words, outcomes).map { word, outcome in
-                outcome.reason.isEmpty ? word : word + .label(" \(outcome.reason)")
-            }
-            let whole = StyledText.joining(lines, by: "   ")
-            let isWhole = outcomes.count == 1 || whole.columns <= area.columns - 2
-            let line = withHint(
-                isWhole ? whole : .joining(words, by: " "), within: area.columns - 2)
+            let line = withHint(line(within: area.columns - 2), within: area.columns - 2)
             return canvas.writeLine(line, in: area.inset(columns: 1))
         }
         let width = area.columns / outcomes.count
@@ -44,6 +37,23 @@ struct OutcomeBar {
             let line = index == outcomes.count - 1 ? withHint(reason, within: part.columns) : reason
             canvas.writeLine(line, in: part.line(LargeText.rows))
         }
+    }
+
+    /// Returns the outcomes in one line. Their padding gives way first, and then their reasons from
+    /// the last to the first.
+    private func line(within columns: Int) -> StyledText {
+        func line(reasonCount: Int, padding: String) -> StyledText {
+            let parts = outcomes.enumerated().map { index, outcome -> StyledText in
+                let word = StyledText(padding + outcome.word + padding, outcome.status.badge)
+                return .joining([word, .label(index < reasonCount ? outcome.reason : "")], by: " ")
+            }
+            return .joining(parts, by: "  " + padding)
+        }
+
+        let whole = line(reasonCount: outcomes.count, padding: " ")
+        guard outcomes.count > 1, whole.columns > columns else { return whole }
+        let shorter = (0...outcomes.count).reversed().map { line(reasonCount: $0, padding: "") }
+        return shorter.first { $0.columns <= columns } ?? shorter[outcomes.count]
     }
 
     /// Returns `line` with the hint after it if both fit into `columns`.

@@ -104,10 +104,7 @@ struct Screen {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
         layout.viewBar?.draw(on: &canvas)
         if let edge = counterEdge(in: layout) {
-            // A pane has the cost of a value, except that a challenge counts per operation.
-            let hasCost =
-                layout.shows(.statistics) && !ChallengeLimits.areMeant(for: state.snapshot.scenario)
-            let showsCost = !hasCost && !state.latestChange.comparesBatches
+            let showsCost = !layout.shows(.statistics) && !state.latestChange.comparesBatches
             TrafficCounter(snapshot: state.snapshot, showsCost: showsCost).draw(
                 on: &canvas, in: edge)
         }
@@ -120,6 +117,12 @@ struct Screen {
             // The start of a long summary is better than nothing.
             let summary = brief.columns > 0 ? brief : pane.summary(within: .max)
             canvas.writeLine(name + summary, in: area)
+        }
+        if layout.slots.isEmpty, let last = layout.lines.last, last.row + 1 < layout.body.endRow {
+            let size = canvas.columns >= 30 ? "taller" : "larger"
+            let hint = StyledText.faint(
+                "The \(state.view == .map ? "map needs" : "panes need") a \(size) window.")
+            canvas.writeLine(hint, in: layout.body.lowest(1).inset(columns: 1))
         }
         MessageBox(state, in: layout)?.draw(on: &canvas)
     }
@@ -182,8 +185,10 @@ struct Screen {
         let hasHeadline = layout?.shows(.statistics) == false
         if let layout {
             let isFinished = focus.map { $0.holderCount >= state.snapshot.liveCount } ?? false
+            // Beside a challenge's latencies, a true latency would seem to contradict them.
+            let hidesTime = state.selectedValue == nil && state.latencyMeasure == .stable
             let time =
-                isFinished ? pane.arrivals.map(state.snapshot.nominalDuration) : nil
+                isFinished && !hidesTime ? pane.arrivals.map(state.snapshot.nominalDuration) : nil
             pane.countsMessages = counterEdge(in: layout) == nil
             let path = layout.shows(.path) ? state.details.path : nil
             let isExplained = path.map { $0.value == focus?.value && !$0.isChosen } ?? false

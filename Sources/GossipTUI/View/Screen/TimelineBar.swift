@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Text
 
 /// The timeline from the start of the run to its latest moment. It marks the current position,
 /// faults, changes, the user's broadcasts and the mistakes of real nodes.
@@ -22,7 +23,11 @@ struct TimelineBar {
         start = name.columns + 2
         let end = state.timeline.end.fineClock
         let status: StyledText =
-            state.pacing == .waiting ? .label("the clock waits") : .faint("live")
+            switch state.pacing {
+            case .usual: .faint("live")
+            case .autoPaused: .label("auto-paused")
+            case .fastForward: .label("fast-forward")
+            }
         words =
             state.timeline.isLive
             // The header already shows the time. Repeating it here would only add output for the
@@ -45,20 +50,49 @@ struct TimelineBar {
         let line = Rect(column: start, row: row, columns: length, rows: 1)
         canvas.fill(line, with: Cell(glyph: "─", style: .frame))
         canvas.fill(line.leftmost(here + 1), with: Cell(glyph: "━", style: .label))
-        for broadcast in state.timeline.broadcasts {
-            canvas[start + column(of: broadcast), row] = Cell(glyph: "b", style: .key)
-        }
-        let glyphs = ClusterGlyphs(state.glyphs)
-        for mark in state.timeline.marks {
-            guard let cell = mark.event.mark(in: glyphs) else { continue }
-            canvas[start + column(of: mark.instant), row] = cell
-        }
-        for mistake in state.timeline.mistakes {
-            canvas[start + column(of: mistake), row] = Cell(glyph: glyphs.mistake, style: .fail)
-        }
+        for (instant, cell) in marks { canvas[start + column(of: instant), row] = cell }
         canvas[start + here, row] = Cell(glyph: "┃", style: .metric)
         canvas.write(words, column: start + length + 2, row: row, width: words.columns)
         drawHint(on: &canvas, row: row)
+    }
+
+    /// The marks on the line. Where two share a cell, the later one in this list is seen.
+    private var marks: [(instant: Instant, cell: Cell)] {
+        let timeline = state.timeline
+        let glyphs = ClusterGlyphs(state.glyphs)
+        // The values of a race start by themselves.
+        let broadcasts = state.rivals.isEmpty ? timeline.broadcasts : []
+        var marks = broadcasts.map { ($0, key(of: .cluster(.broadcast(at: nil)))) }
+
+        var batching = timeline.firstBatching
+        for mark in timeline.marks {
+            switch mark.event {
+            // The dashboard itself changes the rate, to let values arrive before `t` and `i`.
+            case .changed(.rate): break
+            case .changed(.broadcastProtocol(let next)) where next.batching != batching:
+                batching = next.batching
+                marks.append((mark.instant, key(of: .cluster(.cycleBatchInterval))))
+            case .changed(let change):
+                let isTopology = change.overlay != nil
+                marks.append(
+                    (
+                        mark.instant,
+                        key(of: isTopology ? .cluster(.nextTopology) : .input(.type("")))
+                    ))
+            default:
+                if let cell = mark.event.faultMark(in: glyphs) {
+                    marks.append((mark.instant, cell))
+                }
+            }
+        }
+        return marks + timeline.mistakes.map { ($0, Cell(glyph: glyphs.mistake, style: .fail)) }
+    }
+
+    /// Returns the key of `action` as a mark; a tick if its name needs more than one cell.
+    private func key(of action: Action) -> Cell {
+        let label = state.keys.label(for: action)
+        let glyph = label.columns == 1 ? label.unicodeScalars.first : nil
+        return Cell(glyph: glyph ?? "|", style: .key)
     }
 
     /// Names the next key of the tour. Like a notice, it covers the start of the line, so that the
@@ -68,10 +102,7 @@ struct TimelineBar {
             state.linkPrompt == nil
         else { return }
 
-        let hint =
-            StyledText("next: ", .partlyInformed)
-            + StyledText(state.keys.label(for: step.action), .key)
-            + StyledText(" \(step.words)  ", .partlyInformed)
+        let hint = .label("next: ") + .key(state.keys.label(for: step.action), "\(step.words)  ")
         if hint.columns < lineColumns {
             canvas.write(hint, column: 1, row: row, width: hint.columns)
         }
@@ -93,8 +124,8 @@ struct TimelineBar {
 }
 
 extension RunEvent {
-    /// Returns the timeline symbol for a fault, a recovery or a change; nil for other events.
-    fileprivate func mark(in glyphs: ClusterGlyphs) -> Cell? {
+    /// Returns the timeline symbol for a fault or a recovery; nil for other events.
+    fileprivate func faultMark(in glyphs: ClusterGlyphs) -> Cell? {
         switch self {
         case .cut(let links) where !links.isEmpty: Cell(glyph: glyphs.cut, style: .cut)
         case .impaired(let faults) where !faults.isEmpty:
@@ -102,8 +133,6 @@ extension RunEvent {
         case .nodes(_, .killed): Cell(glyph: glyphs.down, style: .crashed)
         case .nodes(_, .paused): Cell(glyph: glyphs.paused, style: .paused)
         case .cut, .impaired, .nodes: Cell(glyph: "✓", style: .pass)
-        case .changed(let change) where change.overlay != nil: Cell(glyph: "t", style: .key)
-        case .changed: Cell(glyph: "c", style: .key)
         default: nil
         }
     }

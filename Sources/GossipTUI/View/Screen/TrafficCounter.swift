@@ -13,22 +13,30 @@ struct TrafficCounter {
     /// False if a pane on the screen has the cost.
     var showsCost = true
 
+    /// The messages per value or, as a challenge counts them, per operation; nil if unknown.
+    private var cost: (number: String, unit: String)? {
+        guard snapshot.answers == nil else { return nil }
+        guard ChallengeLimits.areMeant(for: snapshot.scenario) else {
+            return snapshot.settled(.messagesPerValue).map { ($0.whole, "value") }
+        }
+        return Cost(snapshot).map { ($0.text, "operation") }
+    }
+
     /// Draws the longest form that fits between the corners of `edge`.
     func draw(on canvas: inout Canvas, in edge: Rect) {
         let messageCount = snapshot.messages.count + snapshot.omittedMessageCount
         let count = StyledText.metric(messageCount.grouped)
         let noun = messageCount == 1 ? "message" : "messages"
         var choices = [count + .label(" \(noun) in flight"), count + .label(" in flight")]
-        if showsCost, snapshot.answers == nil, let cost = snapshot.settled(.messagesPerValue)?.whole
-        {
+        if showsCost, let (cost, unit) = cost {
+            let noun = cost == "1" ? "message" : "messages"
             let long = count + .label(" in flight · ") + .metric(cost)
             let short = .label("messages: ") + count + .label(" now, ") + .metric(cost)
-            choices =
-                [
-                    long + .label(cost == "1" ? " message per value" : " messages per value"),
-                    short + .label(" per value"),
-                    long + .label("/value"),
-                ] + choices
+            let costs = [
+                long + .label(" \(noun) per \(unit)"), short + .label(" per \(unit)"),
+                .metric(cost) + .label(" \(noun) per \(unit)"),
+            ]
+            choices = costs + choices
         }
         guard let text = choices.first(where: { $0.columns + 4 <= edge.columns }) else { return }
         let line = .label(" ") + text + .label(" ")

@@ -166,7 +166,7 @@ struct PathPane: Pane {
         switch part {
         case .validation: Cell(glyph: "✓", style: .pass)
         case .waiting: Cell(glyph: ClusterGlyphs(glyphs).tail, style: .label)
-        case .queue: Cell(glyph: "▒", style: .partlyInformed)
+        case .queue: Cell(glyph: "▒", style: .lagging)
         case .upload: Cell(glyph: "█", style: .bar)
         case .flight: Cell(glyph: "─", style: .label)
         case .pause: Cell(glyph: "z", style: .label)

@@ -52,7 +52,7 @@ struct AnswersPane: Pane {
         guard answers.hasNumbers else { return .empty }
         guard let number = answers.numbers[node] else { return .faint("not read yet") }
         let (difference, isHuge) = number.subtractingReportingOverflow(answers.sum)
-        let style: Style = difference == 0 ? .informed : .partlyInformed
+        let style: Style = difference == 0 ? .informed : .lagging
         let gap = difference == 0 || isHuge ? "" : ", \(difference > 0 ? "+" : "")\(difference)"
         return StyledText("\(number) of \(answers.sum)\(gap)", style)
     }

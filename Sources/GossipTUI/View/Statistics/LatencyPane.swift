@@ -29,10 +29,8 @@ struct LatencyPane: Pane {
     var omitsMedian = false
     /// True to give the mean and p95 of the deliveries before their median.
     var measuresDeliveries = false
-    /// The deliveries to come while no value has finished. Their number replaces the quantiles.
-    var firstDeliveriesToCome = 0
-    /// The deliveries that wait while no value is complete. Their number qualifies the maximum.
-    var firstDeliveriesWaiting = 0
+    /// The values so far, while none of them is complete; otherwise nil.
+    var firstValues: ComparedPeriod?
 
     private var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
 
@@ -48,7 +46,7 @@ struct LatencyPane: Pane {
         let earlier =
             earlierRun.map { Self.outline("earlier") + quantiles(of: $0.statistics.propagation) }
             ?? .empty
-        if hasMean, latencies.count > 0, firstDeliveriesToCome == 0 {
+        if hasMean, latencies.count > 0, firstBacklog == nil {
             return .joining([line(.empty, latencies, width: columns), earlier], within: columns)
         }
         guard propagation.count > 0 else {
@@ -78,10 +76,7 @@ struct LatencyPane: Pane {
         var chart = LatencyChart(
             latencies: latencies, hasLimits: areLimitsMeant && measure == .stable, scale: scale,
             comparison: comparison)
-        chart.growth = LatencyChart.Growth(
-            expectedLatency: snapshot.scenario.expectedLatency,
-            samplesPerValue: measure == .delivery ? snapshot.scenario.nodeCount - 1 : 1)
-        if measure != .stable { chart.growth?.hop = snapshot.scenario.constantHop }
+        chart.growth = LatencyChart.Growth(of: measure, in: snapshot.scenario)
         chart.noun = measure == .delivery ? "deliveries" : "values"
         chart.draw(on: &canvas, in: area.highest(area.rows - shown.count))
         canvas.write(shown, in: area.lowest(shown.count))
@@ -117,17 +112,10 @@ struct LatencyPane: Pane {
                 ? quantiles([], of: latencies) : line(.label(name), latencies, width: width)
         ]
         if measure == .delivery, snapshot.statistics.lateCount > 0, !isNarrated {
-            let late = StyledText("\(snapshot.statistics.lateCount.grouped) late", .partlyInformed)
+            let late = StyledText("\(snapshot.statistics.lateCount.grouped) late", .lagging)
             lines[0] = .joining([lines[0], late], by: ", ", within: max(width, lines[0].columns))
         }
-        if measure == .delivery, firstDeliveriesToCome > 0 {
-            let count = firstDeliveriesToCome.grouped("delivery", plural: "deliveries")
-            lines = [.label("\(count) to come")]
-        } else if measure == .delivery, firstDeliveriesWaiting > 0 {
-            let waiting = StyledText("\(firstDeliveriesWaiting.grouped) waiting", .partlyInformed)
-            let maximum = latencies.count > 0 ? quantiles([], of: latencies) : .empty
-            lines = [.joining([maximum, waiting], by: ", ")]
-        }
+        if measure == .delivery, let firstBacklog { lines = [firstBacklog] }
         if let comparison {
             let title = Self.outline("earlier")
             let hint = StyledText.label(", Esc hides")
@@ -148,6 +136,22 @@ struct LatencyPane: Pane {
         }
         if let warning = warning(within: width) { lines.insert(warning, at: min(2, lines.count)) }
         return lines
+    }
+
+    /// The number of deliveries that the first values still need, which replaces the quantiles; nil
+    /// once a value has finished.
+    private var firstBacklog: StyledText? {
+        guard let firstValues else { return nil }
+        let (pending, heldUp) = (firstValues.backlog.pending, firstValues.backlog.heldUp)
+        func words(_ count: Backlog.Count, _ state: String) -> String {
+            "\(count.deliveries.grouped("delivery", plural: "deliveries")) \(state)"
+        }
+
+        if heldUp.deliveries > 0 {
+            return StyledText(words(heldUp, firstValues.heldUpWord), .lagging)
+        }
+        let isSpreading = pending.deliveries > 0 && !firstValues.hasFinishedValue
+        return isSpreading ? .label(words(pending, "pending")) : nil
     }
 
     private static func name(of measure: LatencyMeasure) -> String {
@@ -223,8 +227,7 @@ extension LatencyPane {
             omitsMedian: state.mode.traits.withholdsAnswer
                 && state.snapshot.scenario.workload.rate == 0,
             measuresDeliveries: state.measuresDeliveries,
-            firstDeliveriesToCome: state.details.firstDeliveriesToCome,
-            firstDeliveriesWaiting: state.details.firstDeliveriesWaiting)
+            firstValues: state.details.firstValues)
     }
 }
 
@@ -246,6 +249,19 @@ extension LatencyMeasure {
     func title(within columns: Int, note: String = "") -> String {
         let subjects = [descriptions[0] + note] + descriptions
         return subjects.map { "latency ── \($0)" }.first { $0.columns <= columns } ?? "latency"
+    }
+}
+
+extension LatencyChart.Growth {
+    /// Creates the expectations for a histogram of `measure`.
+    init(of measure: LatencyMeasure, in scenario: Scenario) {
+        // A challenge has so many values that its axis can follow them from the lowest limit on.
+        let isJudged = measure == .stable && ChallengeLimits.areMeant(for: scenario)
+        self.init(
+            expectedLatency: isJudged
+                ? ChallengeLimits.challenge3d.median : scenario.expectedLatency,
+            samplesPerValue: measure == .delivery ? scenario.nodeCount - 1 : 1)
+        if measure != .stable { hop = scenario.constantHop }
     }
 }
 

@@ -99,7 +99,7 @@ struct TradeOffPane: Pane {
     // MARK: The chart
 
     /// The styles of the series of the chart, in their order.
-    private static let styles: [Style] = [.faint, .metric, .tree, .selected, .partlyInformed]
+    private static let styles: [Style] = [.faint, .metric, .best, .selected, .lagging]
 
     /// Returns the chart for this width. A narrow chart names the best combination only if it is
     /// selected.

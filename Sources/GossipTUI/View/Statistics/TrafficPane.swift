@@ -93,7 +93,7 @@ struct TrafficPane: Pane {
         let cellsPerMessage = Double(columns) / (most * 1.3)
         // A value exactly at a limit ends at that limit's mark.
         let filled = min(columns, Int(value * cellsPerMessage))
-        let style: Style = value < limits[0] ? .pass : value < most ? .partlyInformed : .fail
+        let style: Style = value < limits[0] ? .pass : value < most ? .bar : .fail
         canvas.writeLine(.bar(filled, of: columns, style), in: area)
         for limit in limits {
             canvas[area.column + Int(limit * cellsPerMessage), area.row] = Cell(

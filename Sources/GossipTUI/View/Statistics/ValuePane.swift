@@ -92,8 +92,11 @@ struct ValuePane: Pane {
             StyledText(
                 "\(holders.grouped) of \(live.grouped)", lackingNodes == 0 ? .informed : .metric)
             + .label(" nodes after ") + .metric("\(latency.wholeMilliseconds) ms")
-        let whole = progress + .label(", from \(snapshot.label(of: arrivals.origin))")
-        return whole.columns <= columns ? whole : progress
+        let roundCount = lackingNodes == 0 ? snapshot.roundCount(of: arrivals) : nil
+        let rounds = StyledText.label(roundCount?.grouped("round") ?? "")
+        let origin = StyledText.label("from \(snapshot.label(of: arrivals.origin))")
+        return .joining(
+            [progress, rounds, origin], by: ", ", within: max(columns, progress.columns))
     }
 
     /// Returns the live nodes that lack the value.

@@ -1,0 +1,109 @@
+import Engine
+import Text
+
+/// The latency limits of the challenges in a histogram: green if they are met, and red if not.
+///
+/// ```
+///        ┊3d median limit
+///    ██  ┊    3d max limit 600 ▶
+///  ▂▂██▄▄┊
+/// ```
+///
+/// A line without a label would be a riddle, so it is left out. The axis fits the latencies, and
+/// the first limit beyond it is named at its end.
+struct LimitLines {
+    /// The latencies that are judged.
+    let latencies: LatencyHistogram
+    let axis: any LatencyAxis
+    /// The area of the bars. The labels may also use the row above it.
+    let plot: Rect
+
+    private struct Limit {
+        /// The labels, longest first. Without "limit", one would read as the measured figure.
+        let names: [String]
+        let milliseconds: Int
+        let style: Style
+    }
+
+    /// The limits, ascending.
+    private var limits: [Limit] {
+        ChallengeLimits.all.flatMap { challenge in
+            [
+                ("median", challenge.median, latencies.quantile(0.5)),
+                ("max", challenge.maximum, latencies.maximum),
+            ].map { name, limit, measured in
+                Limit(
+                    names: ["\(challenge.shortName) \(name) limit", "\(name) limit"],
+                    milliseconds: Int(limit.inMilliseconds),
+                    style: measured.map { $0 < limit ? .pass : .fail } ?? .label)
+            }
+        }
+    }
+
+    private var rows: Range<Int> { plot.row - 1..<plot.endRow }
+
+    /// Draws the limits into the cells that the bars have left free.
+    func draw(on canvas: inout Canvas) {
+        let limits = limits
+        let columns = limits.compactMap { axis.column(at: $0.milliseconds) }.map {
+            plot.column + $0
+        }
+
+        for (index, column) in columns.enumerated() {
+            // A label that ends before the next line leaves room for the label of that line.
+            let next = index + 1 < columns.count ? columns[index + 1] - 1 : plot.endColumn
+            if !drawLine(limits[index], at: column, labelEnd: next, on: &canvas) {
+                drawLine(limits[index], at: column, labelEnd: plot.endColumn, on: &canvas)
+            }
+        }
+        if let beyond = limits.dropFirst(columns.count).first { drawAtEnd(beyond, on: &canvas) }
+    }
+
+    /// Draws a line from the highest place for its label down to the axis. Returns false if no
+    /// label fits before the column `labelEnd`.
+    @discardableResult
+    private func drawLine(_ limit: Limit, at column: Int, labelEnd: Int, on canvas: inout Canvas)
+        -> Bool
+    {
+        for name in limit.names + ["limit \(limit.milliseconds.grouped)"] {
+            var labels = [("\(name)┊", column - name.columns)]
+            if column + name.columns < labelEnd { labels.insert(("┊\(name)", column), at: 0) }
+
+            for row in rows {
+                guard let (text, start) = labels.first(where: { fits($0, at: $1, row, on: canvas) })
+                else { continue }
+
+                canvas.write(text, column: start, row: row, style: limit.style)
+                for below in row + 1..<plot.endRow where canvas[column, below] == .blank {
+                    canvas[column, below] = Cell(glyph: "┊", style: limit.style)
+                }
+                return true
+            }
+        }
+        return false
+    }
+
+    private func drawAtEnd(_ limit: Limit, on canvas: inout Canvas) {
+        let name = limit.names[0]
+        for text in ["\(name) \(limit.milliseconds.grouped) ▶", "\(name) ▶"] {
+            let start = plot.endColumn - text.columns
+            // The name may cross the line of a lower limit, but must not seem to be its label.
+            let row = rows.first { row in
+                let isFree = (start..<plot.endColumn).allSatisfy {
+                    canvas[$0, row] == .blank || canvas[$0, row].glyph == "┊"
+                }
+                return isFree && canvas[start - 1, row] == .blank
+            }
+            guard start > plot.column, let row else { continue }
+            canvas.write(text, column: start, row: row, style: limit.style)
+            return
+        }
+    }
+
+    /// Returns true if `text` stays above the axis, and touches nothing at its start.
+    private func fits(_ text: String, at start: Int, _ row: Int, on canvas: Canvas) -> Bool {
+        let end = start + text.columns
+        guard start >= plot.column, end <= plot.endColumn else { return false }
+        return (max(plot.column, start - 1)..<end).allSatisfy { canvas[$0, row] == .blank }
+    }
+}
