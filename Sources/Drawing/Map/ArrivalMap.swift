@@ -222,16 +222,17 @@ package struct ArrivalMap: Hashable, Sendable {
     private func scale(_ heading: String, width: Int = 1) -> [StyledText] {
         let steps = Style.heard.map { StyledText.sign(" ", $0, count: width) }
         let count = Self.expectedBounds.count
-        let hasWords = !heading.isEmpty
         let early =
             .faint("\(heading)0 ") + steps.prefix(count).reduce(.empty, +)
             + .faint(" \(usual.brief)")
         guard let late = lateTimes else { return [early, .empty] }
+
+        let orange = steps.dropFirst(count).reduce(.empty, +)
+        guard !heading.isEmpty else { return [early, orange + .faint(" late")] }
         return [
             early,
-            .faint((hasWords ? "late: " : "") + "\(late.lowerBound.brief) ")
-                + steps.dropFirst(count).reduce(.empty, +)
-                + .faint((hasWords ? " over " : " ") + late.upperBound.brief),
+            .faint("late: \(late.lowerBound.brief) ") + orange
+                + .faint(" over \(late.upperBound.brief)"),
         ]
     }
 

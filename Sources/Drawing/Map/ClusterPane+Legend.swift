@@ -89,7 +89,11 @@ extension ClusterPane {
 
     private func legendsOfBatchesWithValues(in layout: ClusterLayout) -> [StyledText] {
         let words = [" batch of 3", " batch"]
-        let plain = words.map { StyledText.label(batchSample(in: layout)) + .faint($0) }
+        // A square stands for a batch of any size.
+        let sample = batchSample(in: layout)
+        let plain = words.map {
+            StyledText.label(sample) + .faint(sample == ClusterGlyphs.batch(of: 3) ? $0 : words[1])
+        }
         guard let value = focus?.value else { return plain }
 
         let followed = StyledText(ClusterGlyphs.batch(of: 3), .batch)
@@ -220,7 +224,7 @@ extension ClusterPane {
             return [.joining([cut, new + .faint(" new"), redundant]), cut]
         }
         guard followed == nil else {
-            let path = StyledText("──", .tree) + .faint(" its path")
+            let path = StyledText("──", .tree) + .faint(" value's path")
             let long = StyledText("──", .tree) + .faint(" the value's path")
             return [.joining([long, redundant]), .joining([path, redundant]), path]
         }

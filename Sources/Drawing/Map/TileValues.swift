@@ -73,7 +73,7 @@ struct TileValues {
     var legends: [StyledText] {
         areCounts
             ? [" lacks 8 values", " lacks 8"].map { .label("-8") + .faint($0) }
-            : [" has values 0 to 2", " its values"].map { .label("{0-2}") + .faint($0) }
+            : [" has values 0 to 2", " node's values"].map { .label("{0-2}") + .faint($0) }
     }
 }
 

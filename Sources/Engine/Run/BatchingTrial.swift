@@ -17,6 +17,7 @@ package struct BatchingTrial {
         var faultless = scenario
         faultless.nemesis = Nemesis()
         faultless.faults = []
+        faultless.network.loss = 0
         let hasBursts = scenario.workload.isPaced || scenario.workload.rate == 0
         let trial =
             hasBursts

@@ -6,7 +6,8 @@ import Formats
 /// last key did.
 ///
 /// A comparison opens with its change, and stays until the next change or fault, or until the user
-/// closes it. Broadcasts, the rate and switching anti-entropy on leave it as it is.
+/// closes it. Broadcasts, the rate and switching anti-entropy on leave it as it is. A setting that
+/// was changed during a partition is compared after the repair.
 struct ChangeSurvey {
     private typealias Comparison = LatestChange.Comparison
     private typealias Demonstration = LatestChange.Demonstration
@@ -26,6 +27,8 @@ struct ChangeSurvey {
     private let commands: ArraySlice<RunHistory.Entry>
     /// The subject of the latest change, and the number of commands up to it.
     private var latest = (subject: Subject.settings, commandCount: 0)
+    /// True if the latest change has healed a partition during which a setting was changed.
+    private var hasHealedAfterSetting = false
 
     private var run: WatchedRun { cluster.history.run }
     private var snapshot: ClusterSnapshot { state.snapshot }
@@ -42,7 +45,9 @@ struct ChangeSurvey {
             case .broadcast, .message, .change(.rate): break
             case .change(let change):
                 if periods.begins(with: change) { latest = (.settings, count) }
-            case .heal, .healLinks: latest = (.links, count)
+            case .heal, .healLinks:
+                hasHealedAfterSetting = latest.subject == .settings && latest.commandCount > 0
+                latest = (.links, count)
             case .partition, .strike, .restart, .resume:
                 latest = (entry.liveCommand.cutsLinks ? .links : .fault, count)
             }
@@ -65,7 +70,21 @@ struct ChangeSurvey {
             shown?.readingTime = nil
             shown?.isBeingRepaired = false
         }
-        return LatestChange(comparison: isOpen ? comparison : nil, demonstration: shown)
+        guard isOpen, let comparison else { return LatestChange(demonstration: shown) }
+
+        let awaited = shown?.isBeingRepaired == true ? nil : comparisonAwaiting(comparison)
+        return LatestChange(comparison: awaited ?? comparison, demonstration: shown)
+    }
+
+    /// Returns the comparison of a setting that had to wait for `healing`, once the repair is done
+    /// and a value has met no fault; otherwise nil.
+    private func comparisonAwaiting(_ healing: Comparison) -> Comparison? {
+        guard hasHealedAfterSetting, case .healing(let repair) = healing.kind,
+            repair.pending.incomplete.allSatisfy(\.state.hasStopped),
+            let setting = comparisonOfSettings, setting.since.valueCount > 0
+        else { return nil }
+        return Comparison(
+            id: healing.id, kind: setting.kind, before: setting.before, since: setting.since)
     }
 
     /// True if the protocol works towards another result than spread values. Playback is neither

@@ -39,7 +39,7 @@ struct LatestChangeTests {
         player.press("i")
         try Self.expect("batches save messages", "messages per value", "50 ms", on: player)
         #expect(ScreenLayout(player.state).slots.map(\.frame) == frames)
-        try Self.expect(rows > 24 ? "8 values at a time" : "same load", on: player)
+        try Self.expect(rows > 24 ? "8 values at a time" : "8 at once", on: player)
         let header = render(player.state).text.prefix { $0 != "\n" }
         #expect(header.contains("heap · batches every 50 ms"))
         player.press(.escape)

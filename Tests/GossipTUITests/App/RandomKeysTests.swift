@@ -91,6 +91,15 @@ private struct Audit {
     }
 
     mutating func check(after key: Key, earlier: Session) throws {
+        // A setting that was changed during a cut is compared after the repair.
+        let change = player.state.latestChange
+        if key == "p", change.comparison?.isAboutPartition == false {
+            let cut = try #require(replay.cut)
+            #expect(replay.settings.last?.instant ?? .zero >= cut.mark.instant, note)
+            #expect(player.state.snapshot.blockedLinks.isEmpty, note)
+            return try check(after: change.comparesBatches ? "i" : "t", earlier: earlier)
+        }
+
         if key == "p" {
             let cut = try #require(replay.cut)
             try checkHistogram(0, of: replay.part(from: cut.settings, to: cut.mark))
@@ -278,7 +287,9 @@ private struct Audit {
                 ? traffic.messagesPerOperation : traffic.messagesPerBroadcast
             #expect(abs((number(/([\d.]+)$/, in: bar) ?? 0) - (cost ?? 0)) <= 0.5, note)
         }
-        #expect(answer.contains("same load") && !answer.contains("orst"), note)
+        #expect(
+            answer.contains(/same load|8 at once|8 values at a time/) && !answer.contains("orst"),
+            note)
         #expect(!canvas.text.contains(/\d (messages )?per value/), note)
     }
 

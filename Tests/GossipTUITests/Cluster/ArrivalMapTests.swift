@@ -72,7 +72,7 @@ struct ArrivalMapTests {
         #expect(text(20) == "3 = 300 ms, 4-5 more")
         #expect(text(10).isEmpty)
         // Half of a screen of 80 columns has room for all colours, which are blank cells.
-        #expect(text(34, true) == "0        800 ms  4.0 s      4.7 s")
+        #expect(text(34, true) == "0        800 ms       late")
         #expect(
             map([0]).legend(within: 90, .digits).spans.map(\.text).joined()
                 == "latency digits: 3 = 300 ms, 4-5 more")

@@ -58,6 +58,27 @@ struct OneFigureTests {
         #expect(try player.text(of: .latency).contains("Waiting for a value that meets no fault."))
     }
 
+    @Test(.needsOptimizedEngine, arguments: ["t", "i"] as [Key])
+    func `A setting that was changed during a cut is compared after the repair`(key: Key) throws {
+        var player = try Self.player(after: ["p", key])
+        player.press("p")
+        #expect(player.state.latestChange.healing != nil)
+
+        player.play(for: 12_000)
+        let title = key == "t" ? "heap beats grid" : "batches save messages"
+        #expect(try player.text(of: .comparison).hasPrefix(title))
+        #expect(try player.histogramHeadings().compactMap(Self.maximum).count == 2)
+    }
+
+    @Test(.needsOptimizedEngine)
+    func `The cost of batches is measured without loss, and the header keeps the loss`() throws {
+        var player = try Self.player(after: ["t"])
+        player.type("loss 0.2")
+        player.press("i")
+        #expect(try player.text(of: .comparison).contains("without 52 50 ms 12"))
+        #expect(Self.text(of: player).prefix { $0 != "\n" }.contains("loss 0.2"))
+    }
+
     @Test func `Another rate of loss is compared by the values that meet it`() throws {
         let player = try Player(options: "--topology heap", doing: "loss 0.3@1 end@4")
         #expect(try player.histogramHeadings()[1].contains(/late|overdue|missing|held up/))

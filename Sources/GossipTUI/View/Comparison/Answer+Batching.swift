@@ -39,10 +39,19 @@ extension Answer {
         }
         let before = bar(trials.before, of: change.before.scenario, style: .faint)
         let now = bar(trials.now, of: scenario, style: .bar)
-        headings =
-            isChallenge
-            ? ["messages per operation, under the same load", "msgs/op, under the same load"]
-            : ["messages per value, under the same load", "messages per value, same load"]
+        if isChallenge {
+            headings = [
+                "messages per operation, under the same load", "msgs/op, under the same load",
+            ]
+        } else if scenario.workload.isPaced {
+            // Without batches, these clients had sent one value at a time.
+            let size = Workload.burstSize
+            headings = ["\(size) values at a time", "\(size) at once"].map {
+                "messages per value, \($0)"
+            }
+        } else {
+            headings = ["under the same load", "same load"].map { "messages per value, \($0)" }
+        }
         bars = [before, now]
         result = (now.number, "messages, not \(before.number)")
 
@@ -55,8 +64,7 @@ extension Answer {
         if !scenario.broadcastProtocol.batching.sendsEmpty {
             reasons.append(scenario.remarkOnArticle)
         }
-        let load = scenario.workload.isPaced ? ", \(Workload.burstSize) values at a time" : ""
-        let source = "Measured in extra runs without faults\(load)."
+        let source = "Both are measured in extra runs without faults."
         let repair =
             scenario.broadcastProtocol.antiEntropy == nil ? "" : " Anti-entropy is included."
         remarks = [[source + repair, source]]

@@ -115,7 +115,7 @@ extension Answer {
             titles = ["healed \((snapshot.now - change.id.start).inSeconds.withOneDecimal) s ago"]
             let groups = healing.pending.groups.map { "\($0.text)." }
             let count = healing.pending.incomplete.count.grouped("value is", plural: "values are")
-            reasons = [[groups.joined(separator: " "), "\(count) missing."]]
+            reasons = [[groups.joined(separator: " "), "\(count) held up."]]
             if let advice = snapshot.repairAdvice {
                 reasons.append([advice, "To repair: :gossip-mode push"])
             }

@@ -75,9 +75,13 @@ struct PeriodsPane: Pane {
             expectedCount: measure == .delivery
                 ? side.valueCount * (side.scenario.nodeCount - 1) : 0)
 
-        if side.valueCount == 0, side.omittedCount > 0 {
-            period.placeholder =
-                isNow ? "Waiting for a value that meets no fault." : "Every value met a fault."
+        guard side.valueCount == 0 else { return period }
+
+        switch (isNow, side.omittedCount > 0) {
+        case (true, true): period.placeholder = "Waiting for a value that meets no fault."
+        case (false, true): period.placeholder = "Each value with these settings met a fault."
+        case (false, false): period.placeholder = "No value was broadcast."
+        case (true, false): break
         }
         return period
     }

@@ -183,7 +183,7 @@ struct ClusterLegend {
     static let words: [HelpOverlay.Entry] = [
         ("delivery", "the arrival of one value at one node"),
         ("pending", "a delivery that has yet to happen"),
-        ("blocked", "a fault is in its way"),
+        ("blocked", "a fault is in the way of its shortest paths"),
         ("overdue", "the fault is over, but it has not happened"),
         ("late", "it has happened, delayed by a fault"),
         ("missing", "it will never happen"),

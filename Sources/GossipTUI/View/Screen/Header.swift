@@ -55,10 +55,10 @@ struct Header {
         var selections: [[ScenarioPhrase]] = []
         for index in phrases.indices.reversed() {
             selections.append(Array(phrases[...index]))
-            if phrases[index].topic == .antiEntropy, !rule.sendsNothing {
-                // Its settings may not fit, but that it is on matters more than they do.
-                selections.append(
-                    phrases[..<index] + [ScenarioPhrase(.antiEntropy, "anti-entropy")])
+            if [.antiEntropy, .other].contains(phrases[index].topic), !rule.sendsNothing {
+                // That anti-entropy or a fault is on matters more than the settings of the gossip.
+                let name = ScenarioPhrase(.antiEntropy, "anti-entropy")
+                selections.append(phrases[...index].map { $0.topic == .antiEntropy ? name : $0 })
             }
             guard phrases[index].topic == .dissemination, !rule.sendsNothing else { continue }
             if bandwidth != nil {
@@ -96,6 +96,12 @@ struct Header {
             let index = phrases.firstIndex(where: { $0.topic == .latency })
         {
             phrases[index].text = "\(network.latencyPhrase) per link"
+        }
+        // The loss comes after the latency, but matters more, like any other fault.
+        if network.loss > 0, let latency = phrases.firstIndex(where: { $0.topic == .latency }),
+            let loss = phrases[latency...].firstIndex(where: { $0.topic == .other })
+        {
+            phrases.insert(phrases.remove(at: loss), at: latency)
         }
         return (scenario.legacyPhrase.map { [ScenarioPhrase(.legacyModel, $0)] } ?? []) + phrases
     }

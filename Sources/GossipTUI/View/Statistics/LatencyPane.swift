@@ -171,7 +171,9 @@ struct LatencyPane: Pane {
         if isJudged { return StyledText("lost values are only in stable", .fail) }
         let count = groups.reduce(0) { $0 + $1.count }
         let whole = groups.map(\.text).joined(separator: ", ")
-        let brief = "\(count.grouped("value is", plural: "values are")) missing"
+        let isFinal = snapshot.phase == .finished || groups.allSatisfy(\.state.hasStopped)
+        let brief =
+            "\(count.grouped("value is", plural: "values are")) \(isFinal ? "missing" : "held up")"
         return StyledText(
             whole.columns <= width ? whole : brief,
             first.state == .diedOut(isCutOff: false) ? .warning : .fail)
