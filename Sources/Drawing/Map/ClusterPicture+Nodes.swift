@@ -102,8 +102,8 @@ extension ClusterPicture {
             : snapshot.names[node].shortened(to: columns)
     }
 
-    /// Draws the number of values that are queued for the node's next batch, unless the links are busy.
-    /// Returns true if it has.
+    /// Draws the number of values that are queued for the node's next batch, unless the links are
+    /// busy. Returns true if it has.
     private mutating func drawCollectedValues(at index: Int) -> Bool {
         guard !isBusy, !layout.showsNumbers, index < snapshot.waitingCounts.count,
             snapshot.waitingCounts[index] > 0

@@ -1,8 +1,8 @@
 import Drawing
 import Engine
 
-/// The exceptions to the speed that let each step finish: playback pauses by itself at a result, and
-/// runs fast while nothing happens. They change only the wall time, and never the run.
+/// The exceptions to the speed that let each step finish: playback pauses by itself at a result,
+/// and runs fast while nothing happens. They change only the wall time, and never the run.
 struct Pacing {
     enum Status: Hashable {
         case usual

@@ -10,7 +10,7 @@ import Testing
 struct LateDeliveryTests {
     private static let rows = "n0-n9|n10-n24"
 
-    /// Takes turns until playback is auto-paused, for half a minute at most. Returns true if it does.
+    /// Takes turns for half a minute at most. Returns true if playback is then auto-paused.
     private static func waits(_ player: inout Player, after key: Key? = nil) -> Bool {
         if let key { player.takeTurn(pressing: key) }
         for _ in 0..<600 where player.state.pacing != .autoPaused { player.takeTurn() }
