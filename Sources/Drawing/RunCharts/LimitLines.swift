@@ -32,8 +32,10 @@ struct LimitLines {
                 ("median", challenge.median, latencies.quantile(0.5)),
                 ("max", challenge.maximum, latencies.maximum),
             ].map { name, limit, measured in
-                Limit(
-                    names: ["\(challenge.shortName) \(name) limit", "\(name) limit"],
+                // Two lines must not have the same short name.
+                let short = challenge == .challenge3d ? ["\(name) limit"] : []
+                return Limit(
+                    names: ["\(challenge.shortName) \(name) limit"] + short,
                     milliseconds: Int(limit.inMilliseconds),
                     style: measured.map { $0 < limit ? .pass : .fail } ?? .label)
             }
