@@ -53,14 +53,14 @@ struct DeliveryLogTests {
                 ), 0
             ))
         play((broadcast, 10))
-        #expect(backlog.toCome.deliveries == 8 && backlog.waiting.deliveries == 0)
+        #expect(backlog.pending.deliveries == 8 && backlog.heldUp.deliveries == 0)
         run.run(until: run.now + .seconds(60))
         #expect(late == NodeSet() && run.currentPeriod.timely.deliveries.count == 8)
     }
 
     @Test mutating func `The nodes that need a detour are late`() {
         play((.strike(.cut(Self.links([0], [1]))), 0), (broadcast, 10))
-        #expect(backlog.toCome.deliveries == 4 && backlog.waiting.deliveries == 4)
+        #expect(backlog.pending.deliveries == 4 && backlog.heldUp.deliveries == 4)
         run.run(until: run.now + .seconds(1))
         #expect(late == Self.nodes(1...4) && run.currentPeriod.lateCount == 4)
         #expect(run.currentPeriod.timely.deliveries.maximum == .milliseconds(400))
@@ -75,9 +75,9 @@ struct DeliveryLogTests {
     @Test mutating func `A cut that heals before the value gets there delays nothing`() {
         run = Self.start(.line)
         play((.strike(.cut(Self.links(0...4, 5...8))), 0), (broadcast, 250))
-        #expect(backlog.waiting.deliveries == 4)
+        #expect(backlog.heldUp.deliveries == 4)
         play((.heal, 0))
-        #expect(backlog.waiting.deliveries == 0)
+        #expect(backlog.heldUp.deliveries == 0)
         run.run(until: run.now + .seconds(1))
         #expect(late == NodeSet() && run.currentPeriod.timely.deliveries.count == 8)
     }
@@ -93,7 +93,7 @@ struct DeliveryLogTests {
     @Test mutating func `What waits at a cut is late after the repair`() {
         run = Self.start(.line, repairs: true)
         play((.strike(.cut(Self.links(0...4, 5...8))), 0), (broadcast, 1_000), (.heal, 0))
-        #expect(backlog.waiting.deliveries == 4 && backlog.spreadingCount == 0)
+        #expect(backlog.heldUp.deliveries == 4 && backlog.spreadingCount == 0)
         run.run(until: run.now + .seconds(10))
         #expect(late == Self.nodes(5...8))
     }
@@ -101,7 +101,7 @@ struct DeliveryLogTests {
     @Test mutating func `Without a repair, it is missing`() {
         run = Self.start(.line)
         play((.strike(.cut(Self.links(0...4, 5...8))), 0), (broadcast, 1_000))
-        #expect(backlog.missing.deliveries == 4 && backlog.waiting.deliveries == 0)
+        #expect(backlog.missing.deliveries == 4 && backlog.heldUp.deliveries == 0)
     }
 
     @Test mutating func `A paused node is late, with the nodes behind it`() {
@@ -121,7 +121,7 @@ struct DeliveryLogTests {
         run = Self.start(.line, repairs: true)
         let kill = LiveCommand.strike(.kill(.nodes(.nodes(Self.nodes([3])))))
         play((broadcast, 1_000), (kill, 100), (.restart(NodeID(3)), 0))
-        #expect(backlog.waiting.deliveries == 1)
+        #expect(backlog.heldUp.deliveries == 1)
         run.run(until: run.now + .seconds(20))
         #expect(late == Self.nodes([3]) && run.currentPeriod.timely.deliveries.count == 8)
     }
