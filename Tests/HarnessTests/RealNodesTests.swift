@@ -128,7 +128,7 @@ struct RealNodesTests {
         #expect(render(state).text.contains("VALID every value is there."))
         for (view, rows) in [(ViewKind.statistics, 40), (.log, 40), (.map, 24)] {
             (state.view, state.display.rows) = (view, rows)
-            #expect(render(state).text.contains(" 3d NOT PASSED  77.6 of 30 messages"))
+            #expect(render(state).text.contains(" 3d NOT PASSED  77.6 msgs/op, limit 30"))
         }
     }
 

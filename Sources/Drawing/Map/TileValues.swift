@@ -49,7 +49,7 @@ struct TileValues {
                 }
             }
 
-            let text = "{\(held.map(ValueSets.text).joined(separator: " "))}"
+            let text = "{\(held.map(\.setNotation).joined(separator: " "))}"
             guard text.utf8.count <= columns else { return nil }
             texts.append(text)
         }
@@ -75,6 +75,11 @@ struct TileValues {
             ? [" lacks 8 values", " lacks 8"].map { .label("-8") + .faint($0) }
             : [" has values 0 to 2", " node's values"].map { .label("{0-2}") + .faint($0) }
     }
+}
+
+extension ClosedRange<Int> {
+    /// The values as a part of a set: `0-4`, or `7`.
+    var setNotation: String { count == 1 ? "\(lowerBound)" : "\(lowerBound)-\(upperBound)" }
 }
 
 extension ClusterPane {

@@ -33,7 +33,7 @@ package struct ValueSets {
                 return words.columns <= columns ? words : "…\(values.upperBound)"
             }
 
-            let whole = ValueSets.text(of: values)
+            let whole = values.setNotation
             return whole.columns <= columns || values.count == 1 ? whole : "…\(values.upperBound)"
         }
     }
@@ -111,10 +111,6 @@ package struct ValueSets {
         return selected == nil ? .focus : .selected
     }
 
-    static func text(of values: ClosedRange<Int>) -> String {
-        values.count == 1 ? "\(values.lowerBound)" : "\(values.lowerBound)-\(values.upperBound)"
-    }
-
     /// Returns the set of `node` after `start`, such as `{0-30 32}`, in at most `rows` lines.
     /// Presumed values are faint and in parentheses. An ellipsis replaces the middle of a long set.
     package func lines(of node: NodeID, after start: StyledText, columns: Int, rows: Int)
@@ -132,7 +128,7 @@ package struct ValueSets {
             }
         }
         func word(_ index: Int) -> StyledText {
-            let text = Self.text(of: held[index].values)
+            let text = held[index].values.setNotation
             return held[index].isPresumed ? .faint("(\(text))") : .metric(text)
         }
         guard let last = held.indices.last else { return [start + .label("{}")] }

@@ -14,11 +14,12 @@ extension Scenario {
     /// The rival in a race for which none is named, as a word for `:race` and as a title.
     ///
     /// Grid and heap race each other, and any other topology races the next. A protocol that uses
-    /// no topology races the article's node or, in another cluster than the article's, a flood.
+    /// no topology races the article's node or, in another cluster, only its protocol.
     var usualRival: (word: String, title: String) {
         guard broadcastProtocol.usesTopology else {
-            let isArticles = ChallengeLimits.areMeant(for: self)
-            let name = isArticles ? NamedScenario.blogHeapBatched.name : "flood"
+            let article = NamedScenario.blogHeapBatched
+            let name =
+                ChallengeLimits.areMeant(for: self) ? article.name : article.scenario.protocolName
             return (name, name)
         }
         let rival = overlay == .heap ? .grid : topology(offset: 1)
