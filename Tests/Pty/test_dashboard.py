@@ -94,8 +94,11 @@ def test_a_multiplexer_with_a_locale_gets_all_symbols(dashboard):
 def test_with_eight_colours_yellow_is_never_bold(dashboard):
     session = dashboard(environment={"TERM": "xterm"})
     session.wait_for("All 25 nodes")
+    # The sign of a paused node is bold with more colours.
+    session.press("z")
+    session.wait_for("1 paused")
     cells = [cell for line in session.emulator.buffer.values() for cell in line.values()]
-    yellow = [cell for cell in cells if cell.fg == "brown" and cell.data == "■"]
+    yellow = [cell for cell in cells if cell.fg == "brown"]
     assert yellow
     assert not any(cell.bold for cell in yellow)
 

@@ -13,8 +13,7 @@
 /// than all values that met no fault. For a failure detector, a fault lasts until the values that
 /// it held up have arrived.
 ///
-/// A value that meets no fault has no entry. Whether it will meet one is known only when it is
-/// complete, so its latencies are kept until then.
+/// A value that meets no fault has no entry.
 struct DeliveryLog: Sendable {
     private struct Entry: Sendable {
         /// The time from which some node was `blocked`.
@@ -60,11 +59,6 @@ struct DeliveryLog: Sendable {
     private var usualLatency: TimeSpan?
     /// The number of values that must be complete before the nodes have got over the latest fault.
     private var recoveryValueCount = 0
-
-    /// The latencies so far of each incomplete value that has had no late delivery.
-    private(set) var undisturbedLatencies: [ValueID: [TimeSpan]] = [:]
-    /// The number of newest values for which they are kept. Values that die out never complete.
-    private static let keptValueCount = 4_096
 
     private let nodeCount: Int
     private var entries = ValueTable<Entry?>()
@@ -234,11 +228,6 @@ struct DeliveryLog: Sendable {
 
     /// Records that a node has accepted a new value.
     mutating func accept(_ spread: ValueSpread, _ ledger: SpreadLedger) {
-        undisturbedLatencies[spread.value] = []
-        if spread.value.index >= Self.keptValueCount {
-            undisturbedLatencies[ValueID(spread.value.index - Self.keptValueCount)] = nil
-        }
-
         block(spread, at: spread.acceptedAt)
         if ledger.firstOpen < recoveryValueCount {
             noteUntracedFault(of: spread, repairsAreLateAfter: .distantFuture)
@@ -250,20 +239,6 @@ struct DeliveryLog: Sendable {
         guard self[value] == nil else { return }
         let tolerance = network.tolerance(onLinkOf: network.meanLatencies.lowerBound)
         usualLatency = max(usualLatency ?? .zero, latency + tolerance)
-    }
-
-    /// Keeps the latency of a delivery or, if that `isLate`, forgets all latencies of the value.
-    mutating func noteLatency(_ latency: TimeSpan, of value: ValueID, isLate: Bool) {
-        if isLate {
-            undisturbedLatencies[value] = nil
-        } else {
-            undisturbedLatencies[value]?.append(latency)
-        }
-    }
-
-    /// Removes and returns the latencies of a complete value; nil if a delivery was late.
-    mutating func takeLatencies(of value: ValueID) -> [TimeSpan]? {
-        undisturbedLatencies.removeValue(forKey: value)
     }
 
     /// Forgets the usual latency, because the settings have changed.

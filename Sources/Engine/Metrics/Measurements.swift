@@ -11,6 +11,8 @@ public struct Measurements: Sendable {
     var periods: PeriodLog
     /// The record of late deliveries; nil unless the dashboard shows the run.
     var deliveryLog: DeliveryLog?
+    /// Empty without a `deliveryLog`.
+    var undisturbedLatencies = UndisturbedLatencies()
 
     /// The payload size of a value in bytes, in addition to its number.
     private let valueSize: Int
@@ -296,7 +298,7 @@ public struct Measurements: Sendable {
         let stable = TimeSpan.milliseconds(
             checker.stableLatency(ofComplete: value).microseconds / 1_000)
         let isTimely = !isByCrash && deliveryLog?.lateNodes(of: value).isEmpty == true
-        let latencies = deliveryLog?.takeLatencies(of: value) ?? []
+        let latencies = undisturbedLatencies.take(value) ?? []
         periods.record(
             RunPeriod.Completion(value: value, latency: latency), stableLatency: stable,
             timelyLatencies: isTimely ? latencies : nil, at: instant)
@@ -346,6 +348,7 @@ extension Measurements {
             let spread = ValueSpread(
                 value: value, origin: node, acceptedAt: instant, holders: NodeSet([node]))
             deliveryLog?.accept(spread, ledger)
+            undisturbedLatencies.begin(value, nodeCount: ledger.nodeCount)
             return
         }
 
@@ -353,7 +356,7 @@ extension Measurements {
         let latency = max(.zero, instant - spread.acceptedAt)
         let isLate =
             deliveryLog?.deliver(spread, to: node, from: source, at: instant, faults) == true
-        deliveryLog?.noteLatency(latency, of: value, isLate: isLate)
+        undisturbedLatencies.record(latency, of: value, isLate: isLate)
         periods.judgeDelivery(of: value, after: latency, isLate: isLate)
     }
 }

@@ -28,7 +28,7 @@ extension WatchedRun {
         var values = UndisturbedValues(
             count: period.timely.propagation.count,
             deliveries: period.timely.deliveriesOfWholeValues)
-        let latenciesByValue = cluster.measurements.deliveryLog?.undisturbedLatencies ?? [:]
+        let latenciesByValue = cluster.measurements.undisturbedLatencies
 
         for value in incompleteValues(among: period.values, in: snapshot) {
             guard value.heldUpCount == 0, let latencies = latenciesByValue[value.id] else {

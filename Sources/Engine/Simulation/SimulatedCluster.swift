@@ -19,11 +19,12 @@ struct SimulatedCluster: Sendable {
 
     /// Starts the record of late deliveries. The cluster must be observed, and at its start.
     mutating func recordLateDeliveries() {
-        let ledger = simulation.measurements.ledger
-        var log = DeliveryLog(nodeCount: simulation.scenario.nodeCount)
+        let nodeCount = simulation.scenario.nodeCount
+        simulation.measurements.deliveryLog = DeliveryLog(nodeCount: nodeCount)
         // A run until convergence begins with its value.
-        for spread in ledger.incompleteSpreads() { log.accept(spread, ledger) }
-        simulation.measurements.deliveryLog = log
+        for spread in simulation.measurements.ledger.incompleteSpreads() {
+            simulation.measurements.undisturbedLatencies.begin(spread.value, nodeCount: nodeCount)
+        }
     }
 
     var now: Instant { simulation.now }

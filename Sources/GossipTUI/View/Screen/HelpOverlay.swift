@@ -107,7 +107,7 @@ struct HelpOverlay {
                 )
             ])
         let words = Section(heading: "Words", entries: ClusterLegend.words)
-        let others: [Section] = (state.realNodes == nil ? [challenge] : []) + [legend, words]
+        let others: [Section] = [words] + (state.realNodes == nil ? [challenge, legend] : [legend])
         let all = groups + others + (state.helpBrowser.search == nil ? [] : [commands])
         let found = all.map { section in
             let entries = section.entries.filter(isFound)
