@@ -103,7 +103,7 @@ def test_the_dashboard_moves_in_an_empty_root_in_every_usual_terminal(
     session.wait_for("GossipTUI")
     # The symbols need a locale. Without one, only a multiplexer and the console get ASCII.
     session.wait_for("╭" if name.startswith(("xterm", "vt100")) else "+ cluster")
-    session.wait_for("2 of 25 nodes know")
+    session.wait_for("2 of 25 nodes have")
     session.assert_quits()
 
 
