@@ -269,7 +269,9 @@ extension Simulation {
             }
         }
         found += relayBatches.arriving.map { ($0, relayBatches.arriving.due, true) }
-        for inbox in inboxes {
+        // In a large cluster, most inboxes are empty.
+        for index in inboxes.indices where !inboxes[index].isEmpty {
+            let inbox = inboxes[index]
             found += inbox.queued.map { ($0.message, $0.due, true) }
             if let taken = inbox.taken { found.append((taken.message, taken.due, false)) }
         }

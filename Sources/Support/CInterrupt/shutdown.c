@@ -40,7 +40,7 @@ static void wait_for_grace_period(void) {
         if (work - last_work > 1000) last_progress = now;
         last_work = work;
         if (now - start < grace_ms * 1000) continue;
-        const bool has_had_its_time = work - start_work > grace_ms * 1000 / 2;
+        const bool has_had_its_time = work - start_work > grace_ms * 1000;
         if (has_had_its_time || now - last_progress > blocked_ms * 1000) return;
     }
 }
