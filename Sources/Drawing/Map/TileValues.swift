@@ -40,16 +40,8 @@ struct TileValues {
 
         var texts: [String] = []
         for index in snapshot.nodeStates.indices {
-            var held: [ClosedRange<Int>] = []
-            for range in known where range.holders.contains(NodeID(index)) {
-                if let last = held.last, last.upperBound + 1 == range.values.lowerBound {
-                    held[held.count - 1] = last.lowerBound...range.values.upperBound
-                } else {
-                    held.append(range.values)
-                }
-            }
-
-            let text = "{\(held.map(\.setNotation).joined(separator: " "))}"
+            let held = known.values(of: NodeID(index), separatesPresumed: false)
+            let text = "{\(held.map(\.values.setNotation).joined(separator: " "))}"
             guard text.utf8.count <= columns else { return nil }
             texts.append(text)
         }
@@ -75,11 +67,6 @@ struct TileValues {
             ? [" lacks 8 values", " lacks 8"].map { .label("-8") + .faint($0) }
             : [" has values 0 to 2", " node's values"].map { .label("{0-2}") + .faint($0) }
     }
-}
-
-extension ClosedRange<Int> {
-    /// The values as a part of a set: `0-4`, or `7`.
-    var setNotation: String { count == 1 ? "\(lowerBound)" : "\(lowerBound)-\(upperBound)" }
 }
 
 extension ClusterPane {

@@ -116,17 +116,7 @@ package struct ValueSets {
     package func lines(of node: NodeID, after start: StyledText, columns: Int, rows: Int)
         -> [StyledText]
     {
-        var held: [(values: ClosedRange<Int>, isPresumed: Bool)] = []
-        for range in ranges where range.holders.contains(node) {
-            let isPresumed = range.presumedHolders.contains(node)
-            if let last = held.last, last.isPresumed == isPresumed,
-                last.values.upperBound + 1 == range.values.lowerBound
-            {
-                held[held.count - 1].values = last.values.lowerBound...range.values.upperBound
-            } else {
-                held.append((range.values, isPresumed))
-            }
-        }
+        let held = ranges.values(of: node, separatesPresumed: true)
         func word(_ index: Int) -> StyledText {
             let text = held[index].values.setNotation
             return held[index].isPresumed ? .faint("(\(text))") : .metric(text)

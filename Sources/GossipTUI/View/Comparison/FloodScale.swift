@@ -13,8 +13,17 @@ struct FloodScale {
     init(of floods: [FloodProfile.Flood], overEqualLinks areEqual: Bool) {
         let longest = floods.map(\.time).reduce(.zero, max)
         countsHops = areEqual || longest == .zero
-        (unit, size) =
-            countsHops ? ("hops", 1) : longest < .seconds(100) ? ("ms", 1_000) : ("s", 1_000_000)
+
+        if countsHops {
+            unit = "hops"
+            size = 1
+        } else if longest < .seconds(100) {
+            unit = "ms"
+            size = 1_000
+        } else {
+            unit = "s"
+            size = 1_000_000
+        }
     }
 
     /// Returns the hops or the microseconds of `flood`.

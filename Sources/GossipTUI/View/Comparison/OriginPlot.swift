@@ -46,15 +46,19 @@ struct OriginPlot {
         isExact = (longest - shortest) / unit < (columns - widest) / width(longest)
         nameColumns = max(widest, isExact ? 0 : Self.upTo.columns) + 1
         let room = columns - nameColumns + 1
-        var (step, top) = (unit, longest)
+
         // Bins that cover several times end at round numbers.
+        var step = unit
+        var top = longest
         for round in Int64.roundNumbers where !isExact {
-            (step, top) = (round, (longest + round - 1) / round * round)
+            step = round
+            top = (longest + round - 1) / round * round
             if (top - shortest) / step < max(1, room / width(top)) { break }
         }
         let count = Int((top - shortest) / step) + 1
         binColumns = max(width(top), min(room / count, 14))
         labels = (0..<count).reversed().map { scale.number(top - Int64($0) * step) }
+
         let stars = Set(comparison.exceptions().map(\.own.origin))
         rows = zip(comparison.sides, names).map { side, name in
             var bins = [Bin](repeating: Bin(), count: count)

@@ -91,11 +91,14 @@ struct RaceTable {
     private func line(for row: Row, titleColumns: Int, column: Int) -> StyledText {
         var line = StyledText.label(row.title.padded(to: titleColumns))
         let best = row.best
+        let usualStyle: Style = best.isEmpty ? .metric : .label
+        let tick = glyphs == .ascii ? " *" : " ✓"
+
         for (side, value) in row.values.enumerated() {
             let isBetter = best.contains(side)
-            let style: Style = isBetter ? .best : best.isEmpty ? .metric : .label
+            let style = isBetter ? .best : usualStyle
             let text = value.map { row.hasDecimals ? $0.withTwoDecimals : $0.whole } ?? "—"
-            let mark = isBetter ? (glyphs == .ascii ? " *" : " ✓") : "  "
+            let mark = isBetter ? tick : "  "
             line += .sign(" ", .label, count: column - 2 - text.columns)
             line += StyledText(text, style) + StyledText(mark, .best)
         }

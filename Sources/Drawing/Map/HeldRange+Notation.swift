@@ -1,0 +1,27 @@
+import Engine
+
+extension [HeldRange] {
+    /// Returns the values of `node` in as few ranges as possible, ascending. With
+    /// `separatesPresumed`, the values that it is only presumed to hold have their own ranges.
+    func values(of node: NodeID, separatesPresumed: Bool)
+        -> [(values: ClosedRange<Int>, isPresumed: Bool)]
+    {
+        var held: [(values: ClosedRange<Int>, isPresumed: Bool)] = []
+        for range in self where range.holders.contains(node) {
+            let isPresumed = separatesPresumed && range.presumedHolders.contains(node)
+            if let last = held.last, last.isPresumed == isPresumed,
+                last.values.upperBound + 1 == range.values.lowerBound
+            {
+                held[held.count - 1].values = last.values.lowerBound...range.values.upperBound
+            } else {
+                held.append((range.values, isPresumed))
+            }
+        }
+        return held
+    }
+}
+
+extension ClosedRange<Int> {
+    /// The values as a part of a set: `0-4`, or `7`.
+    var setNotation: String { count == 1 ? "\(lowerBound)" : "\(lowerBound)-\(upperBound)" }
+}
