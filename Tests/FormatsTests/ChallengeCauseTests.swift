@@ -5,25 +5,23 @@ import Testing
 /// The reasons why a run exceeds a limit of the challenges.
 struct ChallengeCauseTests {
     private func cause(
-        _ metric: RunFigure, _ topology: Topology = .grid, perBroadcast: Double? = 56,
+        _ metric: RunFigure, _ topology: Topology = .grid,
         _ edit: (inout BroadcastProtocol) -> Void = { _ in }
     ) -> String {
         var scenario = Scenario()
         scenario.topology = topology
         edit(&scenario.broadcastProtocol)
         let excess = ChallengeLimits.challenge3d.excesses { $0 == metric ? 1_000_000 : 0 }.first
-        return excess?.cause(in: scenario, messagesPerBroadcast: perBroadcast) ?? ""
+        return excess?.cause(in: scenario) ?? ""
     }
 
     @Test func tooManyMessagesComeFromTheLinks() {
         #expect(
             cause(.messagesPerOperation)
-                == "40 links, each used up to twice: 56 messages per value. "
-                + "Half of the operations are reads.")
+                == "Each value crosses each of the 40 links once or twice.")
         #expect(
-            cause(.messagesPerOperation, .heap, perBroadcast: 47.6)
-                == "48 one-way links and 2 self-loops: up to 50 messages per value. "
-                + "Half of the operations are reads.")
+            cause(.messagesPerOperation, .heap)
+                == "Each value crosses up to 48 links, in messages of its own.")
         #expect(
             cause(.messagesPerOperation) {
                 $0.batching = .every(.milliseconds(50), sendsEmpty: true)

@@ -207,7 +207,9 @@ package struct ArrivalMap: Hashable, Sendable {
                 key("", form)
             )
         let long = [wide + [mark], wide, medium, narrow]
-        return long.map { .joining($0, by: "   ") } + [.joining(brief), brief[0]]
+        // Orange needs its explanation more than blue needs its scale.
+        let shortest = form == .colors && delay != nil ? brief[1] : brief[0]
+        return long.map { .joining($0, by: "   ") } + [.joining(brief), shortest]
     }
 
     /// Returns the same forms with only the order of the arrivals.

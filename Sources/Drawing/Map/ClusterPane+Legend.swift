@@ -49,7 +49,8 @@ extension ClusterPane {
         let batches = layout.isTerritory ? [] : batchLegends(in: layout)
         guard let shortest = batches.last else { return counts }
 
-        let (long, short) = (counts.first ?? .empty, counts.last ?? .empty)
+        let long = counts.first ?? .empty
+        let short = counts.last ?? .empty
         let lines: [StyledText] =
             [.joining([long, batches[0]])] + batches.map { .joining([short, $0]) }
         guard snapshot.scenario.broadcastProtocol.antiEntropy != nil else { return lines }
@@ -89,11 +90,10 @@ extension ClusterPane {
 
     private func legendsOfBatchesWithValues(in layout: ClusterLayout) -> [StyledText] {
         let words = [" batch of 3", " batch"]
-        // A square stands for a batch of any size.
-        let sample = batchSample(in: layout)
-        let plain = words.map {
-            StyledText.label(sample) + .faint(sample == ClusterGlyphs.batch(of: 3) ? $0 : words[1])
-        }
+        // A second form is a square, which stands for a batch of any size.
+        let samples = batchSamples(in: layout)
+        let sample = StyledText.label(samples.joined(separator: " "))
+        let plain = words.map { sample + .faint(samples.count == 1 ? $0 : words[1]) }
         guard let value = focus?.value else { return plain }
 
         let followed = StyledText(ClusterGlyphs.batch(of: 3), .batch)
@@ -106,20 +106,21 @@ extension ClusterPane {
     }
 
     /// Returns the forms that a batch of three values has in `layout`.
-    private func batchSample(in layout: ClusterLayout) -> String {
+    private func batchSamples(in layout: ClusterLayout) -> [String] {
         let signs = ClusterGlyphs(glyphs)
         let bracketed = ClusterGlyphs.batch(of: 3)
         let overlay = snapshot.drawnOverlay.base
         if overlay.hasMinorLinks, layout.size.columns == 3 {
-            return "\(bracketed) \(signs.batchOnLabel)"
+            return [bracketed, "\(signs.batchOnLabel)"]
         }
         guard layout.size.rows == 1, snapshot.showsLinks, !layout.isGrouped else {
-            return bracketed
+            return [bracketed]
         }
 
         // Only short links with a batch for each direction have no room for brackets.
-        if overlay.isUndirected, overlay != .star { return "3\(signs.arrows[0]) \(signs.batch)" }
-        return layout.size.columns < 3 ? "\(bracketed) \(signs.batch)" : bracketed
+        let bare = "3\(signs.arrows[0])"
+        if overlay.isUndirected { return overlay == .star ? [bare] : [bare, "\(signs.batch)"] }
+        return layout.size.columns < 3 ? [bracketed, "\(signs.batch)"] : [bracketed]
     }
 
     /// Returns the same scale, and the main symbols if there is room.
@@ -164,7 +165,7 @@ extension ClusterPane {
         guard let first = essentials.first else {
             // A set nearly explains itself, so it only gets the room that the symbols leave.
             let sets = tileValues(in: layout)?.legends ?? []
-            let both = (symbols.isEmpty ? [.empty] : symbols.prefix(2)).flatMap { symbols in
+            let both = (symbols.isEmpty ? [.empty] : symbols).flatMap { symbols in
                 sets.map { StyledText.joining([$0, symbols]) }
             }
             // The heading of the scale matters more than the symbols, except for the repair.
@@ -184,7 +185,8 @@ extension ClusterPane {
 
     /// Returns the `symbols` after those of the mesh and of marked nodes, which take priority.
     private func symbolsWithProtocol(in layout: ClusterLayout) -> [StyledText] {
-        let (usual, mesh) = (symbols(in: layout), meshSymbols(in: layout))
+        let usual = symbols(in: layout)
+        let mesh = meshSymbols(in: layout)
         let marks = symbolLegend
         let signs = ClusterGlyphs(glyphs)
         let name = arrivalMap?.repairedNodes.isEmpty == false ? arrivalMap?.repairName : nil
@@ -223,6 +225,18 @@ extension ClusterPane {
             let cut = StyledText("━ \(signs.cut)", .cut) + .faint(" cut")
             return [.joining([cut, new + .faint(" new"), redundant]), cut]
         }
+        if snapshot.scenario.workload.isConcurrent, !snapshot.hasMesh {
+            // Under load, most marks on the map are the messages of other values.
+            let useful = StyledText.sign(signs.useful, .label)
+            let idle = StyledText.sign(signs.hollow, .redundant)
+            return [
+                .joining([
+                    new + useful + .faint(" useful message"), copy + idle + .faint(" redundant"),
+                ]),
+                .joining([useful + .faint(" message"), idle + .faint(" redundant")]),
+                useful + idle + .faint(" messages"),
+            ]
+        }
         guard followed == nil else {
             let path = StyledText("──", .tree) + .faint(" value's path")
             let long = StyledText("──", .tree) + .faint(" the value's path")
@@ -230,7 +244,6 @@ extension ClusterPane {
         }
         return [
             new + .faint(" new to its receiver  ") + redundant, new + .faint(" new ") + redundant,
-            new + .faint(" new ") + copy + .faint(" known"),
         ]
     }
 }

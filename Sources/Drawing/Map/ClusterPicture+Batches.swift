@@ -224,11 +224,6 @@ extension ClusterPicture {
 
     /// Draws the size before a label or, between close labels, a square in place of its arrow.
     private mutating func draw(_ batch: Batch, on label: LinkLabel) {
-        if batch.standsOut {
-            markReceiver(of: batch.index) { [glyphs] in
-                Cell(glyph: glyphs.head($0), style: .focus)
-            }
-        }
         guard messageAt[label.markCell] < 0 else { return }
 
         let size = Array(ClusterGlyphs.batchSize(batch.size).unicodeScalars)

@@ -59,7 +59,7 @@ extension ClusterPicture {
     }
 
     /// Marks the receiver of `messages[index]`, if that brings it something new.
-    mutating func markReceiver(of index: Int, with head: (Direction) -> Cell) {
+    private mutating func markReceiver(of index: Int, with head: (Direction) -> Cell) {
         let message = messages[index]
         guard message.role != .redundant || message.number == pane.selectedMessage,
             let port = port(of: message.destination), isVacant(port.cell)

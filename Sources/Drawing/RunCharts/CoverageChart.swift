@@ -33,7 +33,7 @@ package struct CoverageChart {
         }
         // The rest of the axis is in the future.
         ColumnChart(heights: shares(of: arrivals, after: times.filter { $0 <= age }), peak: 1_000)
-            .draw(on: &canvas, in: plot, style: .informed)
+            .draw(on: &canvas, in: plot, style: .bar)
         // The earlier run is a line behind the bars.
         let earlier = comparison.map { shares(of: $0, after: times) } ?? []
         for (column, share) in zip(plot.columnRange, earlier) {

@@ -4,8 +4,8 @@ import Text
 /// The latency limits of the challenges in a histogram: green if they are met, and red if not.
 ///
 /// ```
-///        ┊3d median limit
-///    ██  ┊    3d max limit 600 ▶
+///             3d max limit 600 ▶
+///    ██  ┊3d median limit
 ///  ▂▂██▄▄┊
 /// ```
 ///
@@ -42,7 +42,10 @@ struct LimitLines {
         }
     }
 
-    private var rows: Range<Int> { plot.row - 1..<plot.endRow }
+    /// The row above the bars.
+    private var top: Rect {
+        Rect(column: plot.column, row: plot.row - 1, columns: plot.columns, rows: 1)
+    }
 
     /// Draws the limits into the cells that the bars have left free.
     func draw(on canvas: inout Canvas) {
@@ -54,24 +57,27 @@ struct LimitLines {
         for (index, column) in columns.enumerated() {
             // A label that ends before the next line leaves room for the label of that line.
             let next = index + 1 < columns.count ? columns[index + 1] - 1 : plot.endColumn
-            if !drawLine(limits[index], at: column, labelEnd: next, on: &canvas) {
-                drawLine(limits[index], at: column, labelEnd: plot.endColumn, on: &canvas)
+            // The top row is kept for a limit under the tallest bars, or beyond the axis.
+            let narrow = [plot, top].map { $0.leftmost(max(column + 1, next) - plot.column) }
+            for area in narrow + [plot, top] {
+                if drawLine(limits[index], at: column, labelledIn: area, on: &canvas) { break }
             }
         }
         if let beyond = limits.dropFirst(columns.count).first { drawAtEnd(beyond, on: &canvas) }
     }
 
     /// Draws a line from the highest place for its label down to the axis. Returns false if no
-    /// label fits before the column `labelEnd`.
-    @discardableResult
-    private func drawLine(_ limit: Limit, at column: Int, labelEnd: Int, on canvas: inout Canvas)
+    /// label fits into `area`.
+    private func drawLine(
+        _ limit: Limit, at column: Int, labelledIn area: Rect, on canvas: inout Canvas
+    )
         -> Bool
     {
         for name in limit.names + ["limit \(limit.milliseconds.grouped)"] {
             var labels = [("\(name)┊", column - name.columns)]
-            if column + name.columns < labelEnd { labels.insert(("┊\(name)", column), at: 0) }
+            if column + name.columns < area.endColumn { labels.insert(("┊\(name)", column), at: 0) }
 
-            for row in rows {
+            for row in area.rowRange {
                 guard let (text, start) = labels.first(where: { fits($0, at: $1, row, on: canvas) })
                 else { continue }
 
@@ -85,19 +91,13 @@ struct LimitLines {
         return false
     }
 
+    /// Names a limit above all lines, so that it cannot be taken for the label of one of them.
     private func drawAtEnd(_ limit: Limit, on canvas: inout Canvas) {
         let name = limit.names[0]
         for text in ["\(name) \(limit.milliseconds.grouped) ▶", "\(name) ▶"] {
             let start = plot.endColumn - text.columns
-            // The name may cross the line of a lower limit, but must not seem to be its label.
-            let row = rows.first { row in
-                let isFree = (start..<plot.endColumn).allSatisfy {
-                    canvas[$0, row] == .blank || canvas[$0, row].glyph == "┊"
-                }
-                return isFree && canvas[start - 1, row] == .blank
-            }
-            guard start > plot.column, let row else { continue }
-            canvas.write(text, column: start, row: row, style: limit.style)
+            guard fits(" " + text, at: start - 1, top.row, on: canvas) else { continue }
+            canvas.write(text, column: start, row: top.row, style: limit.style)
             return
         }
     }

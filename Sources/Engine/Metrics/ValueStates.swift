@@ -59,6 +59,14 @@ package struct ValueStates: Hashable, Sendable {
         return parts.reduce(0) { $0 + ($1.intersection(reached).isEmpty ? $1.count : 0) }
     }
 
+    /// Returns the live nodes that a value can still reach while the faults last; empty if it is
+    /// not under way, or if no fault separates nodes.
+    func reachableNodes(of entry: Entry) -> NodeSet {
+        guard entry.state.isUnderWay else { return NodeSet() }
+        let reached = entry.holders.union(entry.receivers)
+        return parts.reduce(NodeSet()) { $1.intersection(reached).isEmpty ? $0 : $0.union($1) }
+    }
+
     /// Returns the values that a live node lacks, ascending.
     package func values(missingAt node: NodeID) -> [ValueID] {
         incomplete.filter { !$0.holders.contains(node) }.map(\.value)

@@ -13,6 +13,9 @@ package struct Repair: Hashable, Sendable {
     /// The name of the exchange: `IHAVE and IWANT`.
     package let name: String
     package let scope: Scope
+
+    /// Periodic gossip with other nodes.
+    package static let antiEntropy = Repair(name: "anti-entropy", scope: .allValues)
 }
 
 extension BroadcastProtocol {
@@ -22,7 +25,7 @@ extension BroadcastProtocol {
     /// The widest repair; nil if there is none. With two, its name stands for both.
     package var repair: Repair? {
         guard repairsLosses else { return partialRepair }
-        return Repair(name: partialRepair == nil ? "anti-entropy" : "repair", scope: .allValues)
+        return partialRepair == nil ? .antiEntropy : Repair(name: "repair", scope: .allValues)
     }
 
     /// True if nodes detect and recover all missing values.

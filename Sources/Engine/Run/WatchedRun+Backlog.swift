@@ -11,10 +11,15 @@ extension WatchedRun {
     /// Returns the backlog of `values`. `snapshot` must be that of this moment.
     /// O(incomplete values).
     package func backlog(of values: Range<Int>, in snapshot: ClusterSnapshot) -> Backlog {
+        let hasObstacles = snapshot.blocksDeliveries
         var backlog = Backlog()
+
         for value in incompleteValues(among: values, in: snapshot) {
+            let reachable =
+                hasObstacles ? snapshot.valueStates.reachableNodes(of: value.entry) : NodeSet()
             backlog.add(
-                lackingCount: value.lackingCount, heldUpCount: value.heldUpCount,
+                lackingCount: value.lackingCount, delayedCount: value.delayedNodes.count,
+                detourCount: value.delayedNodes.intersection(reachable).count,
                 hasStopped: value.hasStopped)
         }
         return backlog
@@ -31,22 +36,25 @@ extension WatchedRun {
         let latenciesByValue = cluster.measurements.undisturbedLatencies
 
         for value in incompleteValues(among: period.values, in: snapshot) {
-            guard value.heldUpCount == 0, let latencies = latenciesByValue[value.id] else {
+            guard value.delayedNodes.isEmpty, let latencies = latenciesByValue[value.entry.value]
+            else {
                 continue
             }
             values.count += 1
             for latency in latencies { values.deliveries.record(latency, count: 1) }
             values.backlog.add(
-                lackingCount: value.lackingCount, heldUpCount: 0, hasStopped: value.hasStopped)
+                lackingCount: value.lackingCount, delayedCount: 0, detourCount: 0,
+                hasStopped: value.hasStopped)
         }
         return values
     }
 
     private struct IncompleteValue {
-        let id: ValueID
-        /// The number of live nodes that lack the value, and of those to which a fault holds it up.
+        let entry: ValueStates.Entry
+        /// The number of live nodes that lack the value.
         let lackingCount: Int
-        let heldUpCount: Int
+        /// The live nodes to which a fault delays the value.
+        let delayedNodes: NodeSet
         let hasStopped: Bool
     }
 
@@ -63,9 +71,17 @@ extension WatchedRun {
             let heldUp = measurements.deliveryLog?.heldUpNodes(
                 of: measurements.ledger.spread(of: entry.value), in: entry.state, at: now)
             return IncompleteValue(
-                id: entry.value, lackingCount: states.count - down.count - entry.holders.count,
-                heldUpCount: heldUp?.subtracting(down).count ?? 0,
+                entry: entry, lackingCount: states.count - down.count - entry.holders.count,
+                delayedNodes: heldUp?.subtracting(down) ?? NodeSet(),
                 hasStopped: entry.state.hasStopped || snapshot.phase == .finished)
         }
+    }
+}
+
+extension ClusterSnapshot {
+    /// True if a cut, a paused node or a crashed node is in the way of values.
+    package var blocksDeliveries: Bool {
+        !blockedLinks.isEmpty || nodeStates.contains(.paused)
+            || valueStates.incomplete.contains { $0.state == .blocked(by: .crash) }
     }
 }

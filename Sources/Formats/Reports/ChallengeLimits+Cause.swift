@@ -2,32 +2,25 @@ package import Engine
 import Text
 
 extension ChallengeLimits.Excess {
-    /// Returns the cause of the excess in a run of `scenario`, with advice, in a sentence or two.
-    /// `messagesPerBroadcast` is the measured value; nil if unknown.
-    package func cause(in scenario: Scenario, messagesPerBroadcast: Double?) -> String {
+    /// Returns the cause of the excess in a run of `scenario`, or advice, in a sentence or two.
+    package func cause(in scenario: Scenario) -> String {
         metric == .messagesPerOperation
-            ? causeOfMessages(in: scenario, messagesPerBroadcast)
-            : Self.causeOfLatency(in: scenario)
+            ? Self.causeOfMessages(in: scenario) : Self.causeOfLatency(in: scenario)
     }
 
-    private func causeOfMessages(in scenario: Scenario, _ perBroadcast: Double?) -> String {
+    private static func causeOfMessages(in scenario: Scenario) -> String {
         let spreading = scenario.broadcastProtocol
-        let perValue = perBroadcast.map { "\(Int($0.rounded())) messages per value" }
         if let interval = spreading.batching.interval {
             return "Every \(interval.spaced), each node sends a batch over each of its links."
         }
-        guard let perValue, spreading.rule.floods, spreading.antiEntropy == nil else {
+        guard spreading.rule.floods, spreading.antiEntropy == nil else {
             return "Batches or fewer receivers need fewer messages."
         }
         let graph = TopologyGraph(
             neighbors: scenario.overlay.neighbors(nodeCount: scenario.nodeCount))
-        let loops =
-            graph.selfLoopCount > 0 ? " and \(graph.selfLoopCount.grouped("self-loop"))" : ""
-        let sum =
-            scenario.overlay.isUndirected
-            ? "links, each used up to twice: \(perValue)"
-            : "one-way links\(loops): up to \(graph.linkCount + graph.selfLoopCount) messages per value"
-        return "\(graph.linkCount) \(sum). Half of the operations are reads."
+        return scenario.overlay.isUndirected
+            ? "Each value crosses each of the \(graph.linkCount) links once or twice."
+            : "Each value crosses up to \(graph.linkCount) links, in messages of its own."
     }
 
     private static func causeOfLatency(in scenario: Scenario) -> String {

@@ -21,14 +21,6 @@ extension ComparedPeriod {
     }
 }
 
-extension ClusterSnapshot {
-    /// True if a cut, a paused node or a crashed node is in the way of values.
-    fileprivate var blocksDeliveries: Bool {
-        !blockedLinks.isEmpty || nodeStates.contains(.paused)
-            || valueStates.incomplete.contains { $0.state == .blocked(by: .crash) }
-    }
-}
-
 extension ClusterRun {
     /// The most time and deliveries that are simulated for the end of a replaced run.
     private static let finalLimit = (time: TimeSpan.seconds(20), deliveryCount: 10_000)

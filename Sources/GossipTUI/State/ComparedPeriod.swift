@@ -31,8 +31,8 @@ struct ComparedPeriod: Hashable {
 
     var scenario: Scenario { period.scenario }
 
-    /// True if any delivery is late, held up or missing.
-    var isHeldUp: Bool { heldUpCount(.delivery) > 0 }
+    /// True if any delivery is late, will be late, or is missing.
+    var isHeldUp: Bool { lateCount(.delivery) > 0 || backlog.isDisturbed }
 
     /// True if some value has spread as far as it can, and no fault has stopped it. Until then, a
     /// maximum would be too low.
@@ -42,7 +42,10 @@ struct ComparedPeriod: Hashable {
     }
 
     /// The word for the deliveries that a fault has held up, and that have not happened.
-    var heldUpWord: String { isBlocked ? "blocked" : isForeseeable ? "overdue" : "unfinished" }
+    var heldUpWord: String {
+        if isBlocked { return "blocked" }
+        return isForeseeable ? "overdue" : "unfinished"
+    }
 
     /// Returns the latencies that are not late.
     func timely(_ measure: LatencyMeasure) -> LatencyHistogram {

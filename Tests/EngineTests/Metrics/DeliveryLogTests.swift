@@ -58,9 +58,10 @@ struct DeliveryLogTests {
         #expect(late == NodeSet() && run.currentPeriod.timely.deliveries.count == 8)
     }
 
-    @Test mutating func `The nodes that need a detour are late`() {
+    @Test mutating func `The nodes that need a detour are late, but never blocked`() {
         play((.strike(.cut(Self.links([0], [1]))), 0), (broadcast, 10))
-        #expect(backlog.pending.deliveries == 4 && backlog.heldUp.deliveries == 4)
+        #expect(backlog.pending.deliveries == 8 && backlog.detourCount == 4)
+        #expect(backlog.heldUp.deliveries == 0)
         run.run(until: run.now + .seconds(1))
         #expect(late == Self.nodes(1...4) && run.currentPeriod.lateCount == 4)
         #expect(run.currentPeriod.timely.deliveries.maximum == .milliseconds(400))

@@ -35,7 +35,7 @@ struct LatestChangeTests {
         player.press("p")
         #expect(try #require(player.value).holderCount < 25)
         player.play(to: player.now + .seconds(6))
-        try Self.expect("agreed after", "by anti-entropy", on: player)
+        try Self.expect("agreed after", "by gossip (anti-entropy)", on: player)
         player.press("i")
         try Self.expect("batches save messages", "messages per value", "50 ms", on: player)
         #expect(ScreenLayout(player.state).slots.map(\.frame) == frames)

@@ -26,7 +26,10 @@ struct ScreenAgreementTests {
         ("\(cutHeap) heal@3.69 end@4.33", "value 2 400 ms"),
         ("\(halves)@0.66 end@0.7", "a message already under way still arrives"),
         ("cut n0-n9>n10-n24@1.4 broadcast n12@1.4 end@2", "only from n0-n9 to n10-n24"),
-        ("\(cutHeap) end@5.6", "12 of 15 right 0 of 10 On its own side, it has missed 3 nodes"),
+        (
+            "\(cutHeap) end@5.6",
+            "12 of 15 right 0 of 10 The flood also misses 3 nodes on the origin's side"
+        ),
         ("cut n0-n9|*@1.4 end@4", "between 11 sides"),
         ("batch-interval 20ms@1 heap@3 end@5", "grid 8 hops, heap 5."),
     ])

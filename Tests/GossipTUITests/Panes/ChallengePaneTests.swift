@@ -56,11 +56,10 @@ import Testing
 
     @Test func `Each failure has its cause, and a common one is there once`() {
         let hops = "The farthest nodes are 8 hops of 100 ms apart."
-        let links =
-            "40 links, each used up to twice: 56 messages per value. Half of the operations are reads."
-        #expect(reasons(run(500, messages: 1_500)) == hops)
-        #expect(reasons(run(399, messages: 2_800)) == links)
-        #expect(reasons(run(399, messages: 3_000)).hasPrefix("40 links"))
+        let links = "Each value crosses each of the 40 links once or twice."
+        #expect(reasons(run(500, messages: 1_500)) == "3d: \(hops)")
+        #expect(reasons(run(399, messages: 2_800)) == "3e: \(links)")
+        #expect(reasons(run(399, messages: 3_000)) == links)
         #expect(reasons(run(500, messages: 2_800)) == "3d: \(hops) 3e: \(links)")
         #expect(reasons(run(100, messages: 100)).contains("below the limits of both"))
     }

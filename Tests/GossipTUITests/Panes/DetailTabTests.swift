@@ -153,7 +153,7 @@ import Testing
         #expect(canvas.text.contains("200") && canvas.text.contains("ms"))
         // 1, 3 and 4 of 25 nodes know the value after 0, 100 and 200 ms. The time after 300 ms is
         // still to come.
-        let bars = canvas.cells(styled: .informed).filter { $0.row > 7 }
+        let bars = canvas.cells(styled: .bar).filter { $0.row > 7 }
         #expect(Set(bars.map(\.row)).count == 2)
         #expect(bars.map(\.column).max().map { $0 > 50 } == true)
     }

@@ -92,6 +92,14 @@ struct OneFigureTests {
         #expect(heading.contains(/\d{4} blocked$/) && !heading.contains("max"))
     }
 
+    @Test func `Only the nodes beyond a cut are blocked, and not those on a detour`() throws {
+        // The shortest paths from n1 to n3 and n4 lead through n2.
+        let player = try Player(
+            options: "--rate 0",
+            doing: "broadcast n0@0 cut n2|n0-n1,n3-n24@1 broadcast n1@1 end@1.15")
+        #expect(try player.histogramHeadings()[1].hasSuffix(" 1 blocked"))
+    }
+
     @Test func `The table of topologies says what it adds for batches`() throws {
         var player = try Self.player(after: ["t", "i"])
         player.state.view = .statistics
@@ -117,7 +125,7 @@ struct OneFigureTests {
         let text = Self.text(of: player)
         #expect(
             text.contains("median 449 ms, limit 400") && text.contains("27.6 msgs/op, limit 20"))
-        #expect(text.contains("median limit┊") && text.contains("┊max limit"))
+        #expect(text.contains("median limit┊") && text.contains(/┊max limit|max limit┊/))
     }
 
     @Test func `The hub's star has counts in its tiles, and an axis that fits its latencies`()
@@ -128,6 +136,30 @@ struct OneFigureTests {
         #expect(try player.text(of: .cluster).matches(of: /-\d+|all/).count >= 25)
         let latency = try player.text(of: .latency)
         #expect(latency.contains("3d max limit 600 ▶") && latency.contains("300 400 ms"))
+    }
+
+    @Test(arguments: [(80, 24), (120, 40)])
+    func `A limit beyond the axis is named above all lines`(columns: Int, rows: Int) throws {
+        var player = try Player(options: "--preset default-node", columns: columns, rows: rows)
+        player.play(for: 1_500)
+        let lines = try player.lines(of: .latency)
+        let name = try #require(lines.firstIndex { $0.contains("3d max limit 600 ▶") })
+        let line = try #require(lines.firstIndex { $0.contains("┊") })
+        #expect(name < line)
+    }
+
+    @Test(.needsOptimizedEngine)
+    func `A flood under load explains its challenges and its dots, and has one cost`() throws {
+        var player = try Player(options: "--preset maelstrom-grid")
+        player.play(for: 5_000)
+        let text = Self.text(of: player)
+        #expect(
+            text.contains("challenge  3d NOT PASSED") && text.contains("3d asks for low latency"))
+        #expect(text.contains("• message  ◦ redundant") && !text.contains("per value"))
+    }
+
+    @Test func `The first result explains the sets in its tiles`() throws {
+        #expect(try Self.player(after: []).text(of: .cluster).contains("{0-2} has values 0 to 2"))
     }
 
     @Test func `The followed value has a row, and the title explains merged rows`() throws {
@@ -191,6 +223,11 @@ struct OneFigureTests {
     {
         let player = try Self.player(after: ["p", "i"], columns: columns)
         #expect(Self.text(of: player).contains("grid · batches every 50 ms · \(rest)"))
+    }
+
+    @Test func `A narrow header drops the remark on empty batches before the batches`() throws {
+        let player = try Player(options: "--preset blog-heap-batched", columns: 64, rows: 24)
+        #expect(Self.text(of: player).hasPrefix(" GossipTUI  heap · batches every 50 ms  "))
     }
 
     @Test func `An epidemic's result has its rounds`() throws {

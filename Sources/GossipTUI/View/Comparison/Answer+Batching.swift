@@ -64,15 +64,14 @@ extension Answer {
         if !scenario.broadcastProtocol.batching.sendsEmpty {
             reasons.append(scenario.remarkOnArticle)
         }
-        let source = "Both are measured in extra runs without faults."
+        let source = "The bars come from extra runs without faults."
         let repair =
-            scenario.broadcastProtocol.antiEntropy == nil ? "" : " Anti-entropy is included."
+            scenario.broadcastProtocol.antiEntropy == nil ? "" : " They include anti-entropy."
         remarks = [[source + repair, source]]
     }
 }
 
 extension Scenario {
-
     /// The reason why the article's batched heap has another cost than the screen, in several
     /// lengths; empty for any other cluster.
     var remarkOnArticle: [String] {

@@ -17,9 +17,7 @@ extension Answer {
             ?? snapshot.recentValues.last
         let sides = PartitionSides(state, origin: spread?.origin ?? NodeID(0))
         reasons = [Self.rule(of: sides, in: snapshot)]
-        if [change.before, change.since].contains(where: {
-            $0.heldUpCount(.delivery) > $0.lateCount(.delivery)
-        }) {
+        if change.before.backlog.isDisturbed || change.since.backlog.isDisturbed {
             remarks = [Self.remedy(in: state)]
         }
         guard let spread else { return }
@@ -73,8 +71,8 @@ extension Answer {
                     "A message already under way still arrives.",
                 ]
                 : [
-                    "Value \(spread.value) set out before the cut, which drops new messages.",
-                    "It set out before the cut.",
+                    "Value \(spread.value) was broadcast before the cut, so it got across.",
+                    "It is older than the cut.",
                 ]
         }
 
@@ -87,15 +85,15 @@ extension Answer {
         else { return nil }
         let nodes = missedCount.grouped("node")
         return [
-            "On its own side, it has missed \(nodes): all paths there cross the cut.",
-            "The cut also blocks all paths to \(nodes) on its side.",
+            "The flood also misses \(nodes) on the origin's side, because every route crosses the cut.",
+            "The flood also misses \(nodes) on the origin's side.",
         ]
     }
 
     private static func remedy(in state: DashboardState) -> [String] {
         let spreading = state.snapshot.scenario.broadcastProtocol
         guard let survives = spreading.survivesPartitions else { return [] }
-        guard survives, let name = spreading.repair?.name else {
+        guard survives, let name = spreading.repair?.explainedName else {
             return [
                 "Healing alone may not repair this; :gossip-mode push would.",
                 "To repair: :gossip-mode push",
@@ -179,11 +177,16 @@ extension Answer {
 
         let repair =
             crossing.kind == .dissemination ? nil : snapshot.scenario.broadcastProtocol.repair
-        let means = repair.map { " by \($0.name)" }
+        let means = repair.map { " by \($0.explainedName)," } ?? ""
         let ends = "\(snapshot.names[source]) to \(snapshot.names[crossing.node])"
         return [
-            "Value \(value) got across\(means.map { "\($0)," } ?? "") from \(ends).",
-            ends + (means ?? " got it across") + ".",
+            "Value \(value) got across\(means) from \(ends).",
+            ends + (repair.map { " by \($0.name)" } ?? " got it across") + ".",
         ]
     }
+}
+
+extension Repair {
+    /// The name, with the word that the header and the map have for it.
+    fileprivate var explainedName: String { self == .antiEntropy ? "gossip (\(name))" : name }
 }

@@ -81,7 +81,8 @@ struct PeriodsPane: Pane {
         case (true, true): period.placeholder = "Waiting for a value that meets no fault."
         case (false, true): period.placeholder = "Each value with these settings met a fault."
         case (false, false): period.placeholder = "No value was broadcast."
-        case (true, false): break
+        case (true, false):
+            if snapshot.phase != .operating { period.placeholder = "The clients have stopped." }
         }
         return period
     }
@@ -101,8 +102,9 @@ struct PeriodsPane: Pane {
         let names = names(isNow: isNow)
         let figures = figures(isNow: isNow)
         let shortestName = names.last ?? ""
-        let figure =
-            figures.first { shortestName.columns + $0.columns < columns } ?? figures.last ?? .empty
+        // The earlier name has no colour that would set it apart from its figures.
+        let figureColumns = columns - shortestName.columns - (isNow ? 1 : 2)
+        let figure = figures.first { $0.columns <= figureColumns } ?? figures.last ?? .empty
 
         let room = max(0, columns - figure.columns - 1)
         let name = names.first { $0.columns < room } ?? shortestName.shortened(to: room)
@@ -135,9 +137,7 @@ struct PeriodsPane: Pane {
         let side = side(isNow: isNow)
         // Late deliveries are the result of a partition. Its maximum is known once all have come.
         let includesLate = isAboutPartition && isNow && side.isHeldUp
-        let hasMaximum =
-            includesLate
-            ? side.heldUpCount(measure) == side.lateCount(measure) : side.hasFinishedValue
+        let hasMaximum = includesLate ? !side.backlog.isDisturbed : side.hasFinishedValue
         let latencies = includesLate ? side.period.latencies(measure) : side.timely(measure)
         let times = hasMaximum && latencies.count > 0 ? times(of: latencies, in: side) : []
 

@@ -70,7 +70,10 @@ struct MetricsPane: Pane {
     }
 
     private var operationCost: (total: StyledText, parts: [String]) {
-        let limits = "limit 30 in 3d, 20 in 3e"
+        let bounds = ChallengeLimits.all.map {
+            "\($0.messagesPerOperation.whole) in \($0.shortName)"
+        }
+        let limits = "limit \(bounds.joined(separator: ", "))"
         guard let cost = Cost(snapshot) else {
             return (.label("messages per operation: –"), [limits])
         }

@@ -65,11 +65,22 @@ struct Header {
                 selections += [[phrases[index]], [name]]
                 break
             }
+            if let plainBatches { selections.append(Array(phrases[..<index]) + [plainBatches]) }
             // The phrase of a protocol in rounds is long, but its name may still fit.
             if rule.roundInterval != nil { selections.append(Array(phrases[..<index]) + [name]) }
         }
         guard let bandwidth else { return selections }
         return (selections + [[]]).map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] }
+    }
+
+    /// The phrase for batches without its remark on empty batches; nil if it has no such remark.
+    private var plainBatches: ScenarioPhrase? {
+        var scenario = state.snapshot.scenario
+        guard case .every(let interval, sendsEmpty: true) = scenario.broadcastProtocol.batching
+        else { return nil }
+
+        scenario.broadcastProtocol.batching = .every(interval, sendsEmpty: false)
+        return scenario.phrases(isBrief: true).first { $0.topic == .dissemination }
     }
 
     /// Returns the phrases that describe the scenario. Unused links, a feature that is off and the

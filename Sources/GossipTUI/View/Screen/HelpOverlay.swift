@@ -106,7 +106,7 @@ struct HelpOverlay {
                         "the menu's first line, preset maelstrom-grid, sets the challenge's load; then try topologies and batches"
                 )
             ])
-        let words = Section(heading: "Words", entries: ClusterLegend.words)
+        let words = Section(heading: "Words", entries: Self.words)
         let others: [Section] = [words] + (state.realNodes == nil ? [challenge, legend] : [legend])
         let all = groups + others + (state.helpBrowser.search == nil ? [] : [commands])
         let found = all.map { section in

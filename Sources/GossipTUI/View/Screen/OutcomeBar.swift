@@ -5,10 +5,12 @@ import Engine
 /// otherwise in one line.
 ///
 /// ```
-///  3d NOT PASSED  77.6 msgs/op, limit 30
+///  challenge  3d NOT PASSED  77.6 msgs/op, limit 30
 /// ```
 struct OutcomeBar {
     let outcomes: [Outcome]
+    /// What the outcomes are about; empty if they need no heading. Omitted if there is no room.
+    var heading = ""
     /// A key that is useful after this outcome; omitted if there is no room.
     var hint: StyledText?
 
@@ -39,8 +41,8 @@ struct OutcomeBar {
         }
     }
 
-    /// Returns the outcomes in one line. Their padding gives way first, and then their reasons from
-    /// the last to the first.
+    /// Returns the outcomes in one line. The heading gives way first, then their padding, and then
+    /// their reasons from the last to the first.
     private func line(within columns: Int) -> StyledText {
         func line(reasonCount: Int, padding: String) -> StyledText {
             let parts = outcomes.enumerated().map { index, outcome -> StyledText in
@@ -51,6 +53,13 @@ struct OutcomeBar {
         }
 
         let whole = line(reasonCount: outcomes.count, padding: " ")
+        let headed = [whole, line(reasonCount: outcomes.count, padding: "")].map {
+            StyledText.joining([.label(heading), $0], by: " ")
+        }
+        if !heading.isEmpty, let line = headed.first(where: { $0.columns <= columns }) {
+            return line
+        }
+
         guard outcomes.count > 1, whole.columns > columns else { return whole }
         let shorter = (0...outcomes.count).reversed().map { line(reasonCount: $0, padding: "") }
         return shorter.first { $0.columns <= columns } ?? shorter[outcomes.count]
@@ -98,6 +107,9 @@ extension DashboardState {
         mode.traits.isJudged
             && (realNodes != nil || !challenges.isEmpty)
     }
+
+    /// The word that explains names such as `3d` in the outcomes of a simulated run.
+    var outcomeHeading: String { realNodes == nil && fileStatus.failure == nil ? "challenge" : "" }
 
     /// The results so far.
     var outcomes: [Outcome] {

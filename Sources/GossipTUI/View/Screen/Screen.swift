@@ -55,7 +55,8 @@ struct Screen {
     ) {
         let layout = ScreenLayout(state)
         Header(state: state).draw(on: &canvas)
-        OutcomeBar(outcomes: state.outcomes, hint: hint).draw(on: &canvas, in: layout.outcome)
+        OutcomeBar(outcomes: state.outcomes, heading: state.outcomeHeading, hint: hint)
+            .draw(on: &canvas, in: layout.outcome)
         body(layout, &canvas)
         FailureBox(state)?.draw(on: &canvas, in: layout)
         var clearColumns = 0

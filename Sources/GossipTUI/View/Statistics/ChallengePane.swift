@@ -6,13 +6,22 @@ import Text
 /// The reasons why a run fails its challenges. `OutcomeBar` shows the result itself.
 ///
 /// ```
-///  3d: The farthest nodes are 8 hops of 100 ms apart. 3e: 40 links, each used up to twice …
+///  3d: The farthest nodes are 8 hops of 100 ms apart. 3e: Each value crosses each of …
 /// ```
 struct ChallengePane: Pane {
     let snapshot: ClusterSnapshot
     let challenges: [BroadcastChallenge]
 
     let title = "challenge"
+
+    func title(within columns: Int) -> String {
+        guard challenges == BroadcastChallenge.withLimits else { return title }
+        let descriptions = [
+            "Fly.io's 3d asks for low latency, 3e for few messages",
+            "3d: low latency, 3e: few messages",
+        ]
+        return descriptions.map { "\(title) ── \($0)" }.first { $0.columns <= columns } ?? title
+    }
 
     func summary(within columns: Int) -> StyledText { .label(text.abridged(to: columns)) }
 
@@ -26,11 +35,10 @@ struct ChallengePane: Pane {
             return groups.map { "\($0.text)." }.joined(separator: " ") + advice
         }
         let verdicts = challenges.map { $0.result(of: [ChallengeEvidence(snapshot)]).verdict }
-        let cost = snapshot.settled(.messagesPerValue)
         let causes: [(challenge: String, text: String)] = zip(challenges, verdicts)
             .compactMap { challenge, verdict in
                 guard let excess = verdict.excesses.first else { return nil }
-                let cause = excess.cause(in: snapshot.scenario, messagesPerBroadcast: cost)
+                let cause = excess.cause(in: snapshot.scenario)
                 guard excess.metric != .messagesPerOperation,
                     !snapshot.scenario.broadcastProtocol.rule.floods,
                     let most = snapshot.valueStates.groups.first(where: {
@@ -40,7 +48,8 @@ struct ChallengePane: Pane {
                 return (challenge.name, "Values are held back: now \(most.text).")
             }
         guard let first = causes.first else { return verdicts.first.map(textWithoutExcess) ?? "" }
-        return causes.allSatisfy { $0.text == first.text }
+        let isCommonCause = causes.count { $0.text == first.text } == challenges.count
+        return isCommonCause
             ? first.text : causes.map { "\($0.challenge): \($0.text)" }.joined(separator: " ")
     }
 

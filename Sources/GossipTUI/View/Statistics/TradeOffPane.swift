@@ -99,7 +99,7 @@ struct TradeOffPane: Pane {
     // MARK: The chart
 
     /// The styles of the series of the chart, in their order.
-    private static let styles: [Style] = [.faint, .metric, .best, .selected, .lagging]
+    private static let styles: [Style] = [.faint, .metric, .best, .selected, .bar]
 
     /// Returns the chart for this width. A narrow chart names the best combination only if it is
     /// selected.
@@ -158,7 +158,7 @@ struct TradeOffPane: Pane {
         case .frame: .frame
         case .tickLabel: .label
         case .reference: .faint
-        case .limit: .pass
+        case .limit: .label
         case .series(let index): Self.styles[index]
         }
     }

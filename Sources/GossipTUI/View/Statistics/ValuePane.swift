@@ -134,7 +134,7 @@ struct ValuePane: Pane {
             to: barColumns)
         let time = latency.map { "\($0.wholeMilliseconds) ms" } ?? ""
         let start =
-            .label(name.padded(to: 7)) + StyledText(bar, latency == nil ? .faint : .informed)
+            .label(name.padded(to: 7)) + StyledText(bar, latency == nil ? .faint : .bar)
             + .metric(nodes.count.grouped.rightAligned(to: 4))
             + .label(time.rightAligned(to: 9) + "  ")
         let names = nodes.prefix(40).map { snapshot.names[$0] }.joined(separator: " ")
@@ -186,5 +186,4 @@ struct ValuePane: Pane {
     }
 
     private var arrow: String { glyphs == .ascii ? ">" : "→" }
-
 }

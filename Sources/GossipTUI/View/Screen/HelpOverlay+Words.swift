@@ -1,0 +1,20 @@
+import Drawing
+
+extension HelpOverlay {
+    /// The words of the histogram, the statistics and the timeline.
+    static let words: [Entry] = [
+        ("delivery", "the arrival of one value at one node"),
+        ("pending", "a delivery that has yet to happen"),
+        ("blocked", "a fault keeps it from happening"),
+        ("overdue", "the fault is over, but it has not happened"),
+        ("late", "it has happened, delayed by a fault"),
+        ("missing", "it will never happen"),
+        ("unfinished", "it may never happen"),
+        ("held up", "blocked, overdue, late or missing"),
+        ("stable latency", "the time until all reads by clients return a value"),
+        ("3d, 3e", "two Fly.io challenges, with limits on latency and messages"),
+        ("msgs/op", "messages between nodes, per client request"),
+        ("auto-paused", "paused for a few seconds, to show a result"),
+        ("fast-forward", "playing fast, until a repair begins"),
+    ].map { Entry(label: .metric($0), summary: $1) }
+}
