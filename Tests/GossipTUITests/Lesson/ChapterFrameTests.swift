@@ -48,6 +48,16 @@ struct ChapterFrameTests {
         #expect(try render(room.state) == frames(of: "basics", "batches")[0])
     }
 
+    @Test func `An answer shows its own value at any speed`() throws {
+        var room = try open("article", "4")
+        while room.state.isMoving { room.player.takeTurn() }
+        room.player.press(.right)
+        room.player.press("1")
+        for _ in 0..<5 { room.player.press("+") }
+        while room.state.isMoving { room.player.takeTurn() }
+        #expect(room.text.contains("Value 1 was lost in a crash"))
+    }
+
     @Test func `A sequence diagram has its lifelines before the first message`() throws {
         let text = try open("failure-detection", "probe").text
         #expect(text.contains(/n0 +n1 +n2 +n3/) && !text.contains("filter"))

@@ -133,10 +133,16 @@ struct LessonMode: ModeBehavior, Hashable {
     /// Under load, a still frame shows a value halfway through its spread, or else the newest. It
     /// is then the same, however the run was played.
     func focus(in state: DashboardState) -> ValueID? {
-        guard state.snapshot.scenario.workload.rate > 0, holdsClock(in: state) else {
-            return state.focus
-        }
+        guard holdsClock(in: state) else { return state.focus }
+
         let values = state.snapshot.recentValues.map(\.value)
+        guard state.snapshot.scenario.workload.rate > 0 else {
+            // At a high speed, a finished value would outstay the newer value of this frame.
+            let isFinished =
+                state.focus.map { state.snapshot.valueStates.state(of: $0) } == .complete
+            return isFinished ? values.last : state.focus
+        }
+
         let moving = values.filter { state.snapshot.valueStates.state(of: $0).isMoving }
         return moving.isEmpty ? values.last : moving[moving.count / 2]
     }
