@@ -225,7 +225,8 @@ extension ClusterPane {
             let cut = StyledText("━ \(signs.cut)", .cut) + .faint(" cut")
             return [.joining([cut, new + .faint(" new"), redundant]), cut]
         }
-        if snapshot.scenario.workload.isConcurrent, !snapshot.hasMesh {
+        if snapshot.scenario.workload.isConcurrent, snapshot.phase == .operating, !snapshot.hasMesh
+        {
             // Under load, most marks on the map are the messages of other values.
             let useful = StyledText.sign(signs.useful, .label)
             let idle = StyledText.sign(signs.hollow, .redundant)

@@ -206,9 +206,17 @@ extension ClusterPicture {
         case .carryingFocus: Cell(glyph: glyphs.hollowHead(heading), style: .focus)
         case .useful: Cell(glyph: glyphs.useful, style: isBusy ? .faint : .label)
         case .redundant where message.content.isControl: Cell(glyph: glyphs.control, style: .label)
+        case .redundant where isAntiEntropy(message): Cell(glyph: glyphs.repair, style: .redundant)
         case .redundant: Cell(glyph: glyphs.hollow, style: .redundant)
         case .lost: Cell(glyph: glyphs.hollow, style: .faint)
         }
+    }
+
+    /// Returns true for gossip that repairs losses, and is not the protocol's only way to spread.
+    private func isAntiEntropy(_ message: InFlightMessage) -> Bool {
+        guard message.content.kind != .dissemination else { return false }
+        let spreading = snapshot.scenario.broadcastProtocol
+        return spreading.antiEntropy != nil && !spreading.rule.sendsNothing
     }
 
     /// Returns the place of a message; nil if it is hidden or will be stopped by a cut.

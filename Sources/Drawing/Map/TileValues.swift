@@ -7,6 +7,8 @@ struct TileValues {
     let texts: [String]
     /// True if the texts count the values that are lacking.
     let areCounts: Bool
+    /// True if no node lacks a value, and no more values will come.
+    private let isComplete: Bool
 
     /// The highest rate of requests, per second, at which values seldom overtake each other.
     private static let maxOrderlyRate = 5.0
@@ -26,6 +28,7 @@ struct TileValues {
             ? nil : Self.sets(in: snapshot, heldRanges: heldRanges, columns: columns)
 
         areCounts = sets == nil
+        isComplete = snapshot.phase != .operating && snapshot.valueStates.incomplete.isEmpty
         texts = sets ?? Self.lackingCounts(in: snapshot, columns: columns)
     }
 
@@ -63,9 +66,12 @@ struct TileValues {
 
     /// The explanations of the form in use, longest first.
     var legends: [StyledText] {
-        areCounts
-            ? [" lacks 8 values", " lacks 8"].map { .label("-8") + .faint($0) }
-            : [" has values 0 to 2", " node's values"].map { .label("{0-2}") + .faint($0) }
+        guard areCounts else {
+            return [" has values 0 to 2", " node's values"].map { .label("{0-2}") + .faint($0) }
+        }
+        return isComplete
+            ? [" has every value", " values"].map { .label("all") + .faint($0) }
+            : [" lacks 8 values", " lacks 8"].map { .label("-8") + .faint($0) }
     }
 }
 

@@ -20,10 +20,13 @@ struct LimitLines {
 
     private struct Limit {
         /// The labels, longest first. Without "limit", one would read as the measured figure.
-        let names: [String]
+        var names: [String]
         let milliseconds: Int
         let style: Style
     }
+
+    /// The styles that a limit can have.
+    private static let styles: [Style] = [.pass, .fail, .label]
 
     /// The limits, ascending.
     private var limits: [Limit] {
@@ -59,11 +62,28 @@ struct LimitLines {
             let next = index + 1 < columns.count ? columns[index + 1] - 1 : plot.endColumn
             // The top row is kept for a limit under the tallest bars, or beyond the axis.
             let narrow = [plot, top].map { $0.leftmost(max(column + 1, next) - plot.column) }
-            for area in narrow + [plot, top] {
-                if drawLine(limits[index], at: column, labelledIn: area, on: &canvas) { break }
+            if !drawLine(limits[index], at: column, labelledInAnyOf: narrow, on: &canvas) {
+                drawLine(limits[index], at: column, labelledInAnyOf: [top, plot], on: &canvas)
             }
         }
         if let beyond = limits.dropFirst(columns.count).first { drawAtEnd(beyond, on: &canvas) }
+    }
+
+    /// Draws a line with its name in the first area that has room, or else with only its figure.
+    /// Returns false if neither fits.
+    @discardableResult
+    private func drawLine(
+        _ limit: Limit, at column: Int, labelledInAnyOf areas: [Rect], on canvas: inout Canvas
+    ) -> Bool {
+        var unnamed = limit
+        unnamed.names = ["limit \(limit.milliseconds.grouped)"]
+
+        for form in [limit, unnamed] {
+            for area in areas {
+                if drawLine(form, at: column, labelledIn: area, on: &canvas) { return true }
+            }
+        }
+        return false
     }
 
     /// Draws a line from the highest place for its label down to the axis. Returns false if no
@@ -73,11 +93,15 @@ struct LimitLines {
     )
         -> Bool
     {
-        for name in limit.names + ["limit \(limit.milliseconds.grouped)"] {
+        // The line must start below the labels of other lines.
+        let crossedRow =
+            plot.rowRange.last { Self.styles.contains(canvas[column, $0].style) } ?? .min
+
+        for name in limit.names {
             var labels = [("\(name)┊", column - name.columns)]
             if column + name.columns < area.endColumn { labels.insert(("┊\(name)", column), at: 0) }
 
-            for row in area.rowRange {
+            for row in area.rowRange where row > crossedRow {
                 guard let (text, start) = labels.first(where: { fits($0, at: $1, row, on: canvas) })
                 else { continue }
 

@@ -31,7 +31,7 @@ package struct ValueSetChart {
     private var nameColumns = 0
 
     /// The least room for the numbers of values beside a column for each node.
-    private static let labelColumns = 5
+    static let labelColumns = 5
     /// The number of columns that one name heads.
     private static let groupSize = 5
 
@@ -72,7 +72,7 @@ package struct ValueSetChart {
         case .rows(let blockCount):
             let room = max(0, blockColumns(blockCount) - nameColumns)
             var entries = sets.entries(atMost: room / 2)
-            while entries.reduce(-1, { $0 + $1.label().columns + 1 }) > room {
+            while entries.reduce(-1, { $0 + $1.heading.columns + 1 }) > room {
                 entries = sets.entries(atMost: entries.count - 1)
             }
             return entries
@@ -150,7 +150,8 @@ package struct ValueSetChart {
         drawHeading(on: &canvas, in: block.leftmost(nameColumns))
         var rest = block.droppingColumns(nameColumns)
         return entries.map { entry in
-            let (label, style) = (entry.label(), sets.style(of: entry))
+            let label = entry.heading
+            let style = sets.style(of: entry)
             let place = rest.leftmost(label.columns)
             canvas.write(
                 label, column: place.column, row: place.row, style: sets.labelStyle(of: entry))

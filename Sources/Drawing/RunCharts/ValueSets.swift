@@ -7,8 +7,9 @@ package struct ValueSets {
     struct Entry {
         let ranges: ArraySlice<HeldRange>
         let values: ClosedRange<Int>
-        /// The number of values if they need not be consecutive; otherwise nil.
-        fileprivate(set) var gatheredCount: Int?
+        /// The place of values that are not consecutive, such as `left only`, longest first; empty
+        /// for a range.
+        fileprivate(set) var names: [String] = []
 
         /// Creates an entry of at least one range.
         init(_ ranges: ArraySlice<HeldRange>) {
@@ -26,11 +27,14 @@ package struct ValueSets {
         /// True if some node holds only a part of the values.
         var isMixed: Bool { ranges.contains { $0.holders != ranges[ranges.startIndex].holders } }
 
-        /// Returns the numbers of the values, or only the last number if `columns` are too few.
+        /// The label for the head of a column, where long names would run together.
+        var heading: String { names.dropFirst().first ?? label() }
+
+        /// Returns the name or the numbers of the values, or only the last number if `columns` are
+        /// too few. The shortest form may need one more column.
         func label(within columns: Int = .max) -> String {
-            if let gatheredCount, gatheredCount < values.count {
-                let words = gatheredCount.grouped("value")
-                return words.columns <= columns ? words : "…\(values.upperBound)"
+            if let shortest = names.last {
+                return names.first { $0.columns <= columns } ?? shortest
             }
 
             let whole = values.setNotation
@@ -49,6 +53,8 @@ package struct ValueSets {
     package var focus: ValueID?
     /// One side of a partition in two; nil if there is no such partition.
     private var side: NodeSet?
+    /// The names of that side and of the other side.
+    private var sideNames: [String] = []
 
     /// The largest number of newest values that are unfolded to fill spare room.
     private static let maxUnfolded = 12
@@ -147,11 +153,11 @@ package struct ValueSets {
 // MARK: Partitions
 
 extension ValueSets {
-    /// Gathers values by the side that holds them, if `snapshot` is partitioned in two.
-    package mutating func gatherSides(in snapshot: ClusterSnapshot) {
-        let sides = snapshot.sides
-        guard !snapshot.blockedLinks.isEmpty, sides.max() == 1 else { return }
-        side = NodeSet(sides.indices.filter { sides[$0] == 0 }.map(NodeID.init))
+    /// Gathers values by the side of a partition that holds them. `names` are those of `side` and
+    /// of the other side.
+    package mutating func gather(by side: NodeSet, names: [String]) {
+        self.side = side
+        sideNames = names
     }
 
     /// Returns entries for the values on both sides, an entry for the values of each side and, if
@@ -168,13 +174,25 @@ extension ValueSets {
             default: shared.append(range)
             }
         }
-        let sides = own.compactMap(Entry.init(gathering:))
+        // A narrow chart has room for "left" and "right", but not for lists of nodes.
+        let brief =
+            sideNames.allSatisfy { $0.columns <= ValueSetChart.labelColumns } ? [] : ["side"]
+        let sides = zip(own, sideNames).compactMap {
+            Entry(gathering: $0, as: ["\($1) only", $1] + brief)
+        }
         guard !sides.isEmpty else { return nil }
 
         let complete = shared.filter { $0.holders.count >= liveCount }
         let partial = shared.filter { $0.holders.count < liveCount }
-        let groups = sides.count + 2 <= count ? [complete, partial] : [shared]
-        let entries = groups.compactMap(Entry.init(gathering:)) + sides
+        let both = ["both sides", "both"]
+        let groups =
+            sides.count + 2 <= count
+            ? [
+                Entry(gathering: complete, as: ["all nodes", "all"]),
+                Entry(gathering: partial, as: both),
+            ]
+            : [Entry(gathering: shared, as: both)]
+        let entries = groups.compactMap(\.self) + sides
 
         guard entries.count < count,
             let followed = shown.first(where: { $0.values.lowerBound == single }),
@@ -186,10 +204,11 @@ extension ValueSets {
 
 extension ValueSets.Entry {
     /// Creates one entry for ascending ranges that need not be consecutive; nil if there are none.
-    fileprivate init?(gathering ranges: [HeldRange]) {
+    fileprivate init?(gathering ranges: [HeldRange], as names: [String]) {
         guard !ranges.isEmpty else { return nil }
         self.init(ranges[...])
-        gatheredCount = ranges.reduce(0) { $0 + $1.values.count }
+        let hasGaps = ranges.reduce(0) { $0 + $1.values.count } < values.count
+        if hasGaps { self.names = names }
     }
 }
 

@@ -137,8 +137,8 @@ extension Scenario {
 
     private func repairPhrase(isForHeader: Bool) -> ScenarioPhrase {
         // In the dashboard's statistics, "push" is the message that spreads a new value.
-        let push = isForHeader && !broadcastProtocol.rule.sendsNothing ? "gossip" : "push"
-        if let text = broadcastProtocol.antiEntropy.map({ phrase(for: $0, pushVerb: push) })
+        let saysGossip = isForHeader && !broadcastProtocol.rule.sendsNothing
+        if let text = broadcastProtocol.antiEntropy.map({ phrase(for: $0, saysGossip: saysGossip) })
             ?? broadcastProtocol.traits.ownRepair
         {
             return ScenarioPhrase(.antiEntropy, text)
@@ -147,15 +147,16 @@ extension Scenario {
             ?? .noRepair
     }
 
-    private func phrase(for antiEntropy: AntiEntropy, pushVerb: String) -> String {
+    private func phrase(for antiEntropy: AntiEntropy, saysGossip: Bool) -> String {
         let peers = antiEntropy.fanout.of(
             broadcastProtocol.gossipsWithNeighbors ? "neighbour" : "peer")
         if antiEntropy.usesVectors {
-            return "compare vectors with \(peers) every " + antiEntropy.interval.spaced
+            let verb = saysGossip ? "gossip" : "compare vectors"
+            return "\(verb) with \(peers) every \(antiEntropy.interval.spaced)"
         }
         let exchange =
             switch antiEntropy.mode {
-            case .push: "\(pushVerb) to"
+            case .push: saysGossip ? "gossip to" : "push to"
             case .pull: "pull from"
             case .pushPull: "push-pull with"
             case .pushPullDigest: "digests with"

@@ -78,7 +78,7 @@ struct ScreenAgreementTests {
             "\(Self.halves)@2 end@5", in: Preset.maelstromGrid.scenario, rows: 24)
         let text = render(player.state).text
         #expect(
-            text.contains(/…\d+ [■▒]{10}·{15}/) && text.contains(/…\d+ ·{10}[■▒]{15}/), "\(text)")
+            text.contains(/side [■▒]{10}·{15}/) && text.contains(/side ·{10}[■▒]{15}/), "\(text)")
     }
 
     @Test(.needsOptimizedEngine)

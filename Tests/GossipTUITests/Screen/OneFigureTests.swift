@@ -100,6 +100,22 @@ struct OneFigureTests {
         #expect(try player.histogramHeadings()[1].hasSuffix(" 1 blocked"))
     }
 
+    @Test func `A topology that has only met a cut does not win`() throws {
+        let player = try Self.player(after: ["p", "t"])
+        #expect(try player.text(of: .comparison).hasPrefix("shorter paths in heap"))
+    }
+
+    @Test(arguments: [(80, 24, ["side", "side"]), (120, 40, ["n0-n9 only", "n10-n24 only"])])
+    func `The values of each side are labelled as such`(columns: Int, rows: Int, labels: [String])
+        throws
+    {
+        var player = try Player(options: "--rate 40", columns: columns, rows: rows)
+        player.press("p")
+        player.play(for: 1_500)
+        let text = try player.text(of: .values)
+        #expect(text.matches(of: /\S+ only|side\b/).map { "\($0.0)" } == labels)
+    }
+
     @Test func `The table of topologies says what it adds for batches`() throws {
         var player = try Self.player(after: ["t", "i"])
         player.state.view = .statistics
@@ -138,7 +154,13 @@ struct OneFigureTests {
         #expect(latency.contains("3d max limit 600 ▶") && latency.contains("300 400 ms"))
     }
 
-    @Test(arguments: [(80, 24), (120, 40)])
+    @Test func `A small histogram names its line rather than a limit beyond the axis`() throws {
+        var player = try Player(options: "--preset default-node", columns: 80, rows: 24)
+        player.play(for: 1_500)
+        #expect(Self.text(of: player).contains("median limit┊"))
+    }
+
+    @Test(arguments: [(120, 40), (160, 50)])
     func `A limit beyond the axis is named above all lines`(columns: Int, rows: Int) throws {
         var player = try Player(options: "--preset default-node", columns: columns, rows: rows)
         player.play(for: 1_500)

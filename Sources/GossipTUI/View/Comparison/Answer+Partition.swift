@@ -20,6 +20,12 @@ extension Answer {
         if change.before.backlog.isDisturbed || change.since.backlog.isDisturbed {
             remarks = [Self.remedy(in: state)]
         }
+        if change.since.lateCount(.delivery) > 0 {
+            remarks.append([
+                "Late deliveries have arrived, but a fault has delayed them.",
+                "Late: arrived, but delayed.",
+            ])
+        }
         guard let spread else { return }
 
         headings = ["nodes that have value \(spread.value)"]
@@ -83,11 +89,8 @@ extension Answer {
             spread.acceptedAt >= start,
             snapshot.scenario.broadcastProtocol.rule.floods
         else { return nil }
-        let nodes = missedCount.grouped("node")
-        return [
-            "The flood also misses \(nodes) on the origin's side, because every route crosses the cut.",
-            "The flood also misses \(nodes) on the origin's side.",
-        ]
+        let fact = "The flood also misses \(missedCount.grouped("node")) on the origin's side"
+        return ["\(fact), because every route crosses the cut.", "\(fact)."]
     }
 
     private static func remedy(in state: DashboardState) -> [String] {
@@ -143,6 +146,7 @@ extension Answer {
                 style: .faint)
         }
         bars = Array(undisturbed.prefix(1)) + [Self.bar(of: spread, in: healing, snapshot)]
+        if bars.count > 1 { remarks = [["For comparison, no fault delayed \(bars[0].label)."]] }
     }
 
     private static func bar(of value: ValueID, _ time: TimeSpan, style: Style) -> Bar {

@@ -12,6 +12,9 @@ extension Answer {
         let measure = state.latencyMeasure
         var verdict = TopologyVerdict(comparison: topologies, snapshot: state.snapshot)
         verdict.measuredWinner = change.fasterTopology(by: measure)
+        verdict.isUnmeasured = [change.before, change.since].contains {
+            $0.valueCount == 0 && $0.omittedCount > 0
+        }
         titles = [verdict.title]
 
         headings = [measure.maximumHeading]

@@ -11,6 +11,8 @@ struct TopologyVerdict: Equatable {
     private let hasFaults: Bool
     /// The topology that is faster by the measured times; nil if they do not decide.
     var measuredWinner: Overlay?
+    /// True if faults have left one of the topologies without a measured time.
+    var isUnmeasured = false
 
     init(comparison: TopologyComparison, snapshot: ClusterSnapshot) {
         (self.comparison, scenario, names) = (comparison, snapshot.scenario, snapshot.names)
@@ -33,7 +35,7 @@ struct TopologyVerdict: Equatable {
     /// True if the topology with the shorter paths is faster. For a flood, that is expected until
     /// the measurements disagree; for other protocols, they must show it.
     private var hasWinner: Bool {
-        guard let measured = measuredWinner?.unseeded else { return isAboutFlood }
+        guard let measured = measuredWinner?.unseeded else { return isAboutFlood && !isUnmeasured }
         return measured == winner.overlay.unseeded
             || (isAboutFlood && measured != loser.overlay.unseeded)
     }

@@ -69,7 +69,9 @@ extension DashboardState {
         let note =
             "median \(median.wholeMilliseconds) ms"
             + (isWhole ? "" : "; only values that reached all nodes count")
-        return ProtocolState.Headline(heading, maximum.wholeMilliseconds, "ms", notes: [note])
+        let meaning = "A value is stable once no read misses it."
+        return ProtocolState.Headline(
+            heading, maximum.wholeMilliseconds, "ms", notes: [note, meaning])
     }
 
     private var slowestHeadline: ProtocolState.Headline {

@@ -25,6 +25,8 @@ struct ValuesPane: Pane {
     var focus: ValueID?
     /// The area that the pane will get, which decides what its title explains; nil if unknown.
     var area: Rect?
+    /// The sides of the partition; nil if no link is cut.
+    var sides: PartitionSides?
 
     var title: String { title(within: .max) }
 
@@ -58,7 +60,9 @@ struct ValuesPane: Pane {
         let all = ranges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
         var sets = ValueSets(all, liveCount: snapshot.liveCount)
         (sets.end, sets.selected, sets.focus) = (end, selected, focus)
-        sets.gatherSides(in: snapshot)
+        if let sides, sides.count == 2 {
+            sets.gather(by: sides.both[0].nodes, names: sides.both.map(\.name))
+        }
         return sets
     }
 
@@ -134,5 +138,6 @@ extension ValuesPane {
             end: state.valuesBrowser.end, selected: state.selectedValue,
             node: hasNode ? state.selectedNode : nil, focus: state.focus,
             area: layout?.frame(of: .values).map(PaneFrame.inside))
+        if !snapshot.blockedLinks.isEmpty { sides = PartitionSides(state, origin: NodeID(0)) }
     }
 }

@@ -139,7 +139,7 @@ struct ClusterLegend {
         }
         let repair = StyledText.sign(signs.repair, .repair)
         if let name = spreading.repair?.name {
-            add(repair, "a value that came by \(name)", if: state.realNodes == nil)
+            add(repair, "\(name): a message, or where it arrived", if: state.realNodes == nil)
         }
         if state.snapshot.hasChosenLinks {
             add(
